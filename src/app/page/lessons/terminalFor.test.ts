@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Lesson } from '../../../lessons/Lesson.ts';
-import { terminalFor } from './terminalFor.ts';
+import { isClicked, terminalFor } from './terminalFor.ts';
 
 const task = (commands: readonly string[], rest = {}) => ({
   panel: 'terminal',
@@ -23,4 +23,13 @@ it.each([
 ])('the terminal for %s', (_, tasks, size) => {
   const lesson = { causes: 'shown', tasks } as unknown as Lesson;
   expect(terminalFor(lesson, tasks.length - 1)).toBe(size);
+});
+
+it.each([
+  ['a selected node', [{ select: 'Node/worker-1' }], true],
+  ['the Access panel', [{ panel: 'access' }], true],
+  ['a task that may be written from scratch', [{}], false],
+  ['a selection after a file', [{ open: 'web' }, { select: 'Pod/default/web' }], false],
+])('the empty editor is folded for %s', (_, tasks, isFolded) => {
+  expect(isClicked({ tasks } as unknown as Lesson, tasks.length - 1)).toBe(isFolded);
 });

@@ -75,8 +75,8 @@ tasks:
     solution:
       - mode: nftables
     after:
-      en: nftables finds a Service with one map lookup. This matters only with thousands of Services, and only for a connection's first packet. Later packets are handled by conntrack.
-      ko: nftables는 맵 조회 한 번으로 Service를 찾습니다. 차이는 Service가 수천 개일 때, 그것도 연결의 첫 패킷에서만 납니다. 이후의 패킷은 conntrack이 처리합니다.
+      en: nftables finds a Service with one map lookup. This matters only with thousands of Services (the picture assumes 30,000), and only for a connection's first packet. Later packets are handled by conntrack.
+      ko: nftables는 맵 조회 한 번으로 Service를 찾습니다. 차이는 Service가 수천 개일 때(그림은 30,000개를 가정), 그것도 연결의 첫 패킷에서만 납니다. 이후의 패킷은 conntrack이 처리합니다.
     result:
       view: race
       services: 30000

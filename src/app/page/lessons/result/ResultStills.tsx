@@ -8,7 +8,7 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { useRunSentence } from '../../pictures/loadPicture.ts';
 import { RunPicture } from '../../pictures/RunPicture.tsx';
-import { reachedGoals } from './reachedGoals.ts';
+import { onlyCounts, reachedGoals } from './captionOf.ts';
 import { useResult } from './useResult.ts';
 
 interface Props {
@@ -28,7 +28,8 @@ export function ResultStills({ attempt, index, side }: Props) {
   // A scene explains its own decision. The sentences of other pictures know nothing of the task.
   const isGoal = side === 'after' && result && !('scene' in result.after.picture);
   const goals = isGoal ? reachedGoals(attempt.lesson, attempt.recordOf(index)!, i18n.language) : '';
-  const text = `${t(side)} ${goals || sentence}`;
+  const isPlain = side === 'before' && result && onlyCounts(result.before);
+  const text = isPlain ? t('before.plain') : `${t(side)} ${goals || sentence}`;
   useEffect(() => {
     return director.captions.claimNote('result', { text });
   }, [text]);

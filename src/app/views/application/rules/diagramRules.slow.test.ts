@@ -127,4 +127,6 @@ it('marks on the map what a selector, a priority and a budget have compared', as
     [['taken pay'], []],
     [['over'], []],
   ]);
+  const reopened = mapMarks(await user.does('kubectl uncordon worker-2'), true);
+  expect(reopened.fields).toMatchObject([{ object: 'worker-2', name: 'unschedulable' }]);
 });

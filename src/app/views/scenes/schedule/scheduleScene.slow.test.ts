@@ -228,6 +228,14 @@ describe('the scheduling scene', () => {
     },
   );
 
+  it('names the taint that the Pod tolerates on a node that fits', async () => {
+    const lab = await new SchedulingLab(1, 1).given('kubectl taint node worker-1 gpu:NoSchedule');
+    const spec = specWith(SMALL, { tolerations: [{ key: 'gpu', operator: 'Exists' }] });
+    const show = shown(lab.ask(lab.create(podWith('x', spec))));
+    const card = drawn(show, 'filter')['worker-1']!;
+    expect(words(card)).toContain('tolerates this taint gpu:NoSchedule');
+  });
+
   it('[SY4] shows the facts of the decision after the cluster has changed, and changes nothing', async () => {
     const lab = new SchedulingLab();
     const question = lab.create(podWith('a', specWith({ cpu: '1' })));

@@ -10,6 +10,8 @@ const PADDING = 40;
 const RULE_W = 200;
 /** What the chevron, the mark and the paddings take of a folded row. */
 const BESIDE_ROW = 90;
+/** The height of a frame that has nothing in it. */
+const EMPTY_H = 110;
 
 function totalsOf({ totals }: AppNamespace, { t }: Setting): string {
   const pods = totals.ready === totals.pods ? 'pods.ready' : 'pods.some';
@@ -90,7 +92,7 @@ export function drawFolded(ns: AppNamespace, setting: Setting): Sheet {
 export function drawEmptiness(sheet: Sheet): void {
   const text = wrap([[span(sheet.setting.t('nothing'), 'dim')]], sheet.width);
   const x = (sheet.left + sheet.width - text.w) / 2;
-  const box = { x, y: (EMPTY_H - text.h) / 2 + FRAME_TOP / 4, w: text.w, h: text.h };
+  const box = { x, y: (FRAME_TOP + EMPTY_H - text.h) / 2, w: text.w, h: text.h };
   sheet.put({ id: `${sheet.ns.name}#empty`, shape: 'note', box, text, column: 0 });
   sheet.height = Math.max(sheet.height, EMPTY_H);
 }

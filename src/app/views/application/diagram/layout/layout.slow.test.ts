@@ -60,6 +60,13 @@ it('marks a call that a policy would drop in grey, unless causes are hidden', ()
   expect(labels(hidden)).not.toMatch(/drop|such/);
 });
 
+it('says so if a frame has nothing in it', () => {
+  const empty = { ...SHOP.namespaces[0]!, workloads: [], services: [], entrances: [], shelf: [] };
+  const sheet = draw({ namespaces: [empty], calls: [] });
+  expect(sheet.things.map(({ id }) => id)).toEqual(['Namespace/shop', 'shop#empty']);
+  expect(diagramFaults(sheet)).toEqual([]);
+});
+
 it('draws a host without a Service as a loose end, above what it means', () => {
   const named = (host: string, meant: string): AppCall => ({
     ...call('api', host, 0),
@@ -374,7 +381,7 @@ describe('a wrong targetPort', () => {
       return JSON.stringify([things, wires, signs]);
     };
     expect(seen({ ...broken, namespaces: [{ ...ns!, services }] })).toBe(seen(SHOP));
-    expect(seen(SHOP)).not.toContain('TOKEN');
+    expect(seen(SHOP)).not.toMatch(/TOKEN|nginx/);
   });
 });
 

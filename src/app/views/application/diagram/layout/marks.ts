@@ -6,7 +6,7 @@ import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import type { Sheet } from './Sheet.ts';
 import { kindName } from './shelf.ts';
-import { type Span, span, type Text, wrap } from './text.ts';
+import { type Span, span, type Text, widthOf, wrap } from './text.ts';
 import { CHIP_W } from './tiles.ts';
 
 /** What the socket, the status mark and the gaps take of a tile's width. */
@@ -25,7 +25,13 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
     .filter((field) => !sheet.marked.has(field))
     .sort((a, b) => Number(a.was === '') - Number(b.was === ''));
   const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
-  if (first) return [...fieldSpans(first, width - PADDING, setting), more];
+  if (first) {
+    const spans = fieldSpans(first, width - PADDING, setting);
+    // On a small card, "none →" would push the tag onto the next card.
+    const isCut = first.was === '' && setting.changes.side === 'both' && widthOf(...spans) > width;
+    const short = { ...setting, changes: { ...setting.changes, side: 'now' } } as const;
+    return [...(isCut ? fieldSpans(first, width - PADDING, short) : spans), more];
+  }
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
 

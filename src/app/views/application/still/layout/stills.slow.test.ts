@@ -327,6 +327,16 @@ describe('when space is short', () => {
     ]);
   });
 
+  it('a changed Secret of the workload in focus stays, also below small cards', () => {
+    const KEYS = 'Secret/shop/keys';
+    const compared = {
+      states: pair(many, many, [[KEYS, 'type', 'a', 'b']]),
+      of: 'moments',
+    } as const;
+    const layout = layOut(compared, { focus: [WEB] }, 'slide');
+    expect(thingsOf(layout, 1).map(({ key }) => key)).toContain(KEYS);
+  });
+
   it('nothing is dropped while all fits', () => {
     const two = shop(many.namespaces[0]!.workloads.slice(0, 2), []);
     expect(layOut(one(two), { select: WEB }).omitted).toEqual([[]]);

@@ -3,6 +3,8 @@ import type { Variables } from '../../../../lessons/variables.ts';
 import { fill } from '../../../../lessons/variables.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
+import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
+import { pictureName } from '../../pictures/pictureTable.ts';
 
 /** More would not fit the caption's line. */
 const GOALS_MAX = 2;
@@ -17,4 +19,11 @@ export function reachedGoals(
     .flatMap(({ label }) => (label ? versionIn(label, language, lesson.language).words : []))
     .map((words) => `${fill(words, literals(vars)).replace(/\.$/, '')}.`)
     .join(' ');
+}
+
+/** Returns whether a picture's sentence only counts ready Pods, which would call a failing shop healthy. */
+export function onlyCounts({ picture, values }: Pick<PictureFacts, 'picture' | 'values'>): boolean {
+  const name = pictureName(picture);
+  const isQuiet = values['problems'] === 0 && values['lastStop'] === undefined;
+  return name === 'view:cluster' || (name === 'view:application' && isQuiet);
 }
