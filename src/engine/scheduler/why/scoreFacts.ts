@@ -82,13 +82,14 @@ export function scoreFacts(placement: Placement): ScoreFacts {
   ];
   const preferredKeys = preferred.flatMap((term) => keysOf(term.preference));
   const images = imageScore(pod, node, allNodes).facts.filter(({ what }) => what === 'imageSize');
+  const hardTaints = (node.taints ?? []).filter(({ effect }) => effect !== 'PreferNoSchedule');
   return {
     allocatable: cpuAndMemory(node.allocatable),
     requests: node.pods
       .map((other) => ({ pod: podRef(other), ...cpuAndMemory(other.requests) }))
       .sort((x, y) => y.milliCPU - x.milliCPU || y.memory - x.memory),
     requiredLabels: labelTexts(node, requiredKeys),
-    tolerated: node.taints.filter(({ effect }) => effect !== 'PreferNoSchedule').map(taintSpec),
+    tolerated: hardTaints.map(taintSpec),
     causes: [
       ...taintScore(pod, node).facts.map(({ value }) => ({
         plugin: 'TaintToleration',
