@@ -6,6 +6,7 @@ import { useSize } from '../kit/useSize.ts';
 import type { Fit, Layout } from './fitPicture.ts';
 import { fitPicture } from './fitPicture.ts';
 import { LeastType } from './shapes.tsx';
+import { SharedScale, useSharedScale } from './sharedScale.ts';
 import { PicturePlace, useFit } from './useFit.ts';
 import './pictureFrame.css';
 
@@ -55,7 +56,8 @@ function useShrunk<L extends FramedLayout>(
   const { layout, scale: first } = fitPicture(box, place, all);
   const tried = [box.width, box.height, first, about].join();
   const [shrunk, setShrunk] = useState({ tried, scale: first });
-  const scale = shrunk.tried === tried ? shrunk.scale : first;
+  const own = shrunk.tried === tried ? shrunk.scale : first;
+  const scale = useSharedScale(own, layout.fills === 'content');
   const legible = place.leastText / layout.smallestText;
   const stop = scale > legible || place.scrolls ? legible : legible * SHRUNK_MIN;
   const next = layout.fills === 'content' ? Math.max(stop, scale * SHRINKING) : scale;
@@ -102,7 +104,9 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
         >
           <PicturePlace value={inner}>
             <LeastType value={leastType}>
-              {typeof children === 'function' ? children(fit) : children}
+              <SharedScale value={undefined}>
+                {typeof children === 'function' ? children(fit) : children}
+              </SharedScale>
             </LeastType>
           </PicturePlace>
         </div>

@@ -4,6 +4,7 @@ import { use, useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../base/kit/Button.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
+import { SharedScale, useLeastScale } from '../../base/draw/sharedScale.ts';
 import { OnCramped } from '../../base/draw/useFit.ts';
 import { BeforeAfter } from '../../base/kit/BeforeAfter.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
@@ -36,6 +37,7 @@ interface Props {
 export function RunPair({ heads, medium, direction, children }: Props) {
   const { t } = useTranslation('comparison');
   const names = useRunNames(heads);
+  const scale = useLeastScale();
   const [chosen, choose] = useState<number>();
   // A new setting brings both runs back, so that its effect can be seen.
   const settings = heads.map(({ setting }) => setting).join();
@@ -82,7 +84,9 @@ export function RunPair({ heads, medium, direction, children }: Props) {
               <div key={index} className="before-after-run" inert={(switched ?? index) !== index}>
                 <RunHeading {...{ heads, index, medium }} />
                 <div className="before-after-picture flex-column">
-                  {error ? <RunError error={error} /> : children(index, enlarged === index)}
+                  <SharedScale value={scale}>
+                    {error ? <RunError error={error} /> : children(index, enlarged === index)}
+                  </SharedScale>
                 </div>
                 {canEnlarge && (
                   <IconButton

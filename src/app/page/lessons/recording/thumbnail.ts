@@ -24,7 +24,7 @@ import { factsOf, readSlide } from '../lecture/slideFacts.ts';
 
 type Shown = Pick<RecordedMoment, 'at' | 'picture'>;
 
-/** An image of this scale is sharp in the large preview, and takes 10 to 20 kB as WebP. */
+/** An image of this scale is sharp in the large preview, and takes 10 to 35 kB as WebP. */
 export const THUMBNAIL_SCALE = 0.75;
 
 /** A photograph that was interrupted arrives within this time. */
