@@ -71,10 +71,12 @@ controls:
     values:
       - name: lasting
         label: { en: until a restart, ko: 재시작할 때까지 }
+        heading: { en: lasting errors, ko: 계속되는 오류 }
         steps:
           - wait: 14s
       - name: brief
         label: { en: 14 seconds, ko: 14초 }
+        heading: { en: errors for 14 s, ko: 14초 동안 오류 }
         steps:
           - wait: 14s
           - run: kubectl exec ${{ pod }} -- touch /usr/share/nginx/html/index.html

@@ -158,7 +158,7 @@ const UPRIGHT: Plan = {
   client: rectAt(12, 32, 130, 52),
   plate: rectAt(12, 134, 192, 40),
   writer: rectAt(198, 32, 124, 52),
-  writes: [240, 198],
+  writes: [226, 198],
   findTitle: [52, 188],
   pickTitle: { iptables: [222, 333], ipvs: [250, 264], nftables: [14, 342] },
   lookup: [12, 296],
