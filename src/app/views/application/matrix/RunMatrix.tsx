@@ -27,8 +27,13 @@ export function RunMatrix(props: DrawingProps<MatrixFacts>) {
   const to = matrix.columns.find(({ key }) => key === picture.cell?.to);
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
-      <div className="run-matrix">
+      <div className="run-matrix" data-explains={explains || undefined}>
         <div className="reach-main flex-column grow">
+          {explains && (
+            <p className="fine-print">
+              Namespace <b translate="no">{namespace}</b>
+            </p>
+          )}
           <Matrix {...{ matrix, namespace }} chosen={picture.cell} compared={other.matrix} />
           {explains && !(from && to) && <Legend matrix={matrix} />}
         </div>
