@@ -49,7 +49,7 @@ export function NodeRules({ rules, groups, search, chosen }: Props) {
       {rules.omitted > 0 && (
         <p className="dim">{t('rulesOmitted', { n: formatNumber(rules.omitted) })}</p>
       )}
-      {shown < all && <p className="dim">{t('linesShown', { shown, all })}</p>}
+      {shown < all && <p className="dim rules-filtered">{t('linesShown', { shown, all })}</p>}
       {found.map(({ table, name, head, lines }) => (
         <section key={`${table} ${name}`} className="rule-group">
           <h3>
