@@ -110,7 +110,8 @@ tasks:
       ko: egress 정책에는 거의 항상 DNS 규칙이 필요합니다. 정책은 Service 주소가 변환된 뒤에 적용되므로 Service가 아닌 Pod를 지정합니다. 정책은 네트워크 플러그인이 지원해야만 적용됩니다.
     result:
       show: matrix
-      subject: default
+      namespace: default
+      cell: { from: Pod/default/client, to: dns }
 files:
   egress: |
     apiVersion: networking.k8s.io/v1
