@@ -41,6 +41,8 @@ interface Props extends Emphasis, Size {
   /** Does not show who leads, which could answer an open question. */
   readonly hidesRoles: boolean;
   readonly rules: StillRules;
+  /** Those of the compared picture. Both keep room for the changed fields, so that the nodes stay in place. */
+  readonly other?: StillRules | undefined;
 }
 
 /** The heights at which the map is laid out before it is enlarged, and the part of its control plane. */
@@ -132,14 +134,16 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
 /** The page's map, enlarged for a lecture hall, with the step's highlights, rule, changes and remarks. */
 export function MapPicture(props: Props) {
   const { t } = useTranslation('canvas');
-  const { light, remarks, hop, command, hidesRoles, width, rules } = props;
+  const { light, remarks, hop, command, hidesRoles, width, rules, other } = props;
   // A hop is a moment before the action's result.
   const marks = useMemo(() => mapMarks(hop ? NO_RULES : rules, rules.isFresh), [hop, rules]);
+  const otherFields = other ? mapMarks(other, other.isFresh).fields : [];
+  const fieldCount = Math.max(marks.fields.length, otherFields.length);
   const { leastText } = use(PicturePlace);
   const isNarrow = width < NARROW_BELOW;
   const lines = hop ? 2 : remarks.size;
   const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
-  const changeLines = isNarrow ? marks.fields.length : Math.sign(marks.fields.length);
+  const changeLines = isNarrow ? fieldCount : Math.sign(fieldCount);
   const above = Math.ceil(changeLines * CHANGES_H * leastText);
   // The rule and what it counted need the room, unless the slide points at a program.
   const givesWay = marks.ruling !== undefined && light.every((name) => name.includes('/'));
@@ -150,7 +154,7 @@ export function MapPicture(props: Props) {
       aria-label={t('cluster')}
       data-light={(hop ? 'hop' : light.join(' ')) || undefined}
       data-hides-roles={hidesRoles || undefined}
-      style={{ width }}
+      style={{ width, paddingTop: marks.fields.length === 0 ? above : 0 }}
     >
       <ChangedFields marks={marks} style={{ height: above, fontSize: leastText }} />
       <ControlPlaneFolded value={isFolded}>

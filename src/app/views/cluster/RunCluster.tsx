@@ -14,7 +14,7 @@ const PHONE_HEIGHT = 440;
 /** The map's width beside a file, px. */
 const MAP_BESIDE_FILE = 720;
 
-function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts>) {
+function MapWithFile({ picture, facts, other, box, remarks }: DrawingProps<ClusterFacts>) {
   const { show, light, lines, focus, parts = PROGRAMS } = picture;
   const { file, hop, command, isBefore = false, isAboutFile, isAsked = false } = facts;
   const isWide = box.width > MAP_BESIDE_FILE;
@@ -36,6 +36,7 @@ function MapWithFile({ picture, facts, box, remarks }: DrawingProps<ClusterFacts
           remarks={file === undefined ? remarks : new Map()}
           hidesRoles={isAsked && isBefore}
           rules={facts.rules}
+          other={other?.rules}
           width={showsFile && isWide ? MAP_BESIDE_FILE : box.width}
           height={box.height - (isExcerpt ? EXCERPT.height : 0)}
         />
