@@ -97,7 +97,10 @@ it('points at a new Service, at configuration, and at the budget that blocks a d
     `{apiVersion: v1, kind: Pod, metadata: {name: two, labels: {a: b}}, spec: {nodeName: worker-1, containers: [${container}]}}`,
   );
   const focused = { ...DIAGRAM, focus: ['Pod/default/two'] };
-  expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
+  expect(await teacher.addSlide(DIAGRAM)).toEqual({
+    ...DIAGRAM,
+    focus: [...focused.focus, 'ConfigMap/default/env'],
+  });
 
   const cordon = (name: string) =>
     apply(`{apiVersion: v1, kind: Node, metadata: {name: ${name}}, spec: {unschedulable: true}}`);
@@ -106,7 +109,15 @@ it('points at a new Service, at configuration, and at the budget that blocks a d
   );
   await cordon('worker-1');
   expect(await teacher.addSlide(DIAGRAM)).toEqual(focused);
-  expect(await teacher.addSlide(MAP)).toMatchObject({ select: 'PodDisruptionBudget/default/two' });
+  expect(await teacher.addSlide(MAP)).toEqual({
+    ...MAP,
+    light: ['Node/worker-1'],
+    focus: ['Node/worker-1'],
+  });
   await cordon('worker-2');
-  expect(await teacher.addSlide(MAP)).toEqual({ ...MAP, light: ['Node/worker-2'] });
+  expect(await teacher.addSlide(MAP)).toEqual({
+    ...MAP,
+    light: ['Node/worker-2'],
+    focus: ['Node/worker-2'],
+  });
 });

@@ -32,6 +32,8 @@ const SPARE_WIDTH = 240;
 const GROWTH_MAX = 1.45;
 /** The size of rules and callouts is known only once they are drawn. These margins are tried until they fit. */
 const MARGINS = [1, 1.12, 1.25, 1.45];
+/** So many of the objects that are left out are named. */
+const NAMES_MAX = 5;
 
 interface Props {
   readonly stills: Stills;
@@ -146,6 +148,13 @@ function State({ stills, shown, layout }: StateProps) {
   );
 }
 
+/** Counts the names that would make the line too long to read. */
+function shortened(names: readonly string[]): readonly string[] {
+  return names.length > NAMES_MAX + 1
+    ? [...names.slice(0, NAMES_MAX), `+${names.length - NAMES_MAX}`]
+    : names;
+}
+
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
 export function StillDrawing({ stills, shown }: Props) {
   const { t } = useTranslation('diagram');
@@ -159,7 +168,10 @@ export function StillDrawing({ stills, shown }: Props) {
     () => ({ box: { width, height }, place, wording, maySummarize }),
     [width, height, place, wording, maySummarize],
   );
-  const [tries, retry] = useRetries([stills, around], host && place.scrolls ? 0 : MARGINS.length - 1);
+  const [tries, retry] = useRetries(
+    [stills, around],
+    host && place.scrolls ? 0 : MARGINS.length - 1,
+  );
   const layout = useMemo(
     () =>
       around.box.width * around.box.height > 0 &&
@@ -167,7 +179,10 @@ export function StillDrawing({ stills, shown }: Props) {
     [stills, around, tries],
   );
   const omitted = layout
-    ? [...layout.omitted[shown]!, ...(layout.lacksDetails ? [t('notShown.details')] : [])]
+    ? [
+        ...shortened(layout.omitted[shown]!),
+        ...(layout.lacksDetails ? [t('notShown.details')] : []),
+      ]
     : [];
   return (
     <div

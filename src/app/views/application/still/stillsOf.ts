@@ -2,6 +2,7 @@ import type { Application, ObjectFields } from '../../../../protocol/application
 import type { WrittenField } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { narrowedRules } from '../../../base/picture/narrowedRules.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { NO_RULES, type RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
@@ -64,20 +65,33 @@ function changesOf({ states, of }: Compared): Changes[] {
   ];
 }
 
+/** Returns the keys of what a picture's `focus` keeps; none without one. */
+function keptKeys(step: ViewFields, { application, journey }: DiagramFacts): ReadonlySet<string> {
+  return connectedKeys(application, step.focus ? neededKeys(step, journey) : []);
+}
+
 /** Returns the problems that a picture points out. */
 function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
-  const kept = connectedKeys(state.application, step.focus ? neededKeys(step, state.journey) : []);
+  const kept = new Set([...keptKeys(step, state), ...(step.focus ?? [])]);
   const found = step.view === 'service' ? [] : state.problems;
   return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
 }
 
 /** Returns the rules that a picture draws: no path without its request, and none in place of a hidden callout. */
-function shownRules(step: ViewFields, { rules = NO_RULES, problems, journey }: DiagramFacts) {
+function shownRules(step: ViewFields, state: DiagramFacts) {
+  const { rules = NO_RULES, problems, journey } = state;
   const hidden = problems.filter((problem) => isHidden(problem, step.hide));
   return withoutRulings(
-    step.view === 'service' ? NO_RULES : rules,
+    step.view === 'service' ? NO_RULES : narrowedRules(rules, step, keptKeys(step, state)),
     (one) =>
       (one.rule === 'path' && !journey) || hidden.some((problem) => isCausedBy(problem, one)),
+  );
+}
+
+/** Returns whether one of some workloads uses an object, such as a ConfigMap. */
+function isUsed(key: string, { application }: DiagramFacts, users: readonly string[]): boolean {
+  return workloadsOf(application).some(
+    (one) => users.includes(one.key) && one.uses.some(({ object }) => object === key),
   );
 }
 
@@ -92,17 +106,18 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
     changes: isWithheld ? NO_CHANGES : changes[i]!,
     rules: isWithheld ? NO_RULES : shownRules(step, state),
   }));
+  const changed = [...stills.at(-1)!.changes.objects.keys()];
   const subject = [
     ...named,
     ...subjectKeys(step),
     ...stills.flatMap(({ rules }) => ruleSubjectOf(rules)),
     ...stills.flatMap(({ findings }) => findings.flatMap(({ at, other }) => [at, other])),
-    ...(step.focus ? [] : stills.at(-1)!.changes.objects.keys()),
+    ...(step.focus ? changed.filter((key) => isUsed(key, states.at(-1)!, named)) : changed),
   ];
   return {
     states: stills,
     subject: step.whole ? [] : [...new Set(subject)],
-    focus: step.focus ? named : [],
+    focus: step.focus ? [...new Set(named)] : [],
     namespace,
     ruleRoom: ruleRoomOf(...stills.map(({ rules }) => rules)),
     opened: step.choices?.card ?? '',

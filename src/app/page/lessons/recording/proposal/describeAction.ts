@@ -1,14 +1,20 @@
 import type { Ruling } from '../../../../../protocol/effects.ts';
-import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
-import { describePods, describeRelease, describeWritten } from './describeChanges.ts';
-import type { Details } from './describeObjects.ts';
+import {
+  describeNamespace,
+  describePods,
+  describeRelease,
+  describeWritten,
+} from './describeChanges.ts';
 import { describeObjects, stateOf } from './describeObjects.ts';
-import { describeAutoscaling, describeNewUses } from './describeRelations.ts';
+import { describePlacement } from './describePlacement.ts';
+import { describeAutoscaling, describeNewUses, describeRecords } from './describeRelations.ts';
 import { describeRuling, describeStanding } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
+import type { Details } from './readDetails.ts';
+import { lookedUp } from './relatedKeys.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
   const user = /User "([^"]+)" cannot/.exec(message)?.[1];
@@ -30,20 +36,9 @@ export function describeDecisive({ effects, rejection }: Action): string {
   return effects ? describeRelease(effects) : '';
 }
 
-/** Returns the keys of the Services whose names a command in a Pod has looked up. */
-function lookedUp({ changes, keys: [pod = ''] }: Action, { application }: Details): string[] {
-  const { query } = changes.find((command) => command.do === 'request') ?? {};
-  const [program = '', ...words] = [query?.['command'] ?? []].flat();
-  if (!['nslookup', 'dig', 'host'].includes(program)) return [];
-  const hosts = words.map((word) => word.split('.'));
-  const own = parseKey(pod).namespace;
-  return application.namespaces.flatMap(({ name: namespace, services }) =>
-    services
-      .filter(({ name }) =>
-        hosts.some(([first, second = own]) => first === name && second === namespace),
-      )
-      .map(({ key }) => key),
-  );
+function isCordon(action: Action): boolean {
+  const { name, after } = titleField(action) ?? {};
+  return name === 'unschedulable' && after === 'true' && action.effects?.deleted.length === 0;
 }
 
 /** Returns the text for any other action: what it has changed, and the state of its objects. */
@@ -61,8 +56,18 @@ export function describeResult(action: Action, details: Details): string {
     ...rules,
     ...uses,
     isTold ? '' : describeWritten(effects),
-    describePods(effects),
+    describePods(effects, details),
+    ...keys.map((key) => describePlacement(key, details)),
+    isCordon(action) ? translate('proposal:cordoned') : '',
+    describeNamespace(effects),
   ];
   const services = what === 'exec' ? lookedUp(action, details) : [];
-  return describeObjects(services.length > 0 ? services : keys, details, news);
+  if (services.length > 0)
+    return describeObjects(services, details, describeRecords(services, details.application));
+  // The workload of a deleted Pod tells more than the Pod's absence.
+  const owners = keys.map((key) => {
+    const { workload = key } = effects.deleted.find((one) => one.key === key) ?? {};
+    return details.pods.has(key) ? key : workload;
+  });
+  return describeObjects(owners, details, news);
 }
