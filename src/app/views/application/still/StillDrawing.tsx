@@ -184,6 +184,7 @@ export function StillDrawing({ stills, shown }: Props) {
         ...(layout.lacksDetails ? [t('notShown.details')] : []),
       ]
     : [];
+  const note = t('notShown', { names: omitted.join(', ') });
   return (
     <div
       className="dg dg-still"
@@ -196,8 +197,12 @@ export function StillDrawing({ stills, shown }: Props) {
         {layout && <State key={tries} {...{ stills, shown, layout }} />}
       </OnCramped>
       {omitted.length > 0 && (
-        <p className="dg-omitted cut" style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}>
-          {t('notShown', { names: omitted.join(', ') })}
+        <p
+          className="dg-omitted cut"
+          title={note}
+          style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}
+        >
+          {note}
         </p>
       )}
     </div>
