@@ -29,16 +29,15 @@ function narrowed(cluster: ClusterView, focus: readonly string[]): ClusterView {
   };
 }
 
+const pinsOf = (cluster: ClusterView) => [pin(useCluster, cluster)];
+
 /** Makes a map draw only the Pods in focus, and count the others. Without a focus, it changes nothing. */
 export function FocusedMap({
   focus,
   children,
 }: PropsWithChildren<{ focus: readonly string[] | undefined }>) {
   const cluster = useCluster();
-  const pins = useMemo(
-    () => (focus ? [pin(useCluster, narrowed(cluster, focus))] : []),
-    [cluster, focus],
-  );
+  const pins = useMemo(() => (focus ? pinsOf(narrowed(cluster, focus)) : []), [cluster, focus]);
   return (
     <Pinned pins={pins}>
       <FoldsOtherPods value={focus !== undefined}>{children}</FoldsOtherPods>

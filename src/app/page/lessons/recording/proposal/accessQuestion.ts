@@ -62,7 +62,7 @@ function impersonated(command: ClusterCommand | undefined): Question | undefined
   const target = objectRef(path);
   const own = method === 'GET' && !target.name ? 'list' : (VERBS[method] ?? method.toLowerCase());
   const {
-    verb = own,
+    verb,
     resource = '',
     subresource,
     namespace = '',

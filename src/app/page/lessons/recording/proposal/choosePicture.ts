@@ -85,6 +85,7 @@ function isMeant(
     !NAMING_FIELDS.every((name) => isSame(shown[name], before?.[name]))
   )
     return true;
+  if (action.what === 'read' && !best.access) return true;
   if (shown['show'] === 'access') return best.access !== undefined;
   if (shown['show'] === 'matrix')
     return action.keys.some((key) => key.startsWith('NetworkPolicy/'));

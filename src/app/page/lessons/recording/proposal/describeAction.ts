@@ -50,7 +50,8 @@ export function describeResult(action: Action, details: Details): string {
   const rules = details.standing
     .filter(({ source }) => keys.includes(source))
     .map(describeStanding);
-  const isTold = [...rules, ...uses].some(Boolean) || titleField(action);
+  const isUnselected = effects.rulings[0]?.rule === 'selector';
+  const isTold = [...rules, ...uses].some(Boolean) || isUnselected || titleField(action);
   const news = [
     sentenceOf(effects.rulings[0]),
     ...rules,

@@ -23,6 +23,11 @@ export function describePlacement(key: string, details: Details): string {
   const pod = podOf(key, details);
   const placement = pod && placementOf(pod);
   if (!placement) return '';
+  const chosen = pod.spec?.nodeName;
+  if (key.startsWith('Pod/')) {
+    const values = { pod: nameObjects([key]), node: nameObjects([`Node/${chosen}`]) };
+    return chosen && placement !== 'spread' ? translate('proposal:placement.pod', values) : '';
+  }
   const { topologyKey = '', maxSkew: skew } = pod.spec?.topologySpreadConstraints?.[0] ?? {};
   const domains = (workloadIn(details.application, key)?.pods ?? [])
     .filter((one) => one.node && one.class !== 'leaving')

@@ -84,6 +84,14 @@ function isLeftover(ruling: Ruling, recent: readonly string[]): boolean {
   return isSetting && !recent.includes(ruling.source) && !recent.includes(ruling.place);
 }
 
+function leftoversOf(effects: Effects | undefined, recent: Effects | undefined): Ruling[] {
+  return effects?.rulings.filter((one) => isLeftover(one, recent?.targets ?? [])) ?? [];
+}
+
+const namesOf = (rulings: readonly Ruling[]): RuleName[] => [
+  ...new Set(rulings.map(({ rule }) => rule)),
+];
+
 /** The times of a new slide, of the one before it, and of the one before that, µs. */
 export interface SlideTimes {
   readonly at: number;
@@ -116,7 +124,7 @@ export async function readAction(
     // Reading the response would boot a second cluster of a preset's size.
     const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
     const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
-    const nothing = { subject: '', changes: [], leftovers: [] };
+    const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
     return {
       what: 'read',
       isNew: true,
@@ -138,7 +146,7 @@ export async function readAction(
         )
       : undefined;
   const whole = (drain && (await order({ ask: 'effects', since: drain.from, until: at }))) ?? last;
-  const stale = whole.rulings.filter((one) => isLeftover(one, recent?.targets ?? []));
+  const stale = leftoversOf(whole, recent);
   const effects = { ...whole, rulings: whole.rulings.filter((one) => !stale.includes(one)) };
   const sent = commands.filter((one) => one.at >= effects.at && isChange(one.command));
   return {
@@ -148,7 +156,7 @@ export async function readAction(
     ...(!useCausesHidden.getState() && { effects }),
     changes: sent.map(({ command }) => command),
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
-    leftovers: [...new Set(stale.map(({ rule }) => rule))],
+    leftovers: namesOf(stale),
     line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
     rejection: rejectionOf(effects),
   };

@@ -125,7 +125,7 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
     texts.push(await teacher.slide());
   }
   expect(texts.join('\n')).toMatchInlineSnapshot(`
-    "Creating StatefulSet db | StatefulSet db created 3 Pods with numbered names, from db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
+    "Creating StatefulSet db | StatefulSet db created Pods with numbered names, from db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
     StatefulSet db 생성 | StatefulSet db가 db-0부터 db-2까지 Pod를 만들었습니다. StatefulSet db의 Pod 3개 중 3개가 준비되었습니다.
     Creating DaemonSet agent | DaemonSet agent has a ready Pod on 3 of 3 eligible nodes.
     DaemonSet agent 생성 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.

@@ -39,6 +39,8 @@ const CONTAINER_PROBLEMS: ReadonlySet<ProblemId> = new Set([
 const WITH_PODS = /^(?:Pod|Deployment|ReplicaSet|StatefulSet|Job)\//;
 const IN_DIAGRAM =
   /^(?:Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob|Service|Ingress|Gateway|HTTPRoute|NetworkPolicy|ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|PodDisruptionBudget|ResourceQuota|LimitRange|Namespace)\//;
+const ASKS_FOR_PLACES =
+  /\bnodes?\b|\bno\b|wide|kube-system|\s-A\b|--all-namespaces|^(?!kubectl|k )/;
 const HTTP_CLIENT = /(?:^|[\s/])(?:curl|wget)\s/;
 
 function isAboutNodes({ keys, effects, what }: Action, details: Details): boolean {
@@ -121,7 +123,11 @@ export async function suitablePicture(
   const inside = openedPod(action, details);
   if (inside) return { picture: { ...DIAGRAM, inside }, alsoOn: ['diagram'] };
   const { keys, effects, what } = action;
-  if (what === 'read' || !keys.some((key) => IN_DIAGRAM.test(key))) return undefined;
+  if (what === 'read')
+    return ASKS_FOR_PLACES.test(action.line)
+      ? undefined
+      : { picture: DIAGRAM, alsoOn: ['map', 'diagram'] };
+  if (!keys.some((key) => IN_DIAGRAM.test(key))) return undefined;
   const hasOnlyPods = keys.every((key) => WITH_PODS.test(key)) && !effects?.rulings.length;
   return { picture: DIAGRAM, alsoOn: hasOnlyPods ? ['map', 'diagram'] : ['diagram'] };
 }
