@@ -118,7 +118,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   );
   const places = useMemo(() => placesOf(frames), [frames]);
   const rules = useLiveRules();
-  const [rule, onOpened] = useOpenRule(rules, makeWay);
+  const [rule, onOpened] = useOpenRule(makeWay);
   const [bottom, onPlaced] = useBottom(places.height);
   const isEnlarged = useDiagram((s) => s.opened !== '');
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');

@@ -1,4 +1,4 @@
-import { type ComponentProps, useCallback, useMemo, useState } from 'react';
+import { type ComponentProps, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ruling } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -144,6 +144,10 @@ export function RulesAndCallouts({
     },
     [onOpened],
   );
+  // Without rules there is no layer to report that none is open.
+  useEffect(() => {
+    if (!hasRules) onOpened?.(undefined);
+  }, [hasRules, onOpened]);
   const replaced = rules.find(({ isOpen }) => isOpen)?.problem;
   return (
     <>

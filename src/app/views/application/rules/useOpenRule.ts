@@ -1,14 +1,10 @@
 import { useCallback, useState } from 'react';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { OpenRule } from '../../../base/draw/rules/RuleLayer.tsx';
-import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { keepUnchanged } from '../keepUnchanged.ts';
 
 /** Returns the live diagram's open rule, and the function that takes it. A frame makes way for a rule without room on its edge. */
-export function useOpenRule(
-  { standing, blocking, effects }: RuleFacts,
-  makeWay: (namespace: string, headroom: number) => void,
-) {
+export function useOpenRule(makeWay: (namespace: string, headroom: number) => void) {
   const [open, setOpen] = useState<OpenRule>();
   const take = useCallback(
     (rule: OpenRule | undefined) => {
@@ -17,6 +13,5 @@ export function useOpenRule(
     },
     [makeWay],
   );
-  const hasRules = standing.length + blocking.length + (effects?.rulings.length ?? 0) > 0;
-  return [hasRules ? open : undefined, take] as const;
+  return [open, take] as const;
 }
