@@ -70,7 +70,7 @@ export interface AppSocket {
 export interface AppPod extends Pick<PodRow, 'node' | 'status' | 'class' | 'restarts'>, Named {
   readonly sockets: readonly AppSocket[];
   readonly ip?: string | undefined;
-  /** Its IP, which replaces its node if it was called by that, and in a picture that is about addresses. */
+  /** Its IP, where that replaces its node: if a Pod has called it directly, or in a picture about addresses. */
   readonly address?: string | undefined;
   /** `app=api`: the labels that a Service selects, which replace its node in a picture of that Service. */
   readonly labels?: readonly string[];

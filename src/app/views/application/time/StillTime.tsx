@@ -35,7 +35,6 @@ export function StillTime(props: DrawingProps<TimeFacts>) {
     <div key={box.width} className="slide-lab flex-column" inert>
       <PictureFrame box={box} layouts={panelLayouts(box.width, picture.table ? 'list' : 'content')}>
         <Pinned pins={pins}>
-          {' '}
           <KeptTimeView value={facts.view}>
             <OverTime subject={facts.key} />
           </KeptTimeView>
