@@ -1,5 +1,4 @@
-import type { Effects } from '../../../protocol/effects.ts';
-import { NO_RULES, type RuleFacts } from '../stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts, withoutChanges } from '../stores/ruleStore.ts';
 import type { PictureSource } from './PictureEntry.ts';
 
 /** The rules of a still picture. */
@@ -9,12 +8,6 @@ export interface StillRules extends RuleFacts {
 }
 
 type Source = Pick<PictureSource, 'order' | 'action' | 'beganAt' | 'now'>;
-
-/** The rule of an earlier action stays open, with its victims, but an earlier picture has marked its changes. */
-function withoutChanges({ release: _, deleted, ...effects }: Effects): Effects {
-  const victims = deleted.filter(({ why }) => why === 'preempted');
-  return { ...effects, created: [], written: [], deleted: victims };
-}
 
 /** Reads a picture's rules, with the effects of its action or else of the last one. An open question has none. */
 export async function readRules({ order, action, beganAt, now }: Source): Promise<StillRules> {

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { useIsPinned } from '../kit/pinnable.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { useCausesHidden, usePreparedAt } from '../stores/lessonStore.ts';
 import { can } from '../stores/realStore.ts';
-import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts, setRuleFacts, withoutChanges } from '../stores/ruleStore.ts';
 import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
 
@@ -17,7 +17,8 @@ async function askRules(): Promise<RuleFacts> {
     session.order({ ask: 'rulesInForce' }),
     session.order({ ask: 'effects' }),
   ]);
-  return { ...inForce, effects };
+  const isPreparation = effects && effects.at < usePreparedAt.getState();
+  return { ...inForce, effects: isPreparation ? withoutChanges(effects) : effects };
 }
 
 /** Keeps `useRuleFacts` current, and empty while causes are hidden. Returns how to stop. */
@@ -29,9 +30,12 @@ export function followRules(): () => void {
     if (!isHidden) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
   };
   follow(useCausesHidden.getState());
-  const unsubscribe = useCausesHidden.subscribe(follow);
+  const subscriptions = [
+    useCausesHidden.subscribe(follow),
+    usePreparedAt.subscribe(() => asking?.refresh()),
+  ];
   return () => {
-    unsubscribe();
+    for (const unsubscribe of subscriptions) unsubscribe();
     follow(true);
   };
 }

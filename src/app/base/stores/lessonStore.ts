@@ -20,6 +20,14 @@ export function setWithoutEditor(isWithout: boolean): void {
   useWithoutEditor.setState(isWithout, true);
 }
 
+/** When the open lesson's cluster was ready, µs. What has prepared it is not marked as a change. */
+export const usePreparedAt = createPinnable<number>(() => 0);
+
+/** Sets that time, or 0 outside of a lesson. */
+export function setPreparedAt(at: number): void {
+  usePreparedAt.setState(at, true);
+}
+
 /** The element over the live cluster in which a finished task draws Before and After. */
 export const useResultPlace = create<HTMLElement | null>(() => null);
 

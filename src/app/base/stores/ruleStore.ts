@@ -9,6 +9,12 @@ export interface RuleFacts extends RulesInForce {
 /** What a picture has while causes are hidden, and with a real cluster. */
 export const NO_RULES: RuleFacts = { standing: [], blocking: [] };
 
+/** Returns the effects of an action whose changes are no news. Its rule stays open, with its victims. */
+export function withoutChanges({ release: _, deleted, ...effects }: Effects): Effects {
+  const victims = deleted.filter(({ why }) => why === 'preempted');
+  return { ...effects, created: [], written: [], deleted: victims };
+}
+
 export const useRuleFacts = createPinnable<RuleFacts>(() => NO_RULES);
 
 /** Takes the worker's answers. Equal ones render nothing. */

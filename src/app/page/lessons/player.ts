@@ -16,7 +16,12 @@ import { resetUnfolded, showSubview, useApplication } from '../../base/stores/ap
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, setLessonOpen, setWithoutEditor } from '../../base/stores/lessonStore.ts';
+import {
+  LESSON_PROFILE,
+  setLessonOpen,
+  setPreparedAt,
+  setWithoutEditor,
+} from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
 import {
@@ -106,6 +111,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   showStatus(status);
   if (status.phase === 'done') recordDone(entry, status.index);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  setPreparedAt(attempt.records[0]?.begun.at ?? 0);
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
   if (moved || status.phase !== was.phase) save(attempt.records);

@@ -8,7 +8,12 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, hideTraffic, setInExam } from '../../base/stores/lessonStore.ts';
+import {
+  hideCauses,
+  hideTraffic,
+  setInExam,
+  setPreparedAt,
+} from '../../base/stores/lessonStore.ts';
 import type { Entry } from './catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
@@ -102,6 +107,7 @@ usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
   const view = player.entry && taskView(player.entry.lesson, player.status?.index ?? 0);
   hideCauses('lesson', hidden);
+  if (!player.status) setPreparedAt(0);
   setInExam(player.exam !== undefined);
   hideTraffic(hidden && view !== 'traffic' && view !== 'race');
 });

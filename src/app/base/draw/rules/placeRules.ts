@@ -65,7 +65,8 @@ function homeOf({ anchor, edge }: RuleWish, { width, height }: Size, above: numb
   const { x, y, w, h } = anchor;
   if (edge === 'top') return rectAt(x + w - width, y - RISE - above, width, height);
   if (edge === 'inside') return rectAt(x + (w - width) / 2, y + h - height - GAP, width, height);
-  return rectAt(x + GAP, y + h - OVERLAP, width, height);
+  // A tile is too low to give up any of its height.
+  return rectAt(x + GAP, y + h - (edge === 'side' ? 1 : OVERLAP), width, height);
 }
 
 function besides({ x, y, w, h }: Rect, { width, height }: Size, cost: number): Candidate[] {

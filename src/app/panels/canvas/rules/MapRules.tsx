@@ -66,10 +66,14 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
   const pods = useCluster((s) => s.pods);
   const marks = usePodMarks();
   useLayoutEffect(() => {
-    // oxlint-disable-next-line react/set-state-in-effect -- it measures what is drawn
-    if (probe) setMeasured(measure(probe, layout));
+    if (!probe) return undefined;
+    const take = (): void => setMeasured(measure(probe, layout));
+    take();
+    // The live map moves its nodes to a new layout only after this render.
+    const frame = isPinned ? 0 : requestAnimationFrame(take);
+    return () => cancelAnimationFrame(frame);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
-  }, [probe, layout, pods, marks]);
+  }, [probe, layout, pods, marks, isPinned]);
   const rules = useMemo(() => {
     const tile = measured?.pods.get(podOf(ruling) ?? '');
     const how = isPinned ? undefined : showHow(ruling);

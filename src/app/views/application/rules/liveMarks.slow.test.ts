@@ -8,7 +8,12 @@ import { readRules } from '../../../base/picture/readRules.ts';
 import { followRules } from '../../../base/session/followRules.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { dismissFailure, useFailure } from '../../../base/stores/failureStore.ts';
-import { hideCauses, useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import {
+  hideCauses,
+  setPreparedAt,
+  useCausesHidden,
+  usePreparedAt,
+} from '../../../base/stores/lessonStore.ts';
 import { NO_RULES, useRuleFacts } from '../../../base/stores/ruleStore.ts';
 import { type LiveChanges, useLiveChanges } from '../diagram/changes/useLiveChanges.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
@@ -43,7 +48,11 @@ function liveChanges(): LiveChanges {
   const state = useApplication.getState();
   const Probe = () => void found.push(useLiveChanges(state.facts!));
   // A string is rendered from the initial state of each store.
-  const pins = [pin(useApplication, state), pin(useCausesHidden, useCausesHidden.getState())];
+  const pins = [
+    pin(useApplication, state),
+    pin(useCausesHidden, useCausesHidden.getState()),
+    pin(usePreparedAt, usePreparedAt.getState()),
+  ];
   renderToStaticMarkup(createElement(Pins, { value: new Map(pins) }, createElement(Probe)));
   return found[0]!;
 }
@@ -64,6 +73,19 @@ it('the live page has no rule and no mark while the cause of a fault is hidden',
 
   hideCauses('lesson', true);
   expect(useRuleFacts.getState()).toEqual(NO_RULES);
+  expect(liveChanges().changes.objects.size).toBe(0);
+});
+
+it('the preparation of a lesson opens its rule, and is not marked as a change', async () => {
+  onTestFinished(() => setPreparedAt(0));
+  setPreparedAt(world.now);
+  onTestFinished(followRules());
+  onTestFinished(followFacts());
+  await Promise.all([changeOf(useApplication), changeOf(useRuleFacts)]);
+  expect(useRuleFacts.getState().effects).toMatchObject({
+    written: [],
+    rulings: [{ rule: 'quota' }],
+  });
   expect(liveChanges().changes.objects.size).toBe(0);
 });
 

@@ -66,6 +66,7 @@ export function StripButton({ worded = false }: { worded?: boolean }) {
       type="button"
       className={worded ? 'strip surface flex-row side-text strip-short' : 'btn bare'}
       data-id="button/open-cluster"
+      data-healthy={(planeIsUp && workersAreUp) || undefined}
       aria-label={name}
       title={name}
       onClick={openCluster}

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Application } from '../../../../../protocol/application.ts';
 import { useApplication } from '../../../../base/stores/applicationStore.ts';
-import { useCausesHidden } from '../../../../base/stores/lessonStore.ts';
+import { useCausesHidden, usePreparedAt } from '../../../../base/stores/lessonStore.ts';
 import type { Changes, ObjectChange } from '../layout/Changes.ts';
 import { changesSince, subjectOf } from './lastAction.ts';
 
@@ -19,7 +19,8 @@ export interface LiveChanges {
 export function useLiveChanges(facts: Application): LiveChanges {
   const isHidden = useCausesHidden();
   const at = useApplication((s) => s.action?.effects.at ?? 0);
-  const action = useApplication((s) => (isHidden ? undefined : s.action));
+  const isPreparation = usePreparedAt((preparedAt) => at < preparedAt);
+  const action = useApplication((s) => (isHidden || isPreparation ? undefined : s.action));
   // As texts, they keep their identity while the facts change in other ways.
   const changed = useMemo(
     () => JSON.stringify(action ? [...changesSince(action, facts)] : []),

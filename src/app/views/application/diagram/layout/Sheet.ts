@@ -61,6 +61,8 @@ export class Sheet {
   readonly ins = new Map<string, Port>();
   readonly tops = new Map<string, Port>();
   readonly outs = new Map<string, Port>();
+  /** The ports of Pods, for requests that pass no Service. */
+  readonly podIns = new Map<string, Port>();
   readonly callers = new Map<string, Callers>();
   readonly tethers: Tether[] = [];
   readonly routed: Routed[] = [];

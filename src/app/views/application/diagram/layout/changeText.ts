@@ -61,8 +61,8 @@ export function fieldSpans(written: FieldChange, width: number, setting: Setting
   const repository = field.name === 'image' ? start.replace(/.*\//, '') : '';
   const leads = [
     repository ? [span(repository, 'code')] : [name, span(start, 'code')],
-    // Two tags tell that they are an image's.
-    repository ? [] : [name, span(start && '…', 'code')],
+    // Two tags tell that they are an image's, and two types that they are a Service's.
+    repository || field.path === 'spec.type' ? [] : [name, span(start && '…', 'code')],
   ];
   const lineOf = (lead: Span[], most: number): Span[] => [
     ...lead,

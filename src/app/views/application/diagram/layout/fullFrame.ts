@@ -8,7 +8,7 @@ import { drawLooseEnds } from './looseEnds.ts';
 import { CALL_NOTE, cardOffset, drawPills, noteOf, RADIUS, type Trunk } from './pills.ts';
 import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
-import { LANE, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
+import { LANE, leftPort, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
 import { drawOwnShelf, drawShelf, shelfItems, TETHER_X, type User } from './shelf.ts';
 import { drawStandIn } from './standIns.ts';
 import type { Unit } from './units.ts';
@@ -81,6 +81,7 @@ function addCallers(sheet: Sheet, { workload, box, seats, first }: Card, column:
   const right = box.x + box.w;
   const pods = seats.map((seat) => [seat.pod.key, [right, seat.y] as Point] as const);
   sheet.outs.set(workload.key, rightPort(column, right, first));
+  for (const { pod, box: tile, y } of seats) sheet.podIns.set(pod.key, leftPort(column, tile.x, y));
   sheet.callers.set(workload.key, { pods, bus: workload.egress ? right + 5 : column.after[0]! });
 }
 

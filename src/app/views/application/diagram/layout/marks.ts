@@ -6,7 +6,7 @@ import type { Thing } from './Drawing.ts';
 import { nameInKey } from './keys.ts';
 import type { Sheet } from './Sheet.ts';
 import { kindName } from './shelf.ts';
-import { type Span, span, type Text, wrap } from './text.ts';
+import { type Span, span, type Text, widthOf, wrap } from './text.ts';
 import { CHIP_W } from './tiles.ts';
 
 /** What the socket, the status mark and the gaps take of a tile's width. */
@@ -24,8 +24,9 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
   const [first, ...rest] = fields
     .filter((field) => !sheet.marked.has(field))
     .sort((a, b) => Number(a.was === '') - Number(b.was === ''));
+  const line = first ? fieldSpans(first, width - PADDING, setting) : [];
   const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
-  if (first) return [...fieldSpans(first, width - PADDING, setting), more];
+  if (first) return widthOf(...line, more) <= width - PADDING ? [...line, more] : line;
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
 

@@ -101,8 +101,10 @@ function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly
         (one) => one.path.endsWith(`.${name}`) && ownValue(one, sheet.setting) === String(value),
       );
       if (field) sheet.marked.add(field);
+      // A port that was only added needs no "none" before it.
+      const isAdded = field?.was === '' && sheet.setting.changes.side === 'both';
       const number = field
-        ? valueSpan(field, sheet.setting)
+        ? valueSpan(isAdded ? { now: field.now } : field, sheet.setting)
         : span(String(value), tone ? 'id' : 'address', tone);
       const line = lines.at(-1);
       const joined = [span(` → ${name} `, 'dim'), number];

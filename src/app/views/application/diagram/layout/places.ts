@@ -80,11 +80,16 @@ function ownerIn({ ns }: Sheet, key: string): string {
 }
 
 /** Returns the way between two keys of one frame: along its wire, or else through the gutters. */
-function wayIn(sheet: Sheet, from: string, to: string): readonly Point[] | undefined {
+function wayIn(
+  sheet: Sheet,
+  from: string,
+  to: string,
+  ins = sheet.ins,
+): readonly Point[] | undefined {
   const drawn = sheet.ways.get(`${from}>${to}`);
   if (drawn) return drawn;
   const owner = ownerIn(sheet, from);
-  const [start, end] = [sheet.outs.get(owner), sheet.ins.get(to)];
+  const [start, end] = [sheet.outs.get(owner), ins.get(to)];
   if (!start || !end) return sheet.ways.get(`${from}>${ownerIn(sheet, to)}`);
   const way =
     sheet.ways.get(`${owner}>${to}`) ??
@@ -191,7 +196,11 @@ export function placesOf(frames: readonly Placed[]): Places {
     const to = objectOfRow(row);
     const [a, b] = [frameOf(from), frameOf(to)];
     if (!b || (!a && from !== BROWSER)) return undefined;
-    const inside = (!a || a === b) && (wayIn(b.sheet, from, to) ?? wayByService(b.sheet, from, to));
+    const inside =
+      (!a || a === b) &&
+      (wayIn(b.sheet, from, to) ??
+        wayByService(b.sheet, from, to) ??
+        wayIn(b.sheet, from, to, b.sheet.podIns));
     if (inside) return straighten([...(a ? [] : leadOf(frames, b)), ...shifted(inside, b.top)]);
     const across = a && wayAcross(frames, [a, b], from, to);
     if (across) return across;
