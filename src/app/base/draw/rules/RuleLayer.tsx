@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState }
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
-import { type Rect, rectAt } from '../../kit/geometry.ts';
+import { rectAt } from '../../kit/geometry.ts';
 import { groupedBy } from '../../kit/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
 import type { DrawnRule } from './DrawnRule.ts';
@@ -19,8 +19,6 @@ export interface LaidRule extends AnchoredRule {
   readonly buttons?: ReactNode;
   /** It must not be wider than this, unless it is selected. */
   readonly widthMax?: number | undefined;
-  /** Its tab lies in this box if it finds no room and cannot dock. */
-  readonly holder?: Rect | undefined;
   readonly showHow?: (() => void) | undefined;
 }
 
@@ -132,20 +130,16 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
 }
 
 /** Returns the tab that replaces an open rule which has found no room. */
-function shutSpot({ rule, anchor, edge, holder = anchor }: LaidRule, ground: Ground): RuleSpot {
+function shutSpot({ rule, anchor, edge }: LaidRule, ground: Ground): RuleSpot {
   const { width, height } = tabSize({ ...rule, brief: undefined });
   const open = { width: width + ICON_ROOM, height, above: 0 };
-  const [free] = placeRules(
-    [{ anchor: holder, edge: 'inside', tab: undefined, open, stays: true }],
-    ground,
-  );
-  if (!free!.isDocked) return { ...free!, isDocked: true };
-  if (edge === 'side') {
-    const x = Math.max(0, anchor.x + anchor.w - open.width);
-    return { box: rectAt(x, anchor.y - height, open.width, height), isDocked: true };
-  }
-  const { x, y, w, h } = holder;
-  return { box: rectAt(x + (w - width) / 2, y + h - height / 2, width, height), isDocked: true };
+  const [free] = placeRules([{ anchor, edge, tab: undefined, open, stays: true }], ground);
+  const { x, y, w, h } = anchor;
+  const crowded =
+    edge === 'side'
+      ? rectAt(Math.max(0, x + w - open.width), y - height, open.width, height)
+      : rectAt(x + (w - open.width) / 2, y + h - height / 2, open.width, height);
+  return { ...(free!.isDocked ? { box: crowded } : free!), isDocked: true };
 }
 
 /** Draws rules over a picture, in its pixels. It moves nothing of the picture. */

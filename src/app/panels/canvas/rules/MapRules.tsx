@@ -79,8 +79,7 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
     const how = isPinned ? undefined : showHow(ruling);
     return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
-      const holder = layout.places.get(parseKey(node).name);
-      const anchor = tile ?? holder;
+      const anchor = tile ?? layout.places.get(parseKey(node).name);
       // Every node lacks room, and the one that lacks the least shows that best.
       const isShown = ruling.rule !== 'room' || rule.place === ruling.place;
       if (!anchor || !isShown) return [];
@@ -89,7 +88,6 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
       return {
         rule,
         anchor,
-        holder,
         widthMax,
         edge: tile ? 'side' : 'inside',
         isOpen: true,

@@ -1,7 +1,7 @@
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Ground } from '../../../base/draw/rules/placeRules.ts';
 import type { AnchoredRule } from '../../../base/draw/rules/tabs.ts';
-import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { namespaceInKey, namespaceKey } from '../diagram/layout/keys.ts';
 import type { Placed } from '../diagram/layout/places.ts';
 import { FRAME_TOP } from '../diagram/layout/Sheet.ts';
@@ -13,6 +13,8 @@ type Anchor = Pick<AnchoredRule, 'anchor' | 'edge'>;
 const MARGIN = 12;
 /** The frame of a still picture is only as wide as its content, but has room for two tabs, px. */
 const TABS_WIDTH = 340;
+/** About the size of a Service's tab, and how far its edge is above the Service if it lies on top, px. */
+const PILL_TAB = { w: 150, h: 20, rise: 14 };
 /** A still picture grows upward by up to this much for a rule, px. */
 const STILL_SPARE = 170;
 
@@ -28,6 +30,15 @@ function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Re
   const content = Math.max(x + TABS_WIDTH, ...sheet.things.map(({ box }) => box.x + box.w));
   const right = Math.min(width - MARGIN, isPinned ? content : Infinity);
   return rectAt(x, top + FRAME_TOP, right - x, 0);
+}
+
+/** A Service has its selector below it, so its tab is at its right end, or else above it. */
+function pillEdge({ x, y, w }: Rect, { taken, width }: Places): Rect {
+  const beside = rectAt(x + w + 1, y, PILL_TAB.w, PILL_TAB.h);
+  const isFree =
+    beside.x + beside.w <= width &&
+    !taken.some((box) => box.w * box.h > 0 && overlaps(box, beside));
+  return isFree ? rectAt(x + w - 2 * MARGIN, y, beside.w, 0) : rectAt(x, y - PILL_TAB.rise, w, 0);
 }
 
 /** Returns where the diagram has the edges on which rules lie. Folded Namespaces have none. */
@@ -46,7 +57,9 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
     return isDrawn ? places.box(key) : undefined;
   };
   const of = (key: string): Anchor | undefined => {
-    const anchor = known.has(key) || parseKey(key).kind === 'Namespace' ? undefined : boxOf(key);
+    const { kind } = parseKey(key);
+    const box = known.has(key) || kind === 'Namespace' ? undefined : boxOf(key);
+    const anchor = box && kind === 'Service' ? pillEdge(box, places) : box;
     if (anchor) known.set(key, { anchor, edge: 'bottom' });
     return known.get(key);
   };
