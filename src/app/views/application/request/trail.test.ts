@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
+import { drawAll } from '../../../../testing/diagramFaults.ts';
+import { shop, workload } from '../../../../testing/shopApplication.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
+import { placesOf, stack } from '../diagram/layout/places.ts';
 import type { Places } from '../Places.ts';
 import { crossPlace, legsOf, looseEnd, symptomWay } from './trail.ts';
 
@@ -74,4 +77,12 @@ it('keeps the cross of a failure clear of the answer’s dot', () => {
   const failed = { points: [[87, 20]] satisfies Point[], box };
   expect(crossPlace(failed, { points: [[18, 20]] })).toEqual([87, 20]);
   expect(crossPlace(failed, { points: [[78, 20]] })![1]).toBe(box.y);
+});
+
+it('leads from Pod to Pod if no Service selects the called one', () => {
+  const [ns] = shop([workload('client'), workload('web')], []).namespaces;
+  const facts = { namespaces: [{ ...ns!, services: [], entrances: [] }], calls: [] };
+  const places = placesOf(stack(drawAll(facts)));
+  const { x, y, h } = places.box('Pod/shop/web-b')!;
+  expect(places.way('Pod/shop/client-a', 'Pod/shop/web-b')!.at(-1)).toEqual([x, y + h / 2]);
 });

@@ -75,6 +75,16 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   return { ...outline, text, tag, look: text.w + tag.w < width ? 'tag-inside' : '' };
 }
 
+/** The note about a Service's callers gives way to a tag that would cover it. */
+function withoutCoveredNotes(things: readonly Thing[]): Thing[] {
+  const tagStarts = new Map(
+    things.flatMap(({ id, shape, box, tag }) =>
+      shape === 'pill' && tag ? [[`${id}#calls`, box.x + box.w - PADDING - tag.w] as const] : [],
+    ),
+  );
+  return things.filter(({ id, box }) => box.x + box.w <= (tagStarts.get(id) ?? Infinity));
+}
+
 function removeWhere<T>(list: T[], isRemoved: (item: T) => boolean): void {
   list.splice(0, list.length, ...list.filter((item) => !isRemoved(item)));
 }
@@ -92,7 +102,7 @@ export function markChanges(sheet: Sheet): void {
     sheet.boxes.set(thing.key!, thing.box);
     return outlineOf(sheet, thing, change);
   });
-  things.splice(0, things.length, ...shown);
+  things.splice(0, things.length, ...withoutCoveredNotes(shown));
   removeWhere(sheet.wires, isVacant);
   removeWhere(sheet.signs, isVacant);
   removeWhere(sheet.routed, ({ from }) => isVacant({ id: from }));
