@@ -1,10 +1,11 @@
 import { useEffect } from 'react';
 import { useIsPinned } from '../kit/pinnable.ts';
-import { useCausesHidden, usePreparedAt } from '../stores/lessonStore.ts';
+import { useCausesHidden } from '../stores/lessonStore.ts';
 import { can } from '../stores/realStore.ts';
-import { NO_RULES, type RuleFacts, setRuleFacts, withoutChanges } from '../stores/ruleStore.ts';
+import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
 import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
+import { withoutSetUp } from './withoutSetUp.ts';
 
 /** The least time between two questions while the clock moves, ms. */
 const APART_MS = 500;
@@ -17,8 +18,7 @@ async function askRules(): Promise<RuleFacts> {
     session.order({ ask: 'rulesInForce' }),
     session.order({ ask: 'effects' }),
   ]);
-  const isPreparation = effects && effects.at < usePreparedAt.getState();
-  return { ...inForce, effects: isPreparation ? withoutChanges(effects) : effects };
+  return { ...inForce, effects: withoutSetUp(effects) };
 }
 
 /** Keeps `useRuleFacts` current, and empty while causes are hidden. Returns how to stop. */
@@ -30,12 +30,9 @@ export function followRules(): () => void {
     if (!isHidden) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
   };
   follow(useCausesHidden.getState());
-  const subscriptions = [
-    useCausesHidden.subscribe(follow),
-    usePreparedAt.subscribe(() => asking?.refresh()),
-  ];
+  const unsubscribe = useCausesHidden.subscribe(follow);
   return () => {
-    for (const unsubscribe of subscriptions) unsubscribe();
+    unsubscribe();
     follow(true);
   };
 }

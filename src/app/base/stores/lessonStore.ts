@@ -10,6 +10,15 @@ export const useLessonOpen = create<boolean>(() => false);
 /** Shows or removes the task strip. */
 export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
+  if (!open) setNamedNamespace('');
+}
+
+/** The Namespace that the task or an earlier one names, or ''. */
+export const useNamedNamespace = create<string>(() => '');
+
+/** Records the Namespace of the task that begins. */
+export function setNamedNamespace(name: string): void {
+  useNamedNamespace.setState(name, true);
 }
 
 /** Whether a task needs no editor, so that a phone folds it and a low window gives its place to the terminal. */
@@ -18,14 +27,6 @@ export const useWithoutEditor = create<boolean>(() => false);
 /** Gives away the editor's place, or takes it back. */
 export function setWithoutEditor(isWithout: boolean): void {
   useWithoutEditor.setState(isWithout, true);
-}
-
-/** When the open lesson's cluster was ready, µs. What has prepared it is not marked as a change. */
-export const usePreparedAt = createPinnable<number>(() => 0);
-
-/** Sets that time, or 0 outside of a lesson. */
-export function setPreparedAt(at: number): void {
-  usePreparedAt.setState(at, true);
 }
 
 /** The element over the live cluster in which a finished task draws Before and After. */

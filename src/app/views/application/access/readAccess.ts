@@ -22,13 +22,21 @@ function identitiesOf(subject: string): readonly string[] {
   ];
 }
 
-async function readGrants(
+const whoCan = (order: SendOrder, form: AccessForm) =>
+  order({ ask: 'whoCan', access: accessOf(form).access });
+
+/** Returns a request in the words of `kubectl auth can-i`. */
+export function requestText({ verb, resource, name, namespace }: AccessForm): string {
+  return [verb, resource, name, namespace && `-n ${namespace}`].filter(Boolean).join(' ');
+}
+
+/** Reads what allows a request: to one subject, or to all but the cluster's own components. */
+export async function readGrants(
   order: SendOrder,
   form: AccessForm,
   subject: string | undefined,
 ): Promise<readonly Grant[]> {
-  const grants = await order({ ask: 'whoCan', access: accessOf(form).access });
-  return grants.filter((grant) =>
+  return (await whoCan(order, form)).filter((grant) =>
     subject ? identitiesOf(subject).includes(subjectKey(grant.subject)) : !isComponent(grant),
   );
 }
@@ -56,14 +64,15 @@ async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
 }
 
 /** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
-export async function readAccess({ order, keep, picture: { access, subject } }: PictureSource) {
+export async function readAccess({ order, picture: { access, subject, choices } }: PictureSource) {
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
-  await keep({ ask: 'rows' });
   return {
     form,
-    grants: await readGrants(keep as SendOrder, form, subject),
+    request: requestText(form),
+    grants: await readGrants(order, form, subject),
+    components: choices?.components ? (await whoCan(order, form)).filter(isComponent) : [],
     scopes: subject ? await readScopes(order, form, subject) : [],
   };
 }

@@ -24,9 +24,15 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
   const [first, ...rest] = fields
     .filter((field) => !sheet.marked.has(field))
     .sort((a, b) => Number(a.was === '') - Number(b.was === ''));
-  const line = first ? fieldSpans(first, width - PADDING, setting) : [];
   const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
-  if (first) return widthOf(...line, more) <= width - PADDING ? [...line, more] : line;
+  if (first) {
+    const spans = fieldSpans(first, width - PADDING, setting);
+    // On a small card, "none →" would push the tag onto the next card.
+    const isCut = first.was === '' && setting.changes.side === 'both' && widthOf(...spans) > width;
+    const short = { ...setting, changes: { ...setting.changes, side: 'now' } } as const;
+    const line = isCut ? fieldSpans(first, width - PADDING, short) : spans;
+    return widthOf(...line, more) <= width - PADDING ? [...line, more] : line;
+  }
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
 
