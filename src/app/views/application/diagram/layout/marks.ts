@@ -30,8 +30,7 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
     // On a small card, "none →" would push the tag onto the next card.
     const isCut = first.was === '' && setting.changes.side === 'both' && widthOf(...spans) > width;
     const short = { ...setting, changes: { ...setting.changes, side: 'now' } } as const;
-    const line = isCut ? fieldSpans(first, width - PADDING, short) : spans;
-    return widthOf(...line, more) <= width - PADDING ? [...line, more] : line;
+    return [...(isCut ? fieldSpans(first, width - PADDING, short) : spans), more];
   }
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
