@@ -81,7 +81,11 @@ function addCallers(sheet: Sheet, { workload, box, seats, first }: Card, column:
   const right = box.x + box.w;
   const pods = seats.map((seat) => [seat.pod.key, [right, seat.y] as Point] as const);
   sheet.outs.set(workload.key, rightPort(column, right, first));
-  for (const { pod, box: tile, y } of seats) sheet.podIns.set(pod.key, leftPort(column, tile.x, y));
+  for (const { pod, box: tile, y } of seats) {
+    // The box of a Pod includes its socket.
+    const { x } = sheet.boxes.get(pod.key) ?? tile;
+    sheet.podIns.set(pod.key, leftPort(column, x, y));
+  }
   sheet.callers.set(workload.key, { pods, bus: workload.egress ? right + 5 : column.after[0]! });
 }
 

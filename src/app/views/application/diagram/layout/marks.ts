@@ -82,7 +82,7 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
 
 /** The note about a Service's callers gives way to a tag that would cover it. */
 function withoutCoveredNotes(things: readonly Thing[]): Thing[] {
-  const tagStarts = new Map(
+  const tagStarts = new Map<string, number>(
     things.flatMap(({ id, shape, box, tag }) =>
       shape === 'pill' && tag ? [[`${id}#calls`, box.x + box.w - PADDING - tag.w] as const] : [],
     ),
