@@ -14,7 +14,6 @@ import { estimateHeight, measure } from '../picture/layout/measure.ts';
 import type { Measures, Plot } from '../picture/layout/Plot.ts';
 import { lettering, xOf } from '../picture/layout/Plot.ts';
 import type { Detail } from '../picture/rows/briefPanel.ts';
-import type { Panel } from '../picture/rows/panels.ts';
 import type { TimeInput } from '../picture/TimePictureProps.ts';
 import { actionText, say } from '../picture/words.ts';
 import { pairPanels } from './pairPanels.ts';
