@@ -20,7 +20,7 @@ export interface MapDemand extends Pick<Room, 'details' | 'guests'> {
 }
 
 /** The map with what is below it. */
-export interface FittedMap extends Size {
+interface FittedMap extends Size {
   readonly map: Layout;
   /** The number of workers that are left out. */
   readonly omitted: number;

@@ -15,7 +15,7 @@ import type { MapDemand } from './fitMap.ts';
 import type { Emphasis } from './markLit.ts';
 
 /** What a picture of the map is about. */
-export interface MapSubject extends Pick<Emphasis, 'light' | 'hop'> {
+interface MapSubject extends Pick<Emphasis, 'light' | 'hop'> {
   readonly marks: MapMarks;
   readonly isSubject: ((pod: PodRow) => boolean) | undefined;
   /** Remarks below the picture name its programs. */

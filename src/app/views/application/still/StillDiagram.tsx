@@ -65,7 +65,7 @@ export function StillDiagram({ stills, shown, journey, hasRequest }: Props) {
   return (
     <>
       {hasRequest && <RequestLine journey={journey} />}
-      <StillDrawing stills={stills} shown={shown} />
+      <StillDrawing {...{ stills, shown, hasRequest }} />
     </>
   );
 }

@@ -156,21 +156,22 @@ function shortened(names: readonly string[]): readonly string[] {
 }
 
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
-export function StillDrawing({ stills, shown }: Props) {
+export function StillDrawing({ stills, shown, hasRequest }: Props & { hasRequest: boolean }) {
   const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
   const wording = useWording(stills.states.some(({ facts }) => hasGatewayApi(facts)));
   const host = use(OnCramped);
-  const maySummarize = !host;
+  // The route of a request needs all its stops.
+  const maySummarize = !host && !hasRequest;
   const around = useMemo(
     () => ({ box: { width, height }, place, wording, maySummarize }),
     [width, height, place, wording, maySummarize],
   );
   const [tries, retry] = useRetries(
     [stills, around],
-    host && place.scrolls ? 0 : MARGINS.length - 1,
+    hasRequest || (host && place.scrolls) ? 0 : MARGINS.length - 1,
   );
   const layout = useMemo(
     () =>

@@ -7,7 +7,7 @@ import { useRetries } from '../../../../base/draw/useRetries.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
-import { briefCards, giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
+import { briefCards, evidenceLayouts, giveWay, isBetterApart } from './layOutEvidence.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
@@ -57,12 +57,12 @@ export function PictureWithEvidence({
     const shown = tries >= TRIES.brief ? briefCards(cards) : giveWay(cards, box, wanted, isUpright);
     const apart = !isUpright && isBetterApart(shown, box, wanted) ? 1 : 0;
     const rest = shown.slice(apart);
-    const best = layOutEvidence(rest, box, wanted, isUpright);
+    const [best, ...others] = evidenceLayouts(rest, box, wanted, isUpright);
+    const moved = others.find(({ place, scrolls }) => place !== best!.place && !scrolls);
     return {
       inner: shown.slice(0, apart),
       own: rest,
-      layout:
-        tries === TRIES.moved ? layOutEvidence(rest, box, wanted, isUpright, best.place) : best,
+      layout: (tries === TRIES.moved && moved) || best!,
     };
   }, [cards, width, height, wanted, isUpright, tries]);
   const { picture, fontSize, columns } = layout;

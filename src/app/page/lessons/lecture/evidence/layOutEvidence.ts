@@ -76,14 +76,13 @@ function measure(cards: readonly Evidence[], width: number, fontSize: number) {
 const scaleOf = (picture: Size, wanted: Size): number =>
   Math.min(1, picture.width / wanted.width, picture.height / wanted.height);
 
-/** Returns the layout that keeps both the type and the picture largest. `wanted` is the picture's usual size. */
-export function layOutEvidence(
+/** Returns all layouts, beginning with those that keep both the type and the picture largest. */
+export function evidenceLayouts(
   cards: readonly Evidence[],
   box: Size,
   wanted: Size,
   isUpright: boolean,
-  avoided?: EvidenceLayout['place'],
-): EvidenceLayout {
+): EvidenceLayout[] {
   const gap = isUpright ? 8 : 16;
   const shares = isUpright || cards.length === 0 ? [1] : [1, ...SHARES.beside];
   const candidates = shares.flatMap((share) =>
@@ -98,8 +97,7 @@ export function layOutEvidence(
           : { width: box.width - width - gap, height: box.height };
       const scale = scaleOf(picture, wanted);
       const scrolls = needed > height;
-      const merit = place === avoided ? 0 : legibility * scale * WRAPPING ** wrapped;
-      const score = scrolls ? height / needed - 1 : merit;
+      const score = scrolls ? height / needed - 1 : legibility * scale * WRAPPING ** wrapped;
       const layout: EvidenceLayout = {
         place,
         fontSize,
@@ -111,7 +109,12 @@ export function layOutEvidence(
       return { layout, score };
     }),
   );
-  return candidates.reduce((best, next) => (next.score > best.score ? next : best)).layout;
+  return candidates.sort((a, b) => b.score - a.score).map(({ layout }) => layout);
+}
+
+/** Returns the best layout. `wanted` is the picture's usual size. */
+export function layOutEvidence(...given: Parameters<typeof evidenceLayouts>): EvidenceLayout {
+  return evidenceLayouts(...given)[0]!;
 }
 
 /** Returns whether a wide slide's picture is larger if each of two cards gets a side of its own. */

@@ -17,7 +17,7 @@ export interface PlacedSet {
 }
 
 /** The least room of an arrangement. */
-export interface RolloutForm extends FramedLayout {
+interface RolloutForm extends FramedLayout {
   readonly upright: boolean;
   /** The least height of its chart, or 0 without one. */
   readonly chart: number;

@@ -126,7 +126,7 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
 
 /**
  * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
- * go last. If not even one card fits, only names remain.
+ * go last. If not even one card fits, a picture without a subject has only names.
  */
 export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
   const states = cut.states.map((state) => withoutShelf(state, subject));
@@ -150,7 +150,8 @@ export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
   };
   const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
   const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
-  for (const form of [asCards, asNames]) for (const count of tried) yield form(count);
+  for (const form of subject.length > 0 ? [asCards] : [asCards, asNames])
+    for (const count of tried) yield form(count);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

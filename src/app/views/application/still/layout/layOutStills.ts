@@ -213,7 +213,7 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
   for (const cut of summariesOf(stills, least)) {
     if (chosen.best.clarity === CLARITY.clear) break;
     const attempt = new Attempt(stills, cut, around).verify();
-    if (attempt.isBetterThan(chosen)) chosen = attempt;
+    if (attempt.best.clarity > chosen.best.clarity) chosen = attempt;
   }
   return chosen.layout();
 }

@@ -112,18 +112,14 @@ function layOutPanels(
   input: TimeInput,
   contents: readonly Panel[],
   numbered: readonly TimeNote[],
-  isTight = false,
+  measures = measure(contents, input),
 ): TimeLayout {
   const { size, medium, explanation } = input;
-  // Without any height, the type and the spacing are the smallest.
-  const measures = measure(contents, isTight ? { medium, size: { ...size, height: 0 } } : input);
   const { type, width, margin } = measures;
   const overview = contents.find((panel) => !panel.isCloseUp);
   const closeUp = contents.find((panel) => panel.isCloseUp);
-  const tightest = contents.reduce(
-    (sum, panel) => sum + type * estimateHeight(panel, { medium, ease: 0 }),
-    0,
-  );
+  const heightOf = (panel: Panel): number => type * estimateHeight(panel, { medium, ease: 0 });
+  const tightest = contents.reduce((sum, panel) => sum + heightOf(panel), 0);
   // The notes outside of a lone close-up are listed below the picture.
   const listed = numbered.length - contents.flatMap(({ notes }) => notes).length;
   const room = size.height - listed * type * LISTED_HEIGHT;
@@ -178,8 +174,8 @@ function layOutPanels(
     height = placed.bottom + 2 * EDGE;
   }
   const notes = { numbered, unplaced: unplacedNumbers(numbered, panels) };
-  const parts = { panels, backdrop, hasCloseUp: !!closeUp, toggle };
-  return { ...measures, height, scale: 1, ...parts, ...notes };
+  const sizes = { ...measures, height, scale: 1 };
+  return { ...sizes, panels, backdrop, hasCloseUp: !!closeUp, toggle, ...notes };
 }
 
 /** Returns the first layout that a slide has room for, with the notes that are listed below it. */
@@ -216,7 +212,9 @@ function* layoutsOf(input: TimeInput): Generator<TimeLayout, undefined> {
   for (const detail of SLIDE_DETAILS) {
     const panel = briefPanel(input, detail);
     yield layOutPanels(input, [panel], panel.notes);
-    yield layOutPanels(input, [panel], panel.notes, true);
+    // Without any height, the type and the spacing are the smallest.
+    const tight = measure([panel], { ...input, size: { ...input.size, height: 0 } });
+    yield layOutPanels(input, [panel], panel.notes, tight);
   }
 }
 
