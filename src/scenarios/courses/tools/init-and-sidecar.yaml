@@ -67,11 +67,6 @@ tasks:
         get: pods
         labels:
           job-name: report
-      finished:
-        get: pods
-        labels:
-          job-name: report
-        jsonpath: '{.items[?(@.status.phase=="Succeeded")].metadata.name}'
     inside: Pod/default/${{ pod }}
     open: report
     hints:
@@ -101,7 +96,7 @@ tasks:
       ko: 사이드카는 주 컨테이너보다 먼저 시작되고 나중에 중지되며, Pod가 끝났는지는 주 컨테이너만 보고 정합니다. 보통의 초기화 컨테이너였다면 `work`는 시작도 못 했을 것입니다.
     result:
       show: time
-      subject: Pod/default/${{ finished }}
+      subject: Job/default/report
 files:
   site: |
     apiVersion: v1

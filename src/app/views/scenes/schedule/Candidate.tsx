@@ -57,7 +57,8 @@ function Passed(p: NodeProps) {
           {t(check === 'taint' && taint ? 'passed.tolerated' : `passed.${check}`)}
         </p>
       ))}
-      <Token icon={LockOpen} text={withoutDomain(taint)} />
+      {/* With its effect, a taint is wider than the card. */}
+      <Token icon={LockOpen} text={withoutDomain(taint).replace(/:.*/, '')} />
     </>
   );
 }

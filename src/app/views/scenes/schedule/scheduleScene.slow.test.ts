@@ -233,7 +233,7 @@ describe('the scheduling scene', () => {
     const spec = specWith(SMALL, { tolerations: [{ key: 'gpu', operator: 'Exists' }] });
     const show = shown(lab.ask(lab.create(podWith('x', spec))));
     const card = drawn(show, 'filter')['worker-1']!;
-    expect(words(card)).toContain('tolerates this taint gpu:NoSchedule');
+    expect(words(card)).toContain('tolerates this taint gpu');
   });
 
   it('[SY4] shows the facts of the decision after the cluster has changed, and changes nothing', async () => {
