@@ -13,12 +13,14 @@ export interface SceneFacts<Facts> {
   readonly output: string;
 }
 
-/** The input of a scene's drawing, which animates once when `beat`, an index, changes. */
-export interface SceneProps<Facts> {
-  readonly facts: Facts;
+/** The input of the drawing of one beat in a run. */
+export interface BeatProps<Facts> extends Pick<
+  DrawingProps<Facts>,
+  'facts' | 'other' | 'box' | 'size'
+> {
   readonly beat: number;
 }
 
-/** The input of the drawing of one beat in a run. */
-export type BeatProps<Facts> = SceneProps<Facts> &
-  Pick<DrawingProps<Facts>, 'other' | 'box' | 'size'>;
+/** The input of a scene's drawing in any place. It animates once when `beat`, an index, changes. */
+export type SceneProps<Facts> = Partial<BeatProps<Facts>> &
+  Pick<BeatProps<Facts>, 'facts' | 'beat'>;

@@ -1,5 +1,5 @@
-import { createContext, use } from 'react';
-import type { Answers, Ask } from '../../../protocol/questions.ts';
+import { createContext } from 'react';
+import type { Ask } from '../../../protocol/questions.ts';
 
 /** The answers of a finished run, by `questionKey`. Within it, `useAsked` never queries the page's worker. */
 export const KeptAnswers = createContext<Readonly<Record<string, unknown>> | undefined>(undefined);
@@ -9,9 +9,4 @@ export function questionKey(question: Ask): string {
   return JSON.stringify(
     Object.fromEntries(Object.entries(question).sort(([a], [b]) => a.localeCompare(b))),
   );
-}
-
-/** Returns the kept answer to a question, if the component is part of a picture that has one. */
-export function useKeptAnswer<A extends Ask>(question: A): Answers[A['ask']] | undefined {
-  return use(KeptAnswers)?.[questionKey(question)] as Answers[A['ask']] | undefined;
 }

@@ -5,7 +5,7 @@ import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
-import { useKeptAnswer } from '../../../base/session/keptAnswers.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 
 /** A lower box has no room for the callout and the port-forwards, px. */
@@ -20,7 +20,7 @@ export function RunService({
   isAlone,
 }: DrawingProps<ServiceAccess>) {
   const { t } = useTranslation('serviceAccess');
-  const found = useKeptAnswer({ ask: 'followedProblems' });
+  const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
   const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);

@@ -1,20 +1,15 @@
-import type { Rollout } from '../../../../protocol/rollout.ts';
 import { RolloutChart } from '../../application/rollout/picture/RolloutChart.tsx';
 import { RolloutPicture } from '../../application/rollout/picture/RolloutPicture.tsx';
 import { untilColumn } from '../../application/rollout/untilColumn.ts';
-import type { BeatProps } from '../../../base/picture/SceneFacts.ts';
+import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
+import type { RolloutFacts } from './readRollout.ts';
 
 /** The ReplicaSets fit above the chart in a box of this height, px. */
 const WHOLE_FROM = 400;
 
 /** A rollout up to one of its changes. A single run ends with its ReplicaSets, if there is room. */
-export function RunRollout({
-  facts,
-  other,
-  beat,
-  box,
-  size,
-}: BeatProps<{ readonly rollout: Rollout; readonly stuck: boolean }>) {
+export function RunRollout({ facts, other, beat, box, size }: SceneProps<RolloutFacts>) {
+  if (!box) return <RolloutPicture {...facts} />;
   const rollout = untilColumn(facts.rollout, beat);
   if (rollout === facts.rollout && !other && size !== 'phone' && box.height >= WHOLE_FROM)
     return <RolloutPicture {...facts} />;

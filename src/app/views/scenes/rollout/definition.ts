@@ -1,16 +1,14 @@
 import { COUNTS } from '../../application/rollout/counts.ts';
 import { rolloutBeat } from '../../application/rollout/rolloutBeat.ts';
 import { untilColumn } from '../../application/rollout/untilColumn.ts';
-import { readRollout } from './readRollout.ts';
+import { readRollout, type RolloutFacts } from './readRollout.ts';
 import { defineScene } from '../sceneDefinition.ts';
 import { codeOf, sceneSource } from '../SceneEntry.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 
-/** The rollout that the action begins, with a beat for each change. */
-export const entry = defineScene({
+/** A rollout at one moment. A run has the one that its action begins, with a beat for each change. */
+export const entry = defineScene<RolloutFacts>({
   view: 'application',
   find: ({ select }) => sceneSource(codeOf('rollout'), (order) => readRollout(order, select)),
-  code: withTexts(['rollout'], async () => (await import('./rolloutScene.tsx')).rolloutScene),
   texts: ['rollout'],
   open: ({ select = '' }) => ({ rollout: select }),
   current: ({ rollout }) => ({ beat: 'last', select: rollout }),
@@ -20,11 +18,12 @@ export const entry = defineScene({
     const us = (found.rollout.endedAt || now) - beganAt;
     return us < 0 ? undefined : { ...found, seconds: Math.round(us / 1e6) };
   },
-  beats: ({ rollout, stuck }) =>
-    rollout.columns.map((_, i, { length }) =>
-      rolloutBeat(untilColumn(rollout, i), stuck && i === length - 1),
-    ),
-  values: ({ rollout: { columns, endedAt }, stuck, seconds }) => ({
+  beats: ({ rollout, stuck, seconds }) =>
+    (seconds === undefined
+      ? [rollout]
+      : rollout.columns.map((_, i) => untilColumn(rollout, i))
+    ).map((until, i, { length }) => rolloutBeat(until, stuck && i === length - 1)),
+  values: ({ rollout: { columns, endedAt }, stuck, seconds = 0 }) => ({
     seconds,
     state: endedAt > 0 ? 'done' : stuck ? 'stuck' : 'running',
     fewestReady: Math.min(...columns.map(({ old, updated }) => old + updated)),

@@ -4,10 +4,9 @@ import { stepsOf } from './steps.ts';
 import { PathPicture } from './PathPicture.tsx';
 import type { PathProps } from './PathProps.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
-import type { Size } from '../../../base/kit/geometry.ts';
 
 /** The path of a request through the client's node. Only a run has a `box`. */
-export function RunPath({ facts, beat, box }: SceneProps<PathProps> & { readonly box?: Size }) {
+export function RunPath({ facts, beat, box }: SceneProps<PathProps>) {
   const { request, later } = facts;
   // In a run's result, the addresses of the response would hide the way to the Pod.
   const rests = use(IsCopied) && box && request && stepsOf(request, later)[beat]?.kind === 'reply';
