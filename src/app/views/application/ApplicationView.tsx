@@ -1,4 +1,4 @@
-import { type ComponentProps, useEffect, useState } from 'react';
+import { type ComponentProps, type ComponentType, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { can } from '../../base/stores/realStore.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
@@ -43,6 +43,8 @@ const TIERS_FROM = 880;
 /** Below this height the strip is one mark, px. */
 const STRIP_FROM = 690;
 
+type Subview = ComponentType<{ readonly subject: string }>;
+
 const DEFINITIONS = import.meta.glob<PictureEntry<unknown>>('./*/definition.ts', {
   import: 'entry',
 });
@@ -52,9 +54,9 @@ async function loadSubview(name: SubviewName) {
   return withTexts(entry.texts, entry.live!)();
 }
 
-const SUBVIEWS = new Map(
-  SUBVIEW_NAMES.map((name) => [name, late(() => loadSubview(name), Loading)]),
-);
+const SUBVIEWS = Object.fromEntries(
+  SUBVIEW_NAMES.map((name): [string, Subview] => [name, late(() => loadSubview(name), Loading)]),
+) as Record<SubviewName, Subview>;
 
 /** The other subviews would reveal causes. */
 const WITHOUT_CAUSES: ReadonlySet<string> = new Set<SubviewName>(['access', 'pod']);
@@ -88,7 +90,6 @@ function Tabs({ tabs }: { tabs: readonly Tab[] }) {
 
 function AccessRegion() {
   const { t } = useTranslation('application');
-  const Access = SUBVIEWS.get('access')!;
   return (
     <section
       className="application-access surface grow"
@@ -96,7 +97,7 @@ function AccessRegion() {
       aria-label={t('tab.access')}
       data-id="region/access"
     >
-      <Access subject="" />
+      <SUBVIEWS.access subject="" />
     </section>
   );
 }
@@ -110,8 +111,8 @@ function Body({
   const shows = useShows();
   const subject = useApplication((s) => s.subject);
   if (shows !== 'diagram') {
-    const Subview = SUBVIEWS.get(shows)!;
-    return <Subview subject={subject} />;
+    const Shown = SUBVIEWS[shows];
+    return <Shown subject={subject} />;
   }
   return (
     <>

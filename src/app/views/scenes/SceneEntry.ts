@@ -72,8 +72,8 @@ const DEFINITIONS = import.meta.glob<SceneDefinition>('./*/definition.ts', { imp
 export const loadDefinition = (name: SceneName) => DEFINITIONS[`./${name}/definition.ts`]!();
 
 /** Returns the function that downloads all that a scene needs. A lecture calls it ahead of time. */
-export function codeOf<Facts>(name: SceneName) {
-  return async () => (await loadDefinition(name)).code(name) as Promise<(facts: Facts) => Scene>;
+export function codeOf(name: SceneName) {
+  return async () => (await loadDefinition(name)).code(name) as Promise<(facts: unknown) => Scene>;
 }
 
 /** Returns a source that fetches the code while the worker reads the facts. */

@@ -1,4 +1,4 @@
-import { type ComponentProps, useMemo } from 'react';
+import { type ComponentProps, createElement, useMemo } from 'react';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { figureOf, isExperimentFigure } from '../../../base/link/blockPanels.ts';
@@ -7,10 +7,10 @@ import { Block } from './Block.tsx';
 
 /** What `embed=` names: a small figure, or panels. */
 export function BlockOrFigure(props: ComponentProps<typeof Block>) {
-  const Shown = useMemo(() => {
-    const name = figureOf(props.embed);
-    if (!name || isExperimentFigure(name)) return Block;
-    return late(withTexts(['figures'], () => loadFigure(name)));
-  }, [props.embed]);
-  return <Shown {...props} />;
+  const name = figureOf(props.embed);
+  const figure = useMemo(() => {
+    if (!name || isExperimentFigure(name)) return undefined;
+    return createElement(late(withTexts(['figures'], () => loadFigure(name))));
+  }, [name]);
+  return figure ?? <Block {...props} />;
 }

@@ -96,6 +96,7 @@ export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
           role: 'tabpanel',
           'aria-labelledby': `tab-rules-${view}`,
         })}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls it
         tabIndex={0}
       >
         {!rules && <Loading />}
