@@ -1,4 +1,5 @@
 import type { NodeSelectorTerm } from '../../api/core/pod/fields.ts';
+import { taintSpec } from '../../api/helpers/taintSpec.ts';
 import type { AffinityTerm } from '../framework/AffinityTerm.ts';
 import type { NodeInfo } from '../framework/NodeInfo.ts';
 import type { PodInfo } from '../framework/PodInfo.ts';
@@ -81,12 +82,14 @@ export function scoreFacts(placement: Placement): ScoreFacts {
   ];
   const preferredKeys = preferred.flatMap((term) => keysOf(term.preference));
   const images = imageScore(pod, node, allNodes).facts.filter(({ what }) => what === 'imageSize');
+  const hardTaints = (node.taints ?? []).filter(({ effect }) => effect !== 'PreferNoSchedule');
   return {
     allocatable: cpuAndMemory(node.allocatable),
     requests: node.pods
       .map((other) => ({ pod: podRef(other), ...cpuAndMemory(other.requests) }))
       .sort((x, y) => y.milliCPU - x.milliCPU || y.memory - x.memory),
     requiredLabels: labelTexts(node, requiredKeys),
+    tolerated: hardTaints.map(taintSpec),
     causes: [
       ...taintScore(pod, node).facts.map(({ value }) => ({
         plugin: 'TaintToleration',

@@ -7,6 +7,7 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import type { RunInput } from '../../../../protocol/RunInput.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { originOf } from '../../../../scenarios/originOf.ts';
+import { savedHues } from '../../../base/stores/workloads.ts';
 import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
@@ -60,16 +61,16 @@ function slidesOnTimeline(recording: Recording, input: RunInput): readonly Momen
   return moments.filter(({ run, at }) => at <= (shared.get(run)?.at ?? -1));
 }
 
-/** Returns the slide that comes last before a time on the open cluster's timeline. */
-export async function slideBefore(
+/** Returns the slides before a time on the open cluster's timeline, the earliest first. */
+export async function slidesBefore(
   recording: Recording,
   at: number,
   { order, retaken }: Sources,
-): Promise<MomentSlide | undefined> {
+): Promise<readonly MomentSlide[]> {
   const slides = recording.slides.filter(
     (one) => hasMoment(one) && one.at < at && one.id !== retaken,
   );
-  return slidesOnTimeline({ ...recording, slides }, await order({ ask: 'input' })).at(-1);
+  return slidesOnTimeline({ ...recording, slides }, await order({ ask: 'input' }));
 }
 
 /** The open cluster at the moment of a new slide. */
@@ -97,6 +98,15 @@ function scriptsOf(actions: readonly RecordedAction[], { commands }: RunInput): 
     if (!script || !commands.some((command) => command.at === at)) return [];
     return { ...script, from: at, ...(!isRunning && { until: instantsOf(action).at(-1)!.at }) };
   });
+}
+
+/** Returns the colors of the open cluster's workloads. The page also knows other names, which must not be shared. */
+async function huesOf(former: RecordedRun | undefined, order: SendOrder) {
+  const { pods } = await order({ ask: 'rows' });
+  const keys = new Set(pods.map(({ namespace, workload }) => `${namespace}/${workload}`));
+  const present = savedHues().shown.filter(([key]) => keys.has(key));
+  const hues = { ...(former?.recorded?.['hues'] as object), ...Object.fromEntries(present) };
+  return Object.keys(hues).length > 0 && { hues };
 }
 
 /** Records the run that leads to a position. It continues a run whose last slide lies on the way. */
@@ -132,10 +142,15 @@ async function recordRun(
   const continues = continued && open.every((one) => one.at > continued.at || isKept(one));
   const { scenario, nodes } = originOf(config);
   const { strictFrom, seed } = config;
+  const colors = await huesOf(passed && runOf(recording, passed), order);
   return {
     id: continues ? continued.run : Math.max(0, ...recording.runs.map(({ id }) => id)) + 1,
     start: { cluster: scenario, seed, ...(nodes && { nodes }) },
-    recorded: { engine: isExact ? revision : 'mixed', ...(strictFrom && { strictFrom }) },
+    recorded: {
+      engine: isExact ? revision : 'mixed',
+      ...(strictFrom && { strictFrom }),
+      ...colors,
+    },
     actions: [...settled, ...added].sort((a, b) => a.commands[0]! - b.commands[0]!),
   };
 }
@@ -158,7 +173,11 @@ function lastChange(
 /** Records a moment of the open cluster for a slide, with all that has led to it. */
 export async function recordSlide(
   recording: Recording,
-  { at, picture, title, text }: Pick<MomentSlide, 'at' | 'picture' | 'title' | 'text'>,
+  {
+    at,
+    picture,
+    ...texts
+  }: Pick<MomentSlide, 'at' | 'picture'> & Omit<Take['proposed'], 'command'>,
   sources: Sources,
 ): Promise<Refusal | (Take & { readonly remark: Remark | undefined })> {
   const { order, retaken, problems = [], inFocus = new Set<string>() } = sources;
@@ -179,7 +198,7 @@ export async function recordSlide(
   return {
     run,
     moment: { run: run.id, at, history: historyOf(input, at), picture, evidence },
-    proposed: { title, text, command: lastChange(run.actions, position, after) },
+    proposed: { ...texts, command: lastChange(run.actions, position, after) },
     remark: (Object.keys(remarks) as Remark[]).find((remark) => remarks[remark]),
   };
 }

@@ -25,7 +25,13 @@ function identitiesOf(subject: string): readonly string[] {
 const whoCan = (order: SendOrder, form: AccessForm) =>
   order({ ask: 'whoCan', access: accessOf(form).access });
 
-async function readGrants(
+/** Returns a request in the words of `kubectl auth can-i`. */
+export function requestText({ verb, resource, name, namespace }: AccessForm): string {
+  return [verb, resource, name, namespace && `-n ${namespace}`].filter(Boolean).join(' ');
+}
+
+/** Reads what allows a request: to one subject, or to all but the cluster's own components. */
+export async function readGrants(
   order: SendOrder,
   form: AccessForm,
   subject: string | undefined,
@@ -62,10 +68,9 @@ export async function readAccess({ order, picture: { access, subject, choices } 
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;
-  const { verb, resource, name, namespace } = form;
   return {
     form,
-    request: [verb, resource, name, namespace && `-n ${namespace}`].filter(Boolean).join(' '),
+    request: requestText(form),
     grants: await readGrants(order, form, subject),
     components: choices?.components ? (await whoCan(order, form)).filter(isComponent) : [],
     scopes: subject ? await readScopes(order, form, subject) : [],

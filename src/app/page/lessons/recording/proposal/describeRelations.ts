@@ -1,4 +1,9 @@
-import type { Application, AppService, AppWorkload } from '../../../../../protocol/application.ts';
+import type {
+  Application,
+  AppService,
+  AppShelfItem,
+  AppWorkload,
+} from '../../../../../protocol/application.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
@@ -21,17 +26,28 @@ function usage({ key, uses }: AppWorkload, object: string): string[] {
   return [translate(`proposal:uses.${how}`, { ...names, ...literals({ path }) })];
 }
 
-/** Describes where workloads get their variables, if an action has set any from a ConfigMap or Secret. */
+/** Describes how workloads get their configuration or storage, if an action has set that. */
 export function describeNewUses({ keys, changes }: Action, { namespaces }: Application): string[] {
   const sent = JSON.stringify(changes);
-  if (!/"(?:configMap|secret)(?:Key)?Ref"/.test(sent)) return [];
+  const ways = [
+    ...(/"(?:configMap|secret)(?:Key)?Ref"/.test(sent) ? ['env'] : []),
+    ...(sent.includes('"volumes"') ? ['files', 'disk'] : []),
+  ];
   const sentences = namespaces
     .flatMap(({ workloads }) => workloads)
     .filter(({ key }) => keys.includes(key))
     .flatMap((one) =>
-      one.uses.flatMap(({ object, how }) => (how === 'env' ? usage(one, object) : [])),
+      one.uses.flatMap(({ object, how }) => (ways.includes(how) ? usage(one, object) : [])),
     );
   return [...new Set(sentences)];
+}
+
+/** Describes what the names of some Services resolve to, unless they have no cluster IP. */
+export function describeRecords(keys: readonly string[], { namespaces }: Application): string[] {
+  return namespaces
+    .flatMap(({ services }) => services)
+    .filter(({ key, type }) => keys.includes(key) && type !== 'Headless' && type !== 'ExternalName')
+    .map(({ key }) => translate('proposal:record', { service: nameObjects([key]) }));
 }
 
 function isolation(workloads: readonly AppWorkload[], policy: string): string[] {
@@ -49,6 +65,17 @@ function headless({ key, type, endpoints }: AppService): string[] {
   const count = endpoints.filter(({ ready }) => ready).length;
   if (type !== 'Headless' || count === 0) return [];
   return [translate('proposal:headless', { service: nameObjects([key]), count })];
+}
+
+function nodePorts({ key, type, ports: [first] }: AppService): string[] {
+  if (type !== 'NodePort' || !first) return [];
+  return [translate('proposal:nodePort', { service: nameObjects([key]), port: first.nodePort })];
+}
+
+function claimState({ key, kind, phase, size }: AppShelfItem): string[] {
+  if (kind !== 'PersistentVolumeClaim' || !phase) return [];
+  const values = { claim: nameObjects([key]), phase, size };
+  return [translate(phase === 'Bound' ? 'proposal:claim.bound' : 'proposal:claim.unbound', values)];
 }
 
 /** Describes the autoscaler with the highest load, if any has a load. */
@@ -77,7 +104,10 @@ export function describeRelations(key: string, { namespaces, calls }: Applicatio
     ...isolation(workloads, key),
     ...namespaces
       .flatMap(({ services }) => services.filter((one) => one.key === key))
-      .flatMap(headless),
+      .flatMap((one) => [...headless(one), ...nodePorts(one)]),
+    ...namespaces
+      .flatMap(({ shelf }) => shelf.filter((one) => one.key === key))
+      .flatMap(claimState),
     ...(routes ?? []).map(({ host, path, service }) =>
       translate('proposal:route', {
         ...literals({ url: host + path || '/' }),

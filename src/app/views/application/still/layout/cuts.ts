@@ -18,6 +18,9 @@ export interface Cut {
   readonly lacksDetails?: boolean;
 }
 
+/** The numbers of workloads that a summary tries. */
+const WORKLOAD_COUNTS = [16, 10, 6, 4, 2, 1];
+
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
   states: readonly Application[],
@@ -34,6 +37,8 @@ function connectedInAll(
   }
   return found;
 }
+
+const isFailed = (pod: AppWorkload['pods'][number]): boolean => pod.class === 'failed';
 
 const PART = /^(?:ConfigMap|Secret|PersistentVolumeClaim|NetworkPolicy)\//;
 
@@ -72,14 +77,17 @@ function withoutShelf(state: Application, subject: readonly string[]): Applicati
 }
 
 /** Returns the states without system Namespaces that are not meant, and with only what the picture focuses on. */
-function widest({ states, subject, focus, namespace }: Stills): Application[] {
+function widest({ states, subject, focus, namespace, ruleRoom }: Stills): Application[] {
   const named = new Set([namespace, ...[...subject, ...focus].map(namespaceInKey)]);
   const all = states.map(({ facts }) => ({
     ...facts,
     namespaces: facts.namespaces.filter(({ name, system }) => !system || named.has(name)),
   }));
   const kept = connectedInAll(all, focus, 'all');
-  return kept.size > 0 ? all.map((state) => narrowedApplication(state, kept)) : all;
+  if (kept.size > 0) return all.map((state) => narrowedApplication(state, kept));
+  // A rule, or an object that it has refused, needs only the frame of its Namespace.
+  const isOnFrame = focus.some((key) => ruleRoom?.framed.includes(namespaceInKey(key)));
+  return isOnFrame ? all.map((state) => narrowedApplication(state, new Set(focus))) : all;
 }
 
 /** Yields ever less of the states, alike for all of them. The subject always stays. */
@@ -116,6 +124,35 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
 }
 
+/**
+ * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
+ * go last. If not even one card fits, only names remain.
+ */
+export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
+  const states = cut.states.map((state) => withoutShelf(state, subject));
+  const workloads = states.flatMap(workloadsOf);
+  const all = new Set(workloads.map(({ key }) => key));
+  const ranked = new Set([
+    ...subject.flatMap((key) => [...connectedInAll(states, [key], 'near')]),
+    ...workloads.filter(({ pods }) => pods.some(isFailed)).map(({ key }) => key),
+    ...all,
+  ]);
+  const keys = [...ranked].filter((key) => all.has(key));
+  const others = subject.filter((key) => !all.has(key) && !key.startsWith('Pod/')).slice(0, 1);
+  const narrowed = (kept: ReadonlySet<string>) => states.map((s) => narrowedApplication(s, kept));
+  const asCards = (count: number): Cut => ({
+    states: narrowed(connectedInAll(states, [...others, ...keys.slice(0, count)], 'near')),
+    brevity: { small: new Set(), tiled: new Set(subject) },
+  });
+  const asNames = (count: number): Cut => {
+    const small = new Set(keys.slice(0, count));
+    return { states: narrowed(small).map((s) => withoutPods(s, small)), brevity: { small } };
+  };
+  const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
+  const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
+  for (const form of [asCards, asNames]) for (const count of tried) yield form(count);
+}
+
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */
 export function droppedNames(whole: Application, cut: Application): string[] {
   const objectsOf = (namespaces: readonly AppNamespace[]) => [
@@ -128,7 +165,16 @@ export function droppedNames(whole: Application, cut: Application): string[] {
   const shown = new Set(cut.namespaces.map(({ name }) => name));
   const meant = whole.namespaces.filter(({ name, system }) => !system || shown.has(name));
   const keptNames = new Set(workloadsOf(cut).map(({ name }) => name));
-  const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key));
+  // The name of a workload covers its claims and its configuration.
+  const implied = new Set(
+    workloadsOf(whole)
+      .filter(({ key }) => !kept.has(key))
+      .flatMap(({ pods, uses }) => [
+        ...pods.flatMap(({ claims }) => claims),
+        ...uses.map(({ object }) => object),
+      ]),
+  );
+  const dropped = objectsOf(meant).filter(({ key }) => !kept.has(key) && !implied.has(key));
   // A name alone would seem to mean the card that is drawn.
   const nameOf = ({ key, name }: (typeof dropped)[number]): string =>
     !keptNames.has(name)

@@ -327,6 +327,16 @@ describe('when space is short', () => {
     ]);
   });
 
+  it('a changed Secret of the workload in focus stays, also below small cards', () => {
+    const KEYS = 'Secret/shop/keys';
+    const compared = {
+      states: pair(many, many, [[KEYS, 'type', 'a', 'b']]),
+      of: 'moments',
+    } as const;
+    const layout = layOut(compared, { focus: [WEB] }, 'slide');
+    expect(thingsOf(layout, 1).map(({ key }) => key)).toContain(KEYS);
+  });
+
   it('nothing is dropped while all fits', () => {
     const two = shop(many.namespaces[0]!.workloads.slice(0, 2), []);
     expect(layOut(one(two), { select: WEB }).omitted).toEqual([[]]);
@@ -358,4 +368,18 @@ describe('when space is short', () => {
       expect(layout.states[0]!.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
     },
   );
+});
+
+it.each(sweep(upTo(24), [3, 10]))('makes random application %i legible on a slide', (seed) => {
+  const application = randomApplication(seed, [2 + (seed % 12), seed % 3]);
+  const compared = { states: [{ application, problems: [] }] };
+  const stills = stillsOf(stepOf({}), { ...compared, of: 'moments' }, '');
+  const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+  const { bounds, box, states, omitted } = layOutStills(stills, around);
+  const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
+  expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+  const drawn = thingsOf({ states }, 0).map(({ id }) => id.replace('#standIn', ''));
+  const own = stills.states[0]!.facts.namespaces.filter(({ system }) => !system);
+  for (const { key, name } of own.flatMap(({ workloads }) => workloads))
+    expect(drawn.includes(key) || omitted[0]!.some((one) => one.endsWith(name)), key).toBe(true);
 });
