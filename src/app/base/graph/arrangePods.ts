@@ -45,8 +45,8 @@ const TWO_LINES = 36;
 const CARD_MAX_W = 216;
 const CHIP_W = 34;
 const HALF_LEAST_W = 88;
-/** A narrower tank has no cards. */
-const CARD_LEAST_W = 150;
+/** A narrower tank has no cards. The Pods of a lost node have a longer status. */
+const CARD_LEAST_W = { usual: 150, lost: 195 };
 
 /** Sizes of Pods that are well and of those in trouble, in the order in which they are tried. */
 const SIZES: readonly (readonly [well: PodSize, troubled: PodSize])[] = [
@@ -114,7 +114,7 @@ export function arrangePods(pods: readonly ArrangedPod[], tank: Tank): Arrangeme
       (`${a.namespace}/${a.name}` < `${b.namespace}/${b.name}` ? -1 : 1),
   );
   for (const [well, troubled] of SIZES) {
-    if (well === 'card' && tank.w < CARD_LEAST_W) continue;
+    if (well === 'card' && tank.w < CARD_LEAST_W[tank.lost ? 'lost' : 'usual']) continue;
     if (troubled !== 'chip' && tank.w < 2 * CHIP_W) continue;
     const slots = sorted.map((p) => slotOf(p, isTroubled(p) ? troubled : well, tank));
     if (countFitting(slots, tank) < slots.length) continue;

@@ -67,6 +67,8 @@ export interface Room {
   readonly folded?: boolean;
   /** Many workers are not packed as tiles or bars. */
   readonly fullTanks?: boolean;
+  /** A still picture chooses its form at any width: the wide one, slim tanks without a gutter, or tiles. */
+  readonly form?: 'wide' | 'abreast' | 'tiles';
   /** Only what the API shows is drawn. With `allPods` the requests of all Pods are known. */
   readonly apiOnly?: { readonly allPods: boolean } | undefined;
 }
@@ -166,7 +168,7 @@ function placeWorkers(g: Grid, level: Level, top: number): Place[] {
   return g.rows.flatMap((workers, row) => {
     // Several rows keep their columns.
     const sizes = workers.map((m) => (tiles || hasRows ? 0 : (m.cpuCells ?? 0)));
-    const widths = tankWidths(sizes, w, compact ? CARD_LEAST : FULL_PRINT_LEAST_W);
+    const widths = tankWidths(sizes, w, compact ? Math.min(w, CARD_LEAST) : FULL_PRINT_LEAST_W);
     let shift = 0;
     return workers.map((m, i) => {
       const x = xOf(i) + shift;
@@ -271,9 +273,10 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     machines.filter((m) => !m.controlPlane),
   ];
   const tiles = level !== 'card';
-  const packing = tiles
-    ? undefined
-    : packingFor(ws.length, room.width < NARROW_BELOW, room.fullTanks);
+  const abreast = room.form === 'abreast';
+  const narrow = room.form ? abreast : room.width < NARROW_BELOW;
+  const usual = tiles || abreast ? undefined : packingFor(ws.length, narrow, room.fullTanks);
+  const packing = usual ?? (room.form === 'tiles' ? room.form : undefined);
   const g = gridFor({
     ...room,
     masters: ms.length,
@@ -282,6 +285,8 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
     tiles,
     guests,
     folded,
+    narrow,
+    abreast,
     details,
   });
   const { across, down } = g;
@@ -299,7 +304,7 @@ export function layout(machines: readonly MachineInput[], level: Level, room = L
   const last = workers.at(-1);
   const lower = band(lowerY, last ? last.y + last.h + belowWorkers(g) - lowerY : 0);
   const dataY = lower.y + lower.h + (last ? down.toData : 20);
-  const kubectl = clientOn(g, apiY, 46, 34);
+  const kubectl = clientOn(g, apiY, abreast && ms.length === 1 ? 8 : 46, 34);
   return {
     level,
     details,

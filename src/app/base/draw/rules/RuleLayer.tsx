@@ -189,7 +189,11 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the lists follow from these
   }, [rules, ground, selected, unfolded, hasNoDock, onPlaced]);
   return (
-    <div ref={layer} className="rule-layer" style={{ fontSize: RULE_TEXT }}>
+    <div
+      ref={layer}
+      className="rule-layer"
+      style={{ fontSize: `max(${RULE_TEXT}px, var(--least-type, 0px))` }}
+    >
       {children}
       {drawn.map((laid) => (
         <Item key={keyOf(laid)} laid={laid} spot={spots.get(keyOf(laid))} {...choice} />

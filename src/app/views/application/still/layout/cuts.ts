@@ -18,6 +18,9 @@ export interface Cut {
   readonly lacksDetails?: boolean;
 }
 
+/** The numbers of workloads that a summary tries. */
+const WORKLOAD_COUNTS = [16, 10, 6, 4, 2, 1];
+
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
   states: readonly Application[],
@@ -34,6 +37,8 @@ function connectedInAll(
   }
   return found;
 }
+
+const isFailed = (pod: AppWorkload['pods'][number]): boolean => pod.class === 'failed';
 
 const PART = /^(?:ConfigMap|Secret|PersistentVolumeClaim|NetworkPolicy)\//;
 
@@ -117,6 +122,35 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));
   yield { states: least };
   yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
+}
+
+/**
+ * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
+ * go last. If not even one card fits, only names remain.
+ */
+export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
+  const states = cut.states.map((state) => withoutShelf(state, subject));
+  const workloads = states.flatMap(workloadsOf);
+  const all = new Set(workloads.map(({ key }) => key));
+  const ranked = new Set([
+    ...subject.flatMap((key) => [...connectedInAll(states, [key], 'near')]),
+    ...workloads.filter(({ pods }) => pods.some(isFailed)).map(({ key }) => key),
+    ...all,
+  ]);
+  const keys = [...ranked].filter((key) => all.has(key));
+  const others = subject.filter((key) => !all.has(key) && !key.startsWith('Pod/')).slice(0, 1);
+  const narrowed = (kept: ReadonlySet<string>) => states.map((s) => narrowedApplication(s, kept));
+  const asCards = (count: number): Cut => ({
+    states: narrowed(connectedInAll(states, [...others, ...keys.slice(0, count)], 'near')),
+    brevity: { small: new Set(), tiled: new Set(subject) },
+  });
+  const asNames = (count: number): Cut => {
+    const small = new Set(keys.slice(0, count));
+    return { states: narrowed(small).map((s) => withoutPods(s, small)), brevity: { small } };
+  };
+  const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
+  const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
+  for (const form of [asCards, asNames]) for (const count of tried) yield form(count);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

@@ -4,7 +4,7 @@ import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { openCount } from '../../rules/diagramRules.ts';
-import { type Cut, cutsOf, droppedNames } from './cuts.ts';
+import { type Cut, cutsOf, droppedNames, summariesOf } from './cuts.ts';
 import { type Extent, extentOf } from './extentOf.ts';
 import { StateDrawer } from './StateDrawer.ts';
 import type { Stills } from './Stills.ts';
@@ -25,6 +25,10 @@ const BESIDE_ROOM = 70;
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
 const WORTH = { full: 1, flat: 0.88, small: 0.6 };
+/** A legible drawing is vague if small cards hide what its subject is about. */
+const CLARITY = { illegible: 0, vague: 1, clear: 2 } as const;
+/** A subject with more workloads is shown better by small cards than by some of its full ones. */
+const FULL_CARDS_MAX = 3;
 /** Below this share of the legible scale, what full cards say more cannot be read. */
 const ILLEGIBLE_BELOW = 0.6;
 /** A drawing gains nothing by growing beyond this multiple of the legible scale. */
@@ -53,6 +57,8 @@ interface Candidate {
   readonly worth: number;
   /** It is legible, and has no small cards. */
   readonly suffices: boolean;
+  /** Where no more room can be had, being legible counts for more than its form. */
+  readonly clarity: (typeof CLARITY)[keyof typeof CLARITY];
 }
 
 /** Returns the scale of a drawing with its callouts beside or below it, and the area that they then have. */
@@ -76,24 +82,33 @@ function formOf(frames: readonly Placed[]): keyof typeof WORTH {
 const calloutsOf = ({ states }: Stills): number =>
   Math.min(2, Math.max(...states.map(({ findings, rules }) => openCount(rules, findings))));
 
+function needsFullCards(stills: Stills): boolean {
+  const { subject, states } = stills;
+  const own = workloadsOf(states.at(-1)!.facts).filter(({ key }) => subject.includes(key));
+  return subject.length > 0 && (own.length <= FULL_CARDS_MAX || calloutsOf(stills) > 0);
+}
+
 /** One step of dropping, with its layouts. */
 class Attempt {
   readonly #stills: Stills;
   readonly #cut: Cut;
   readonly #drawer: StateDrawer;
   readonly #legible: number;
+  readonly #maySummarize: boolean;
   readonly #omitted: StillLayout['omitted'];
   readonly #box: Size;
   #states: StillLayout['states'] | undefined;
   best!: Candidate;
 
-  constructor(stills: Stills, cut: Cut, { box, place, wording }: Surroundings) {
+  constructor(stills: Stills, cut: Cut, around: Surroundings) {
+    const { box, place, wording, margin = 1, maySummarize = false } = around;
     const { states, lacksDetails } = cut;
     const stacked = box.width < STACKED_BELOW && box.height > box.width / 1.5;
     this.#stills = stills;
     this.#cut = cut;
     this.#drawer = new StateDrawer(stills, cut, { ...wording, stacked });
-    this.#legible = place.leastText / SMALLEST_TEXT;
+    this.#legible = (margin * place.leastText) / SMALLEST_TEXT;
+    this.#maySummarize = maySummarize;
     this.#omitted = states.map((state, i) => droppedNames(stills.states[i]!.facts, state));
     const hasNote = lacksDetails === true || this.#omitted.some((names) => names.length > 0);
     this.#box = { ...box, height: box.height - (hasNote ? NOTE_LINE * place.leastText : 0) };
@@ -106,6 +121,19 @@ class Attempt {
   /** Returns whether all states are legible, with their wires. */
   suffices(): boolean {
     return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
+  }
+
+  /** Judges a legible sketch again with its wires and all states, which can take more room. */
+  verify(): this {
+    if (this.best.clarity > CLARITY.illegible)
+      this.best = this.#judge(this.best.room, this.#drawn());
+    return this;
+  }
+
+  /** Returns whether it is worth dropping more than another does. */
+  isBetterThan({ best }: Attempt): boolean {
+    const { clarity, worth } = this.best;
+    return (clarity - best.clarity || worth - GAIN_MIN * best.worth) > 0;
   }
 
   #drawn(): readonly (readonly Placed[])[] {
@@ -126,7 +154,10 @@ class Attempt {
     const form = formOf(states.flat());
     const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
     const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
-    return { room, worth, suffices: share >= 1 && form !== 'small' };
+    const suffices = share >= 1 && form !== 'small';
+    const legible = suffices || !needsFullCards(this.#stills) ? CLARITY.clear : CLARITY.vague;
+    const clarity = share >= 1 && this.#maySummarize ? legible : CLARITY.illegible;
+    return { room, worth, suffices, clarity };
   }
 
   /** Tries the rooms of some widths, and keeps the best. */
@@ -149,27 +180,40 @@ class Attempt {
 }
 
 const byMerit = (a: Candidate, b: Candidate): number =>
-  Number(b.suffices) - Number(a.suffices) || b.worth - a.worth;
+  Number(b.suffices) - Number(a.suffices) || b.clarity - a.clarity || b.worth - a.worth;
 
 /** Where a still diagram is drawn. */
 interface Surroundings {
   readonly box: Size;
   readonly place: Place;
   readonly wording: Wording;
+  /** The factor by which it must be more than legible, because its callouts are larger than usual. */
+  readonly margin?: number;
+  /** Its host cannot give it more room, so it may leave out a part of its subject. */
+  readonly maySummarize?: boolean;
 }
 
 /** Lays all states out alike, and drops what is unrelated to their subject until the text is legible. */
 export function layOutStills(stills: Stills, around: Surroundings): StillLayout {
   let chosen: Attempt | undefined;
-  let last = '';
+  let [last, least] = ['', { states: [] } as Cut];
   for (const cut of cutsOf(stills)) {
+    least = cut;
     // A step may find nothing to drop.
     const content = cut.brevity ? '' : JSON.stringify(cut.states);
     if (content !== '' && content === last) continue;
     last = content || last;
     const attempt = new Attempt(stills, cut, around);
     if (attempt.suffices()) return attempt.layout();
-    if (!chosen || attempt.best.worth > GAIN_MIN * chosen.best.worth) chosen = attempt;
+    if (!chosen || attempt.isBetterThan(chosen)) chosen = attempt;
   }
-  return chosen!.searchAll().layout();
+  chosen = chosen!.searchAll();
+  if (!around.maySummarize) return chosen.layout();
+  chosen.verify();
+  for (const cut of summariesOf(stills, least)) {
+    if (chosen.best.clarity === CLARITY.clear) break;
+    const attempt = new Attempt(stills, cut, around).verify();
+    if (attempt.isBetterThan(chosen)) chosen = attempt;
+  }
+  return chosen.layout();
 }

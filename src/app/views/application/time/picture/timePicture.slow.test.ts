@@ -157,13 +157,28 @@ describe.each(NAMES)('%s', (name) => {
     }
   });
 
-  it('fills the width of a slide, even if it has to shrink', () => {
-    const { width, scale } = layOut({
-      ...inputs[name],
-      medium: 'slide',
-      size: { width: 1300, height: 400 },
-    });
-    expect(width * scale).toBeCloseTo(1300, -1);
+  it.each([
+    [1184, 400],
+    [720, 400],
+    [1184, 260],
+  ])('says less on a slide of %i × %i, and keeps its type and its Pods', (width, height) => {
+    const input = { ...inputs[name], medium: 'slide', size: { width, height } } as const;
+    const layout = layOut({ ...input, choice: { closeUp: 'closed' } });
+    expect(layout.scale).toBe(1);
+    expect(layout.height).toBeLessThanOrEqual(height);
+    expect(faultsOf(layout, 20)).toEqual([]);
+    expect(new Set(layout.panels[0]!.rows.flatMap(({ row }) => row.pods))).toEqual(
+      new Set(input.recording.pods),
+    );
+  });
+
+  it('keeps its main note on a whole slide, and the type of its close-up', () => {
+    const input = { ...inputs[name], medium: 'slide', size: { width: 1184, height: 400 } } as const;
+    const { numbered } = layOut({ ...input, choice: { closeUp: 'closed' } });
+    expect(numbered.map(({ kind }) => kind)).toEqual(
+      expect.arrayContaining(input.explanation.ranking.slice(0, 1)),
+    );
+    expect(layOut(input).scale).toBe(1);
   });
 
   it('counts every failed request', () => {
@@ -416,7 +431,8 @@ describe('two runs', () => {
     const { height, scale, panels } = layOutPair(
       pairOf(FIX, { medium: 'slide', size: { width: 1184, height: 370 } }),
     );
-    expect(Math.floor(height * scale)).toBeLessThanOrEqual(370);
+    expect(scale).toBe(1);
+    expect(height).toBeLessThanOrEqual(370);
     for (const { notes, axis } of panels) expect(notes[0]!.target).not.toBe(axis);
   });
 
