@@ -95,6 +95,9 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   expect(await hashOf(page)).toBe(beforeUndo);
   await terminal.enter('kubectl expose deploy web --port=80');
   await expect(terminal.region).toContainText('web exposed');
+  // After the Undo below, this is the last action. A slide about the Service would get the diagram.
+  await terminal.enter('kubectl annotate deploy web team=shop');
+  await expect(terminal.region).toContainText('web annotated');
 
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
@@ -134,6 +137,7 @@ test('a lecture that was recorded and revised shows the same states in a new pro
 
   await byId(page, 'button/undo').click();
   await expect(cluster.node('worker-4')).toHaveCount(0);
+  await page.locator('#tab-cluster').click();
   slides.push(await addSlide(page, 5));
   await page.getByRole('tab', { name: 'Application' }).click();
   slides.push(await addSlide(page, 6));
