@@ -29,6 +29,7 @@ it.each([
   ['a selected node', [{ select: 'Node/worker-1' }], true],
   ['the Access panel', [{ panel: 'access' }], true],
   ['a task that may be written from scratch', [{}], false],
+  ['a selection with a line of the editor', [{ select: 'Pod/default/web', line: 3 }], false],
   ['a selection after a file', [{ open: 'web' }, { select: 'Pod/default/web' }], false],
 ])('the empty editor is folded for %s', (_, tasks, isFolded) => {
   expect(isClicked({ tasks } as unknown as Lesson, tasks.length - 1)).toBe(isFolded);

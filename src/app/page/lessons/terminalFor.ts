@@ -19,5 +19,5 @@ export function terminalFor({ tasks, causes }: Lesson, index: number): 'none' | 
 /** Returns whether a task is done in the inspector or in a panel, while the editor has had no file yet. */
 export function isClicked({ tasks }: Lesson, index: number): boolean {
   const past = tasks.slice(0, index + 1);
-  return past.some((t) => t.select ?? t.panel) && !past.some((t) => t.open);
+  return past.some((t) => t.select ?? t.panel) && !past.some((t) => t.open ?? t.line);
 }
