@@ -99,10 +99,15 @@ function contentFields(slide: RecordedSlide): object {
 
 /** Returns a slide's step as it is written in a file. */
 export function stepOf(slide: RecordedSlide, actions: readonly object[] = []) {
+  // The picture hides the rules of earlier subjects, and the teacher hides callouts.
+  const hide = hasMoment(slide)
+    ? [slide.picture['hide'] ?? [], slide.evidence?.fields.hide ?? []].flat()
+    : [];
   return {
     id: slide.id,
     ...contentFields(slide),
     ...(hasMoment(slide) && slide.evidence?.fields),
+    ...(hide.length > 0 && { hide }),
     ...optional('notes', slide.notes),
     ...(actions.length > 0 && { do: actions }),
     ...(hasMoment(slide) && { at: formatInstants([{ at: slide.at }]) }),

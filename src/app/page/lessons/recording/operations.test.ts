@@ -188,3 +188,13 @@ it('has a proposed text in both languages, also after its file is read, until th
   expect(textOf(fromFile(recording)!)).toEqual(translations);
   expect(textOf(withChange(recording, 'slide-1', { text: 'Mine' }))).toBe('**title 1** Mine');
 });
+
+it('keeps earlier rules hidden when the teacher hides a callout', () => {
+  const picture = { kind: 'tour', view: 'application', hide: ['taint'] };
+  const evidence = { fields: { hide: ['Pod/default/web'] }, callouts: [] };
+  const recording = withChange(FOUR, 'slide-1', { picture, evidence });
+  for (const one of [recording, fromFile(recording)!])
+    expect(lectureOf(one).chapters[0]!.steps[0]).toMatchObject({
+      hide: ['taint', 'Pod/default/web'],
+    });
+});
