@@ -14,6 +14,7 @@ import { describeRuling, describeStanding } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
+import { workloadIn } from './readDetails.ts';
 import { lookedUp } from './relatedKeys.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
@@ -63,8 +64,10 @@ export function describeResult(action: Action, details: Details): string {
     describeNamespace(effects),
   ];
   const services = what === 'exec' ? lookedUp(action, details) : [];
-  if (services.length > 0)
-    return describeObjects(services, details, describeRecords(services, details.application));
+  // An egress policy may have kept the lookup from reaching the DNS server.
+  const isIsolated = workloadIn(details.application, keys[0] ?? '')?.egress !== undefined;
+  const records = isIsolated ? [] : describeRecords(services, details.application);
+  if (services.length > 0) return describeObjects(services, details, records);
   // The workload of a deleted Pod tells more than the Pod's absence.
   const owners = keys.map((key) => {
     const { workload = key } = effects.deleted.find((one) => one.key === key) ?? {};

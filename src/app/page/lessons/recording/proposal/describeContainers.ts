@@ -25,10 +25,12 @@ export function describeContainers(key: string, { pods }: Details): string {
     pod.status?.initContainerStatuses?.some(
       (one) => one.name === name && one.state?.terminated?.exitCode === 0,
     );
-  const unfinished = inits.find(({ name, restartPolicy }) => !restartPolicy && !isFinished(name));
+  const unfinished = inits.find(
+    ({ name, restartPolicy }) => restartPolicy !== 'Always' && !isFinished(name),
+  );
   const { name, restartPolicy } = unfinished ?? inits.at(-1)!;
   const hasStarted = pod.status?.containerStatuses?.some(({ state }) => !state?.waiting);
   const state = hasStarted ? 'initialized' : 'initializing';
   const values = literals({ name, main: main?.name });
-  return translate(`proposal:containers.${restartPolicy ? 'sidecar' : state}`, values);
+  return translate(`proposal:containers.${restartPolicy === 'Always' ? 'sidecar' : state}`, values);
 }

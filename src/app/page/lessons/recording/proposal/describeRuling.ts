@@ -102,7 +102,7 @@ function taint({ subject, required: { nodes } }: RulingOf<'taint'>): string {
 /** Words the scheduler's message, if it names a rule about where other Pods are. */
 function schedulerReason(message: string): string {
   if (message.includes('anti-affinity')) return translate('proposal:unplaced.antiAffinity');
-  if (message.includes('pod affinity')) return translate('proposal:unplaced.affinity');
+  if (message.includes('pod affinity rules')) return translate('proposal:unplaced.affinity');
   return message.includes('topology spread') ? translate('proposal:unplaced.spread') : '';
 }
 

@@ -1,3 +1,4 @@
+import i18next from 'i18next';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../../testing/Teacher.ts';
 import { showClaim } from '../../../../base/stores/sceneStore.ts';
@@ -43,6 +44,27 @@ it('takes the caption of what the teacher has opened', async () => {
   expect(await teacher.slide(MAP)).toBe('The cluster and its nodes |\n클러스터와 노드 |');
   showClaim({ owner: 'problem', beat: 0, note: { text: '**`web` has no Pods.** Fix **this**.' } });
   expect(await teacher.slide()).toContain('web has no Pods. | Fix this.');
+});
+
+it('does not translate a caption whose texts are loaded only in the language of the page', async () => {
+  const teacher = Teacher.start();
+  i18next.addResourceBundle('en', 'overTime', { caption: 'It restarted twice.' });
+  const beat = { name: 'overTime:name', caption: 'overTime:caption', params: {}, ms: 0 } as const;
+  showClaim({
+    owner: 'time',
+    scene: { kind: 'time', beats: [beat] },
+    beat: 0,
+  });
+  const { text, translations } = await teacher.propose(DIAGRAM);
+  expect([text, translations]).toEqual(['It restarted twice.', undefined]);
+});
+
+it('does not say that a suspended CronJob creates Jobs', async () => {
+  const teacher = Teacher.start();
+  await teacher.type(`kubectl create cronjob tick --image=busybox --schedule='0 3 * * *'`, 1);
+  expect(await teacher.slide()).toContain('CronJob tick creates a Job on the schedule');
+  await teacher.type(`kubectl patch cronjob tick -p '{"spec":{"suspend":true}}'`, 1);
+  expect(await teacher.slide()).toContain('CronJob tick is suspended, so it creates no new Jobs.');
 });
 
 it('agrees with its title while a change or a view is unfinished', async () => {

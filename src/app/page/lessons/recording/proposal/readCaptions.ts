@@ -52,9 +52,11 @@ export function readCaptions({ stop, hop }: MomentSlide['picture']): () => Capti
   const isChosen = hop && hop !== 'failure' && !playback.playing;
   const drawn = isChosen ? captionHop(playback) : undefined;
   const resting = useRestingCaption.getState();
+  const word = () => (beat ? translate(beat.caption, literals(beat.params)) : (note?.text ?? ''));
+  // The texts of other pictures are loaded only in the page's language.
+  const untranslated = owner === 'request' || owner === 'rollout' ? undefined : word();
   return () => {
-    const caption = beat ? translate(beat.caption, literals(beat.params)) : (note?.text ?? '');
-    const claimed = isIdle ? '' : caption;
+    const claimed = isIdle ? '' : (untranslated ?? word());
     return {
       opened: isBackground ? '' : claimed,
       background: isBackground ? claimed : '',

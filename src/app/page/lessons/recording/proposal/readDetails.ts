@@ -1,3 +1,4 @@
+import type { CronJob } from '../../../../../engine/api/batch/cronjob/fields.ts';
 import type { Job } from '../../../../../engine/api/batch/job/fields.ts';
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
 import type { ObjectMeta } from '../../../../../engine/api/meta/ObjectMeta.ts';
@@ -15,6 +16,7 @@ export interface Details {
   readonly problems: readonly Finding[];
   readonly pods: ReadonlyMap<string, Pod>;
   readonly jobs: ReadonlyMap<string, Job>;
+  readonly cronJobs: ReadonlyMap<string, CronJob>;
   readonly nodes: ReadonlyMap<string, { readonly metadata?: ObjectMeta }>;
 }
 
@@ -33,15 +35,16 @@ export async function readDetails(
   order: SendOrder,
   problems: readonly Finding[],
 ): Promise<Details> {
-  const [{ facts }, { standing }, pods, jobs, nodes] = await Promise.all([
+  const [{ facts }, { standing }, pods, jobs, cronJobs, nodes] = await Promise.all([
     order({ ask: 'application', open: [], known: 0 }),
     order({ ask: 'rulesInForce' }),
     readKind<Pod>('Pod', order),
     readKind<Job>('Job', order),
+    readKind<CronJob>('CronJob', order),
     readKind<{ metadata?: ObjectMeta }>('Node', order),
   ]);
   const application = facts ?? { namespaces: [], calls: [] };
-  return { application, standing, problems, pods, jobs, nodes };
+  return { application, standing, problems, pods, jobs, cronJobs, nodes };
 }
 
 /** Returns the workload that has a key, or that has a Pod with it. */
