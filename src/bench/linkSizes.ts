@@ -17,10 +17,11 @@ export const LINK_BUDGETS = {
   scene: 48,
 };
 
-/** An entry of Vite's manifest. `imports` has the keys of other entries. */
+/** An entry of Vite's manifest. Its imports are the keys of other entries. */
 interface Chunk {
   readonly file: string;
   readonly imports?: readonly string[];
+  readonly dynamicImports?: readonly string[];
   readonly css?: readonly string[];
 }
 
@@ -65,6 +66,8 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     ...common,
     ...sources(/openLectureLink/, /LectureView/, /\/(lecture|notes|keys|presenter)\.ko/),
   ];
+  const withDrawing = (definition: string): number =>
+    added([definition, ...(manifest[definition]!.dynamicImports ?? [])], lecture);
   return {
     frame: sizeOf([
       'index.html',
@@ -80,6 +83,9 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     course: largest(/^virtual:courses\//, lesson),
     shell: added(sources(/pageShell/, /runLine/), lesson),
     lecture: added(lecture),
-    scene: largest(/views\/scenes\/.*Scene\.tsx$/, lecture),
+    scene: Math.max(
+      largest(/views\/scenes\/.*Scene\.tsx$/, lecture),
+      ...sources(/views\/scenes\/.*\/definition\.ts$/).map(withDrawing),
+    ),
   };
 }
