@@ -3,7 +3,7 @@ import { use, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { OnCramped, PicturePlace } from '../../../base/draw/useFit.ts';
-import { useRetries } from '../../../base/draw/useRetries.ts';
+import { useCrampedTries } from '../../../base/draw/useCrampedTries.ts';
 import { boundsOf, type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
@@ -169,7 +169,7 @@ export function StillDrawing({ stills, shown, hasRequest }: Props & { hasRequest
     () => ({ box: { width, height }, place, wording, maySummarize }),
     [width, height, place, wording, maySummarize],
   );
-  const [tries, retry] = useRetries(
+  const [tries, retry] = useCrampedTries(
     [stills, around],
     hasRequest || (host && place.scrolls) ? 0 : MARGINS.length - 1,
   );

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { LectureStep } from '../../../../../lessons/lecture/Lecture.ts';
 import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import { OnCramped } from '../../../../base/draw/useFit.ts';
-import { useRetries } from '../../../../base/draw/useRetries.ts';
+import { useCrampedTries } from '../../../../base/draw/useCrampedTries.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
@@ -51,7 +51,7 @@ export function PictureWithEvidence({
   children,
 }: Props) {
   const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
-  const [tries, retry] = useRetries([cards, width, height], cards.length > 0 ? TRIES.last : 0);
+  const [tries, retry] = useCrampedTries([cards, width, height], cards.length > 0 ? TRIES.last : 0);
   const { inner, own, layout } = useMemo(() => {
     const box = { width, height };
     const shown = tries >= TRIES.brief ? briefCards(cards) : giveWay(cards, box, wanted, isUpright);

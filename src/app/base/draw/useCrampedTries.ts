@@ -4,7 +4,7 @@ import { useState } from 'react';
  * Counts how often a picture has been cramped since its inputs changed. Returns that number, and
  * below `most` a function for `OnCramped`.
  */
-export function useRetries(
+export function useCrampedTries(
   inputs: readonly unknown[],
   most: number,
 ): readonly [tries: number, retry: (() => void) | undefined] {
