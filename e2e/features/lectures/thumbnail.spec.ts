@@ -22,7 +22,13 @@ async function sharesOf(image: HTMLImageElement, variables: readonly string[]) {
 
 test('a thumbnail has the styles and the theme of the page', async ({ page }) => {
   await page.goto('/?lang=en&seed=1&details=0&theme=dark');
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await page.evaluate(async () => {
+    const { kubarium } = window;
+    await kubarium.ready;
+    await kubarium.pause();
+    await kubarium.kubectl('create deployment web --image=nginx');
+    await kubarium.advance('30s');
+  });
   await page.locator('[data-id="button/add-slide"]').click();
   const image = page.locator('.recorded-picture > img');
   const [ground, line] = await image.evaluate(sharesOf, ['--canvas', '--api']);
