@@ -66,17 +66,20 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
   const pods = useCluster((s) => s.pods);
   const marks = usePodMarks();
   useLayoutEffect(() => {
-    // oxlint-disable-next-line react/set-state-in-effect -- it measures what is drawn
-    if (probe) setMeasured(measure(probe, layout));
+    if (!probe) return undefined;
+    const take = (): void => setMeasured(measure(probe, layout));
+    take();
+    // The live map moves its nodes to a new layout only after this render.
+    const frame = isPinned ? 0 : requestAnimationFrame(take);
+    return () => cancelAnimationFrame(frame);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
-  }, [probe, layout, pods, marks]);
+  }, [probe, layout, pods, marks, isPinned]);
   const rules = useMemo(() => {
     const tile = measured?.pods.get(podOf(ruling) ?? '');
     const how = isPinned ? undefined : showHow(ruling);
     return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
-      const holder = layout.places.get(parseKey(node).name);
-      const anchor = tile ?? holder;
+      const anchor = tile ?? layout.places.get(parseKey(node).name);
       // Every node lacks room, and the one that lacks the least shows that best.
       const isShown = ruling.rule !== 'room' || rule.place === ruling.place;
       if (!anchor || !isShown) return [];
@@ -85,7 +88,6 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
       return {
         rule,
         anchor,
-        holder,
         widthMax,
         edge: tile ? 'side' : 'inside',
         isOpen: true,
