@@ -108,6 +108,20 @@ function partTitles(closeUp: Panel, { pods, services }: TimeInput['recording']):
   return [say('closeUp.share', counts), say('closeUp.share.short', counts), part];
 }
 
+/** Returns the first of a close-up's titles that fits beside its button, or else the plain one. */
+function titleBeside(
+  toggle: Label,
+  y: number,
+  titles: readonly string[],
+  measures: Measures,
+): Label {
+  const { type, margin } = measures;
+  const titleOf = (text: string) =>
+    labelAt(text, [margin, y], { size: type + 2, font: 'bold', tone: 'ink-1' });
+  const fits = ({ x, w }: Label): boolean => x + w <= toggle.x - type;
+  return titles.map(titleOf).find(fits) ?? titleOf(say('closeUp'));
+}
+
 function layOutPanels(
   input: TimeInput,
   contents: readonly Panel[],
@@ -151,11 +165,8 @@ function layOutPanels(
     const top = height + (overview ? Math.round(measures.ease * type) : 0);
     const y = top + EDGE + type;
     toggle = toggleAt(closingText(input), y, measures);
-    const titleOf = (text: string) =>
-      labelAt(text, [margin, y], { size: type + 2, font: 'bold', tone: 'ink-1' });
-    const end = toggle.x - type;
     const titles = overview ? [] : partTitles(closeUp, input.recording);
-    const title = titles.map(titleOf).find(({ x, w }) => x + w <= end) ?? titleOf(say('closeUp'));
+    const title = titleBeside(toggle, y, titles, measures);
     const ceiling = [
       ceilingAt(top + EDGE, measures),
       ...[title, toggle].map(({ x, w }) => rectAt(x, y, w, type)),
