@@ -57,7 +57,6 @@ export function TimeBody(
   useEffect(() => {
     return () => onAnnounce('');
   }, [onAnnounce]);
-  const [unplaced, setUnplaced] = useState<readonly number[]>([]);
   const editing = can('change') && !isProjected && { onNote: showNote };
   if (settings.table)
     return (
@@ -80,10 +79,8 @@ export function TimeBody(
           choice={choice}
           isGrowing={isRunning && !isOnSlide}
           onChoice={choose}
-          onUnplaced={setUnplaced}
         />
       )}
-      <NoteList notes={notes} only={unplaced} {...editing} />
       <ScrollCue room={room} />
     </div>
   );

@@ -1,5 +1,5 @@
-import { useEffect, useEffectEvent } from 'react';
 import { useTranslation } from 'react-i18next';
+import { NoteList } from '../NoteList.tsx';
 import { TimeCanvas } from './TimeCanvas.tsx';
 import type { TimePictureProps } from './TimePictureProps.ts';
 import { useLayout } from './useLayout.ts';
@@ -14,10 +14,10 @@ function MeasuredPicture(props: TimePictureProps) {
   const { onNote, onChoice, onAnnounce } = props;
   const { i18n } = useTranslation('timePicture');
   const layout = useLayout(props, i18n.language);
-  const reportUnplaced = useEffectEvent(props.onUnplaced);
-  const unplaced = layout.unplaced.join();
-  useEffect(() => {
-    reportUnplaced(unplaced === '' ? [] : unplaced.split(',').map(Number));
-  }, [unplaced]);
-  return <TimeCanvas inputs={[props]} main={0} {...{ layout, onNote, onChoice, onAnnounce }} />;
+  return (
+    <>
+      <TimeCanvas inputs={[props]} main={0} {...{ layout, onNote, onChoice, onAnnounce }} />
+      <NoteList notes={layout.numbered} only={layout.unplaced} onNote={onNote} />
+    </>
+  );
 }

@@ -39,8 +39,6 @@ export interface TimePictureProps extends TimeInput {
   readonly onChoice: (choice: TimeChoice) => void;
   /** Gets the event that the reader has moved to, as a sentence for the caption, and '' afterward. */
   readonly onAnnounce: (sentence: string) => void;
-  /** Gets the numbers of the notes whose text is not in the picture, whenever they change. */
-  readonly onUnplaced: (numbers: readonly number[]) => void;
   /** The reader has clicked a note. */
   readonly onNote?: (note: TimeNote) => void;
 }
