@@ -78,7 +78,8 @@ export async function photographMoment(
   const take = async (): Promise<Element[]> => {
     const picture = await pointing;
     const canHide = hasCallouts(picture) && useProblems.getState().length > 0;
-    const pictures = canHide ? [picture, { ...picture, hide: ['all'] }] : [picture];
+    const bare = { ...picture, hide: [picture['hide'] ?? [], 'all'].flat() };
+    const pictures = canHide ? [picture, bare] : [picture];
     return Promise.all(pictures.map((one) => photographPage({ at, picture: one }, signal)));
   };
   // A picture may still be waiting for its code or for the worker.

@@ -16,6 +16,8 @@ interface Question {
   /** `User/jane`, `ServiceAccount/default/ci` */
   readonly subject: string;
   readonly access: AccessForm;
+  /** The request has succeeded, or the action has granted it. */
+  readonly isAllowed?: boolean;
 }
 
 /** A permission, with what grants it. */
@@ -75,7 +77,7 @@ function impersonated(command: ClusterCommand | undefined): Question | undefined
     namespace,
     name,
   };
-  return { subject: keyOfUser(user), access };
+  return { subject: keyOfUser(user), access, isAllowed: !spec?.resourceAttributes };
 }
 
 /** Returns the first permission of a role that an action has bound, or has changed while it is bound. */
@@ -101,7 +103,8 @@ async function granted({ keys }: Action, order: SendOrder): Promise<Question | u
     words.includes(usual) || words.includes('*') ? usual : (words[0] ?? usual);
   const access = { verb: first(verbs, 'list'), resource: first(resources, 'pods'), name };
   const namespace = binding.metadata?.namespace ?? '';
-  return { subject: subjectKey(binding.subjects![0]!), access: { ...access, namespace } };
+  const subject = subjectKey(binding.subjects![0]!);
+  return { subject, access: { ...access, namespace }, isAllowed: rule !== undefined };
 }
 
 /** A new ServiceAccount is shown with what it may do, which is usually nothing. */
@@ -127,8 +130,9 @@ export async function readAccessAnswer(
       (hasWorkload ? undefined : await granted(action, order)));
   if (!question) return undefined;
   const [grant] = await readGrants(order, question.access, question.subject);
-  // The refused request may have been for an API group that the message's resource does not tell.
-  return grant && rejection ? undefined : { ...question, grant };
+  // A resource's name does not tell its API group, so the answer could contradict what happened.
+  const isContradicted = grant ? rejection : question.isAllowed;
+  return isContradicted ? undefined : { ...question, grant };
 }
 
 /** Says whether a subject has a permission, and why. */
