@@ -69,6 +69,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     'kubectl get pod missing',
   );
   await expect(terminal.region).toContainText('NotFound');
+  // Unless the teacher chooses the map, the slide gets the Deployment with what it owns.
+  await page.locator('#tab-cluster').click();
   const slides = [await addSlide(page, 1)];
   expect(slides[0]!.pods).toHaveLength(4);
 

@@ -29,6 +29,8 @@ test('a thumbnail has the styles and the theme of the page', async ({ page }) =>
     await kubarium.kubectl('create deployment web --image=nginx');
     await kubarium.advance('30s');
   });
+  // Unless the teacher chooses the map, the slide gets the Deployment with what it owns.
+  await page.locator('#tab-cluster').click();
   await page.locator('[data-id="button/add-slide"]').click();
   const image = page.locator('.recorded-picture > img');
   const [ground, line] = await image.evaluate(sharesOf, ['--canvas', '--api']);

@@ -5,6 +5,7 @@ import { describeAccess } from './proposal/accessQuestion.ts';
 import type { Choice } from './proposal/choosePicture.ts';
 import { describeDecisive, describeResult } from './proposal/describeAction.ts';
 import { describeObjects } from './proposal/describeObjects.ts';
+import { describeAvoided } from './proposal/describePlacement.ts';
 import { describeAutoscaling } from './proposal/describeRelations.ts';
 import { describeRollout } from './proposal/describeRollout.ts';
 import { nameAction, nameObjects } from './proposal/nameAction.ts';
@@ -121,7 +122,8 @@ function aboutAction({ picture, captions, action, details }: Situation): Texts {
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
   if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
   const title = (action && nameAction(action)) || nameView(picture);
-  if (decisive) return { title, text: decisive };
+  if (action && decisive)
+    return { title, text: `${decisive} ${describeAvoided(action, details)}`.trim() };
   const drawn = picture['kind'] === 'scene' ? background : hop;
   if (action?.effects?.isPending) return { title, text: drawn || translate('proposal:pending') };
   return { title, text: drawn || (action && describeResult(action, details)) || background };

@@ -104,6 +104,8 @@ function isAsGood(
 ): boolean {
   if (mainView(best.picture) !== 'diagram') return false;
   if (view === 'diagram') return true;
+  // The map draws no owners.
+  if (best.picture['light']) return false;
   const own = details.application.namespaces.filter(({ system }) => !system);
   const pods = own.reduce((sum, { totals }) => sum + totals.pods, 0);
   const isPlain = action.keys.every((key) => /^(?:Pod|Deployment)\//.test(key));

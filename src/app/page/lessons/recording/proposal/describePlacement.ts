@@ -1,8 +1,9 @@
 import type { Pod } from '../../../../../engine/api/core/pod/fields.ts';
-import { literal } from '../../../../../protocol/markup.ts';
+import { literal, literals } from '../../../../../protocol/markup.ts';
 import { groupedBy } from '../../../../base/kit/groupedBy.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
+import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { podOf, workloadIn } from './readDetails.ts';
 
@@ -38,4 +39,21 @@ export function describePlacement(key: string, details: Details): string {
   if (counts.length === 0 || counts.length > DOMAINS_MAX) return '';
   const values = { workload: nameObjects([key]), skew, counts: counts.join(', ') };
   return translate(`proposal:placement.${placement}`, values);
+}
+
+/** Says which Pods keep a Pod off every node, if its only anti-affinity rule selects them by labels; or ''. */
+export function describeAvoided({ effects }: Action, { pods }: Details): string {
+  const [first] = effects?.rulings ?? [];
+  if (first?.rule !== 'other') return '';
+  const { message } = first.found;
+  if (!message.includes('pod anti-affinity') || message.includes('existing pods')) return '';
+  const { podAntiAffinity } = pods.get(first.subject.key)?.spec?.affinity ?? {};
+  const [term, ...others] = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  const { matchLabels = {}, matchExpressions = [] } = term?.labelSelector ?? {};
+  const labels = Object.entries(matchLabels).map(([name, value]) => `${name}=${value}`);
+  if (labels.length === 0 || matchExpressions.length + others.length > 0) return '';
+  const domain = term?.topologyKey;
+  const values = literals({ labels: labels.join(', '), domain });
+  const scope = domain === 'kubernetes.io/hostname' ? 'node' : 'domain';
+  return translate(`proposal:avoided.${scope}`, values);
 }

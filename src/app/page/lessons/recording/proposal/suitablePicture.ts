@@ -55,6 +55,36 @@ function isAboutNodes({ keys, effects, what }: Action, details: Details): boolea
   return keys.some(isPinned) || (pod !== undefined && placementOf(pod) !== undefined);
 }
 
+/** Returns the key of a Pod that fits on no node because of where other Pods are, which the map does not draw. */
+function crowdedOutPod({ keys, effects }: Action, { pods }: Details): string | undefined {
+  const [first] = effects?.rulings ?? [];
+  if (first?.rule !== 'other' || first.subject.attempt !== 'schedule') return undefined;
+  const { key } = first.subject;
+  const isWaiting = pods.has(key) && !pods.get(key)?.spec?.nodeName;
+  const isAboutPods = /anti-affinity|pod affinity|topology spread/.test(first.found.message);
+  return isWaiting && isAboutPods && !keys.some((one) => one.startsWith('Node/')) ? key : undefined;
+}
+
+/** Returns whether a container was killed at its memory limit, for which the map has a meter. */
+function exceedsMemoryLimit({ keys }: Action, details: Details): boolean {
+  const problem = problemOf(keys, details);
+  const pod = problem?.id === 'out-of-memory' ? podOf(problem.pods[0] ?? '', details) : undefined;
+  return pod?.spec?.containers?.some(({ resources }) => resources?.limits?.['memory']) ?? false;
+}
+
+/** Returns the key of the ReplicaSet of a new Deployment, if the action is about nothing else. */
+function firstReplicaSet({ keys, effects }: Action, details: Details): string | undefined {
+  const [key = '', ...others] = keys;
+  const { created = [], rulings = [] } = effects ?? {};
+  const isNew = key.startsWith('Deployment/') && created.some((one) => one.key === key);
+  if (!isNew || others.length > 0 || rulings.length > 0 || problemOf(keys, details))
+    return undefined;
+  const { namespace, ownerReferences: [owner] = [] } = podOf(key, details)?.metadata ?? {};
+  // The chain of owners has no Namespace, configuration or storage.
+  const isPlain = namespace === 'default' && !workloadIn(details.application, key)?.uses.length;
+  return isPlain && owner ? `ReplicaSet/${namespace}/${owner.name}` : undefined;
+}
+
 function hasParts({ spec }: Pod): boolean {
   const { containers = [], initContainers = [], volumes = [] } = spec ?? {};
   return containers.length + initContainers.length > 1 || volumes.some(({ emptyDir }) => emptyDir);
@@ -119,6 +149,10 @@ export async function suitablePicture(
     const picture = { kind: 'scene', scene: 'rollout', beat: 'last', select: rollout.key };
     return { picture, rollout, alsoOn: ['map', 'diagram'] };
   }
+  const select = crowdedOutPod(action, details);
+  if (select)
+    return { picture: { kind: 'scene', scene: 'schedule', beat: 'last', select }, alsoOn: ['map'] };
+  if (exceedsMemoryLimit(action, details)) return { picture: WORKERS, alsoOn: ['map', 'diagram'] };
   if (isAboutNodes(action, details)) return { picture: WORKERS, alsoOn: ['map'] };
   const inside = openedPod(action, details);
   if (inside) return { picture: { ...DIAGRAM, inside }, alsoOn: ['diagram'] };
@@ -128,6 +162,10 @@ export async function suitablePicture(
       ? undefined
       : { picture: DIAGRAM, alsoOn: ['map', 'diagram'] };
   if (!keys.some((key) => IN_DIAGRAM.test(key))) return undefined;
+  const replicaSet = firstReplicaSet(action, details);
+  // Pointed at a ReplicaSet, the diagram draws the chain of owners.
+  if (replicaSet)
+    return { picture: { ...DIAGRAM, light: [replicaSet] }, alsoOn: ['map', 'diagram'] };
   const hasOnlyPods = keys.every((key) => WITH_PODS.test(key)) && !effects?.rulings.length;
   return { picture: DIAGRAM, alsoOn: hasOnlyPods ? ['map', 'diagram'] : ['diagram'] };
 }

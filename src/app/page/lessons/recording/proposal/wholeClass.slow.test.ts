@@ -96,6 +96,13 @@ it('keeps a view that the teacher has chosen, if it shows the subject', async ()
     isClicked = false,
   ) => (await teacher.propose(shown, { before, isClicked })).picture;
   await teacher.type('kubectl create deployment web --image=nginx:1.27');
+  expect(await pictureOf(MAP, MAP)).toEqual({
+    ...DIAGRAM,
+    light: [expect.stringMatching(/^ReplicaSet\/default\/web-/)],
+  });
+  expect(await pictureOf(MAP, DIAGRAM, true)).toEqual(MAP);
+  expect(await pictureOf(DIAGRAM, DIAGRAM)).toEqual(DIAGRAM);
+  await teacher.type('kubectl scale deployment web --replicas=2');
   expect(await pictureOf(MAP, MAP)).toEqual(MAP);
   await teacher.type('kubectl set image deployment/web nginx=nginx:1.28');
   expect(await pictureOf(MAP, MAP)).toMatchObject({ scene: 'rollout' });
