@@ -34,4 +34,4 @@ sidecar:
       - kubectl delete job report
       - edit: report
         replace:
-          tail, -F, /logs/out: sleep, '1'
+          tail -F /logs/out: sleep 1

@@ -87,5 +87,6 @@ tasks:
       en: When the node changed, the scheduler tried again and bound the Pod to that node. The scheduler never contacts a node. It sends its decision to the API server.
       ko: 스케줄러는 노드가 바뀐 것을 보고 Pod를 다시 검토해 배정했습니다. 노드와 직접 통신하지 않고 결정을 API 서버에 기록할 뿐입니다.
     result:
-      scene: schedule
-      select: Pod/default/picky
+      view: cluster
+      show: workers
+      focus: [Pod/default/picky]

@@ -127,8 +127,9 @@ tasks:
       en: The hostname now points to the Gateway. In a real migration, change DNS first, and delete the Ingress once it no longer receives traffic.
       ko: 이제 이 이름은 Gateway로 연결됩니다. 실제로 옮길 때는 DNS를 먼저 바꾸고, Ingress의 트래픽이 끊긴 뒤에 삭제합니다.
     result:
-      view: application
-      focus: [Gateway/default/edge, HTTPRoute/default/shop-redirect]
+      view: terminal
+      do:
+        - run: "curl -si -H 'Host: shop.example.com' ${{ ip }}/cart"
 files:
   edge: |
     apiVersion: gateway.networking.k8s.io/v1

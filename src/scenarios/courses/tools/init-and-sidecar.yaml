@@ -81,7 +81,7 @@ tasks:
           ko: Job `report`가 완료되었습니다
       - get: job/report
         jsonpath: '{.spec.template.spec..command[*]}'
-        matches: ^(tail -F /logs/out sh -c date > /logs/out; sleep 5|sh -c date > /logs/out; sleep 5 tail -F /logs/out)$
+        matches: ^(sh -c trap "exit 0" TERM; tail -F /logs/out & wait sh -c date > /logs/out; sleep 5|sh -c date > /logs/out; sleep 5 sh -c trap "exit 0" TERM; tail -F /logs/out & wait)$
         label:
           en: It has both containers, with their original commands
           ko: 두 컨테이너와 명령이 그대로 있습니다
@@ -154,7 +154,7 @@ files:
           containers:
             - name: shipper
               image: busybox:1.36
-              command: [tail, -F, /logs/out]
+              command: [sh, -c, 'trap "exit 0" TERM; tail -F /logs/out & wait']
               volumeMounts:
                 - name: logs
                   mountPath: /logs
@@ -181,7 +181,7 @@ files:
             - name: shipper
               image: busybox:1.36
               restartPolicy: Always
-              command: [tail, -F, /logs/out]
+              command: [sh, -c, 'trap "exit 0" TERM; tail -F /logs/out & wait']
               volumeMounts:
                 - name: logs
                   mountPath: /logs

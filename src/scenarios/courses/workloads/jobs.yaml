@@ -7,11 +7,15 @@ domains: [ckad/design, cka/workloads]
 about:
   en: See how a Job retries after a failure, then run a task on a schedule.
   ko: 실패한 Job이 재시도하는 과정을 보고, 작업을 일정에 따라 실행합니다.
+start:
+  steps:
+    - run: kubectl create job hello --image=busybox:1.36 -- echo Hello
+    - wait: 10s
 tasks:
   - id: retries
     text:
-      en: 'The Job in the editor always fails and has `backoffLimit: 2`. Apply it and wait until it gives up.'
-      ko: '편집기의 Job은 항상 실패하며 `backoffLimit: 2`입니다. 적용하고 Job이 실패로 끝날 때까지 기다리세요.'
+      en: 'The Job `hello` needed only one Pod. The Job in the editor always fails and has `backoffLimit: 2`. Apply it and wait until it gives up.'
+      ko: 'Job `hello`는 Pod 하나로 끝났습니다. 편집기의 Job은 항상 실패하며 `backoffLimit: 2`입니다. 적용하고 Job이 실패로 끝날 때까지 기다리세요.'
     view: application
     panel: terminal
     open: import
@@ -26,8 +30,6 @@ tasks:
         - value: '1'
         - value: '2'
         - value: '3'
-    show: time
-    subject: Job/default/import
     check:
       - get: job/import
         jsonpath: '{.spec.backoffLimit}'
@@ -49,6 +51,9 @@ tasks:
     after:
       en: The limit counts retries after the first attempt. The two retries came after delays of 10 and 20 seconds. Failed Pods are kept so that you can read their logs.
       ko: 이 한도는 첫 시도 이후의 재시도 횟수이며, 재시도는 10초와 20초 뒤에 있었습니다. 실패한 Pod는 로그를 볼 수 있도록 남겨 둡니다.
+    result:
+      show: time
+      subject: Job/default/import
 
   - id: cron
     text:

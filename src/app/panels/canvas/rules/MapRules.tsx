@@ -15,7 +15,7 @@ import './mapRules.css';
 
 /** What a rule must not cover. It may lie on the lines, and on the water, the system Pods and the lower programs of a node. */
 const TAKEN =
-  '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .map-changes';
+  '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .aside-body > *, .map-changes';
 const DOCK_GAP = 4;
 
 interface Measured {
