@@ -73,6 +73,7 @@ interface TextFiles {
   ruleMarks: typeof import('./base/draw/rules/ruleMarks.en.json');
   rules: typeof import('./views/traffic/rules/rules.en.json');
   runPicture: typeof import('./base/picture/runPicture.en.json');
+  runScene: typeof import('./base/picture/runScene.en.json');
   search: typeof import('./page/frame/search/search.en.json');
   security: typeof import('./views/application/request/security.en.json');
   sequence: typeof import('./panels/sequence/sequence.en.json');

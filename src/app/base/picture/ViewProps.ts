@@ -5,7 +5,6 @@ import type { Application } from '../../../protocol/application.ts';
 import type { LossRun } from '../../../protocol/failover.ts';
 import type { Journey } from '../../../protocol/journey.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
-import type { Size } from '../kit/geometry.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { Hop } from '../story/Hop.ts';
 
@@ -44,12 +43,4 @@ export interface ViewFacts {
   readonly journey?: Journey | undefined;
   /** The text of the step's file. */
   readonly file?: string | undefined;
-}
-
-/** The input of a picture that draws a view of the page. */
-export interface ViewProps {
-  /** Its variables are filled in. */
-  readonly step: ViewFields;
-  readonly slide: ViewFacts;
-  readonly box: Size;
 }

@@ -123,9 +123,3 @@ export function defineScene<Facts>(
     },
   };
 }
-
-declare global {
-  interface TextFiles {
-    runScene: typeof import('../../base/picture/runScene.en.json');
-  }
-}

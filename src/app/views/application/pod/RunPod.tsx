@@ -1,15 +1,27 @@
+import { parseKey } from '../../../../protocol/keys.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { StillPod } from './StillPod.tsx';
+import { workloadNamed } from '../../../base/stores/workloads.ts';
+import { Drawing } from './Drawing.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import './runPod.css';
 
+/** Without their buttons, the containers of a Pod need less width than in the page, px. */
+const COLUMN_W = 226;
+
 /** A Pod's containers, volumes and files at the end of a run. */
 export function RunPod({ facts: pod, box, size }: DrawingProps<PodInside>) {
+  const workload = workloadNamed(pod.namespace, parseKey(pod.workload).name);
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size)} className="slide-lab">
-      {({ room }) => <StillPod pod={pod} size={room} />}
+      {({ room }) => (
+        <div className="inside flex-column">
+          <div className="inside-room fills">
+            <Drawing {...{ pod, workload }} size={room} columnWidth={COLUMN_W} />
+          </div>
+        </div>
+      )}
     </PictureFrame>
   );
 }

@@ -1,5 +1,6 @@
 import type { PropsWithChildren } from 'react';
-import type { ViewProps } from '../../../base/picture/ViewProps.ts';
+import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -13,23 +14,23 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { ObjectsBox } from '../../objects/ObjectsBox.tsx';
 
-interface Props extends PropsWithChildren<ViewProps> {
+interface Props extends PropsWithChildren<DrawingProps<ViewFacts>> {
   /** A Namespace has a rule, which is drawn even without any object. */
   readonly isRuled: boolean;
 }
 
 /** Draws the diagram that it is given, unless that is empty or its subject is an owner that it has no card for. */
-export function OrOwners({ step, slide, box, isRuled, children }: Props) {
+export function OrOwners({ picture, facts: slide, box, isRuled, children }: Props) {
   const cluster = useCluster();
   const problems = useProblems();
   const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
-  if (isEmpty && !isRuled && !step.namespace)
+  if (isEmpty && !isRuled && !picture.namespace)
     return (
       <PictureFrame box={box} layouts={panelLayouts(720)}>
         <NothingApplied />
       </PictureFrame>
     );
-  const [key] = step.whole ? [] : subjectKeys(step);
+  const [key] = picture.whole ? [] : subjectKeys(picture);
   const subject = key ? cluster.objects[selectionOfKey(key, cluster)] : undefined;
   const family =
     subject && familyOf(subject, Object.values(cluster.objects), [...cluster.pods.values()]);

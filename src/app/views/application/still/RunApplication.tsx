@@ -34,7 +34,7 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
     <>
       <div className="slide-lab flex-column" style={box} inert>
         <PinnedApplication facts={facts} state={state} stop={picture.stop}>
-          <OrOwners step={picture} slide={facts} box={box} isRuled={isRuled}>
+          <OrOwners {...props} box={box} isRuled={isRuled}>
             <StillDiagram {...{ stills, shown, hasRequest }} journey={facts.journey} />
           </OrOwners>
         </PinnedApplication>
