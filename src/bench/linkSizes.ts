@@ -7,14 +7,14 @@ export const LINK_BUDGETS = {
   frame: 45,
   fonts: 119,
   shared: 343,
-  'second-worker': 410,
+  'second-worker': 424,
   'default-boot': 83,
   'lesson-boot': 120,
-  lesson: 122,
+  lesson: 126,
   course: 22,
   shell: 193,
   lecture: 218,
-  scene: 48,
+  scene: 50,
 };
 
 /** An entry of Vite's manifest. Its imports are the keys of other entries. */

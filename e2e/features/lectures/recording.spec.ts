@@ -30,10 +30,12 @@ async function choose(page: Page, number: number, name: string): Promise<void> {
 const hashOf = (page: Page) => page.evaluate(() => window.kubarium.hash());
 
 /** Returns the Pods on the map, each with its status and node. */
-function drawnPods(page: Page): Promise<string[]> {
-  return page
+async function drawnPods(page: Page): Promise<string[]> {
+  const labels = await page
     .locator('li[data-id^="Pod/default/"]')
-    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')!).sort());
+    .evaluateAll((pods) => pods.map((pod) => pod.getAttribute('aria-label')!));
+  // A slide also marks the Pods that its command has created.
+  return labels.map((label) => label.replace(/, new$/, '')).sort();
 }
 
 /** Lets time pass, adds a slide, and returns what it must show. */

@@ -68,7 +68,9 @@ export function useMapDemand(subject: MapSubject): Omit<MapDemand, 'dock'> {
     () => true,
   ];
   const guests = hasGuests(cluster);
-  const namesProgram = hasRemarks || hop !== undefined || light.some((name) => !name.includes('/'));
+  const places = new Set(workers.flatMap(({ name, zone }) => [name, zone]));
+  const isProgram = (name: string): boolean => !name.includes('/') && !places.has(name);
+  const namesProgram = hasRemarks || hop !== undefined || light.some(isProgram);
   const isNeeded =
     namesProgram ||
     guests ||
