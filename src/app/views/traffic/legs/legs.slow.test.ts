@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { createElement } from 'react';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { TrafficFrom } from '../../../../engine/api/ClusterCommand.ts';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { Cluster } from '../../../../engine/Cluster.ts';
@@ -67,8 +67,11 @@ describe('the picture Network and tcpdump', () => {
         wiringOf(fabric, fabric.byName(node)!, '').devices.map(({ name }) => [node, name] as const),
       ),
     ].filter(([, device]) => device !== 'lo');
-    for (const [i, [host, device]] of places.entries())
-      await lab.run(`${lab.lineFor(host, `tcpdump -tnnv -i ${device}`)} > /tmp/seen${i} 2>&1 &`);
+    for (const [i, [host, device]] of places.entries()) {
+      const capture = lab.lineFor(host, `tcpdump -tnnv -i ${device}`);
+      await lab.run(`${capture} > /tmp/seen${i} 2>&1 & captures="$captures $!"`);
+    }
+    onTestFinished(async () => void (await lab.run('kill $captures; wait')));
     await lab.run('sleep 1');
     const lengths: number[] = [];
     return async () => {
