@@ -84,6 +84,7 @@ tasks:
     result:
       show: matrix
       subject: bookshop
+      cell: { from: Deployment/bookshop/web, to: Deployment/bookshop/catalog }
 files:
   audit: |
     apiVersion: networking.k8s.io/v1

@@ -110,6 +110,7 @@ tasks:
     result:
       show: matrix
       subject: default
+      cell: { from: Pod/default/client, to: Deployment/default/web }
 files:
   deny: |
     apiVersion: networking.k8s.io/v1
