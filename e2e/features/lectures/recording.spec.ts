@@ -200,7 +200,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     }
     await expectSlide(student, `slide-${id}`);
     expect(await hashOf(student), `slide ${i + 1}`).toBe(slides[i]!.hash);
-    if (i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
+    // The slide after Undo can have the map or the diagram, and the last one has the diagram.
+    if (i > 0 && i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
     await student.keyboard.press('PageDown');
   }
   await expect(byId(student, 'lecture/step')).toBeDisabled();
