@@ -130,7 +130,7 @@ function measure({ sets, service }: Rollout, upright: boolean) {
   return { forms, left, widthOf, serviceTop, tightTop, setsHeight };
 }
 
-/** Returns the arrangements for a box. Where nobody can scroll, the chart gives way to the Pods. */
+/** Returns the candidate layouts for a box. If the box cannot scroll, the chart can shrink or be omitted. */
 export function rolloutForms(rollout: Rollout, box: Size, place: Place): RolloutForm[] {
   const upright = box.width < WIDE_FROM && box.width < box.height * 1.25;
   const { forms, widthOf, tightTop, setsHeight } = measure(rollout, upright);
