@@ -99,9 +99,9 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   expect(await hashOf(page)).toBe(beforeUndo);
   await terminal.enter('kubectl expose deploy web --port=80');
   await expect(terminal.region).toContainText('web exposed');
-  // After the Undo below, this is the last action. A slide about the Service would get the diagram.
-  await terminal.enter('kubectl annotate deploy web team=shop');
-  await expect(terminal.region).toContainText('web annotated');
+  // After the Undo below, this is the last action. A slide about the Service would get the diagram,
+  // and a line in the terminal could join that action, as the lines of a pasted block do.
+  await page.evaluate(() => window.kubarium.kubectl('annotate deploy web team=shop'));
 
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
@@ -200,8 +200,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
     }
     await expectSlide(student, `slide-${id}`);
     expect(await hashOf(student), `slide ${i + 1}`).toBe(slides[i]!.hash);
-    // The slide after Undo can have the map or the diagram, and the last one has the diagram.
-    if (i > 0 && i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
+    // The last slide has the diagram.
+    if (i < 5) await expect.poll(() => drawnPods(student)).toEqual(slides[i]!.pods);
     await student.keyboard.press('PageDown');
   }
   await expect(byId(student, 'lecture/step')).toBeDisabled();

@@ -4,8 +4,14 @@ import { test } from '../../fixtures/test.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
+
+/** After a reload, the screen is back before the link's steps have run again. */
 const hash = (page: Page) =>
-  page.evaluate(() => window.kubarium.shown().then(() => window.kubarium.hash()));
+  page.evaluate(async () => {
+    await window.kubarium.ready;
+    await window.kubarium.shown();
+    return window.kubarium.hash();
+  });
 
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(`/?lang=en&details=0&${url}`);
