@@ -173,7 +173,7 @@ const IN_VIEWS = new Set(['lookup', 'request', 'network', 'rollout']);
 
 const WITH_SCREENS = SUBJECTS.filter((name) => !IN_VIEWS.has(name));
 
-for (const subject of sweep(WITH_SCREENS, ['schedule', 'traffic'])) {
+for (const subject of sweep(WITH_SCREENS, ['schedule'])) {
   test(`the screens of ${subject} survive Back, a slide, a link and a reload`, async () => {
     test.slow();
     const seen = new Set<string>();

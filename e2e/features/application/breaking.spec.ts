@@ -71,7 +71,7 @@ test('a puzzle hides its cause, also behind a link, and is recognised as solved'
   );
 });
 
-test('a machine stands aside without lines until it joins, and again after a reset', async ({
+test('a machine stands aside without lines until it joins, and again after a reset @release', async ({
   page,
 }) => {
   await open(page, 'scenario=spare');

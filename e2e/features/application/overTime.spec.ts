@@ -16,7 +16,7 @@ test.describe('after a failed download', () => {
   // A service worker would serve the download that this test blocks.
   test.use({ serviceWorkers: 'block', expectedErrors: /could not be loaded|pictureReaders-/ });
 
-  test('a restart count leads to the picture, its lines in the editor, a table and a lane', async ({
+  test('a restart count leads to the picture, its lines in the editor, a table and a lane @release', async ({
     page,
     editor,
   }) => {

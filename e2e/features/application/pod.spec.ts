@@ -121,7 +121,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   await expect(page.getByRole('region', { name: 'Containers' })).toContainText('probe is failing');
 });
 
-test('the exam hides the causes and has no button for them', async ({ page }) => {
+test('the exam hides the causes and has no button for them @release', async ({ page }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&exam=104');
   await expect(page.locator('#column [data-id="region/task"]')).toBeVisible();

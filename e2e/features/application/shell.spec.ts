@@ -22,7 +22,7 @@ test('the empty view runs the shop, and the strip and the address follow', async
   await expect(page).not.toHaveURL(/show=/);
 });
 
-test('the view opens after the first Apply by hand that makes a Service', async ({
+test('the view opens after the first Apply by hand that makes a Service @release', async ({
   page,
   editor,
 }) => {
@@ -41,7 +41,9 @@ test('a block opens the Pod that its link names @release', async ({ page }) => {
   await expect(byId(page, 'link/open')).toHaveAttribute('href', /view=application/);
 });
 
-test('in a block without the map, the scene of scheduling covers the view', async ({ page }) => {
+test('in a block without the map, the scene of scheduling covers the view @release', async ({
+  page,
+}) => {
   await page.goto('/?lang=en&seed=1&embed=application,inspector&pace=10#Pod/default/web');
   await expect(byId(page, 'link/open')).toBeVisible();
   await page.evaluate(() => window.kubarium.kubectl('kubectl run web --image=nginx'));

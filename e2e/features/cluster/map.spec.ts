@@ -83,7 +83,7 @@ test('the API line starts at Apply, also after either end has moved @release', a
   await expect(page.locator('.apply-line')).toHaveCount(0);
 });
 
-test('without Details the map shows the user’s Pods wherever they are, and all trouble', async ({
+test('without Details the map shows the user’s Pods wherever they are, and all trouble @release', async ({
   page,
   cluster,
 }) => {
@@ -126,7 +126,7 @@ test('without Details the map shows the user’s Pods wherever they are, and all
   await expect(map.getByRole('button', { name: 'Zoom in' })).toBeVisible();
 });
 
-test('a node shows its size, requests, zone, labels, taints and disk', async ({
+test('a node shows its size, requests, zone, labels, taints and disk @release', async ({
   page,
   cluster,
 }) => {

@@ -120,7 +120,9 @@ test('the panel of the control plane shows the last election and takeover again 
   }
 });
 
-test('Why opens the scene of a step, which has the keys of the others', async ({ page }) => {
+test('Why opens the scene of a step, which has the keys of the others @release', async ({
+  page,
+}) => {
   await page.addInitScript(() => localStorage.setItem('kubarium.reading', '{"speed":"slow"}'));
   await page.goto('/?lang=en&seed=1&paused=1');
   await byId(page, 'button/present').waitFor();

@@ -77,7 +77,7 @@ test.describe('time', () => {
   });
 });
 
-test('a presentation goes hop by hop with a clicker’s keys', async ({ page }) => {
+test('a presentation goes hop by hop with a clicker’s keys @release', async ({ page }) => {
   await page.goto('/?lang=en&seed=7&paused=1');
   await page.evaluate(() => window.kubarium.ready);
   await page.evaluate((yaml) => window.kubarium.apply(yaml, { wait: false }), POD);

@@ -80,7 +80,7 @@ test("the scheduler's configuration: mistakes in its words, who would move, and 
   await expect(page.getByText('The schedulers now use this configuration.')).toBeVisible();
 });
 
-test('a preemption is shown: candidates, victims, the nominated node', async ({
+test('a preemption is shown: candidates, victims, the nominated node @release', async ({
   page,
   cluster,
 }) => {

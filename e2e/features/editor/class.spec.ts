@@ -23,7 +23,7 @@ async function shot(page: Page, name: string): Promise<void> {
 test.describe('a class in Korean at 1280 × 720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  test('a change of an immutable field is refused, and one press creates the Pod again', async ({
+  test('a change of an immutable field is refused, and one press creates the Pod again @release', async ({
     page,
   }) => {
     await page.goto('/?lang=ko&seed=1&pace=10');
@@ -104,7 +104,7 @@ test.describe('a class in Korean at 1280 × 720', () => {
   });
 });
 
-test('a group of hops has one caption and opens on demand', async ({ page }) => {
+test('a group of hops has one caption and opens on demand @release', async ({ page }) => {
   await page.goto('/?lang=ko&seed=1');
   await byId(page, 'button/apply').click();
   await openPlace(page, 'pace');

@@ -12,7 +12,10 @@ interface Dropped {
   readonly bytes: readonly number[];
 }
 
-test('a file dropped onto the page opens, or is refused in words', async ({ page, editor }) => {
+test('a file dropped onto the page opens, or is refused in words @release', async ({
+  page,
+  editor,
+}) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   const drop = async (file: Dropped): Promise<void> => {
     const dataTransfer = await page.evaluateHandle(({ name, bytes }) => {
@@ -94,7 +97,10 @@ test('Monaco loads with the first touch, in the same place, and keeps caret and 
   expect(await editor.apply.boundingBox()).toEqual(before);
 });
 
-test('text that is filled in or inserted at once arrives unchanged', async ({ page, editor }) => {
+test('text that is filled in or inserted at once arrives unchanged @release', async ({
+  page,
+  editor,
+}) => {
   const yaml = (name: string): string =>
     `metadata:\n  name: ${name}\ndata:\n${'  a:\n    - ["b", { c: d }]\n'.repeat(30)}kind: X\n`;
   const saved = (): Promise<string> =>

@@ -29,7 +29,7 @@ test('a lesson is refused in CP949 and opens in UTF-16, although its check never
   await expect(strip).toContainText('is still running: while true; do :; done');
 });
 
-test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload', async ({
+test('the plain terminal keeps 5,000 lines, and dropped bytes survive a reload @release', async ({
   page,
 }) => {
   const input = page.getByRole('textbox', { name: 'Command line' });
@@ -99,7 +99,7 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   expect(await maps()).toContain('configmap/dev-a\nconfigmap/dev-c\n');
 });
 
-test('the caption names the file when kubectl refuses everything of Apply all', async ({
+test('the caption names the file when kubectl refuses everything of Apply all @release', async ({
   page,
 }) => {
   await page.goto('/?lang=en');

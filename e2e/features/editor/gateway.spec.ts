@@ -2,7 +2,10 @@ import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
-test('a template of Gateway API enables its add-on on a new page', async ({ page, editor }) => {
+test('a template of Gateway API enables its add-on on a new page @release', async ({
+  page,
+  editor,
+}) => {
   await page.goto('/?lang=en&seed=1&pace=10');
   await page.getByRole('button', { name: 'Templates' }).click();
   await page.locator('[data-id="template/gateway-https"]').click();

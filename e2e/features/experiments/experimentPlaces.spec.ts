@@ -64,13 +64,13 @@ test("a teacher's embedded experiment starts when it is seen, and sets its heigh
     .toBeLessThan(2);
 });
 
-test('the manual embeds an experiment', async ({ page }) => {
+test('the manual embeds an experiment @release', async ({ page }) => {
   await page.goto('/docs/experiments.ko.html');
   await drawn(page.frameLocator('iframe'));
   await expect(page.frameLocator('iframe').getByRole('heading').first()).toContainText('배포');
 });
 
-test("an experiment's controls share the keyboard with the clicker, and it is in the handout", async ({
+test("an experiment's controls share the keyboard with the clicker, and it is in the handout @release", async ({
   page,
 }) => {
   const steps = [

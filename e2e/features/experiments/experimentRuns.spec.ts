@@ -37,7 +37,9 @@ test('an experiment ends in the same state in the browser as in Node', async ({ 
 test.describe('with a failing download', () => {
   test.use({ serviceWorkers: 'block', expectedErrors: NETWORK_ERRORS });
 
-  test('an experiment says so, and runs on a new worker when it is retried', async ({ page }) => {
+  test('an experiment says so, and runs on a new worker when it is retried @release', async ({
+    page,
+  }) => {
     test.slow();
     const code = /assets\/questions-/;
     await page.route(code, (route) => route.abort());

@@ -45,7 +45,7 @@ test('a teacher edits a copy of an experiment, previews it, keeps it and shares 
   await expect(student.getByRole('heading', QUESTION)).toBeVisible();
 });
 
-test('experiment files open with a course, or by themselves', async ({ page }) => {
+test('experiment files open with a course, or by themselves @release', async ({ page }) => {
   await page.goto('/?lang=en&panel=lessons');
   await byId(page, 'lessons/open').setInputFiles([
     fileOf('lesson.yaml', 'id: week\ntitle: Week\ntasks: [{ id: a, text: A, check: [get: pods] }]'),

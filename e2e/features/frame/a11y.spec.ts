@@ -108,7 +108,7 @@ test('a window at 200 % has every panel in one column @release', async ({ page }
   expect(width).toBe(720);
 });
 
-test('? lists the keys, and keys move through the map', async ({ page, cluster }) => {
+test('? lists the keys, and keys move through the map @release', async ({ page, cluster }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press('?');

@@ -157,7 +157,10 @@ test("ubuntu's restarts are explained on the map, fixed in one press and undone 
   expect(await kubectl(page, command)).toBe('ubuntu');
 });
 
-test('the selection is in the address, and the address selects', async ({ page, cluster }) => {
+test('the selection is in the address, and the address selects @release', async ({
+  page,
+  cluster,
+}) => {
   await page.goto('/?lang=en&seed=1&pace=1#Node/worker-2');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'worker-2' })).toBeVisible();

@@ -67,7 +67,7 @@ for (const lang of ['en', 'ko']) {
   });
 }
 
-test('controls join as they are needed, and the inspector opens only on a click', async ({
+test('controls join as they are needed, and the inspector opens only on a click @release', async ({
   page,
   editor,
   cluster,
@@ -96,7 +96,7 @@ test('controls join as they are needed, and the inspector opens only on a click'
   await expect(inspector(page)).toHaveCount(0);
 });
 
-test('an address of a script opens with Details; only the switch is remembered', async ({
+test('an address of a script opens with Details; only the switch is remembered @release', async ({
   page,
   editor,
 }) => {
@@ -139,7 +139,9 @@ test('a visitor of the first release keeps files and layout', async ({ page, edi
   expect((await inspector(page).boundingBox())!.width).toBeCloseTo(300, 0);
 });
 
-test('the inspector scales a Deployment, and a whole course is in view', async ({ page }) => {
+test('the inspector scales a Deployment, and a whole course is in view @release', async ({
+  page,
+}) => {
   await open(page, '/?lang=en&pace=10&select=Deployment/default/web#template=deployment&wait=20s');
   await byId(page, 'action/scale/up').dblclick();
   const replicas = async () =>

@@ -174,7 +174,9 @@ test('every panel opens at its place, by a press and by its address', async ({ p
   }
 });
 
-test('Details adds and moves no control, and the views stay in place', async ({ page }) => {
+test('Details adds and moves no control, and the views stay in place @release', async ({
+  page,
+}) => {
   // The map has the room that the controls leave.
   const all = () =>
     page.locator('[data-id]:not(.map-area .panel, .map-area .panel *)').evaluateAll((parts) =>
@@ -205,7 +207,7 @@ test('Details adds and moves no control, and the views stay in place', async ({ 
   expect(Math.abs((await placeOfViews(page)) - views)).toBeLessThanOrEqual(1);
 });
 
-test('a lesson shows its subject, and the browser only once something is exposed', async ({
+test('a lesson shows its subject, and the browser only once something is exposed @release', async ({
   page,
   terminal,
 }) => {

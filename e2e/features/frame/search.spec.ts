@@ -72,7 +72,7 @@ test('results open a scene and a lesson without changing the lesson in progress 
   await strip.expectPhase('done');
 });
 
-test('a result opens the manual', async ({ page, context }) => {
+test('a result opens the manual @release', async ({ page, context }) => {
   await page.goto('/?lang=en&paused=1');
   await searchButton(page).click();
   await field(page).fill('docker compose');
@@ -89,7 +89,7 @@ test('the example of the Traffic view is ready to send requests @release', async
   await expect(traffic.locator('[data-id="path"]')).toContainText('client');
 });
 
-test('on a phone, the search explains a failed download and works after a reload', async ({
+test('on a phone, the search explains a failed download and works after a reload @release', async ({
   page,
   guard,
 }) => {

@@ -145,7 +145,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   await expect(preview).toContainText('later: did not end within 3 s: kubectl get pods -w');
 });
 
-test('Present offers the lecture, which goes live with its file and view and is handed out as a file', async ({
+test('Present offers the lecture, which goes live with its file and view and is handed out as a file @release', async ({
   page,
 }) => {
   await page.goto('/?lang=en&paused=1');
@@ -234,7 +234,7 @@ test("the presenter's window has its pictures while the slides' tab is hidden", 
 const linkTo = (source: string): string =>
   `/?lang=en#lecture=1.${deflateRawSync(source).toString('base64url')}`;
 
-test("the URL of a teacher's slide opens in another browser, and replaces no lecture there", async ({
+test("the URL of a teacher's slide opens in another browser, and replaces no lecture there @release", async ({
   page,
   browser,
 }) => {
@@ -265,7 +265,7 @@ order:
   - { title: Closing, steps: [quiz, run] }
 `;
 
-test('slides, chapters, notes and the handout follow the order of presentation', async ({
+test('slides, chapters, notes and the handout follow the order of presentation @release', async ({
   page,
 }) => {
   await page.goto(`${linkTo(REORDERED)}&step=2`);
@@ -291,7 +291,7 @@ test('slides, chapters, notes and the handout follow the order of presentation',
   ]);
 });
 
-test('a lecture that is too large for a link says so, and is shared as a file', async ({
+test('a lecture that is too large for a link says so, and is shared as a file @release', async ({
   page,
 }) => {
   const noise = createHash('shake256', { outputLength: 14_000 }).digest('base64');
@@ -303,7 +303,9 @@ test('a lecture that is too large for a link says so, and is shared as a file', 
   expect((await saved).suggestedFilename()).toBe('own.yaml');
 });
 
-test('Present and lectures share their keys, and L keeps its meaning in each', async ({ page }) => {
+test('Present and lectures share their keys, and L keeps its meaning in each @release', async ({
+  page,
+}) => {
   const screen = page.locator('.presenter');
   const pressSharedKeys = async (): Promise<void> => {
     await expect(screen).toHaveAttribute('aria-busy', 'false');
@@ -330,7 +332,7 @@ test('Present and lectures share their keys, and L keeps its meaning in each', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('Present moves by swipes over the map', async ({ page }) => {
+  test('Present moves by swipes over the map @release', async ({ page }) => {
     await page.setViewportSize({ width: 1180, height: 820 });
     await page.goto('/?lang=en&paused=1&scenario=small#template=nginx&wait=10s');
     await page.evaluate(() => window.kubarium.ready);
@@ -342,7 +344,9 @@ test.describe('on a phone', () => {
     await expect(page.locator('.hop-bar')).toContainText(/\b1 \//);
   });
 
-  test('a lecture is readable, and moves by arrows, swipes and chapters', async ({ page }) => {
+  test('a lecture is readable, and moves by arrows, swipes and chapters @release', async ({
+    page,
+  }) => {
     await page.goto('/?lang=en&lecture=core-concepts');
     await expectSlide(page, 'start.1');
     await expect(byId(page, 'lecture')).toContainText('tap the arrows or swipe');
@@ -373,7 +377,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('leaving a lecture cancels a request to go live', async ({ page }) => {
+test('leaving a lecture cancels a request to go live @release', async ({ page }) => {
   await page.goto('/?lecture=core-concepts&lang=en');
   await expectSlide(page, 'start.1');
   await byId(page, 'lecture/leave').evaluate((leave: HTMLElement) => {

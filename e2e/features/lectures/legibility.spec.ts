@@ -200,7 +200,7 @@ async function differenceOf(part: Locator, background: number): Promise<number> 
   return Math.max(...channels.map((channel) => Math.abs(channel - background)));
 }
 
-test('forced colors keep bars and selections visible, in a dark and a light palette', async ({
+test('forced colors keep bars and selections visible, in a dark and a light palette @release', async ({
   page,
 }) => {
   const expectVisibleBar = async (bar: Locator) => {

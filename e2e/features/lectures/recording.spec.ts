@@ -216,7 +216,9 @@ test('a lecture that was recorded and revised shows the same states in a new pro
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('a title and a question need no YAML, and move by keys and by touch', async ({ page }) => {
+  test('a title and a question need no YAML, and move by keys and by touch @release', async ({
+    page,
+  }) => {
     await page.addInitScript(() => localStorage.setItem('kubarium.slideStrip', '1'));
     await page.goto('/?lang=en&paused=1&scenario=small');
     await page.evaluate(() => window.kubarium.ready);

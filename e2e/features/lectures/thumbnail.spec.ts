@@ -20,7 +20,7 @@ async function sharesOf(image: HTMLImageElement, variables: readonly string[]) {
   });
 }
 
-test('a thumbnail has the styles and the theme of the page', async ({ page }) => {
+test('a thumbnail has the styles and the theme of the page @release', async ({ page }) => {
   await page.goto('/?lang=en&seed=1&details=0&theme=dark');
   await page.evaluate(async () => {
     const { kubarium } = window;

@@ -233,7 +233,7 @@ test('an exam ends with its time, and is exported with the progress of the first
   await expect(result).toContainText('1 of 10 solved');
 });
 
-test('an unmet condition names what it found, and a command of the solution runs by keyboard', async ({
+test('an unmet condition names what it found, and a command of the solution runs by keyboard @release', async ({
   page,
 }) => {
   const strip = new TaskStrip(page);
@@ -249,7 +249,7 @@ test('an unmet condition names what it found, and a command of the solution runs
   await strip.expectPhase('done');
 });
 
-test('hints come one by one, and the Access panel follows the fix', async ({ page }) => {
+test('hints come one by one, and the Access panel follows the fix @release', async ({ page }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&lesson=who-may');
   await strip.press('hint');
@@ -293,7 +293,7 @@ test("a lesson's end hands in the progress, and a student's two files are one ro
   );
 });
 
-test('thirty dropped progress files become a table and a CSV file', async ({ page }) => {
+test('thirty dropped progress files become a table and a CSV file @release', async ({ page }) => {
   await page.goto('/?lang=en&scenario=small&paused=1');
   await byId(page, 'button/apply').waitFor();
   const names = Array.from({ length: 30 }, (_, i) => (i === 0 ? '=1+1' : `학생 ${i}`));

@@ -68,7 +68,7 @@ test('three kubelets are repaired @release', ({ page, terminal }) =>
     },
   ));
 
-test('an API server is repaired and configured', ({ page, terminal }) =>
+test('an API server is repaired and configured @release', ({ page, terminal }) =>
   play(
     page,
     'broken-api-server',

@@ -16,7 +16,7 @@ async function run(page: Page, line: string, time: string): Promise<void> {
   );
 }
 
-test('a lesson has only its own files, and the visitor’s return after a reload', async ({
+test('a lesson has only its own files, and the visitor’s return after a reload @release', async ({
   page,
 }) => {
   const strip = new TaskStrip(page);

@@ -33,7 +33,7 @@ test('a fault of the engine is reported, loses no YAML, and the last keyframe co
   expect(guard.splice(0)).toEqual([expect.stringContaining('error screen: The engine stopped')]);
 });
 
-test('a worker that hangs is reported, and a new one goes on with the stored cluster', async ({
+test('a worker that hangs is reported, and a new one goes on with the stored cluster @release', async ({
   page,
   cluster,
 }) => {
@@ -64,7 +64,7 @@ test('a worker that hangs is reported, and a new one goes on with the stored clu
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 });
 
-test('an exception in a reader is reported once, and the cluster runs on', async ({
+test('an exception in a reader is reported once, and the cluster runs on @release', async ({
   page,
   guard,
 }) => {
@@ -103,7 +103,7 @@ test('an exception in a reader is reported once, and the cluster runs on', async
   ]);
 });
 
-test('the tests notice errors in another profile too', async ({ browser, guard }) => {
+test('the tests notice errors in another profile too @release', async ({ browser, guard }) => {
   const other = await browser.newPage();
   await other.goto('/docs/');
   await other.evaluate(() => {

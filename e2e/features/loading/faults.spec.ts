@@ -63,7 +63,7 @@ test('a browser that forbids storage: said once, and everything works', async ({
   await expect(notice(page)).toHaveCount(0);
 });
 
-test('a full storage and damaged contents are said, in Korean too', async ({ page }) => {
+test('a full storage and damaged contents are said, in Korean too @release', async ({ page }) => {
   await page.addInitScript(() => {
     localStorage.setItem('panels', '{"dock":');
     Storage.prototype.setItem = () => {
@@ -76,7 +76,7 @@ test('a full storage and damaged contents are said, in Korean too', async ({ pag
   await expect(notice(page)).toContainText('가득');
 });
 
-test('the chosen theme is there at the next visit; the address wins', async ({ page }) => {
+test('the chosen theme is there at the next visit; the address wins @release', async ({ page }) => {
   const theme = () => page.locator('html').getAttribute('data-theme');
   await page.goto('/?lang=en');
   const before = await theme();
@@ -127,7 +127,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   await expect(editor.answers).toContainText('pod/ubuntu created');
 });
 
-test("a failure of the worker's second download is reported, and an Apply waits for the retry", async ({
+test("a failure of the worker's second download is reported, and an Apply waits for the retry @release", async ({
   page,
   cluster,
   editor,
@@ -199,7 +199,10 @@ test('a page that was opened once goes on whole without its server @release', as
   await expect(page.locator('.fault')).toHaveCount(0);
 });
 
-test('a panel that fails leaves the others, and can be tried again', async ({ page, cluster }) => {
+test('a panel that fails leaves the others, and can be tried again @release', async ({
+  page,
+  cluster,
+}) => {
   await page.goto('/?lang=en&seed=1');
   await openPlace(page, 'terminal');
   const terminal = page.getByRole('region', { name: 'Terminal' });
@@ -244,7 +247,7 @@ test('on a phone, a view that crashes folds its stack away and leaves the other 
   await expect(fault).toHaveCount(0);
 });
 
-test('a fault of the whole page is no empty page', async ({ page }) => {
+test('a fault of the whole page is no empty page @release', async ({ page }) => {
   await page.goto('/?lang=ko&seed=1');
   await page.evaluate(() => window.kubarium.ready);
   await page.evaluate(() => {
@@ -277,7 +280,7 @@ for (const [what, file] of [
   });
 }
 
-test('a stylesheet that is not fetched fails only the code that needs it, until it is there', async ({
+test('a stylesheet that is not fetched fails only the code that needs it, until it is there @release', async ({
   page,
 }) => {
   await page.addInitScript(() => (window.requestIdleCallback = () => 0));
@@ -303,7 +306,7 @@ test('a stylesheet that is not fetched fails only the code that needs it, until 
   );
 });
 
-test('copying without a clipboard, as on plain http; where no script may copy, the text is selected', async ({
+test('copying without a clipboard, as on plain http; where no script may copy, the text is selected @release', async ({
   page,
   context,
 }) => {

@@ -62,7 +62,9 @@ test('a first visit runs before the second download, and an early Apply waits fo
   await expect(editor.answers).toContainText(/pod\/\w+ created/);
 });
 
-test("the worker's second download is requested before its first has run", async ({ page }) => {
+test("the worker's second download is requested before its first has run @release", async ({
+  page,
+}) => {
   const release = await hold(page, /assets\/sharedFirst-/);
   const second = page.waitForRequest(/assets\/questions-/);
   await page.goto('/', { waitUntil: 'commit' });
@@ -71,7 +73,7 @@ test("the worker's second download is requested before its first has run", async
   await page.evaluate(() => window.kubarium.ready);
 });
 
-test('a lesson link opens before the shell has arrived, with only its own course', async ({
+test('a lesson link opens before the shell has arrived, with only its own course @release', async ({
   page,
 }) => {
   const requested: string[] = [];
@@ -88,7 +90,9 @@ test('a lesson link opens before the shell has arrived, with only its own course
   expect(stdout).toContain('Ready');
 });
 
-test("a lesson's cluster is drawn before the worker's second download", async ({ page }) => {
+test("a lesson's cluster is drawn before the worker's second download @release", async ({
+  page,
+}) => {
   const release = await hold(page, /assets\/questions-/);
   await page.goto('/?lang=en&lesson=first-pod');
   await expect(page.locator('[data-actor*="cp-1"]').first()).toBeVisible();
@@ -110,7 +114,7 @@ test('a linked slide has the same state hash after the rest of its chapter has r
   expect(await hashAt('election.2')).toBe(linked);
 });
 
-test("a class link's downloads do not wait for each other", async ({ page }) => {
+test("a class link's downloads do not wait for each other @release", async ({ page }) => {
   const releasePage = await hold(page, /assets\/main-.*js/);
   const releaseWorker = await hold(page, /assets\/runWorker-/);
   const player = page.waitForRequest(/assets\/lecturePlayer-.*js/);
@@ -123,7 +127,7 @@ test("a class link's downloads do not wait for each other", async ({ page }) => 
   await expect(page.locator('[data-step="start.1"][aria-busy="false"]')).toBeVisible();
 });
 
-test("the first command at the plain URL requests its files during the worker's second download", async ({
+test("the first command at the plain URL requests its files during the worker's second download @release", async ({
   page,
 }) => {
   const releaseWorker = await hold(page, /assets\/questions-/);

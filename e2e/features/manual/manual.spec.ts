@@ -8,7 +8,7 @@ test.describe('offline', () => {
   // Downloads fail once the test has stopped its host.
   test.use({ expectedErrors: NETWORK_ERRORS });
 
-  test('the manual works in a subfolder, and offline if nothing else was visited', async ({
+  test('the manual works in a subfolder, and offline if nothing else was visited @release', async ({
     page,
     context,
   }) => {
@@ -95,7 +95,7 @@ test.describe('online', () => {
     await expect(page.locator('h1')).toHaveText('Glossary');
   });
 
-  test("a view and Help open the manual in a new tab, in the user's language", async ({
+  test("a view and Help open the manual in a new tab, in the user's language @release", async ({
     page,
     context,
   }) => {

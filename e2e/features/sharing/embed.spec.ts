@@ -97,21 +97,27 @@ foreign(
   },
 );
 
-foreign('the HTML that each recipe generates runs its manifest', async ({ page, show }) => {
-  for (const name of ['hugo', 'docusaurus', 'mdx']) {
-    const html = readFileSync(new URL(`../../recipes/${name}/built.html`, import.meta.url), 'utf8');
-    // The host's policy would report the generator's own inline styles.
-    await show(html.replaceAll(/ style=("[^"]*"|[^\s>]+)/g, ''));
-    const block = await scrollToBlock(page, 0);
-    await expect(pod(block, `${name}, Running`)).toBeVisible();
-    await expect(block.getByRole('alert')).toHaveCount(0);
-  }
-  // The wheel over the map scrolls the host.
-  await page.evaluate(() => (document.body.style.height = '300vh'));
-  await page.mouse.move(300, 400);
-  await page.mouse.wheel(0, 300);
-  await page.waitForFunction(() => scrollY > 0);
-});
+foreign(
+  'the HTML that each recipe generates runs its manifest @release',
+  async ({ page, show }) => {
+    for (const name of ['hugo', 'docusaurus', 'mdx']) {
+      const html = readFileSync(
+        new URL(`../../recipes/${name}/built.html`, import.meta.url),
+        'utf8',
+      );
+      // The host's policy would report the generator's own inline styles.
+      await show(html.replaceAll(/ style=("[^"]*"|[^\s>]+)/g, ''));
+      const block = await scrollToBlock(page, 0);
+      await expect(pod(block, `${name}, Running`)).toBeVisible();
+      await expect(block.getByRole('alert')).toHaveCount(0);
+    }
+    // The wheel over the map scrolls the host.
+    await page.evaluate(() => (document.body.style.height = '300vh'));
+    await page.mouse.move(300, 400);
+    await page.mouse.wheel(0, 300);
+    await page.waitForFunction(() => scrollY > 0);
+  },
+);
 
 foreign('what Copy embed gives works in another page', async ({ page, show }) => {
   await page.goto('/?scenario=small&paused=1');
@@ -130,7 +136,7 @@ foreign('what Copy embed gives works in another page', async ({ page, show }) =>
 });
 
 foreign(
-  'a terminal shows the output of its steps; a lesson shows its task',
+  'a terminal shows the output of its steps; a lesson shows its task @release',
   async ({ page, show }) => {
     await show(`<script src="/kubarium/embed.js"></script>
     <kubarium-cluster panels="terminal" scenario="small" do="kubectl get nodes" height="300"></kubarium-cluster>
@@ -146,7 +152,7 @@ foreign(
 );
 
 foreign(
-  'a narrow block takes its height and leaves Apply to the reader',
+  'a narrow block takes its height and leaves Apply to the reader @release',
   async ({ page, show }) => {
     await page.setViewportSize({ width: 376, height: 1200 });
     await show(`<script src="/kubarium/embed.js"></script>

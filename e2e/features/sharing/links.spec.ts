@@ -29,7 +29,10 @@ test('a written link runs its steps once and gives the same state each time', as
   expect(await page.evaluate(() => localStorage.getItem('kubarium.files.1'))).toBeNull();
 });
 
-test('mistakes in a link are explained and its other steps run', async ({ page, cluster }) => {
+test('mistakes in a link are explained and its other steps run @release', async ({
+  page,
+  cluster,
+}) => {
   const steps =
     'apply=kind:%20[&do=kubectl+get+pod+"<b>"&do=kubectl+get+ns+-w&wait=soon&template=nginx';
   await page.goto(`/?lang=en&scenario=small&pace=10&template=deploymnt&select=Pod/x/y#${steps}`);

@@ -46,7 +46,9 @@ test('the race at 30,000 Services survives Back, a reload and Share', async ({ p
   await expectRace();
 });
 
-test('on a phone, a tap outside closes the menu, and Back closes a dialog', async ({ page }) => {
+test('on a phone, a tap outside closes the menu, and Back closes a dialog @release', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'scenario=small&paused=1');
   await tab(page, 'Application').click();
@@ -60,7 +62,9 @@ test('on a phone, a tap outside closes the menu, and Back closes a dialog', asyn
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('Back leads from a lesson to the Lessons page, and the lesson goes on', async ({ page }) => {
+test('Back leads from a lesson to the Lessons page, and the lesson goes on @release', async ({
+  page,
+}) => {
   await open(page, 'scenario=small#template=nginx');
   await byId(page, 'button/lessons-page').click();
   await byId(page, 'lessons/courses').click();
@@ -95,7 +99,7 @@ test('Back from the Traffic view leaves the objects of its case in the cluster @
   expect(await hash(page)).toBe(withCase);
 });
 
-test("an embed adds nothing to the browser's history", async ({ page }) => {
+test("an embed adds nothing to the browser's history @release", async ({ page }) => {
   await open(page, 'embed=path&scenario=small');
   const entries = await page.evaluate(() => history.length);
   await byId(page, 'leg/name').click();

@@ -44,7 +44,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
   await expect(cluster.pod('default/shared')).toBeVisible();
 });
 
-test('a broken link is explained and the page still opens', async ({ page, cluster }) => {
+test('a broken link is explained and the page still opens @release', async ({ page, cluster }) => {
   await page.goto('/?lang=en&seed=1#run=1.abcdefg');
   const alert = page
     .getByRole('alert')

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/diskTest.ts';
 
-test("vi's unsaved changes survive a reload in a browser without beforeunload", async ({
+test("vi's unsaved changes survive a reload in a browser without beforeunload @release", async ({
   page,
   terminal,
 }) => {

@@ -213,7 +213,7 @@ test('a cluster that was only watched is not announced as saved work @release', 
   await expect(page.locator('[data-id="note/keep"]')).toContainText('You made no changes');
 });
 
-test("a reload keeps the terminal's kubeconfig and its files outside of the editor", async ({
+test("a reload keeps the terminal's kubeconfig and its files outside of the editor @release", async ({
   page,
 }) => {
   await open(page, '/?lang=en&scenario=small&paused=1');
@@ -261,7 +261,7 @@ test('when the storage is full the page asks, and stores again once work is dele
   expect(await kubectl(page, 'get configmap late -o name')).toBe('configmap/late\n');
 });
 
-test('leaving in the middle of an Apply needs a yes', async ({ page, editor }) => {
+test('leaving in the middle of an Apply needs a yes @release', async ({ page, editor }) => {
   const asks = (): Promise<boolean> =>
     page.evaluate(() => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })));
   await open(page, '/?lang=en&scenario=small&paused=1');
@@ -281,7 +281,7 @@ test('a manifest of 5 MB is kept @release', async ({ page, editor }) => {
   await expect(page.getByRole('log')).toContainText('5000000');
 });
 
-test('without a database the page works as before', async ({ page, cluster }) => {
+test('without a database the page works as before @release', async ({ page, cluster }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('blocked', 'SecurityError');
@@ -293,7 +293,7 @@ test('without a database the page works as before', async ({ page, cluster }) =>
   expect(await code).toBe('NotKept');
 });
 
-test('with a full disk the page works, and says that it keeps nothing', async ({
+test('with a full disk the page works, and says that it keeps nothing @release', async ({
   page,
   context,
   baseURL,

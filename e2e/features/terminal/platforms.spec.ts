@@ -23,7 +23,7 @@ function typeAsApple(field: HTMLElement): void {
   }
 }
 
-test("Windows gets line feeds, an old browser ssh, and Apple's input Hangul", async ({
+test("Windows gets line feeds, an old browser ssh, and Apple's input Hangul @release", async ({
   page,
   editor,
 }) => {

@@ -88,7 +88,10 @@ test('vi has the keys that candidates use, and the page takes none of them', asy
   await expect(terminal.region).toContainText('iddkind: Pod');
 });
 
-test('vi warns before it overwrites a change from elsewhere', async ({ page, terminal }) => {
+test('vi warns before it overwrites a change from elsewhere @release', async ({
+  page,
+  terminal,
+}) => {
   await page.goto(PAGE);
   await terminal.open('vi a.yaml');
   await terminal.type('imine<Escape>:w\n');
@@ -167,7 +170,10 @@ test('vi writes ranges and other files, and neither Present nor a lesson loses i
   await expect(editor.region).toContainText('not saved');
 });
 
-test('Hangul input in normal mode or in a command shows a hint', async ({ page, terminal }) => {
+test('Hangul input in normal mode or in a command shows a hint @release', async ({
+  page,
+  terminal,
+}) => {
   await page.goto(PAGE);
   await terminal.open('vi a.yaml');
   await terminal.type('iab<Escape>');

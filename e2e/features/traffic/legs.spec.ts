@@ -58,7 +58,7 @@ test('the map leads to Network, whose interfaces open tcpdump; a failure links t
   await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
 });
 
-test('CoreDNS is on the map while it runs, and leads to Name', async ({ page }) => {
+test('CoreDNS is on the map while it runs, and leads to Name @release', async ({ page }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await page.evaluate(() => window.kubarium.advance('60s'));
   const coreDns = page.getByRole('button', { name: 'CoreDNS', exact: true });

@@ -115,7 +115,7 @@ test('two clicks lead to a request, and four more to four times', async ({ page,
   await expect(editor.apply).toBeVisible();
 });
 
-test('Path, Race and Load have the same figures', async ({ page }) => {
+test('Path, Race and Load have the same figures @release', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openExample(page, '&seed=1&paused=1');
   const race = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
@@ -195,7 +195,7 @@ const CASES = {
   many: 'ClusterIP of web-many',
 };
 
-test('each case plays on a paused clock, and is gone after a reload and leaving', async ({
+test('each case plays on a paused clock, and is gone after a reload and leaving @release', async ({
   page,
 }) => {
   await openExample(page, '&seed=1&paused=1');
@@ -218,7 +218,9 @@ test('each case plays on a paused clock, and is gone after a reload and leaving'
   await expect.poll(objects).toBe(before);
 });
 
-test('a user’s Service gets a client, and a curl from elsewhere is drawn', async ({ page }) => {
+test('a user’s Service gets a client, and a curl from elsewhere is drawn @release', async ({
+  page,
+}) => {
   await page.goto('/?lang=en&view=traffic&paused=1#template=service&wait=30s');
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole('button', { name: 'Add a client' }).click();

@@ -106,7 +106,7 @@ async function openPacket(page: Page): Promise<void> {
   await page.mouse.click(at!.clientX, at!.clientY);
 }
 
-test('a packet is opened on the map while the clock is paused', async ({ page }) => {
+test('a packet is opened on the map while the clock is paused @release', async ({ page }) => {
   await open(page);
   await page.evaluate(async (yaml) => {
     await window.kubarium.apply(yaml);
@@ -202,7 +202,7 @@ test('an endpoint leaves while connections are open; ipvs spreads by its schedul
   await expect(page.getByRole('button', { name: 'Start load' })).toBeVisible();
 });
 
-test('a node has its own mode; its rules show connections, their way, and syncs', async ({
+test('a node has its own mode; its rules show connections, their way, and syncs @release', async ({
   page,
 }) => {
   await open(page);

@@ -51,7 +51,9 @@ test('on a phone, Network and Name follow the packet @release', async ({ page })
   await expectToFollow(page);
 });
 
-test('Traffic fits above the terminal, and follows the packet beside it', async ({ page }) => {
+test('Traffic fits above the terminal, and follows the packet beside it @release', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto('/?lang=en&view=cluster&details=0&seed=1&paused=1');
   const terminal = new TerminalPanel(page);
