@@ -22,7 +22,7 @@ const ORDERS = process.env['LESSON_ORDERS'];
 /** Every lesson is solved. These are also given their other right answers and their wrong ones. */
 const WITH_ALL_ANSWERS = sweep(
   LESSONS,
-  LESSONS.filter((_, n) => n % 4 === 0),
+  LESSONS.filter((_, n) => n % 8 === 0),
 );
 
 /** A file that gets the unmet conditions of each task, at its start and after each wrong answer. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { MS, SECOND } from '../sim/time.ts';
 import { EtcdScene as Scene, put } from '../../testing/EtcdScene.ts';
 import { act, checkHistory, disturb } from '../../testing/etcdSwarm.ts';
+import { sweep } from '../../testing/sweep.ts';
 import type { Etcd } from './Etcd.ts';
 
 function values(e: Etcd): [string, unknown][] {
@@ -181,7 +182,7 @@ describe('etcd', () => {
 });
 
 describe('etcd swarm', () => {
-  const seeds = Number(process.env['KUBARIUM_SEEDS'] ?? 200);
+  const seeds = Number(process.env['KUBARIUM_SEEDS'] ?? sweep(200, 50));
 
   it(`[RA8] keeps one linearizable history through faults (${seeds} seeds)`, () => {
     let calls = 0;

@@ -5,6 +5,7 @@ import type { Probe } from '../../testing/packets/Prober.ts';
 import { Prober } from '../../testing/packets/Prober.ts';
 import type { RandomWorld } from '../../testing/packets/randomServices.ts';
 import { randomWorld } from '../../testing/packets/randomServices.ts';
+import { sweep } from '../../testing/sweep.ts';
 import type { ProxyMode } from '../api/ProxyMode.ts';
 import type { Cluster } from '../Cluster.ts';
 import { Prng } from '../sim/Prng.ts';
@@ -71,36 +72,39 @@ function verdict(c: Cluster, rules: NodeRules, p: Probe): string {
   return JSON.stringify({ end, to, masquerade });
 }
 
-describe.each([1, 2, 3])('random Services and packets in a running cluster, seed %i', (seed) => {
-  const world: RandomWorld = randomWorld(seed);
-  const { cluster: c, backends } = world;
-  const prober = new Prober(world, seed);
+describe.each(sweep([1, 2, 3], [1]))(
+  'random Services and packets in a running cluster, seed %i',
+  (seed) => {
+    const world: RandomWorld = randomWorld(seed);
+    const { cluster: c, backends } = world;
+    const prober = new Prober(world, seed);
 
-  describe.each(WAYS)('mode: $name', ({ modes }) => {
-    beforeAll(() => switchTo(c, modes));
+    describe.each(WAYS)('mode: $name', ({ modes }) => {
+      beforeAll(() => switchTo(c, modes));
 
-    it('[NW28] a packet ends where its Service says, and its answer finds back', () => {
-      const bad = wrong(prober, (p) => {
-        const there = prober.fly(p.origin, p.packet, 'open');
-        const want = expectedEnd(p.attempt, backends);
-        const { end } = there.end;
-        if (end !== want.end) return { want, end };
-        if (end === 'pod' && !want.ips.includes(there.packet.dst)) return { want, there };
-        const answered = isAnswered(prober, p, there);
-        return answered === want.answered ? undefined : { want, answered };
+      it('[NW28] a packet ends where its Service says, and its answer finds back', () => {
+        const bad = wrong(prober, (p) => {
+          const there = prober.fly(p.origin, p.packet, 'open');
+          const want = expectedEnd(p.attempt, backends);
+          const { end } = there.end;
+          if (end !== want.end) return { want, end };
+          if (end === 'pod' && !want.ips.includes(there.packet.dst)) return { want, there };
+          const answered = isAnswered(prober, p, there);
+          return answered === want.answered ? undefined : { want, answered };
+        });
+        expect(bad).toEqual([]);
       });
-      expect(bad).toEqual([]);
-    });
 
-    it('[PX13] rules that were printed and read again judge it alike', () => {
-      const rules = new Map(c.kernels.map((k) => [k.machine, k.kernel.state.rules!]));
-      const printed = new Map([...rules].map(([machine, r]) => [machine, printedRules(r)]));
-      const bad = wrong(prober, (p) => {
-        const { name } = p.attempt.judge;
-        const [data, text] = [rules, printed].map((all) => verdict(c, all.get(name)!, p));
-        return data === text ? undefined : { data, text };
+      it('[PX13] rules that were printed and read again judge it alike', () => {
+        const rules = new Map(c.kernels.map((k) => [k.machine, k.kernel.state.rules!]));
+        const printed = new Map([...rules].map(([machine, r]) => [machine, printedRules(r)]));
+        const bad = wrong(prober, (p) => {
+          const { name } = p.attempt.judge;
+          const [data, text] = [rules, printed].map((all) => verdict(c, all.get(name)!, p));
+          return data === text ? undefined : { data, text };
+        });
+        expect(bad).toEqual([]);
       });
-      expect(bad).toEqual([]);
     });
-  });
-});
+  },
+);

@@ -6,6 +6,7 @@ import type { RunInput } from '../../../protocol/RunInput.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { releasedSample } from '../../../testing/releasedSample.ts';
 import { TerminalLab } from '../../../testing/TerminalLab.ts';
+import { sweep } from '../../../testing/sweep.ts';
 import { RUN_QUESTIONS } from '../../runQuestions.ts';
 import { Run } from '../Run.ts';
 import { decodeSnapshot } from '../snapshot.ts';
@@ -55,7 +56,7 @@ describe('a link of 1.1.0', async () => {
   const input = { ...shared, config };
   const selected = shared.selected.split('/')[2]!;
 
-  it.each([0, 1, 150])('tells its story after %i extra draws', async (draws) => {
+  it.each(sweep([0, 1, 150], [0, 150]))('tells its story after %i extra draws', async (draws) => {
     const { run, failures, output } = replay(input, draws);
     // This name was mistyped in the recording.
     expect(failures).toEqual(['404 web-57cb57466d-n6qzz']);

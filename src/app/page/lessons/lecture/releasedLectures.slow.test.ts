@@ -4,6 +4,7 @@ import type { PicturedStep } from '../../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { releasedSample } from '../../../../testing/releasedSample.ts';
+import { sweep } from '../../../../testing/sweep.ts';
 import { Rehearsal } from './Rehearsal.ts';
 
 vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
@@ -37,20 +38,23 @@ async function play(source: string, world = new LessonWorld()) {
   return slides;
 }
 
-it.each([0, 1, 5])('a lecture of 1.1.0 tells its story after %i extra objects', async (count) => {
-  const slides = await play(count > 0 ? perturbed(count) : SHOP);
-  const [, replaced, updated, exposed] = slides;
-  expect(slides.flatMap(({ problem }) => problem ?? [])).toEqual([]);
-  expect(slides.map(({ ready }) => ready)).toEqual([4, 4, 4, 5]);
-  const [, deleted] = /pod "(\S+)" deleted/.exec(replaced!.output!)!;
-  if (count > 0) expect(SHOP).not.toContain(deleted);
-  expect(replaced!.text).toContain(deleted);
-  expect(replaced!.selected).toMatch(/ 2\ds /);
-  expect(updated!.selected).toContain('role=kept');
-  expect(updated!.output).toContain(`pods "${deleted}" not found`);
-  expect(updated!.output).toContain('pods "web-57cb57466d-n6qzz" not found');
-  expect(exposed!.output).toContain('200 OK');
-});
+it.each(sweep([0, 1, 5], [0, 5]))(
+  'a lecture of 1.1.0 tells its story after %i extra objects',
+  async (count) => {
+    const slides = await play(count > 0 ? perturbed(count) : SHOP);
+    const [, replaced, updated, exposed] = slides;
+    expect(slides.flatMap(({ problem }) => problem ?? [])).toEqual([]);
+    expect(slides.map(({ ready }) => ready)).toEqual([4, 4, 4, 5]);
+    const [, deleted] = /pod "(\S+)" deleted/.exec(replaced!.output!)!;
+    if (count > 0) expect(SHOP).not.toContain(deleted);
+    expect(replaced!.text).toContain(deleted);
+    expect(replaced!.selected).toMatch(/ 2\ds /);
+    expect(updated!.selected).toContain('role=kept');
+    expect(updated!.output).toContain(`pods "${deleted}" not found`);
+    expect(updated!.output).toContain('pods "web-57cb57466d-n6qzz" not found');
+    expect(exposed!.output).toContain('200 OK');
+  },
+);
 
 it('a lecture of 1.2.0 rebuilds its image although its containers have other IDs', async () => {
   const recorded = String(releasedSample('1.2.0-build.lecture.yaml'));

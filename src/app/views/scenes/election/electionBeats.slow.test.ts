@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
 import type { Message } from '../../../../engine/etcd/raft/Message.ts';
 import { cause, pass, runOf, workOf } from '../../../../testing/failover.ts';
+import { sweep } from '../../../../testing/sweep.ts';
 import { election } from '../../../../worker/answers/failover/election.ts';
 import type { Run } from '../../../../worker/run/Run.ts';
 import TEXTS from './election.en.json' with { type: 'json' };
@@ -121,7 +122,7 @@ function expectWinner(run: Run, { beats, root }: ReturnType<typeof play>): void 
 
 describe('the scene of an election [WO40]', () => {
   it.each([3, 4, 5, 6, 7])('of %i members draws the timers and messages of Raft', (members) => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= sweep(6, 3); seed++) {
       const run = runOf(seed, members);
       const target = leading(run);
       const [fault, caption] = (

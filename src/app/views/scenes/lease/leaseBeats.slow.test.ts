@@ -3,6 +3,7 @@ import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
 import type { Lease } from '../../../../engine/api/coordination/lease/fields.ts';
 import { parseRfc3339 } from '../../../../engine/sim/rfc3339.ts';
 import { cause, pass, runOf, workOf } from '../../../../testing/failover.ts';
+import { sweep } from '../../../../testing/sweep.ts';
 import { takeovers } from '../../../../worker/answers/failover/takeovers.ts';
 import { newestMember } from '../../../../worker/simulated/newestMember.ts';
 import type { Run } from '../../../../worker/run/Run.ts';
@@ -63,7 +64,7 @@ function play(run: Run, fault: Fault, meanwhile?: () => void) {
 
 describe('the scene of a Lease [WO41]', () => {
   it.each([3, 5, 7])('of %i processes has the times of its writes and reads', (members) => {
-    for (let seed = 1; seed <= 4; seed++) {
+    for (let seed = 1; seed <= sweep(4, 2); seed++) {
       const run = runOf(seed, members);
       const target = holderOf(run, SCHEDULER);
       const both = holderOf(run, MANAGER) === target;

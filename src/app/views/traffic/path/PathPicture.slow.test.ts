@@ -389,85 +389,90 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   });
 });
 
-describe.each(PROXY_MODES)('random Services and clients in the mode %s', (mode) => {
-  it('[WO50] are drawn as their hops were recorded', () => {
-    const w = new PathWorld(11 + PROXY_MODES.indexOf(mode));
-    const draw = (n: number): number => w.cluster.sim.prng.int(n);
-    const names = Array.from({ length: 8 }, (_, i) => `${'azk'[draw(3)]}-${i}`);
-    for (const name of names)
-      w.service(
-        name,
-        Array.from({ length: 1 + draw(6) }, () => 1 + draw(3)),
-      );
-    for (const worker of [1, 2, 3]) w.pod(`client-${worker}`, worker);
-    w.run(20);
-    w.mode(mode);
-    for (let i = 0; i < 24; i++) {
-      const n = 1 + draw(3);
-      const from: TrafficFrom =
-        draw(4) === 0
-          ? { at: 'node', name: `worker-${n}` }
-          : { at: 'pod', name: `default/client-${n}` };
-      const { address } = restingPath(w.cluster, {
-        from,
-        service: `default/${names[draw(8)]}`,
-      })!.service;
-      const request = w.curl(from, `http://${address}`);
-      const syns = w.flights(request.root, 'SYN');
-      const rules = syns[0]!.hops.flatMap((h) => h.rules);
-      const endpoint = `${syns.at(-1)!.packet.dst}:80`;
-      const picture =
-        i % 6 === 0
-          ? drawn(request, 'arrive')
-          : drawPath({ setting: request.setting, request, beat: 4 });
-      const [, host = ''] = /Hostname: (\S+)/.exec(
-        w.cluster.traffic.result(request.root)!.output.stdout,
-      )!;
-      const lit = find(picture, 'backend').filter((card) => find(card, 'lit').length > 0);
-      const [card = ''] = lit.flatMap((c) => textsOf(c, 'backend'));
-      const number = card.split(' ').at(-1)!;
-      expect(card).toContain(`${host} ${syns.at(-1)!.packet.dst} 1 `);
-      expect(textsOf(picture, 'flag')[0]).toContain(endpoint);
-      expect(textsOf(picture, 'plate')[0]).toContain(address);
-      const spots = ruleSpots(
-        new Drawing({ setting: request.setting, request, count: { services: 10, own: 10 } }),
-      );
-      const texts = spots.map((s) => s.rule.text);
-      if (mode === 'iptables') {
-        const rung = rules.find((r) => r.chain === 'KUBE-SERVICES')!;
-        expect(passedIn(picture)).toBe(rung.index);
-        expect(textsOf(picture, 'matched')[0]).toContain(address);
-        // The chain's first rule marks packets from outside the Pods' range.
-        const pick = rules.findLast((r) => r.chain.startsWith('KUBE-SVC-'))!;
-        expect(request.answeredBy + 1).toBe(pick.index);
-        const target = pick.text.split(' ').at(-1)!;
-        expect(spots.find((s) => s.kind === 'exit' && s.name === number)!.rule.text).toContain(
-          target,
+describe.each(sweep(PROXY_MODES, PROXY_MODES.slice(-1)))(
+  'random Services and clients in the mode %s',
+  (mode) => {
+    it('[WO50] are drawn as their hops were recorded', () => {
+      const w = new PathWorld(11 + PROXY_MODES.indexOf(mode));
+      const draw = (n: number): number => w.cluster.sim.prng.int(n);
+      const names = Array.from({ length: 8 }, (_, i) => `${'azk'[draw(3)]}-${i}`);
+      for (const name of names)
+        w.service(
+          name,
+          Array.from({ length: 1 + draw(6) }, () => 1 + draw(3)),
         );
-      } else if (mode === 'nftables') {
-        const choices = rules
-          .find((r) => r.text.includes('numgen'))!
-          .text.matchAll(/(\d+) : (\S+) \./g);
-        const place = [...choices].find((m) => `${m[2]}:80` === endpoint)![1];
-        expect(find(picture, 'path-die')[0]!.attributes['data-face']).toBe(
-          String(Number(place) + 1),
+      for (const worker of [1, 2, 3]) w.pod(`client-${worker}`, worker);
+      w.run(20);
+      w.mode(mode);
+      for (let i = 0; i < 24; i++) {
+        const n = 1 + draw(3);
+        const from: TrafficFrom =
+          draw(4) === 0
+            ? { at: 'node', name: `worker-${n}` }
+            : { at: 'pod', name: `default/client-${n}` };
+        const { address } = restingPath(w.cluster, {
+          from,
+          service: `default/${names[draw(8)]}`,
+        })!.service;
+        const request = w.curl(from, `http://${address}`);
+        const syns = w.flights(request.root, 'SYN');
+        const rules = syns[0]!.hops.flatMap((h) => h.rules);
+        const endpoint = `${syns.at(-1)!.packet.dst}:80`;
+        const picture =
+          i % 6 === 0
+            ? drawn(request, 'arrive')
+            : drawPath({ setting: request.setting, request, beat: 4 });
+        const [, host = ''] = /Hostname: (\S+)/.exec(
+          w.cluster.traffic.result(request.root)!.output.stdout,
+        )!;
+        const lit = find(picture, 'backend').filter((card) => find(card, 'lit').length > 0);
+        const [card = ''] = lit.flatMap((c) => textsOf(c, 'backend'));
+        const number = card.split(' ').at(-1)!;
+        expect(card).toContain(`${host} ${syns.at(-1)!.packet.dst} 1 `);
+        expect(textsOf(picture, 'flag')[0]).toContain(endpoint);
+        expect(textsOf(picture, 'plate')[0]).toContain(address);
+        const spots = ruleSpots(
+          new Drawing({ setting: request.setting, request, count: { services: 10, own: 10 } }),
         );
-        expect(textsOf(picture, 'found')).toEqual([`${address} → ${request.setting.service.name}`]);
-        expect(find(picture, 'other-key')).toHaveLength(4);
-        expect(texts[0]).toContain(address.replace(':', ' . tcp . '));
-      } else if (mode === 'ipvs') {
-        expect(hitOf(picture, 'contact')).toEqual([number]);
-        expect(texts[0]).toContain(rules.find((r) => r.table === 'ipvs')!.text);
-        expect(texts).toContain(`-> ${endpoint}`);
-      } else {
-        expect(hitOf(picture, 'turn')).toEqual([number]);
-        const portal = rules.find((r) => r.chain.startsWith('KUBE-PORTALS-'))!;
-        expect(passedIn(picture)).toBe(portal.index);
-        expect(texts.at(-1)).toContain(String(syns[0]!.packet.dport));
+        const texts = spots.map((s) => s.rule.text);
+        if (mode === 'iptables') {
+          const rung = rules.find((r) => r.chain === 'KUBE-SERVICES')!;
+          expect(passedIn(picture)).toBe(rung.index);
+          expect(textsOf(picture, 'matched')[0]).toContain(address);
+          // The chain's first rule marks packets from outside the Pods' range.
+          const pick = rules.findLast((r) => r.chain.startsWith('KUBE-SVC-'))!;
+          expect(request.answeredBy + 1).toBe(pick.index);
+          const target = pick.text.split(' ').at(-1)!;
+          expect(spots.find((s) => s.kind === 'exit' && s.name === number)!.rule.text).toContain(
+            target,
+          );
+        } else if (mode === 'nftables') {
+          const choices = rules
+            .find((r) => r.text.includes('numgen'))!
+            .text.matchAll(/(\d+) : (\S+) \./g);
+          const place = [...choices].find((m) => `${m[2]}:80` === endpoint)![1];
+          expect(find(picture, 'path-die')[0]!.attributes['data-face']).toBe(
+            String(Number(place) + 1),
+          );
+          expect(textsOf(picture, 'found')).toEqual([
+            `${address} → ${request.setting.service.name}`,
+          ]);
+          expect(find(picture, 'other-key')).toHaveLength(4);
+          expect(texts[0]).toContain(address.replace(':', ' . tcp . '));
+        } else if (mode === 'ipvs') {
+          expect(hitOf(picture, 'contact')).toEqual([number]);
+          expect(texts[0]).toContain(rules.find((r) => r.table === 'ipvs')!.text);
+          expect(texts).toContain(`-> ${endpoint}`);
+        } else {
+          expect(hitOf(picture, 'turn')).toEqual([number]);
+          const portal = rules.find((r) => r.chain.startsWith('KUBE-PORTALS-'))!;
+          expect(passedIn(picture)).toBe(portal.index);
+          expect(texts.at(-1)).toContain(String(syns[0]!.packet.dport));
+        }
       }
-    }
-  });
-});
+    });
+  },
+);
 
 it('[WO50] a ladder of thousands of Services has the first rule, thin rungs and the match, which add up to the recorded rule', () => {
   const preset = { nodes: 30, pods: 2400, services: 2400 };
