@@ -186,9 +186,9 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await byId(page, 'handout/chapter').selectOption('2 etcd');
   await expect(handout).not.toContainText('The control plane manages');
   await byId(page, 'handout/chapter').selectOption({ index: 1 });
-  await expect(handout.locator('[data-scene="lease"]')).toHaveCount(1);
+  await expect(handout.locator('[data-picture="scene:lease"]')).toHaveCount(1);
   await byId(page, 'handout/everySlide').check();
-  await expect(handout.locator('[data-scene="lease"]')).toHaveCount(4);
+  await expect(handout.locator('[data-picture="scene:lease"]')).toHaveCount(4);
 });
 
 test("a probe's slide has the next one in its notes, and goes live at its own moment @release", async ({

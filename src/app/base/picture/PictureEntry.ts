@@ -3,10 +3,12 @@ import type { InferOutput, ObjectSchema } from 'valibot';
 import type { scenic } from '../../../lessons/lecture/picture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
+import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { Size } from '../kit/geometry.ts';
 import type { TextNamespace } from '../kit/translate.ts';
 import type { ViewFacts, ViewFields } from './ViewProps.ts';
 import type { Screen } from '../screen/Screen.ts';
+import type { Story } from '../story/Hop.ts';
 import type { Remarks } from './Remarks.ts';
 
 /** The fields that choose a scene. */
@@ -29,6 +31,11 @@ export interface PictureSource<Fields = ViewFields, Before = undefined> {
   readonly before: Before | undefined;
   /** What is known about the action that has led to this moment. */
   readonly action: ViewFacts;
+  /** What has happened in a slide's chapter so far, oldest first. Without it, a scene is about the action alone. */
+  readonly history?: {
+    readonly stories: readonly Story[];
+    readonly requests: readonly RequestPath[];
+  };
   /** The page's own cluster stays at this moment while the picture is drawn. */
   readonly isOnPage?: boolean;
   /** When the action began and when the run ended, µs. */
@@ -58,6 +65,8 @@ export interface DrawingProps<Facts, Fields = ViewFields> {
   readonly box: Size;
   /** `PicturePlace` says how large its text must be. */
   readonly size: 'page' | 'phone' | 'slide';
+  /** The index of the beat that a slide shows. */
+  readonly beat?: number | undefined;
   /** Raising it plays a picture that has beats, and 0 stops it. */
   readonly plays?: number | undefined;
   readonly onPlayEnd?: (() => void) | undefined;

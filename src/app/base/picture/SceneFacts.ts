@@ -1,7 +1,7 @@
 import type { Beat } from '../stores/Scene.ts';
 import type { DrawingProps } from './PictureEntry.ts';
 
-/** A scene in a run. */
+/** What a scene's definition reads. */
 export interface SceneFacts<Facts> {
   /** Undefined if nothing has happened that the scene shows. */
   readonly found: Facts | undefined;
@@ -13,14 +13,10 @@ export interface SceneFacts<Facts> {
   readonly output: string;
 }
 
-/** The input of the drawing of one beat in a run. */
-export interface BeatProps<Facts> extends Pick<
-  DrawingProps<Facts>,
-  'facts' | 'other' | 'box' | 'size'
-> {
-  readonly beat: number;
-}
-
 /** The input of a scene's drawing in any place. It animates once when `beat`, an index, changes. */
-export type SceneProps<Facts> = Partial<BeatProps<Facts>> &
-  Pick<BeatProps<Facts>, 'facts' | 'beat'>;
+export interface SceneProps<Facts> {
+  readonly facts: Facts;
+  readonly beat: number;
+  /** Set in an experiment or a lesson's result. Elsewhere the drawing has its positioned parent to itself. */
+  readonly run?: Pick<DrawingProps<Facts>, 'other' | 'box' | 'size'> | undefined;
+}

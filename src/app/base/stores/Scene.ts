@@ -1,4 +1,3 @@
-import type { SendOrder } from '../../../protocol/orders.ts';
 import type { ComponentType } from 'react';
 import type { TextKey } from '../kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
@@ -69,7 +68,7 @@ export interface CaptionNote extends Partial<Pick<Finding, 'tone'>> {
 /** Announces the scene of a hop. */
 export interface SceneCue {
   /** Loads code, texts and data. The worker is paused at the hop's moment or just after it. */
-  readonly load: (order?: SendOrder) => Promise<Scene | undefined>;
+  readonly load: () => Promise<Scene | undefined>;
   /** Returns whether the scene already shows a later hop, which then gets no caption and no press. */
   readonly covers: (later: Hop) => boolean;
 }

@@ -12,7 +12,7 @@ import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsPr
 import { RunPair } from '../../views/comparison/RunPair.tsx';
 import { useRunSentence } from '../pictures/loadPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
-import { arrangementOf, hasPlayback, isTallBand } from '../pictures/pictureTable.ts';
+import { directionOf, hasPlayback } from '../pictures/pictureTable.ts';
 import { RunPicture } from '../pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
 
@@ -64,8 +64,7 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
       />
     );
   }
-  const stacked = medium === 'slide' && after && isTallBand(picture) ? 'bands' : 'rows';
-  const direction = arrangementOf(picture) === 'beside' ? 'columns' : stacked;
+  const direction = directionOf(picture, medium === 'slide' && after !== undefined);
   return (
     <RunPair heads={heads} medium={medium} direction={direction}>
       {(index, isEnlarged) => {

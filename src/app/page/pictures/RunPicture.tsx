@@ -32,13 +32,13 @@ const NO_ROWS = { nodes: [], components: [], pods: [], objects: [], events: [], 
 
 interface Props extends Pick<
   DrawingProps<unknown>,
-  'box' | 'size' | 'side' | 'plays' | 'onPlayEnd'
+  'box' | 'size' | 'side' | 'beat' | 'plays' | 'onPlayEnd'
 > {
   readonly facts: PictureFacts;
   /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;
   /** A slide has the page's rows of its moment and remarks with markup, and its own sentence. */
-  readonly slide?: { readonly cluster: ClusterView; readonly remarks: Remarks };
+  readonly slide?: { readonly cluster: ClusterView | undefined; readonly remarks: Remarks };
 }
 
 function pinsOf({ picture, now, answers }: PictureFacts, own: ClusterView | undefined) {

@@ -59,16 +59,12 @@ export function pictureName(picture: Picture): string {
 }
 
 /** Returns how two runs of a picture are best placed in a wide room. */
-export function arrangementOf(picture: Picture): 'beside' | 'stacked' {
+export function directionOf(picture: Picture, isPairOnSlide: boolean) {
   const name = pictureName(picture);
   // Namespaces are drawn below each other, so a diagram that expands one is tall.
-  if (name === 'view:application' && 'namespace' in picture && picture.namespace) return 'beside';
-  return TALL_BANDS.has(name) || BANDS.test(name) ? 'stacked' : 'beside';
-}
-
-/** Returns whether two stacked runs on a slide have no height to spare for their headings. */
-export function isTallBand(picture: Picture): boolean {
-  return TALL_BANDS.has(pictureName(picture));
+  if (name === 'view:application' && 'namespace' in picture && picture.namespace) return 'columns';
+  if (TALL_BANDS.has(name)) return isPairOnSlide ? 'bands' : 'rows';
+  return BANDS.test(name) ? 'rows' : 'columns';
 }
 
 /** Returns whether a picture plays its run itself, and reports the end. */

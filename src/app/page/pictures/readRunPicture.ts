@@ -5,17 +5,20 @@ import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Picture, PictureFacts, PictureSource } from '../../base/picture/PictureEntry.ts';
 import { loadEntry } from './pictureTable.ts';
 
-/** Reads a picture at the moment of a cluster. Its variables are filled in. */
+type Source = PictureSource<Picture, unknown>;
+
+/** Reads a picture at the moment of a cluster. Its variables are filled in. A slide has no run of its own. */
 export async function readMoment(
-  source: Omit<PictureSource<Picture, unknown>, 'keep' | 'now'>,
+  source: Pick<Source, 'picture' | 'order' | 'action'> & Partial<Source>,
 ): Promise<PictureFacts> {
-  const { picture, order, action, output } = source;
+  const { picture, order, action, output = '' } = source;
   const { at: now, isBefore = false } = action;
   const entry = await loadEntry(picture);
   const answers: Record<string, unknown> = {};
   const keep: PictureSource['keep'] = async (question) =>
     (answers[questionKey(question)] = await order(question as never)) as never;
-  const facts = await entry.read({ ...source, keep, now });
+  const noRun = { before: undefined, beganAt: now, firstRow: 0 };
+  const facts = await entry.read({ ...noRun, ...source, output, keep, now });
   return {
     picture,
     now,

@@ -3,6 +3,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { FocusedMap } from './FocusedMap.tsx';
 import { MapPicture } from './MapPicture.tsx';
+import { ObjectsBox } from '../objects/ObjectsBox.tsx';
 import { ObjectTree } from '../objects/ObjectTree.tsx';
 import { ProfileTree } from '../objects/ProfileTree.tsx';
 import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
@@ -60,12 +61,15 @@ export function RunCluster(props: DrawingProps<ClusterFacts>) {
   return (
     <>
       <div className="run-room" style={room} inert={isInert}>
-        {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} box={room} />}
-        {view === 'profiles' && <ProfileTree {...{ ...slide, cluster, remarks }} box={room} />}
-        {view === 'cluster' && (
+        {view === 'cluster' ? (
           <FocusedMap focus={isOfWorkloads ? picture.focus : undefined}>
             <MapWithFile {...props} box={room} />
           </FocusedMap>
+        ) : (
+          <ObjectsBox box={room} at={slide.at}>
+            {view === 'objects' && <ObjectTree {...{ cluster, light, remarks, slide }} />}
+            {view === 'profiles' && <ProfileTree {...{ ...slide, cluster, remarks }} />}
+          </ObjectsBox>
         )}
       </div>
       {isInert && <SpokenPods />}

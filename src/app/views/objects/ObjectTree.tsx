@@ -1,8 +1,6 @@
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
-import type { Size } from '../../base/kit/geometry.ts';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import { BasicObjects } from './BasicObjects.tsx';
-import { ObjectsBox } from './ObjectsBox.tsx';
 import { OwnerRows } from './OwnerRows.tsx';
 import { ownershipOf, OWNING, podsIn } from './ownership.ts';
 import { WorkloadsOnNodes } from './WorkloadsOnNodes.tsx';
@@ -12,7 +10,6 @@ import type { Remarks } from '../../base/picture/Remarks.ts';
 const MATRIX_MAX = 5;
 
 interface Props {
-  readonly box: Size;
   readonly cluster: ClusterView;
   /** The kinds that are lit. */
   readonly light: readonly string[];
@@ -20,7 +17,8 @@ interface Props {
   readonly slide: ViewFacts;
 }
 
-function Arrangement({ cluster, light, remarks, slide }: Props) {
+/** The user's objects. The kinds that have remarks choose the arrangement: by namespace, by node or by owner. */
+export function ObjectTree({ cluster, light, remarks, slide }: Props) {
   const ownership = ownershipOf(Object.values(cluster.objects), [...cluster.pods.values()]);
   const owning = OWNING.filter((kind) => remarks.has(kind)).length;
   if (remarks.size > 0 && owning === 0)
@@ -37,13 +35,4 @@ function Arrangement({ cluster, light, remarks, slide }: Props) {
   if (remarks.has('DaemonSet') && owning === remarks.size && fits)
     return <WorkloadsOnNodes {...{ families, nodes, light, remarks }} />;
   return <OwnerRows {...ownership} {...{ light, remarks, slide }} />;
-}
-
-/** The user's objects. The kinds that have remarks choose the arrangement: by namespace, by node or by owner. */
-export function ObjectTree(props: Props) {
-  return (
-    <ObjectsBox box={props.box} at={props.slide.at}>
-      <Arrangement {...props} />
-    </ObjectsBox>
-  );
 }

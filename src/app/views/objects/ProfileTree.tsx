@@ -1,9 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ProfileRow } from '../../../protocol/profiles.ts';
-import type { Size } from '../../base/kit/geometry.ts';
 import { shortName } from '../../base/kit/shortName.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
-import { ObjectsBox } from './ObjectsBox.tsx';
 import { NamespaceRows } from './NamespaceRows.tsx';
 import { NAME_MAX } from './parts.tsx';
 import type { Remarks } from '../../base/picture/Remarks.ts';
@@ -42,8 +40,6 @@ function Profile({ profile }: { profile: ProfileRow }) {
 }
 
 interface Props {
-  readonly box: Size;
-  readonly at: number;
   readonly cluster: ClusterView;
   readonly profiles: readonly ProfileRow[];
   readonly listed: readonly ListedObject[];
@@ -51,20 +47,16 @@ interface Props {
 }
 
 /** The lecture's profile beside another of the visitor's. With remarks, their namespaces and what is in them. */
-export function ProfileTree({ cluster, profiles, listed, at, remarks, box }: Props) {
+export function ProfileTree({ cluster, profiles, listed, remarks }: Props) {
   const shown = [profiles.find((p) => p.open), profiles.find((p) => !p.open)];
   const names = (shown[0]?.namespaces ?? [])
     .map(({ name }) => name)
     .filter((name) => remarks.has(name));
+  if (names.length > 0)
+    return <NamespaceRows {...{ names, listed, remarks }} pods={[...cluster.pods.values()]} />;
   return (
-    <ObjectsBox box={box} at={at}>
-      {names.length > 0 ? (
-        <NamespaceRows {...{ names, listed, remarks }} pods={[...cluster.pods.values()]} />
-      ) : (
-        <ul className="objects-profiles">
-          {shown.map((profile) => profile && <Profile key={profile.name} profile={profile} />)}
-        </ul>
-      )}
-    </ObjectsBox>
+    <ul className="objects-profiles">
+      {shown.map((profile) => profile && <Profile key={profile.name} profile={profile} />)}
+    </ul>
   );
 }

@@ -36,9 +36,7 @@ export class ExampleRun {
 
   /** Returns the beats of the scene: all, or those with these names. */
   async presses(...names: readonly string[]): Promise<readonly Press[]> {
-    const { story } = this;
-    const requests = story ? await session.order({ ask: 'requestPaths', root: story.root }) : [];
-    const scene = await findScene(this.#name, { story, requests });
+    const scene = await findScene(this.#name, { story: this.story });
     if (!scene) throw new Error(`nothing has happened that the scene ${this.#name} shows`);
     const isWanted = (beat: number): boolean =>
       names.length === 0 || names.includes(scene.beats[beat]!.name.replace(/.*:/, ''));

@@ -1,7 +1,7 @@
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 import type { Happened, SceneEntry, SceneSource } from './SceneEntry.ts';
-import { loadDefinition, pageOrder } from './SceneEntry.ts';
+import { loadDefinition } from './SceneEntry.ts';
 
 /** Returns where a scene's facts are looked for: what its entry names, and then the hop that suits best. */
 export function sourcesOf<Facts>(
@@ -25,13 +25,9 @@ export function sourcesOf<Facts>(
 }
 
 /** Loads a scene of the newest action that has one, of a failed hop if it explains one. */
-export async function findScene(
-  name: SceneName,
-  happened: Happened,
-  order = pageOrder,
-): Promise<Scene | undefined> {
+export async function findScene(name: SceneName, happened: Happened): Promise<Scene | undefined> {
   for (const source of sourcesOf(await loadDefinition(name), happened)) {
-    const scene = await source.load(order);
+    const scene = await source.load();
     if (scene) return scene;
   }
   return undefined;

@@ -17,8 +17,7 @@ export async function recallScene(
   stories.push(await session.order({ ask: 'trace', limit: ROWS_MAX }));
   const story = stories.newest;
   const earlier = stories.all.filter(({ root }) => root !== story?.root);
-  const requests = story ? await session.order({ ask: 'requestPaths', root: story.root }) : [];
-  const scene = await findScene(name, { ...origin, story, earlier, requests });
+  const scene = await findScene(name, { ...origin, story, earlier });
   if (!scene) reportLinkProblems([{ name: 'scene', value: name, reason: 'scene' }]);
   return scene;
 }

@@ -12,7 +12,7 @@ import type {
   PictureSource,
   SceneFields,
 } from '../../base/picture/PictureEntry.ts';
-import type { BeatProps, SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
+import type { SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
 import { readStories } from '../../base/picture/readAction.ts';
 import { sourcesOf } from './findScene.ts';
 import type { SceneDefinition, SceneEntry } from './SceneEntry.ts';
@@ -22,34 +22,26 @@ interface SceneReader<Facts>
   readonly texts: readonly TextNamespace[];
   /** Its leg in the view Traffic, if that is not Service. */
   readonly leg?: RequestLeg;
-  /** Replaces `readScene` in a run. Resolves to undefined if nothing has happened that the scene shows. */
+  /** Replaces `readScene`. Resolves to undefined if nothing has happened that the scene shows. */
   readonly read?: (source: PictureSource<SceneFields>) => Promise<Facts | undefined>;
   readonly beats: (facts: Facts) => readonly Beat[];
   /** The beats that show the result best, if the last does not. The first that a run has is used. */
   readonly results?: readonly string[];
   readonly values?: (facts: Facts) => PictureFacts['values'];
+  readonly drawing: () => Promise<FunctionComponent<SceneProps<Facts>>>;
 }
 
-type Loader<Props> = () => Promise<FunctionComponent<Props>>;
-
-/** A drawing fills its box in every place. One that is only a run's compact layout leaves the page to `code`. */
-type Drawn<Facts> =
-  | { readonly drawing: Loader<SceneProps<Facts>>; readonly code?: undefined }
-  | { readonly drawing: Loader<BeatProps<Facts>>; readonly code: () => Promise<unknown> };
-
-/** Reads the facts of an action's scene, which is found as in the page and on slides. */
+/** Reads the facts of a scene, which is found as in the page. */
 export async function readScene<Facts>(
   entry: SceneEntry<Facts>,
   source: PictureSource<SceneFields>,
 ) {
-  const {
-    order,
-    now,
-    picture: { select, ago },
-  } = source;
-  const earlier = await readStories(source);
+  const { order, now, history } = source;
+  const { select, ago } = source.picture;
+  const earlier = [...(history?.stories ?? (await readStories(source)))];
   const at = ago === undefined ? undefined : now - Math.round(ago * 1e6);
-  const happened = { story: earlier.pop(), earlier, requests: [], select, at, isOneAction: true };
+  const story = earlier.pop();
+  const happened = { story, earlier, select, at, isOneAction: !history };
   for (const { read } of sourcesOf(entry, happened)) {
     const facts = await read(order);
     if (facts) return facts;
@@ -59,7 +51,7 @@ export async function readScene<Facts>(
 
 /** Returns the definition of a scene. A control can change which beats there are, so missing ones are skipped. */
 export function defineScene<Facts>(
-  reader: SceneReader<Facts> & Drawn<Facts>,
+  reader: SceneReader<Facts>,
 ): SceneDefinition & PictureEntry<SceneFacts<Facts>, SceneFields> {
   const { view = 'cluster', leg = 'service' } = reader;
   const read = reader.read ?? ((source) => readScene(reader as SceneEntry<Facts>, source));
@@ -67,7 +59,6 @@ export function defineScene<Facts>(
     ...reader,
     texts: ['runScene', ...reader.texts],
     async code(name) {
-      if (reader.code) return reader.code();
       const Drawing = await withTexts(reader.texts, reader.drawing)();
       return (facts: Facts): Scene => ({
         kind: view === 'traffic' ? 'path' : name,

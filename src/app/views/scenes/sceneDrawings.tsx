@@ -7,7 +7,7 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
 import type { Beat } from '../../base/stores/Scene.ts';
 import type { DrawingProps, SceneFields } from '../../base/picture/PictureEntry.ts';
-import type { BeatProps, SceneFacts } from '../../base/picture/SceneFacts.ts';
+import type { SceneFacts, SceneProps } from '../../base/picture/SceneFacts.ts';
 
 type Props<Facts> = DrawingProps<SceneFacts<Facts>, SceneFields>;
 
@@ -38,11 +38,11 @@ function usePlayedBeat({ facts, other, plays = 0, onPlayEnd }: Props<unknown>): 
   return index;
 }
 
-/** Returns a drawing that rests on a scene's result, and plays its beats with their sentences. */
-export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
+/** Returns a drawing that shows a slide's beat. In a run it rests on the result, and plays the beats with their sentences. */
+export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
   return function RunScene(props: Props<Facts>) {
     const { t } = useTranslation('runScene');
-    const { facts, other, box, size } = props;
+    const { facts, other, box, size, isAlone } = props;
     const index = usePlayedBeat(props);
     const beat = facts.beats[index ?? -1];
     if (!facts.found)
@@ -52,6 +52,12 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
           <samp>{facts.output}</samp>
         </div>
       );
+    if (isAlone)
+      return (
+        <div className="slide-scene">
+          <Drawing facts={facts.found} beat={props.beat ?? facts.resting} />
+        </div>
+      );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
     return (
       <div className="run-scene" data-resting={caption ? undefined : ''}>
@@ -59,9 +65,8 @@ export function withBeats<Facts>(Drawing: ComponentType<BeatProps<Facts>>) {
           <IsCopied value={!beat}>
             <Drawing
               facts={facts.found}
-              other={other?.found}
               beat={index ?? facts.resting}
-              {...{ box, size }}
+              run={{ other: other?.found, box, size }}
             />
           </IsCopied>
         </div>

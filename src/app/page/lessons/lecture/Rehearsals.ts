@@ -1,9 +1,10 @@
+import i18next from 'i18next';
 import type { Chapter, Lecture } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { loadShell, runsCommands } from '../../../../lessons/runCommand.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
-import { codeOf } from '../../../views/scenes/SceneEntry.ts';
+import { loadPicture } from '../../pictures/loadPicture.ts';
 import { loadShellFor } from '../loadShellFor.ts';
 import type { RehearsedStep } from './ChapterRun.ts';
 import { ChapterRun } from './ChapterRun.ts';
@@ -105,7 +106,9 @@ export class Rehearsals {
       ...manifestsIn({ start, steps })
         .filter((name) => !Object.hasOwn(this.lecture.files, name))
         .map((name) => fetchLate(() => templateText(name))),
-      ...steps.filter((step) => step.kind === 'scene').map(({ scene }) => fetchLate(codeOf(scene))),
+      ...steps
+        .filter((step) => step.kind === 'scene')
+        .map((step) => loadPicture(step, i18next.language)),
     ]);
     // The step that needs the code reports a failed download.
     code.catch(() => undefined);

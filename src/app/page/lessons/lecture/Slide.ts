@@ -1,6 +1,7 @@
 import type { Text } from '../../../../lessons/Lesson.ts';
 import type { Variables } from '../../../../lessons/variables.ts';
-import type { Scene } from '../../../base/stores/Scene.ts';
+import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
+import type { Beat } from '../../../base/stores/Scene.ts';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 import type { Evidence } from './evidence/Evidence.ts';
@@ -10,7 +11,12 @@ export interface Slide extends ViewFacts {
   readonly vars: Variables;
   /** The sentence. Without it, the hop or the scene's beat has one. */
   readonly text?: Text | undefined;
-  readonly scene?: { readonly of: Scene; readonly beat: number };
+  /** The slides of a scene share its facts, and each has the index of a beat. */
+  readonly scene?: {
+    readonly facts: PictureFacts;
+    readonly beats: readonly Beat[];
+    readonly beat: number;
+  };
   /** The step's commands with what they printed. */
   readonly output?: string;
   /** The output and the YAML beside the picture. */

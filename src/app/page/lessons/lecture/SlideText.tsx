@@ -9,7 +9,7 @@ import type { Slide } from './Slide.ts';
 /** The sentence of a slide: the lecture's own, or that of its beat or hop. */
 export function SlideText({ slide, language }: { slide: Slide; language: string }) {
   const { text, vars, hop, scene } = slide;
-  const beat = scene?.of.beats[scene.beat];
+  const beat = scene?.beats[scene.beat];
   const { t } = useTranslation((beat?.caption.split(':')[0] ?? 'story') as TextNamespace);
   const say = useSay();
   if (beat && !text) return <RichText text={t(beat.caption, literals(beat.params))} />;

@@ -21,7 +21,6 @@ import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
-import { SlideChoices } from '../../../base/screen/shownChoices.ts';
 import { commandsOf } from './slideFacts.ts';
 
 const ExperimentPicture = late(
@@ -110,15 +109,6 @@ function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
   return commands.length > COMMANDS_MAX ? '' : commands.map((line) => `$ ${line}`).join('\n');
 }
 
-function SceneBox({ scene }: { scene: NonNullable<Slide['scene']> }) {
-  const { Large } = scene.of;
-  return (
-    <div className="slide-scene" data-scene={scene.of.kind}>
-      {Large && <Large beat={scene.beat} />}
-    </div>
-  );
-}
-
 interface ViewProps extends DrawnSlide {
   /** The cluster is not at the slide's moment. The slide's photograph, if any, has its picture. */
   readonly away?: { readonly photo: Element | undefined } | undefined;
@@ -164,25 +154,15 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   const isDrawn = !isAway && slide.error === undefined;
   const room = { width: pictureWidth(size), height };
-  const draw = (own: Size): ReactNode => {
-    if (picture !== undefined) return picture;
-    if (step.kind === 'scene')
-      return (
-        slide.scene && (
-          <SlideChoices value={step.choices}>
-            <SceneBox key={shown.step} scene={slide.scene} />
-          </SlideChoices>
-        )
-      );
-    return (
+  const draw = (own: Size): ReactNode =>
+    picture ?? (
       <StepPicture
         {...{ step, slide, language }}
         box={own}
         isUpright={isUpright(size)}
-        moment={shown.view!}
+        moment={shown.view}
       />
     );
-  };
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
       <div className="slide-picture" style={{ height }} ref={setBox}>

@@ -103,7 +103,7 @@ describe('the lecture core-concepts', () => {
   let slides: Slides;
   beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
   const beatsOf = (id: string): string[] =>
-    slides[id]!.map(({ scene }) => scene!.of.beats[scene!.beat]!.caption);
+    slides[id]!.map(({ scene }) => scene!.beats[scene!.beat]!.caption);
 
   it('takes at most 45 minutes and has every kind of step', () => {
     expect(secondsOf(entry.lecture.chapters)).toBeLessThanOrEqual(45 * 60);
@@ -132,14 +132,14 @@ describe('the lecture core-concepts', () => {
     expect(beatsOf('schedule')).toEqual(
       ['filter', 'score', 'choose', 'bind'].map((name) => `schedule:say.${name}`),
     );
-    expect(slides['schedule']![0]!.scene!.of.beats[0]!.params).toMatchObject({
+    expect(slides['schedule']![0]!.scene!.beats[0]!.params).toMatchObject({
       out: 4,
       kind: 'resources',
     });
     for (const { step } of outline) {
       if (step.kind !== 'scene') continue;
       const names = slides[step.id]!.map(({ scene }) =>
-        scene!.of.beats[scene!.beat]!.name.replace(/.*[:.]/, ''),
+        scene!.beats[scene!.beat]!.name.replace(/.*[:.]/, ''),
       );
       expect([step.id, ...names]).toEqual([step.id, ...step.beats!]);
     }
@@ -152,8 +152,8 @@ describe('the lecture core-concepts', () => {
 
   it('shows a choice by size, by load and by label', () => {
     const saidAt = (id: string, slide: number) => {
-      const { of, beat } = slides[id]![slide]!.scene!;
-      return of.beats[beat]!.params;
+      const { beats, beat } = slides[id]![slide]!.scene!;
+      return beats[beat]!.params;
     };
     expect([saidAt('schedule', 2), saidAt('by-load', 0), saidAt('by-label', 0)]).toMatchObject([
       { pod: 'nginx', node: 'worker-3', other: 'worker-2', why: 'mostRoom' },
@@ -223,8 +223,8 @@ describe('the lecture running-apps', () => {
     rehearse(from, [from.lecture.chapters[index]!]);
   const goTo = (id: string) => world.order({ ask: 'seek', at: slides[id]!.at(-1)!.at });
   const beatOf = (id: string) => {
-    const { of, beat } = slides[id]![0]!.scene!;
-    return of.beats[beat]!;
+    const { beats, beat } = slides[id]![0]!.scene!;
+    return beats[beat]!;
   };
   async function objectsAt(id: string, kind: string) {
     await goTo(id);

@@ -4,6 +4,7 @@ import { startConfig } from '../../../../lessons/startConfig.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
+import { recallScene } from '../../../views/scenes/recallScene.ts';
 import { currentPicture, loadCurrentPicture } from './currentPicture.ts';
 import { rememberView, screenOfStep } from './liveView.ts';
 import { Rehearsal } from './Rehearsal.ts';
@@ -39,25 +40,23 @@ const create = (name: string) => [
   { run: `kubectl create deployment ${name} --image=nginx:1.27` },
   { wait: '20s' },
 ];
-const beatOf = ({ scene }: Slide) => scene!.of.beats[scene!.beat];
+const beatOf = ({ scene }: Slide) => scene!.beats[scene!.beat];
 
-it.each(['write', 'gates', 'reconcile', 'schedule'])(
+it.each(['write', 'gates', 'reconcile', 'schedule'] as const)(
   'finds the open beat of %s again after a later action',
   async (scene) => {
-    const [first, second] = await rehearse(
-      { kind: 'scene', scene, do: create('web') },
-      { do: create('api') },
-    );
-    const open = first![1]!;
-    showClaim({ owner: 'scene', scene: open.scene!.of, beat: open.scene!.beat });
+    await rehearse({ do: create('web') });
+    const open = (await recallScene(scene, {}))!;
+    const [, second] = await rehearse({ do: create('web') }, { do: create('api') });
+    showClaim({ owner: 'scene', scene: open, beat: 1 });
     await loadCurrentPicture();
     const [, , found] = await rehearse(
       { do: create('web') },
       { do: create('api') },
       currentPicture(second![0]!.at),
     );
-    expect(found!.map(beatOf)).toEqual([beatOf(open)]);
-    expect(found![0]!.scene!.of.origin).toEqual(open.scene!.of.origin);
+    expect(found!.map(beatOf)).toEqual([open.beats[1]]);
+    expect(found![0]!.scene!.beats).toEqual(open.beats);
   },
   60_000,
 );

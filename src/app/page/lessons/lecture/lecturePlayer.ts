@@ -277,7 +277,7 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
   const { scene, at: end } = slide;
-  const at = scene?.of.beats[scene.beat]!.at ?? end;
+  const at = scene?.beats[scene.beat]!.at ?? end;
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.

@@ -13,7 +13,7 @@ const read = new WeakMap<Slide, PictureFacts | Error>();
 
 /** Returns the facts of a slide's picture, or why they could not be read. */
 export function factsOf(slide: Slide): PictureFacts | Error | undefined {
-  return read.get(slide);
+  return slide.scene?.facts ?? read.get(slide);
 }
 
 /** Returns the command lines among the actions of a step. */
@@ -63,9 +63,6 @@ export async function readSlide(
       isAboutFile: step.kind === 'file',
     },
     output: isBefore ? commands.map((line) => `$ ${line}`).join('\n') : (slide.output ?? ''),
-    before: undefined,
-    beganAt: slide.at,
-    firstRow: 0,
     isOnPage: true,
   });
   read.set(slide, await facts.catch((error: Error) => error));

@@ -14,7 +14,7 @@ const TELLING: Readonly<Record<string, readonly string[]>> = {
 export function tellingSlide(slides: readonly Slide[], sceneName = ''): number {
   // Only the middle of a rollout has Pods of both versions.
   if (sceneName === 'rollout') return Math.floor(slides.length / 2);
-  const names = slides.map(({ scene }) => scene && beatNames(scene.of.beats)[scene.beat]);
+  const names = slides.map(({ scene }) => scene && beatNames(scene.beats)[scene.beat]);
   const best = TELLING[sceneName]?.find((name) => names.includes(name));
   return best === undefined ? slides.length - 1 : names.lastIndexOf(best);
 }

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../../lessons/lecture/Lecture.ts';
 import { captionHop, litHop, usePlayback } from '../../../base/stores/playback.ts';
-import { loadDefinition } from '../../../views/scenes/SceneEntry.ts';
+import { loadDefinition, pageOrder } from '../../../views/scenes/SceneEntry.ts';
 import { currentPicture } from '../lecture/currentPicture.ts';
 import { HOP_NAMES } from '../lecture/hopNames.ts';
 import { sceneSlides } from '../lecture/sceneSlides.ts';
@@ -33,7 +33,11 @@ export async function isSceneLost({ picture, at }: Pick<MomentSlide, 'picture' |
   // The Traffic view's scenes come from recorded requests, and not from a story.
   if (step?.kind !== 'scene' || (await loadDefinition(step.scene)).view === 'traffic') return false;
   const { story } = usePlayback.getState();
-  return sceneSlides(step, { at, vars: {} }, { stories: story ? [story] : [], requests: [] }).then(
+  return sceneSlides(
+    step,
+    { at, vars: {} },
+    { order: pageOrder, stories: story ? [story] : [], requests: [] },
+  ).then(
     () => false,
     () => true,
   );

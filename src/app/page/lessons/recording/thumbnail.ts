@@ -1,12 +1,11 @@
 import i18next from 'i18next';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { formatInstants } from '../../../../lessons/lecture/timed/instants.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
+import { pageOrder as order } from '../../../views/scenes/SceneEntry.ts';
 import { useTraffic } from '../../../views/traffic/view/trafficStore.ts';
 import { loadSlideTexts, photograph } from '../lecture/photograph.tsx';
 import { isDrawn } from '../lecture/pictures/isDrawn.ts';
@@ -29,8 +28,6 @@ export const THUMBNAIL_SCALE = 0.75;
 
 /** A photograph that was interrupted arrives within this time. */
 const HANDOVER_MS = 500;
-
-const order: SendOrder = (sent) => session.order(sent);
 
 /** Reads from the page what the player would get from a replay. */
 async function slideOf(step: LectureStep, at: number): Promise<Slide> {

@@ -1,18 +1,49 @@
 import { useMemo } from 'react';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { Pinned } from '../../../base/picture/Pinned.tsx';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
+import { flowsOf, sharesOf } from '../load/flows.ts';
+import { useLoad } from '../load/loadStore.ts';
+import { useRequest } from '../request/requestStore.ts';
+import { useRollouts } from '../rollout/rolloutStore.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 import { shownNamespace } from './applicationQuestions.ts';
 import { comparedStates } from './comparedStates.ts';
+import type { StillState } from './layout/Stills.ts';
 import { OrOwners } from './OrOwners.tsx';
+import { RequestLine } from './RequestLine.tsx';
 import { SpokenChanges } from './SpokenChanges.tsx';
 import { SpokenStops } from './SpokenStops.tsx';
-import { PinnedApplication, StillDiagram } from './StillDiagram.tsx';
+import { StillDrawing } from './StillDrawing.tsx';
 import { stillsOf } from './stillsOf.ts';
+import '../application.css';
 
 const PHONE_HEIGHT = 520;
+
+/** `stop` is the number of the request's last stop that is drawn. */
+function pinsOf(
+  { application, journey, load, rollouts }: ApplicationFacts,
+  state: StillState,
+  stop = 1,
+) {
+  const { findings } = state;
+  const flows = load ? flowsOf(load, application) : [];
+  return [
+    pinFields(useApplication, { facts: state.facts }),
+    pinFields(useRequest, { journey, stop: Math.min(stop, journey?.stops.length ?? 1) - 1 }),
+    pinFields(useLoad, { flows, shares: sharesOf(flows) }),
+    // A problem's callout takes the place of the bar.
+    pinFields(useRollouts, {
+      all: rollouts.filter(({ key }) => !findings.some((problem) => problem.at === key)),
+    }),
+    pin(useProblems, findings),
+  ];
+}
 
 /** The diagram at one moment. It shares its layout with the one that it is compared with. */
 export function RunApplication(props: DrawingProps<ApplicationFacts>) {
@@ -28,16 +59,18 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
     };
   }, [picture, facts, other, side, isAlone, isBefore]);
   const state = stills.states[shown]!;
+  const pins = useMemo(() => pinsOf(facts, state, picture.stop), [facts, state, picture.stop]);
   const isRuled = Boolean(stills.ruleRoom?.framed.length);
   const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
   return (
     <>
       <div className="slide-lab flex-column" style={box} inert>
-        <PinnedApplication facts={facts} state={state} stop={picture.stop}>
+        <Pinned pins={pins}>
           <OrOwners {...props} box={box} isRuled={isRuled}>
-            <StillDiagram {...{ stills, shown, hasRequest }} journey={facts.journey} />
+            {hasRequest && <RequestLine journey={facts.journey} />}
+            <StillDrawing {...{ stills, shown, hasRequest }} />
           </OrOwners>
-        </PinnedApplication>
+        </Pinned>
       </div>
       {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
       <p className="sr">

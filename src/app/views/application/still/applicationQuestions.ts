@@ -1,5 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import type { ViewFacts, ViewFields } from '../../../base/picture/ViewProps.ts';
 
@@ -33,10 +34,10 @@ export function applicationQuestion(
   return facts.service ? undefined : ({ ask: 'application', open, known: 0 } as const);
 }
 
-/** Returns the question for the workloads that have Pods of an old version, if there are any. */
-export function rolloutsQuestion(all: Application | undefined) {
-  const keys = (all?.namespaces ?? [])
+/** Reads the rollouts of the workloads that have Pods of an old version. */
+export async function readRollouts(order: SendOrder, { namespaces }: Application) {
+  const keys = namespaces
     .flatMap(({ workloads }) => workloads)
     .flatMap(({ key, pods }) => (pods.every((pod) => pod.updated) ? [] : key));
-  return keys.length > 0 ? ({ ask: 'rollouts', keys } as const) : undefined;
+  return keys.length > 0 ? order({ ask: 'rollouts', keys }) : [];
 }

@@ -4,7 +4,7 @@ import { translate } from '../../../base/kit/translate.ts';
 import { applicationStatus } from '../applicationStatus.ts';
 import { isGood } from '../request/results.ts';
 import { statusSentence } from '../statusSentence.ts';
-import { applicationQuestion, rolloutsQuestion } from './applicationQuestions.ts';
+import { applicationQuestion, readRollouts } from './applicationQuestions.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
 import { readRules } from '../../../base/picture/readRules.ts';
@@ -65,15 +65,16 @@ export const entry: PictureEntry<ApplicationFacts> = {
     const effects = await order({ ask: 'effects', onlyWrites: true });
     const question = applicationQuestion(picture, view, effects && subjectOf(effects));
     const application = (question ? (await keep(question)).facts : view.service)!;
-    const rollouts = rolloutsQuestion(application);
-    if (rollouts) await keep(rollouts);
-    await Promise.all([keep({ ask: 'rows' }), keep({ ask: 'load' })]);
+    const rollouts = await readRollouts(order, application);
+    const [load] = await Promise.all([order({ ask: 'load' }), keep({ ask: 'rows' })]);
     const problems = await keep({ ask: 'followedProblems' });
     const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
     const rules = await readRules(source);
     return {
       ...view,
       application,
+      load,
+      rollouts,
       fields,
       rules,
       problems: problems === 'unexamined' ? [] : problems,

@@ -4,7 +4,7 @@ import { hasPicture } from '../../traffic/legs/legStates.ts';
 import { NO_TALLY, seriesOf, tallied } from '../../traffic/path/tally.ts';
 import { viewBeats } from '../../traffic/path/viewBeats.ts';
 import { readServiceCount } from '../../traffic/services/readServiceCount.ts';
-import type { PathChoice } from '../SceneEntry.ts';
+import type { SceneFields } from '../../../base/picture/PictureEntry.ts';
 
 /** The newest command is looked for among this many packets. */
 const PACKETS_MAX = 500;
@@ -21,11 +21,15 @@ function newestSeries(requests: readonly RequestPath[]): readonly RequestPath[] 
   return requests.slice(series.findLastIndex((one) => one !== series.at(-1)) + 1);
 }
 
-/** Reads the scene of a request: by default the first that a backend failed, or else the last one. */
+/**
+ * Reads the scene of the first request that a backend failed, or else of the last one.
+ * With `asInView` it is the newest, with the tally and the beats that it has in the Traffic view.
+ */
 export async function readRequest(
   order: SendOrder,
   requests: readonly RequestPath[],
-  { asInView, services, later = false, tally: size = Infinity }: PathChoice = {},
+  { services, later = false, tally: size = Infinity }: Partial<SceneFields> = {},
+  asInView = false,
 ) {
   const counted = (asInView ? newestSeries(requests) : untilFailure(requests)).slice(-size);
   const request = counted.at(-1);
@@ -35,7 +39,15 @@ export async function readRequest(
     ({ name }) => asInView || name !== 'path:step.rest',
   );
   const { setting } = request;
-  return { request, setting, tally: counted.reduce(tallied, NO_TALLY), count, later, beats };
+  return {
+    request,
+    setting,
+    counted,
+    tally: counted.reduce(tallied, NO_TALLY),
+    count,
+    later,
+    beats,
+  };
 }
 
 /** Reads the newest command's last request that has a leg. Packets before `firstRow` do not count. */

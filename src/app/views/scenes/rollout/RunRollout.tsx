@@ -8,8 +8,9 @@ import type { RolloutFacts } from './readRollout.ts';
 const WHOLE_FROM = 400;
 
 /** A rollout up to one of its changes. A single run ends with its ReplicaSets, if there is room. */
-export function RunRollout({ facts, other, beat, box, size }: SceneProps<RolloutFacts>) {
-  if (!box) return <RolloutPicture {...facts} />;
+export function RunRollout({ facts, beat, run }: SceneProps<RolloutFacts>) {
+  if (!run) return <RolloutPicture {...facts} />;
+  const { other, box, size } = run;
   const rollout = untilColumn(facts.rollout, beat);
   if (rollout === facts.rollout && !other && size !== 'phone' && box.height >= WHOLE_FROM)
     return <RolloutPicture {...facts} />;

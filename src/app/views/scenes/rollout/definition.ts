@@ -12,8 +12,9 @@ export const entry = defineScene<RolloutFacts>({
   texts: ['rollout'],
   open: ({ select = '' }) => ({ rollout: select }),
   current: ({ rollout }) => ({ beat: 'last', select: rollout }),
-  async read({ order, picture, beganAt, now }) {
+  async read({ order, picture, beganAt, now, history }) {
     const found = await readRollout(order, picture.select);
+    if (history) return found;
     if (!found?.rollout.from.length) return undefined;
     const us = (found.rollout.endedAt || now) - beganAt;
     return us < 0 ? undefined : { ...found, seconds: Math.round(us / 1e6) };

@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useLitLines } from '../../../panels/editor/useLitLines.ts';
 import { usePodLines } from '../../inspector/why/usePodLines.ts';
 import { TRAY_EM, variables } from './Board.ts';
@@ -17,10 +18,11 @@ const TRAY_SIZES = variables({
 });
 
 /** Lights the lines of the shown manifest that a step is about. */
-function useLitFields({ show, step }: ShowProps): void {
+function LitFields({ show, step }: ShowProps) {
   const fields = useMemo(() => litFields({ show, step }), [show, step]);
   const lines = usePodLines(pictureAt({ show, step }).pod.key, fields);
   useLitLines(lines, show.first.winner ? 'blue' : 'amber');
+  return null;
 }
 
 interface Props extends ShowProps {
@@ -33,7 +35,7 @@ interface Props extends ShowProps {
 export function SceneGroup({ className, style, children, ...p }: Props) {
   const { t } = useTranslation('schedule');
   const picture = pictureAt(p);
-  useLitFields(p);
+  const isStill = useIsPinned();
   return (
     <fieldset
       className={`sched ${className}`}
@@ -42,6 +44,7 @@ export function SceneGroup({ className, style, children, ...p }: Props) {
       data-id="scene/schedule"
       data-step={p.step}
     >
+      {!isStill && <LitFields {...p} />}
       <FactsTable picture={picture} />
       {children}
     </fieldset>

@@ -2,12 +2,11 @@ import { readApplication } from '../../application/readApplication.ts';
 import { beatsOf } from './beatsOf.ts';
 import { showOf } from './Show.ts';
 import { defineScene, readScene } from '../sceneDefinition.ts';
-import { entry as hops, loadCode } from './entry.ts';
+import { entry as hops } from './entry.ts';
 
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
 export const entry = defineScene({
   ...hops,
-  code: loadCode,
   texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const { order, picture } = source;
@@ -22,7 +21,7 @@ export const entry = defineScene({
     fitting: ranked.length,
     reason: winner?.score ? (winner.score.reason?.topic ?? 'tie') : 'none',
   }),
-  drawing: async () => (await import('./RunSchedule.tsx')).RunSchedule,
+  drawing: async () => (await import('./SchedulePicture.tsx')).SchedulePicture,
 });
 
 declare global {

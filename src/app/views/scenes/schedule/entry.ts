@@ -11,7 +11,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 
 /** The scene can also play on the map, and offers fixes there. */
-export const loadCode = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
+const loadCode = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);

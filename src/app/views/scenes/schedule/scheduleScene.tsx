@@ -7,11 +7,8 @@ import type { Scene } from '../../../base/stores/Scene.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
-import { Large } from './Large.tsx';
 import { OnMap } from './OnMap.tsx';
-import './schedule.css';
-import './pictures.css';
-import './grouped.css';
+import { SchedulePicture } from './SchedulePicture.tsx';
 import { showOf } from './Show.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 
@@ -39,7 +36,7 @@ export function scheduleScene(
     kind: 'schedule',
     origin: { at: question.hopAt, select: `Pod/${key}` },
     beats: beatsOf(show),
-    Large: ({ beat }) => <Large show={show} step={show.steps[beat]!} />,
+    Large: ({ beat }) => <SchedulePicture facts={show} beat={beat} />,
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {
       OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
     }),

@@ -5,11 +5,11 @@ import { PathPicture } from './PathPicture.tsx';
 import type { PathProps } from './PathProps.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 
-/** The path of a request through the client's node. Only a run has a `box`. */
-export function RunPath({ facts, beat, box }: SceneProps<PathProps>) {
+/** The path of a request through the client's node. */
+export function RunPath({ facts, beat, run }: SceneProps<PathProps>) {
   const { request, later } = facts;
   // In a run's result, the addresses of the response would hide the way to the Pod.
-  const rests = use(IsCopied) && box && request && stepsOf(request, later)[beat]?.kind === 'reply';
+  const rests = use(IsCopied) && run && request && stepsOf(request, later)[beat]?.kind === 'reply';
   return <PathPicture {...facts} beat={rests ? Infinity : beat} size="slide" />;
 }
 

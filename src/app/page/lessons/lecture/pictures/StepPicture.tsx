@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { PicturedStep } from '../../../../../lessons/lecture/Lecture.ts';
+import type { PicturedStep, StepOf } from '../../../../../lessons/lecture/Lecture.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { RunPicture } from '../../../pictures/RunPicture.tsx';
 import { LessonText } from '../../LessonText.tsx';
@@ -9,9 +9,10 @@ import { factsOf } from '../slideFacts.ts';
 import { Loading } from '../../../../base/kit/Loading.tsx';
 
 interface Props {
-  readonly step: PicturedStep;
+  readonly step: PicturedStep | StepOf<'scene'>;
   readonly slide: Slide;
-  readonly moment: Moment;
+  /** A scene needs none. */
+  readonly moment: Moment | undefined;
   readonly language: string;
   readonly box: Size;
   readonly isUpright: boolean;
@@ -22,10 +23,10 @@ export function StepPicture({ step, slide, moment, language, box, isUpright }: P
   const facts = factsOf(slide);
   if (!facts) return <Loading />;
   if (facts instanceof Error) return <SlideError error={facts.message} />;
-  const previous = moment.previous?.get(slide);
+  const previous = moment?.previous?.get(slide);
   const other = previous && factsOf(previous);
   const remarks = new Map(
-    Object.entries(step.remarks).map(([key, text]) => [
+    Object.entries('remarks' in step ? step.remarks : {}).map(([key, text]) => [
       key,
       <LessonText key={key} {...{ text, language }} vars={slide.vars} />,
     ]),
@@ -35,7 +36,8 @@ export function StepPicture({ step, slide, moment, language, box, isUpright }: P
       {...{ facts, box }}
       other={other instanceof Error ? undefined : other}
       size={isUpright ? 'page' : 'slide'}
-      slide={{ cluster: moment.cluster, remarks }}
+      beat={slide.scene?.beat}
+      slide={{ cluster: slide.scene ? undefined : moment?.cluster, remarks }}
     />
   );
 }

@@ -96,8 +96,6 @@ async function rehearse(example: PictureExample): Promise<Slide> {
 
 async function drawSlide(example: PictureExample, slide: Slide): Promise<string> {
   const { chapter, step } = lectureOf(example);
-  if (step.kind === 'scene')
-    return render(createElement(slide.scene!.of.Large!, { beat: slide.scene!.beat }));
   const moment = { cluster: readCluster() };
   await readSlide(slide, { step, parts: chapter.parts }, { ...moment, order: world.order });
   expect(factsOf(slide)).not.toBeInstanceOf(Error);
@@ -172,7 +170,7 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
       expect(html).not.toContain('skeleton');
       expect(html).toContain(example.shows);
       const { beats, resting } = slide.scene ? (facts.facts as SceneFacts<unknown>) : {};
-      const names = slide.scene?.of.beats.map(({ name }) => name) ?? [undefined];
+      const names = slide.scene?.beats.map(({ name }) => name) ?? [undefined];
       expect(names).toContain(beats?.[resting!]!.name);
     });
 

@@ -35,7 +35,6 @@ async function open(id: string) {
   const slide = slides[index]![0]!;
   mirror(await world.frameAt(slide.at));
   return {
-    box: { width: 1184, height: 496 },
     cluster: readCluster(),
     slide,
     light,
