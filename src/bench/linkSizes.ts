@@ -86,6 +86,8 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     scene: Math.max(
       largest(/views\/scenes\/.*Scene\.tsx$/, lecture),
       ...sources(/views\/scenes\/.*\/definition\.ts$/).map(withDrawing),
+      // The legs share the definition that loads their drawings.
+      added(sources(/scenes\/network\/definition/, /legPictures.*\.js$/), lecture),
     ),
   };
 }
