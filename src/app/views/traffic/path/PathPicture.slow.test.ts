@@ -389,7 +389,7 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
   });
 });
 
-describe.each(sweep(PROXY_MODES, PROXY_MODES.slice(-1)))(
+describe.each(sweep([...PROXY_MODES], PROXY_MODES.slice(-1)))(
   'random Services and clients in the mode %s',
   (mode) => {
     it('[WO50] are drawn as their hops were recorded', () => {
