@@ -24,6 +24,8 @@ export interface TimeInput {
   /** Sets the smallest type. On a phone and on a slide, the close-up replaces the overview. */
   readonly medium: Medium;
   readonly choice: TimeChoice;
+  /** Its notes are shortened however little room there is. A slide always must fit. */
+  readonly mustFit?: boolean;
   /** It is one of two runs, which have fewer rows each. */
   readonly isCompared?: boolean;
   /** The uids of the Pods that keep their rows. If given, the others fold however few they are. */

@@ -99,6 +99,21 @@ const overview = (name: Name) => layOut({ ...inputs[name], choice: { closeUp: 'c
 const rowsOf = (name: Name) => overview(name).panels[0]!.rows;
 const textsOf = (layout: TimeLayout) => labelsOf(layout).map(({ text }) => text);
 
+it('folds Pods in a low window if the picture then fits, and keeps its notes', () => {
+  const { recording } = inputs.autoscaler;
+  const heightOf = (height: number) =>
+    layOut({ ...inputs.autoscaler, size: { width: 1310, height }, choice: { closeUp: 'closed' } });
+  const isFolded = ({ panels }: TimeLayout) =>
+    panels[0]!.rows.some(({ row }) => row.curve && row.pods.length > 1);
+  const low = heightOf(299);
+  expect(low.height).toBeLessThanOrEqual(299);
+  expect(low.unplaced).toEqual([]);
+  expect(new Set(low.panels[0]!.rows.flatMap(({ row }) => row.pods))).toEqual(
+    new Set(recording.pods),
+  );
+  expect([heightOf(100), low, heightOf(640)].map(isFolded)).toEqual([false, true, false]);
+});
+
 describe.each(NAMES)('%s', (name) => {
   it.each(['en', 'ko'])(
     'has no text that overlaps, is too small or leaves the picture, in %s',

@@ -52,6 +52,13 @@ const SLIDE_DETAILS: readonly Detail[] = [
   { notes: 0, lanes: 'none', folds: 'together' },
 ];
 
+/** What a low window tries before it scrolls. */
+const LAPTOP_DETAILS: readonly Detail[] = [
+  { notes: Infinity, lanes: 'cited' },
+  { notes: Infinity, lanes: 'cited', folds: 'others' },
+  { notes: Infinity, lanes: 'cited', folds: 'all' },
+];
+
 /** Returns the room above a panel that starts at `y`. */
 export const ceilingAt = (y: number, { width }: Measures) => rectAt(-20, 0, width + 20, y);
 
@@ -128,7 +135,7 @@ function layOutPanels(
   numbered: readonly TimeNote[],
   measures = measure(contents, input),
 ): TimeLayout {
-  const { size, medium, explanation } = input;
+  const { size, medium, explanation, mustFit = medium === 'slide' } = input;
   const { type, width, margin } = measures;
   const overview = contents.find((panel) => !panel.isCloseUp);
   const closeUp = contents.find((panel) => panel.isCloseUp);
@@ -138,7 +145,7 @@ function layOutPanels(
   const listed = numbered.length - contents.flatMap(({ notes }) => notes).length;
   const room = size.height - listed * type * LISTED_HEIGHT;
   // If the reader has to scroll anyway, shortening the notes gains nothing.
-  const floor = medium !== 'slide' && tightest > size.height * 1.15 ? Infinity : room - EDGE;
+  const floor = !mustFit && tightest > size.height * 1.15 ? Infinity : room - EDGE;
   const spreads = medium !== 'phone' && floor < Infinity;
   const plotOf = ({ from, until, isCloseUp }: Panel) => ({ ...measures, from, until, isCloseUp });
   const said = new Set<string>();
@@ -189,11 +196,15 @@ function layOutPanels(
   return { ...sizes, panels, backdrop, hasCloseUp: !!closeUp, toggle, ...notes };
 }
 
-/** Returns the first layout that a slide has room for, with the notes that are listed below it. */
+/** Returns the height of a layout with the notes that are listed below it. */
+const heightWithList = ({ height, unplaced, type }: TimeLayout): number =>
+  height + unplaced.length * type * LISTED_HEIGHT;
+
+/** Returns the first layout that a slide has room for. */
 export function fitOnSlide(size: Size, layouts: Iterable<TimeLayout>): TimeLayout {
   function* framed() {
     for (const drawn of layouts) {
-      const height = drawn.height + drawn.unplaced.length * drawn.type * LISTED_HEIGHT;
+      const height = heightWithList(drawn);
       // A larger screen has larger type, which must not shrink either.
       yield { drawn, width: 0, height, smallestText: PLACES.slide.leastText, scaleMax: 1 };
     }
@@ -201,6 +212,10 @@ export function fitOnSlide(size: Size, layouts: Iterable<TimeLayout>): TimeLayou
   const { layout, scale } = fitPicture(size, PLACES.slide, framed());
   return { ...layout.drawn, scale };
 }
+
+/** Returns the measures of a panel without any height, which has the smallest type and spacing. */
+const measureTight = (panel: Panel, { medium, size }: TimeInput): Measures =>
+  measure([panel], { medium, size: { ...size, height: 0 } });
 
 /** Yields ever briefer layouts. A close-up keeps its rows, and loses only notes with their lanes. */
 function* layoutsOf(input: TimeInput): Generator<TimeLayout, undefined> {
@@ -223,14 +238,36 @@ function* layoutsOf(input: TimeInput): Generator<TimeLayout, undefined> {
   for (const detail of SLIDE_DETAILS) {
     const panel = briefPanel(input, detail);
     yield layOutPanels(input, [panel], panel.notes);
-    // Without any height, the type and the spacing are the smallest.
-    const tight = measure([panel], { ...input, size: { ...input.size, height: 0 } });
-    yield layOutPanels(input, [panel], panel.notes, tight);
+    yield layOutPanels(input, [panel], panel.notes, measureTight(panel, input));
   }
+}
+
+/** Returns the whole picture, or a briefer overview if only that fits. It keeps every note. */
+function fitOnLaptop(input: TimeInput): TimeLayout {
+  const { size, explanation, choice } = input;
+  const contents = panelsOf(input);
+  const whole = layOutPanels(input, contents, explanation.notes);
+  const fits = (layout: TimeLayout): boolean => heightWithList(layout) <= size.height;
+  // What the reader has opened stays open.
+  if (fits(whole) || whole.hasCloseUp || choice.lanes) return whole;
+  const briefs = LAPTOP_DETAILS.map((detail) => briefPanel(input, detail)).filter(
+    ({ rows }, i, all) => rows.length < (all[i - 1] ?? contents[0]!).rows.length,
+  );
+  const last = briefs.at(-1) ?? contents[0]!;
+  const tries = [...new Set([...briefs, last])].map((panel) => ({ panel, height: size.height }));
+  // Notes are shortened only where that saves more than a few pixels.
+  tries.push({ panel: last, height: size.height - LISTED_HEIGHT * whole.type });
+  for (const { panel, height } of tries) {
+    const tight = { ...input, size: { ...size, height }, mustFit: true };
+    const brief = layOutPanels(tight, [panel], explanation.notes, measureTight(panel, input));
+    if (fits(brief)) return brief;
+  }
+  return whole;
 }
 
 /** Lays out the picture. It needs no DOM, and the same input and language give the same result. */
 export function layOut(input: TimeInput): TimeLayout {
+  if (input.medium === 'laptop') return fitOnLaptop(input);
   const layouts = layoutsOf(input);
   return input.medium === 'slide' ? fitOnSlide(input.size, layouts) : layouts.next().value!;
 }
