@@ -41,7 +41,9 @@ function Question({ shown, direction, party }: QuestionProps) {
           <RichText text={reasonText(t, gate, direction, name)} />
         </p>
       </div>
-      {gate.lines && <PolicyLines lines={gate.lines} decides={deciding === direction} />}
+      {gate.lines && (
+        <PolicyLines lines={gate.lines} decides={deciding === direction} drops={isDropped} />
+      )}
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { editableText } from '../../../../kubectl/resources/editableText.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
 import { Button } from '../../../base/kit/Button.tsx';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { YamlLine } from '../../../base/kit/YamlLine.tsx';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightFields, showField } from '../../../panels/editor/showField.ts';
@@ -16,18 +17,21 @@ interface Props {
   readonly lines: NonNullable<ReachGate['lines']>;
   /** They are lit in the editor too. */
   readonly decides: boolean;
+  readonly drops: boolean;
 }
 
 /** The deciding lines of a policy, from an open file that has them or else from the cluster. */
-export function PolicyLines({ lines, decides }: Props) {
+export function PolicyLines({ lines, decides, drops }: Props) {
   const { t } = useTranslation('reach');
   const namespace = useContextOf(namespaceOf);
   const files = useEditor((s) => s.files);
+  // A still shows another moment than the editor's files.
+  const isStill = useIsPinned();
   const inFile = useMemo(() => {
-    const file = files.length > 0 ? fileWith(lines.policy) : undefined;
+    const file = files.length > 0 && !isStill ? fileWith(lines.policy) : undefined;
     const excerpt = file && excerptOf(file.text, lines, namespace);
     return excerpt && { file, excerpt };
-  }, [files, lines, namespace]);
+  }, [files, lines, namespace, isStill]);
   const stored = useAsked(inFile ? undefined : { ask: 'object', key: lines.policy }, lines).value
     ?.object as KubeObject | undefined;
   const excerpt = useMemo(
@@ -35,18 +39,19 @@ export function PolicyLines({ lines, decides }: Props) {
     [inFile, stored, lines, namespace],
   );
   useEffect(() => {
-    const file = decides ? fileWith(lines.policy) : undefined;
+    const file = decides && !isStill ? fileWith(lines.policy) : undefined;
     if (!file) return undefined;
     // The editor scrolls to the first field: the rule, not the selector.
     lightFields(file, lines.policy, lines.lit.toReversed());
     const { lit } = useEditor.getState();
     return () => unlightLines(lit);
-  }, [decides, lines]);
+  }, [decides, lines, isStill]);
   if (!excerpt) return null;
   return (
     <Button
       look="row"
       className="reach-lines"
+      data-refuses={(decides && drops) || undefined}
       title={t('showInEditor')}
       onClick={() => void showField(lines.policy, lines.lit.at(-1)!)}
     >

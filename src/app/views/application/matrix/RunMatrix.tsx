@@ -16,13 +16,16 @@ export interface MatrixFacts {
   readonly cases: readonly ReachCase[];
 }
 
-/** Who may talk. Cells that differ in the other run stand out, and a slide explains its cell or the marks. */
+/** Who may talk. Cells that differ in the other run stand out, and a slide or a task's result explains its cell. */
 export function RunMatrix(props: DrawingProps<MatrixFacts>) {
   const { t } = useTranslation('reach');
   const { picture, facts, other = facts, box, size } = props;
   const { matrix, namespace } = facts;
   if (matrix.rows.length === 0) return <Unpictured sentence={t('empty', { namespace })} />;
-  const explains = props.isAlone || picture.choices !== undefined;
+  // Two runs share their room, but each of two moments has all of it.
+  const isMoment = props.other !== undefined && props.side === undefined;
+  const hasRoom = isMoment && size !== 'phone' && picture.cell !== undefined;
+  const explains = props.isAlone || picture.choices !== undefined || hasRoom;
   const from = matrix.rows.find(({ key }) => key === picture.cell?.from);
   const to = matrix.columns.find(({ key }) => key === picture.cell?.to);
   return (
