@@ -4,3 +4,10 @@
   shows: zeta
 - picture: { view: profiles }
   shows: default
+- picture: { view: cluster, focus: [Pod/default/picky] }
+  shows: nodeSelector
+  cluster: small
+  do:
+    - run: >-
+        kubectl run picky --image=nginx:1.27 --overrides='{"spec":{"nodeSelector":{"disk":"nvme"}}}'
+    - wait: 5s

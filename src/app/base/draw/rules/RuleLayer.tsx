@@ -2,7 +2,7 @@ import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState }
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
-import { rectAt } from '../../kit/geometry.ts';
+import { overlaps, rectAt } from '../../kit/geometry.ts';
 import { groupedBy } from '../../kit/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
 import type { DrawnRule } from './DrawnRule.ts';
@@ -142,6 +142,22 @@ function shutSpot({ rule, anchor, edge }: LaidRule, ground: Ground): RuleSpot {
   return { ...(free!.isDocked ? { box: crowded } : free!), isDocked: true };
 }
 
+/** Turns the docked rules into tabs. If one of those would lie on an open rule, all that are compared become tabs. */
+function withoutDock(
+  spots: readonly (RuleSpot | undefined)[],
+  rules: readonly LaidRule[],
+  ground: Ground,
+): (RuleSpot | undefined)[] {
+  const shut = spots.map((spot, i) => (spot?.isDocked ? shutSpot(rules[i]!, ground) : spot));
+  const tabs = shut.flatMap((spot) => (spot?.isDocked ? spot.box : []));
+  const isCrowded = shut.some(
+    (spot) => spot && !spot.isDocked && tabs.some((tab) => overlaps(tab, spot.box)),
+  );
+  return shut.map((spot, i) =>
+    isCrowded && rules[i]!.widthMax !== undefined ? shutSpot(rules[i]!, ground) : spot,
+  );
+}
+
 /** Draws rules over a picture, in its pixels. It moves nothing of the picture. */
 export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Props) {
   const { t } = useTranslation('ruleMarks');
@@ -171,9 +187,10 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
     });
     const more = counts.map(({ anchor }): RuleWish => ({ anchor, edge: 'top', tab: COUNT_SIZE }));
     // A count is at the end of its edge.
-    const placed = placeRules([...more, ...wishes], ground).map((spot, i) =>
-      spot?.isDocked && hasNoDock ? shutSpot(drawn[i - more.length]!, ground) : spot,
-    );
+    const free = placeRules([...more, ...wishes], ground);
+    const placed = hasNoDock
+      ? [...free.slice(0, more.length), ...withoutDock(free.slice(more.length), drawn, ground)]
+      : free;
     const keys = [...counts.map(({ place }) => place), ...drawn.map(keyOf)];
     setSpots(new Map(keys.map((key, i) => [key, placed[i]])));
     const first = wishes.findIndex(({ open }) => open);
