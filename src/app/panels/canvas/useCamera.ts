@@ -23,9 +23,10 @@ interface Options<Picture> {
 /** The room that is kept around a revealed element, px. */
 const REVEAL_MARGIN = 72;
 
-/** Returns how far to move a span so that it lies within another, with a margin if it had to move. */
+/** Returns how far to move a span so that it lies within another, with as much of a margin as fits if it had to move. */
 function shiftInto(from: number, to: number, least: number, most: number): number {
-  if (from < least) return least - from + REVEAL_MARGIN;
+  if (from < least)
+    return Math.max(least - from, Math.min(least - from + REVEAL_MARGIN, most - to));
   return to > most ? Math.max(most - to - REVEAL_MARGIN, least - from) : 0;
 }
 

@@ -53,11 +53,4 @@ tasks:
       en: The namespace's contents were deleted first, and then the namespace itself. All namespaces share the same nodes. For a separate cluster, you would create another minikube profile.
       ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다. 완전히 분리된 클러스터가 필요하면 minikube 프로필을 따로 만듭니다.
     result:
-      view: objects
-      remarks:
-        Namespace:
-          en: a scope for names
-          ko: 이름의 범위
-        Pod:
-          en: belongs to one namespace
-          ko: 네임스페이스 하나에 속함
+      view: application

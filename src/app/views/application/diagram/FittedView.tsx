@@ -6,7 +6,7 @@ import { CameraView } from '../../../panels/canvas/CameraView.tsx';
 import { type Camera, useCamera } from '../../../panels/canvas/useCamera.ts';
 import { Reveal } from '../Reveal.ts';
 import { LEGIBLE } from './layout/scales.ts';
-import { type Subject, withRule } from './subjectIn.ts';
+import { type Subject, withParents, withRule } from './subjectIn.ts';
 import type { Panel } from './useFrames.ts';
 
 interface Props extends Size {
@@ -25,8 +25,11 @@ interface Props extends Size {
 const SUBJECT_SHARE_MAX = 0.7;
 const SUBJECT_START = 120;
 
-function startOf({ id, box }: Subject, { height }: Size): Subject {
-  return { id, box: box.h > SUBJECT_SHARE_MAX * height ? { ...box, h: SUBJECT_START } : box };
+/** Returns what must be in view of a subject. A drawing that does not fit has the scale `LEGIBLE`. */
+function startOf(subject: Subject, { height }: Size): Subject {
+  const { id, box } = subject;
+  if (box.h > SUBJECT_SHARE_MAX * height) return { id, box: { ...box, h: SUBJECT_START } };
+  return withParents(subject, height / LEGIBLE);
 }
 
 /** Pans to a new subject, and back to it whenever the camera has fitted the drawing by itself. */

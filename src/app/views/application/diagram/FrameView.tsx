@@ -52,6 +52,7 @@ export function FrameView({ frame, attention }: { frame: Placed; attention: Atte
       style={{ top }}
       data-frame={sheet.ns.name}
       data-form={sheet.form}
+      data-deleted={sheet.isDeleted || undefined}
       data-flat={sheet.isFlat || undefined}
     >
       {sheet.form !== 'folded' && <div className="dg-frame" style={border} />}

@@ -1,4 +1,5 @@
-import { boundsOf, type Rect } from '../../../base/kit/geometry.ts';
+import { objectOfRow } from '../../../../protocol/gateways.ts';
+import { boundsOf, clamp, type Rect } from '../../../base/kit/geometry.ts';
 import type { Placed } from './layout/places.ts';
 
 /** The drawn part of an action's subject. */
@@ -6,6 +7,22 @@ export interface Subject {
   /** It changes when other objects are meant, but not when Pods come and go. */
   readonly id: string;
   readonly box: Rect;
+  /** The upper edge of the Gateways that its routes are attached to. */
+  readonly parentsTop?: number;
+}
+
+/** Returns a subject with as much of its Gateways as fits a height. */
+export function withParents({ id, box, parentsTop = box.y }: Subject, height: number): Subject {
+  const above = clamp(box.y - parentsTop, 0, Math.max(0, height - box.h));
+  // The camera follows an id, and a route is attached only after it was created.
+  return { id: `${id} ${above}`, box: { ...box, y: box.y - above, h: box.h + above } };
+}
+
+function parentTops({ sheet, top }: Placed, routes: ReadonlySet<string>): number[] {
+  const parents = sheet.routed.flatMap(({ from, to }) =>
+    routes.has(to) && from.startsWith('Gateway/') ? objectOfRow(from) : [],
+  );
+  return sheet.things.flatMap(({ id, box }) => (parents.includes(id) ? box.y + top : []));
 }
 
 /** Returns a subject with its open rule, or only the rule if both are higher than the room. */
@@ -24,5 +41,7 @@ export function subjectIn(frames: readonly Placed[], keys: readonly string[]): S
       .map(({ id, box }) => ({ id, box: { ...box, y: box.y + top } })),
   );
   if (drawn.length === 0) return undefined;
-  return { id: drawn.map(({ id }) => id).join(), box: boundsOf(drawn.map(({ box }) => box)) };
+  const bounds = boundsOf(drawn.map(({ box }) => box));
+  const parentsTop = Math.min(bounds.y, ...frames.flatMap((frame) => parentTops(frame, wanted)));
+  return { id: drawn.map(({ id }) => id).join(), box: bounds, parentsTop };
 }

@@ -1,10 +1,13 @@
 import { expect, it } from 'vitest';
+import type { AppNamespace } from '../../../../protocol/application.ts';
+import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { diagramFaults, drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../testing/randomApplication.ts';
 import { withRandomGateways } from '../../../../testing/randomGateways.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { stack } from '../diagram/layout/places.ts';
 import { move } from '../diagram/moves.ts';
+import { subjectIn, withParents } from '../diagram/subjectIn.ts';
 
 const SIZES = [[1], [2], [3, 1], [0, 2], [8]];
 const factsOf = (seed: number) =>
@@ -30,6 +33,32 @@ it('shows no listener, rule, Secret of a listener or wire of a route while cause
   expect(sheet!.things.filter((thing) => thing.shape === 'table').length).toBeGreaterThan(1);
   expect(sheet!.routed).toEqual([]);
   expect(JSON.stringify(sheet!.things)).not.toMatch(/"row"|certificate of|attached|lets /);
+});
+
+it('draws a Secret that has moved from the shelf to a new Gateway', () => {
+  const facts = factsOf(1);
+  const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
+  const key = `Secret/${ns.name}/tls`;
+  const secret = { key, uid: 'tls', kind: 'Secret', name: 'tls', keys: [], size: '', phase: '' };
+  const before = { ...ns, shelf: [secret] };
+  const gateways = gatewayApi!.gateways.map((gateway) => ({
+    ...gateway,
+    listeners: gateway.listeners.map((listener) => ({ ...listener, secrets: [key] })),
+  }));
+  const after = { ...before, gatewayApi: { ...gatewayApi!, gateways } };
+  const earlier = [{ ...facts, namespaces: [before] }];
+  const [sheet] = drawAll({ ...facts, namespaces: [after] }, { earlier });
+  expect(sheet!.things.filter(({ id }) => id === key)).toHaveLength(1);
+});
+
+it('keeps as much of a Gateway in view as fits with its route', () => {
+  const frames = stack(drawAll(factsOf(1)));
+  const { from, to } = frames[0]!.sheet.routed.find((wire) => wire.from.startsWith('Gateway/'))!;
+  const [gateway, route] = [objectOfRow(from), to].map((key) => subjectIn(frames, [key])!);
+  const { y, h } = route!.box;
+  expect(withParents(route!, Infinity).box.y).toBeLessThanOrEqual(gateway!.box.y);
+  expect(withParents(route!, h + 10).box).toMatchObject({ y: y - 10, h: h + 10 });
+  expect(withParents(gateway!, Infinity).box).toEqual(gateway!.box);
 });
 
 it('the arrow keys follow the wire of a rule to one of its Services', () => {

@@ -72,6 +72,7 @@ export function gatewayPicture(
     beside: isBeside ? x + w + GUTTER : 0,
     draw(sheet) {
       for (const key of vacant) sheet.vacant.add(key);
+      for (const key of secrets) sheet.certificates.add(key);
       const band = new Band(sheet, { x, w, isBeside, secrets, services, shelf: ns.shelf });
       return band.draw(api, all.routes.length - routes.length);
     },

@@ -13,4 +13,5 @@ export interface ApplicationFacts extends ViewFacts {
   readonly problems: readonly Finding[];
   readonly rules: StillRules;
   readonly fields: readonly ObjectFields[];
+  readonly namespaces: readonly string[];
 }

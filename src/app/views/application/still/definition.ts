@@ -66,7 +66,7 @@ export const entry: PictureEntry<ApplicationFacts> = {
     const question = applicationQuestion(picture, view, effects && subjectOf(effects));
     const application = (question ? (await keep(question)).facts : view.service)!;
     const rollouts = await readRollouts(order, application);
-    const [load] = await Promise.all([order({ ask: 'load' }), keep({ ask: 'rows' })]);
+    const [load, rows] = await Promise.all([order({ ask: 'load' }), keep({ ask: 'rows' })]);
     const problems = await keep({ ask: 'followedProblems' });
     const fields = await order({ ask: 'objectFields', keys: writableKeys(application) });
     const rules = await readRules(source);
@@ -76,6 +76,7 @@ export const entry: PictureEntry<ApplicationFacts> = {
       load,
       rollouts,
       fields,
+      namespaces: rows.objects.flatMap(({ kind, name }) => (kind === 'Namespace' ? name : [])),
       rules,
       problems: problems === 'unexamined' ? [] : problems,
     };

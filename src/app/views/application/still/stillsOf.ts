@@ -23,6 +23,8 @@ export interface DiagramFacts {
   readonly rules?: RuleFacts | undefined;
   /** Without them, only existence and readiness are compared. */
   readonly fields?: readonly ObjectFields[] | undefined;
+  /** The names of all Namespaces, including the empty ones. */
+  readonly namespaces?: readonly string[] | undefined;
 }
 
 /** One state, or two that are compared. */
@@ -55,7 +57,9 @@ function changesOf({ states, of }: Compared): Changes[] {
   const [before, after] = states;
   if (!before || !after) return [NO_CHANGES];
   const written = writtenBetween(before, after);
-  const objects = changesBetween(before.application, after.application, { of, written });
+  const deletedNamespaces = before.namespaces?.filter((name) => !after.namespaces?.includes(name));
+  const comparison = { of, written, deletedNamespaces };
+  const objects = changesBetween(before.application, after.application, comparison);
   if (of === 'moments') return [NO_CHANGES, { objects, side: 'both' }];
   // The run Before lacks what is new in the other, even if it draws that as missing.
   const shared = new Map([...objects].filter(([, { is }]) => !is));

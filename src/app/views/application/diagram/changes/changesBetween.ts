@@ -6,6 +6,7 @@ import type {
 import type { Effects, WrittenField } from '../../../../../protocol/effects.ts';
 import type { Existence, ValueChange } from '../../../../base/draw/change.ts';
 import type { FieldChange, ObjectChange } from '../layout/Changes.ts';
+import { namespaceKey } from '../layout/keys.ts';
 
 /** What is known about two states besides their facts. */
 export interface Comparison {
@@ -13,6 +14,8 @@ export interface Comparison {
   readonly of: 'moments' | 'runs';
   readonly written: readonly { readonly key: string; readonly fields: readonly WrittenField[] }[];
   readonly deleted?: Effects['deleted'];
+  /** Their names. The facts cannot tell, because they also leave out a Namespace that is only empty. */
+  readonly deletedNamespaces?: readonly string[] | undefined;
 }
 
 interface Drawn {
@@ -106,6 +109,13 @@ function markAddresses(was: AppWorkload, now: AppWorkload, changes: Map<string, 
     if (ip) mark(key, { now: ip });
 }
 
+/** Returns the keys of the Namespaces that were drawn and have been deleted. A terminating one still has objects. */
+function goneFrames(earlier: Application, later: Application, deleted: readonly string[] = []) {
+  const has = ({ namespaces }: Application, name: string) =>
+    namespaces.some((ns) => ns.name === name);
+  return deleted.filter((name) => has(earlier, name) && !has(later, name)).map(namespaceKey);
+}
+
 /**
  * Returns how the objects of a state differ from those of an earlier one. A new workload is marked once, and not
  * its Pods. Nothing is marked where the earlier state had nothing to compare with.
@@ -140,6 +150,8 @@ export function changesBetween(
   }
   for (const [key, was] of isMoment ? before : [])
     if (!after.has(key)) changes.set(key, { is: whyGone(was, states, comparison), fields: [] });
+  for (const key of isMoment ? goneFrames(earlier, later, comparison.deletedNamespaces) : [])
+    changes.set(key, { is: 'deleted', fields: [] });
   for (const [key, { workload }] of isMoment ? after : []) {
     const former = before.get(key)?.workload;
     if (former && workload) markAddresses(former, workload, changes);

@@ -37,6 +37,15 @@ it('says why a Pod is gone as the action tells it', () => {
   expect(changes.get('Pod/shop/web-a')?.is).toBe('evicted');
 });
 
+it('marks a deleted Namespace once its objects are gone', () => {
+  const namespace = { ...touched('Namespace', 'shop'), key: 'Namespace/shop' };
+  const effects = effectsOf({ deleted: [{ ...namespace, why: 'deleted', node: '' }] });
+  const markIn = (facts: Application) =>
+    changesSince({ effects, before: app('web') }, facts).get(namespace.key)?.is;
+  expect(markIn(app('web'))).toBeUndefined();
+  expect(markIn({ namespaces: [], calls: [] })).toBe('deleted');
+});
+
 it('marks nothing in the first application', () => {
   const before = { namespaces: [], calls: [] };
   const facts = app('web');

@@ -30,7 +30,11 @@ export function changesSince(
   const seen = before?.namespaces.filter(({ complete }) => complete) ?? [];
   const unseen = facts.namespaces.filter((ns) => !seen.some(({ name }) => name === ns.name));
   const namespaces = [...seen, ...unseen.map((ns) => withoutCreated(ns, effects))];
-  return changesBetween({ namespaces, calls: [] }, facts, { of: 'moments', ...effects });
+  const deletedNamespaces = effects.deleted.flatMap(({ key }) =>
+    key.startsWith('Namespace/') ? namespaceInKey(key) : [],
+  );
+  const comparison = { of: 'moments', ...effects, deletedNamespaces } as const;
+  return changesBetween({ namespaces, calls: [] }, facts, comparison);
 }
 
 /** Returns the keys that must be in view after an action. An add-on that is only installed stays folded. */

@@ -4,6 +4,7 @@ import type { Finding } from '../../../../../protocol/problems.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { FieldChange } from './Changes.ts';
 import type { Form, GridPlace, Setting, Sign, Thing, Wire } from './Drawing.ts';
+import { namespaceKey } from './keys.ts';
 import type { AtLeast } from './Reserved.ts';
 import type { Port } from './router.ts';
 import type { Text, Tone } from './text.ts';
@@ -94,6 +95,8 @@ export class Sheet {
   united: AppNamespace;
   /** The keys of what only other states have. It is drawn to keep its place, and then removed. */
   readonly vacant = new Set<string>();
+  /** The keys of the Secrets that are drawn at a Gateway, even if another state has them on its shelf. */
+  readonly certificates = new Set<string>();
   /** The changed fields that a thing's own text shows. */
   readonly marked = new Set<FieldChange>();
   /** The cell of each object. */
@@ -118,6 +121,11 @@ export class Sheet {
   /** The column in which the arrow keys find Gateways and routes. */
   get bandColumn(): number {
     return this.indent > 0 ? -2 : 0;
+  }
+
+  /** The Namespace is gone, and its frame is only an outline. */
+  get isDeleted(): boolean {
+    return this.setting.changes.objects.get(namespaceKey(this.ns.name))?.is === 'deleted';
   }
 
   findingsAt(key: string): Finding[] {

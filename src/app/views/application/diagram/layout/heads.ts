@@ -1,4 +1,5 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
+import { existenceSpan } from './changeText.ts';
 import type { Setting } from './Drawing.ts';
 import { namespaceKey } from './keys.ts';
 import { FRAME_TOP, Sheet } from './Sheet.ts';
@@ -23,15 +24,16 @@ export function drawName(sheet: Sheet, isOpened: boolean): void {
   const { ns, setting } = sheet;
   const { t, stacked } = setting;
   const count = t('workloads', { count: ns.totals.workloads });
+  const mark = sheet.isDeleted ? [existenceSpan('deleted', setting)] : [];
   const more = isOpened
     ? span(t('showAll'), 'link')
-    : span(sheet.form === 'small' ? count : '', 'dim');
+    : (mark[0] ?? span(sheet.form === 'small' ? count : '', 'dim'));
   const room = setting.width - sheet.left - (stacked ? 72 : 28) - PADDING;
   const name = span(more.text ? `${ns.name}  ` : ns.name, 'name');
   const choices = [
     [span('Namespace  ', 'dim'), name, more],
     [name, more],
-    [span(ns.name, 'strong')],
+    [span(ns.name, 'strong'), ...mark],
   ];
   const free = room - (setting.ruleRoom?.framed.includes(ns.name) && !isOpened ? RULE_W : 0);
   const text = wrap([choices.find((spans) => widthOf(...spans) <= free) ?? choices[2]!], room);

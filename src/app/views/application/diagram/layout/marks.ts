@@ -51,6 +51,8 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   const { shape, box, look = '' } = thing;
   const description = [spokenChanges(change, sheet.setting), thing.description ?? []].flat();
   const described = { ...thing, description: description.join('. ') };
+  // The name of a frame has its mark in its text.
+  if (shape === 'namespace') return described;
   if (shape === 'mark' || shape === 'disc') return { ...described, look: `${look} changed` };
   const tag = wrap([tagSpans(sheet, change, box.w)], Infinity);
   if (tag.h === 0) return described;

@@ -70,6 +70,7 @@ export function shelfItems(
       return keysOnShelf(sheet, ns, users, all);
     }),
   );
+  for (const key of sheet.certificates) keys.delete(key);
   if (sheet.versions.length > 1) {
     const present = new Set(keysOnShelf(sheet, sheet.ns, sheet.ns.workloads, true));
     for (const key of keys) if (!present.has(key)) sheet.vacant.add(key);

@@ -221,6 +221,20 @@ describe('marks', () => {
     expect(marksOf(layout, 1)).toContain('Deployment web: deleted');
   });
 
+  it.each([
+    ['deleted', [], true],
+    ['only emptied', ['shop'], false],
+  ])('tell whether a Namespace was %s', (_, namespaces, isDeleted) => {
+    const [before, after] = pair(app(['web']), { namespaces: [], calls: [] });
+    const states = [
+      { ...before!, namespaces: ['shop'] },
+      { ...after!, namespaces },
+    ];
+    const layout = layOut({ states, of: 'moments' });
+    expect(layout.states.map(([frame]) => frame!.sheet.isDeleted)).toEqual([false, isDeleted]);
+    expect(marksOf(layout, 1).includes('Namespace/shop: deleted')).toBe(isDeleted);
+  });
+
   it('outline a deleted Gateway and route in their places, without a wire', () => {
     const before = withRandomGateways(randomApplication(1, [2]), 1);
     const { gateways, routes } = before.namespaces[0]!.gatewayApi!;
