@@ -81,9 +81,10 @@ test('a request that a NetworkPolicy blocks in Path fails in the race too @relea
   await page.getByRole('combobox', { name: 'Case' }).selectOption('policy');
   await expect(iptables).toHaveAccessibleDescription('on its way');
   await page.locator('[data-id^="beat/"]').last().click();
-  await expect(iptables).toHaveAccessibleDescription('failed');
+  await expect(iptables).toHaveAccessibleDescription('dropped by policy web-policy');
   await page.getByRole('tab', { name: 'Race' }).click();
   const times = page.getByRole('table', { name: 'Race' }).locator('td:nth-child(2)');
-  await expect(times).toHaveText(['not tried yet', 'failed', 'not tried yet', 'not tried yet']);
-  await expect(page.locator('[data-id="caption"]')).toContainText('failed in iptables');
+  const dropped = 'dropped by NetworkPolicy web-policy';
+  await expect(times).toHaveText(['not tried yet', dropped, 'not tried yet', 'not tried yet']);
+  await expect(page.locator('[data-id="caption"]')).toContainText('web-policy dropped the last');
 });

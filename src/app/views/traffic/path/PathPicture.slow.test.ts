@@ -259,6 +259,11 @@ describe.each(PROXY_MODES)('the cases in the mode %s', (mode) => {
     expect(textsOf(picture, 'client')[0]).toContain(proxied ? '200 OK' : 'Timed out');
     expect(find(picture, 'path-wall')).toHaveLength(Math.max(1, request.dials.length - 1));
     expect(textsOf(picture, 'text')).toContain('NetworkPolicy walled-deny');
+    if (!proxied)
+      expect(beatsOf(request).at(-1)).toMatchObject({
+        caption: 'path:stopped.timeout',
+        params: { cause: 'policy', policy: 'walled-deny' },
+      });
   });
 
   it('a NetworkPolicy at egress, which a packet to kube-proxy does not meet', () => {

@@ -148,7 +148,12 @@ function isPortClosed({ backend, end }: PathAttempt): boolean {
   return backend >= 0 && end === 'refused';
 }
 
-/** Returns the last step: what the client gets. It stays on the screen, so it repeats why the rules stopped a packet. */
+/** Returns the names of the NetworkPolicies that have made a request fail, as one text; or ''. */
+export function blockingPolicies({ ok, first, dials }: RequestPath): string {
+  return ok ? '' : (dials.at(-1) ?? first).policies.join(', ');
+}
+
+/** Returns the last step: what the client gets. It stays on the screen, so it repeats what stopped a packet. */
 function ending(r: RequestPath): Step {
   const attempt = r.dials.at(-1) ?? r.first;
   const connected = attempt.end === 'accepted' && attempt.backend >= 0;
@@ -158,7 +163,7 @@ function ending(r: RequestPath): Step {
     attempt,
     result: 'failed',
   });
-  const isStopped = stopCause(r) !== undefined;
+  const isStopped = stopCause(r) !== undefined || blockingPolicies(r) !== '';
   switch (r.outcome) {
     case 'answered':
       return { kind: 'reply', caption: replyCaption(r), attempt, result: r.ok ? 'good' : 'failed' };
@@ -175,6 +180,7 @@ function ending(r: RequestPath): Step {
     case 'closed':
       if (connected) return failed('fail', 'fail.closed');
       if (r.dials.length === 0) return failed('fail', 'fail.noEndpoints');
+      if (isStopped) return failed('fail', 'stopped.closed');
       return failed('fail', r.dials.every(isPortClosed) ? 'fail.dialsRefused' : 'fail.dials');
     case 'refused':
       if (isStopped) return failed('fail', 'stopped.refused');
@@ -242,7 +248,7 @@ function paramsOf(request: RequestPath, attempt: PathAttempt) {
   const { backend, policies, translated } = attempt;
   const count = eligibleCount(setting);
   const { service } = setting;
-  const cause = stopCause(request) ?? '';
+  const cause = stopCause(request) ?? (policies.length > 0 ? 'policy' : '');
   return {
     cause: cause === 'noPort' && service.ports.length > 0 ? 'otherPort' : cause,
     ports: service.ports.join(', '),

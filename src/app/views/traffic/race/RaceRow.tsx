@@ -81,7 +81,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
       <div className="race-track">
         {fault ? (
           <b className={`race-failure ${fault}`}>
-            {t(`fault.${fault}`, { service: faults.service })}
+            {t(`fault.${fault}`, { service: faults.service, policy: faults.policy })}
           </b>
         ) : (
           <Bar {...bar} />
@@ -89,7 +89,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
       </div>
       {fault && fault !== 'untried' ? (
         <p className="race-time race-failure">
-          <Mark name="m-lost" size={22} /> {t('failed')}
+          <Mark name="m-lost" size={22} /> {t(fault === 'dropped' ? fault : 'failed')}
         </p>
       ) : (
         <p className="race-time">

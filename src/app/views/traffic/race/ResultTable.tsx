@@ -16,6 +16,7 @@ export function ResultTable({
   const { t } = useTranslation('race');
   const timeOf = ({ mode, total }: Runner): string => {
     const fault = faults?.byMode[mode];
+    if (fault === 'dropped') return t('fault.dropped', { policy: faults!.policy });
     return fault ? t(fault === 'untried' ? 'fault.untried' : 'failed') : `${total.toFixed(0)} µs`;
   };
   return (

@@ -2,13 +2,16 @@ import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { Target } from '../../../../protocol/parties.ts';
 import type { RequestPath } from '../../../../protocol/requestPath.ts';
+import { blockingPolicies } from '../path/steps.ts';
 
-/** Why a mode has no time: the Service has no ready Pod, its last request failed, or it has sent none. */
-export type Fault = 'noPods' | 'failed' | 'untried';
+/** Why a mode has no time: the Service has no ready Pod, its last request failed or was dropped by a NetworkPolicy, or it has sent none. */
+export type Fault = 'noPods' | 'failed' | 'dropped' | 'untried';
 
 /** The modes that have no time for a Service. */
 export interface Faults {
   readonly service: string;
+  /** The NetworkPolicies that have dropped a request, or ''. */
+  readonly policy: string;
   readonly byMode: Readonly<Partial<Record<ProxyMode, Fault>>>;
 }
 
@@ -18,12 +21,15 @@ export interface Faults {
  */
 export function faultsOf(
   { name, ready }: Pick<Target, 'name' | 'ready'>,
-  last: Readonly<Partial<Record<ProxyMode, Pick<RequestPath, 'ok'>>>>,
+  last: Readonly<Partial<Record<ProxyMode, RequestPath>>>,
 ): Faults | undefined {
   if (ready > 0 && Object.values(last).every((r) => r.ok)) return undefined;
   const faults = PROXY_MODES.flatMap((mode): [ProxyMode, Fault][] => {
     if (ready === 0) return [[mode, 'noPods']];
-    return last[mode]?.ok ? [] : [[mode, last[mode] ? 'failed' : 'untried']];
+    const request = last[mode];
+    if (!request) return [[mode, 'untried']];
+    return request.ok ? [] : [[mode, blockingPolicies(request) ? 'dropped' : 'failed']];
   });
-  return { service: name, byMode: Object.fromEntries(faults) };
+  const policy = [...new Set(Object.values(last).map(blockingPolicies))].filter(Boolean).join(', ');
+  return { service: name, policy, byMode: Object.fromEntries(faults) };
 }

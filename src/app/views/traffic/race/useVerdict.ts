@@ -27,20 +27,21 @@ export function useVerdict(
 ): Beat {
   const { key, times } = verdictOf(all);
   const shown = formatNumber(services);
-  const service = faults?.service ?? '';
+  const { service = '', policy = '' } = faults ?? {};
   const modes = all
     .flatMap(({ mode }) => (faults?.byMode[mode] === 'failed' ? mode : []))
     .join(', ');
-  const failure = faults && (modes ? 'failed' : 'noPods');
+  const isDropped = Object.values(faults?.byMode ?? {}).includes('dropped');
+  const failure = faults && (modes ? 'failed' : isDropped ? 'dropped' : 'noPods');
   const verdict = useMemo(
     (): Beat => ({
       name: 'race:name',
       caption: `race:verdict.${failure ?? key}`,
-      params: { count: services, shown, times, service, modes },
+      params: { count: services, shown, times, service, modes, policy },
       ms: 0,
       result: failure ? 'failed' : 'good',
     }),
-    [key, services, shown, times, failure, service, modes],
+    [key, services, shown, times, failure, service, modes, policy],
   );
   const [settled, settle] = useState(verdict);
   useEffect(() => {

@@ -5,6 +5,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { SERVICES_MAX, setServices, setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { memoByValue } from '../path/memoByValue.ts';
 import { requestTime, settingTime } from '../path/requestTime.ts';
+import { blockingPolicies } from '../path/steps.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
 import { chooseMode } from './actions.ts';
@@ -31,7 +32,8 @@ function KeptTimes() {
   const unrated = useTraffic((s) => s.whole && whyUnrated(s.whole));
   const underway = useUnderway();
   const times = Object.entries(requests).map(([mode, r]) => {
-    const result = r.ok ? requestTime(r, services, later) : 'failed';
+    const policy = blockingPolicies(r);
+    const result = r.ok ? requestTime(r, services, later) : policy ? { policy } : 'failed';
     return [mode, r.id === underway ? 'underway' : result] as const;
   });
   return (

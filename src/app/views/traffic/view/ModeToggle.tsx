@@ -16,9 +16,14 @@ import { timeText } from '../timeText.ts';
 import type { Unrated } from './keptTimes.ts';
 import './modeToggle.css';
 
+/** A request that NetworkPolicies have dropped, which is no fault of the mode. */
+interface Dropped {
+  readonly policy: string;
+}
+
 /** The time that each mode's button keeps. A mode without one was not tried yet. */
 export type ModeTimes = Readonly<
-  Partial<Record<ProxyMode, ResponseTime | 'failed' | 'underway' | Unrated>>
+  Partial<Record<ProxyMode, ResponseTime | Dropped | 'failed' | 'underway' | Unrated>>
 >;
 
 /** The end of the bars' fixed scale, µs. */
@@ -34,9 +39,12 @@ interface ButtonProps {
   readonly onChoose: (mode: ProxyMode) => void;
 }
 
-function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
+function ModeButton({ mode, time: kept, checked, offered, onChoose }: ButtonProps) {
   const { t } = useTranslation('trafficView');
   const id = useId();
+  const isDropped = typeof kept === 'object' && 'policy' in kept;
+  const time = isDropped ? 'failed' : kept;
+  const failure = isDropped ? t('time.dropped', { policy: kept.policy }) : t('time.failed');
   const [us, unit] = typeof time === 'object' ? timeText(time.total) : [undefined, 'µs'];
   const assumed = us !== undefined && basisOf(MEASURED, mode) === 'assumed';
   const said = us ? `${us} ${unit}${assumed ? `, ${t('time.assumed')}` : ''}` : undefined;
@@ -47,7 +55,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
     <label
       className={`surface mode-button${checked ? ' on' : ''}${assumed ? ' assumed' : ''}`}
       data-id={`mode/${mode}`}
-      title={offered ? about : t('mode.tooLarge')}
+      title={isDropped ? failure : offered ? about : t('mode.tooLarge')}
     >
       {/* A click on the chosen mode counts too, since it may not have been tried yet. */}
       <input
@@ -62,7 +70,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
         onClick={() => onChoose(mode)}
       />
       <span id={id} hidden>
-        {said ?? t(`time.${typeof time === 'string' ? time : 'untried'}`)}
+        {said ?? (isDropped ? failure : t(`time.${typeof time === 'string' ? time : 'untried'}`))}
       </span>
       <ModeMark mode={mode} size={20} />
       <b>{mode}</b>
@@ -81,7 +89,7 @@ function ModeButton({ mode, time, checked, offered, onChoose }: ButtonProps) {
             <i key={part} className={part} style={{ width: `${(100 * time[part]) / SCALE_US}%` }} />
           ))}
         {assumed && <span>{t('time.assumed')}</span>}
-        {time === 'failed' && <span className="failed">{t('time.failed')}</span>}
+        {time === 'failed' && <span className="failed cut">{failure}</span>}
         {(time === 'underway' || isUnrated) && <span>{t(`time.${time}`)}</span>}
         {!time && offered && <span>{t('time.choose')}</span>}
       </span>
