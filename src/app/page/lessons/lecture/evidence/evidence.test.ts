@@ -37,11 +37,18 @@ describe('output', () => {
   });
 
   it("leaves out the simulator's advice", () => {
-    const output = 'pod/web created\nnote: pulling nginx:typo will fail';
+    const output =
+      'pod/web created\nnote: pulling ngnix will fail because the name looks like a typo. Did you mean nginx?';
     expect(texts(outputRows(source('line', 'kubectl run web', output), {}))).toEqual([
       '$ kubectl run web',
       'pod/web created',
     ]);
+  });
+
+  it("keeps a program's own notes and hints", () => {
+    const lines = ['note: the cache is cold', 'hint: run the migration first'];
+    const logs = source('line', 'kubectl logs web', lines.join('\n'));
+    expect(texts(outputRows(logs, {})).slice(1)).toEqual(lines);
   });
 
   it('continues a wide table below itself', () => {

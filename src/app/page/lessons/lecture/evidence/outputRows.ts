@@ -1,3 +1,4 @@
+import { findHint } from '../../../../panels/terminal/findHint.ts';
 import type { Row, Source } from './Evidence.ts';
 
 /** The lines that are shown unless the step chooses others. Long ones take the picture's height, so there are fewer. */
@@ -14,7 +15,8 @@ const CHRONOLOGICAL = /\s(?:logs|events?|rollout status|-w|--watch)(?:\s|$)/;
 const COLORS = /\u001B\[[\d;]*[A-Za-z]/g;
 
 /** Returns whether a line is the simulator's own advice, which the real command does not print. */
-export const isAdvice = (line: string): boolean => /^(?:note|hint): /.test(line);
+export const isAdvice = (line: string): boolean =>
+  /^(?:note|hint): /.test(line) && findHint(line) !== undefined;
 
 const cut = (text: string): string =>
   text.length > LINE_MAX ? `${text.slice(0, LINE_MAX)}…` : text;
