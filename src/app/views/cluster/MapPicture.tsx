@@ -81,7 +81,7 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
     [about, marks, dock, layout],
   );
   const pins = useMemo(() => {
-    const isInTanks = marks.ruling?.rule === 'taint' || marks.ruling?.rule === 'nodeSelector';
+    const isInTanks = ['taint', 'nodeSelector', 'budget'].includes(marks.ruling?.rule ?? '');
     return [pinPodMarks({ ...drawPodMarks(marks, t), ruleRoom: isInTanks ? RULE_H : 0 })];
   }, [marks, t]);
   const map = useRef<HTMLDivElement>(null);

@@ -91,7 +91,10 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
         place: node.node,
       }));
     case 'memoryLimit':
-      return { title: t('range.limit', { resource: 'memory' }), body: memoryMeter(ruling, t) };
+      return {
+        title: `${t('range.limit', { resource: 'memory' })} · OOMKilled`,
+        body: memoryMeter(ruling, t),
+      };
     case 'selector': {
       const title = kindAndName(ruling.source);
       return { title, body: pairs.selectorPair(ruling, t), verdict: 'mismatch' };

@@ -14,6 +14,8 @@ import {
 
 /** The widest cell that names a Pod, em. */
 const NAMED_WIDTH_MAX = 3.8;
+/** The width of the bar of one Pod, whose meter has to fit into a node, em. */
+const POD_BAR_WIDTH = 7.5;
 const SHORTFALL = { hue: 0, look: 'over', texts: [] } as const;
 
 /** Returns an amount with the unit that a manifest leaves out. */
@@ -172,7 +174,7 @@ export function roomMeter(
 /** Returns the meter of a container that was killed: its usage had reached the wall. */
 export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'>, t: Say): Meter {
   const wall = required.limit.value;
-  const scale = barScale(wall, wall);
+  const scale = POD_BAR_WIDTH / wall;
   const { request } = found;
   const requested = request && {
     ...partOf(subject, request.value, 'taken'),
@@ -184,11 +186,7 @@ export function memoryMeter({ required, found, subject }: RulingOf<'memoryLimit'
     allows: 'less',
     rows: [
       ...(requested ? [{ label: t('room.requested'), ...meterRow([requested], wall, scale) }] : []),
-      {
-        label: t('room.used'),
-        ...usageRow(required.limit, 'memory', wall, scale),
-        lack: 'OOMKilled',
-      },
+      { label: t('room.used'), ...usageRow(required.limit, 'memory', wall, scale) },
     ],
   };
 }

@@ -22,6 +22,15 @@ it('opens a rule on its edge, in free room, and moves no other tab', () => {
   expect(open!.box.y + OPEN.open.above).toBe(quiet!.box.y);
 });
 
+it("keeps the rule of a Pod off the neighboring nodes if the Pod's own has room", () => {
+  const foreign = [rectAt(0, 0, 240, 400), rectAt(510, 0, 240, 400)];
+  const anchor = rectAt(260, 100, 230, 40);
+  const wish: RuleWish = { anchor, edge: 'side', tab: undefined, open: { ...OPEN.open, above: 0 } };
+  const [spot] = placeRules([wish], { ...ground(anchor), foreign });
+  expect(foreign.filter((node) => overlaps(node, spot!.box))).toEqual([]);
+  expect(overlaps(anchor, spot!.box, 10)).toBe(true);
+});
+
 it('docks a rule without free room, unless the user has selected it', () => {
   const full = ground(rectAt(0, 70, 800, 330));
   expect(placeRules([OPEN], full)).toMatchObject([

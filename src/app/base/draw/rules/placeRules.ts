@@ -1,4 +1,12 @@
-import { boundsOf, clamp, overlaps, type Rect, rectAt, type Size } from '../../kit/geometry.ts';
+import {
+  boundsOf,
+  clamp,
+  overlaps,
+  type Rect,
+  rectAt,
+  sharedArea,
+  type Size,
+} from '../../kit/geometry.ts';
 
 /** Where a rule lies on what it governs: across its upper or lower edge, in its lower part, or if possible next to it. */
 export type Edge = 'top' | 'bottom' | 'inside' | 'side';
@@ -34,6 +42,8 @@ export interface Ground {
   readonly area: Rect;
   /** What an open rule must not cover. A wire has no width or no height. */
   readonly taken: readonly Rect[];
+  /** What an open rule covers as little as it can, because it would seem to belong there. */
+  readonly foreign?: readonly Rect[];
   /** The corner of the first rule that is docked. */
   readonly dock: { readonly x: number; readonly y: number };
 }
@@ -50,8 +60,8 @@ const CONTACT = 28;
 const DROP_MAX = 64;
 /** How far from its place a rule looks for any room. */
 const AWAY_MAX = 400;
-/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, each px above a frame's edge, and a beak in a note. */
-const COST = { beside: 120, wire: 150, rise: 12, beak: 24 };
+/** Costs in px of distance: a place next to the anchor instead of on its edge, each covered wire, each px above a frame's edge, a beak in a note, and each px² of foreign ground. */
+const COST = { beside: 120, wire: 150, rise: 12, beak: 24, foreign: 0.05 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
@@ -151,7 +161,7 @@ function pokes({ box, beak }: Candidate, taken: readonly Rect[]): boolean {
 function freeSpot(
   anchor: Rect,
   tried: readonly Candidate[],
-  { area, taken }: Ground,
+  { area, taken, foreign = [] }: Ground,
 ): RuleSpot | undefined {
   const all = tried.filter(({ box }) => contains(area, box));
   if (all.length === 0) return undefined;
@@ -161,7 +171,12 @@ function freeSpot(
   for (const one of all.toSorted((a, b) => a.cost - b.cost)) {
     if (best && one.cost >= best.cost) break;
     const covered = near.filter((box) => overlaps(box, one.box, 2));
-    const cost = one.cost + covered.length * COST.wire + (pokes(one, near) ? COST.beak : 0);
+    const trespass = foreign.reduce((sum, box) => sum + sharedArea(box, one.box), 0);
+    const cost =
+      one.cost +
+      trespass * COST.foreign +
+      covered.length * COST.wire +
+      (pokes(one, near) ? COST.beak : 0);
     if (covered.every(isWire) && cost < (best?.cost ?? Infinity)) best = { ...one, cost };
   }
   return best;

@@ -6,7 +6,7 @@ import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
 import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import type { Layout } from '../../../base/graph/layout.ts';
-import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -74,8 +74,8 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
     return () => cancelAnimationFrame(frame);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
   }, [probe, layout, pods, marks, isPinned]);
+  const tile = measured?.pods.get(podOf(ruling) ?? '');
   const rules = useMemo(() => {
-    const tile = measured?.pods.get(podOf(ruling) ?? '');
     const how = isPinned ? undefined : showHow(ruling);
     return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
@@ -94,16 +94,17 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
         showHow: how,
       };
     });
-  }, [ruling, measured, layout, isPinned, t]);
+  }, [ruling, tile, layout, isPinned, t]);
   const { width, height } = layout;
   const ground = useMemo(
     () =>
       measured && {
         area: rectAt(0, 0, width, height),
         taken: measured.taken,
+        foreign: tile ? [...layout.places.values()].filter((box) => !overlaps(box, tile)) : [],
         dock: { x: DOCK_GAP, y: height + DOCK_GAP },
       },
-    [measured, width, height],
+    [measured, tile, layout, width, height],
   );
   return (
     <>
