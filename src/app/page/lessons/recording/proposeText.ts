@@ -9,6 +9,7 @@ import { describeAvoided } from './proposal/describePlacement.ts';
 import { describeAutoscaling } from './proposal/describeRelations.ts';
 import { describeRollout } from './proposal/describeRollout.ts';
 import { nameAction, nameObjects } from './proposal/nameAction.ts';
+import { nameResult } from './proposal/nameResult.ts';
 import type { Action } from './proposal/readAction.ts';
 import type { Captions } from './proposal/readCaptions.ts';
 import type { Details } from './proposal/readDetails.ts';
@@ -90,7 +91,7 @@ function aboutSelection({
 }: Situation): Texts | undefined {
   const { view, inside, select, stop } = picture;
   const actionOn = (key: string) =>
-    action?.isNew && action.keys.includes(key) && !action.rejection && nameAction(action);
+    action?.isNew && action.keys.includes(key) && !action.rejection && nameResult(action, details);
   if (typeof inside === 'string') {
     const workload = workloadIn(details.application, inside)?.key ?? inside;
     const title =
@@ -121,7 +122,7 @@ function aboutAction({ picture, captions, action, details }: Situation): Texts {
   const decisive = action ? describeDecisive(action) : '';
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
   if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
-  const title = (action && nameAction(action)) || nameView(picture);
+  const title = (action && nameResult(action, details)) || nameView(picture);
   if (action && decisive)
     return { title, text: `${decisive} ${describeAvoided(action, details)}`.trim() };
   const drawn = picture['kind'] === 'scene' ? background : hop;

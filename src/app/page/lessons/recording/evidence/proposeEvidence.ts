@@ -5,6 +5,7 @@ import { changedLines, writtenObjects } from '../../lecture/evidence/changedLine
 import type { Source } from '../../lecture/evidence/Evidence.ts';
 import { isAdvice } from '../../lecture/evidence/outputRows.ts';
 import { tellingLines } from '../../lecture/evidence/yamlRows.ts';
+import { HTTP_CLIENT } from '../proposal/suitablePicture.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { SlideEvidence } from './SlideEvidence.ts';
@@ -17,6 +18,8 @@ const CONFIDENTIAL = /\bsecrets?\b|\btoken\b|--raw\b/i;
 
 function isThePoint({ script, output, hasFailed }: Source, picture: Moment['picture']): boolean {
   if (!script || output.trim() === '') return false;
+  // The route of a request needs the whole slide, and shows the response's status or the error.
+  if (picture['stop'] && HTTP_CLIENT.test(script.text)) return false;
   // The nodes need the whole slide, and show what a drain reports.
   if (
     picture['show'] === 'workers' &&

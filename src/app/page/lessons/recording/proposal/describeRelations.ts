@@ -26,19 +26,24 @@ function usage({ key, uses }: AppWorkload, object: string): string[] {
   return [translate(`proposal:uses.${how}`, { ...names, ...literals({ path }) })];
 }
 
-/** Describes how workloads get their configuration or storage, if an action has set that. */
-export function describeNewUses({ keys, changes }: Action, { namespaces }: Application): string[] {
+/** Returns the configuration and the storage that an action has given to workloads. */
+export function newUses({ keys, changes }: Action, { namespaces }: Application) {
   const sent = JSON.stringify(changes);
   const ways = [
     ...(/"(?:configMap|secret)(?:Key)?Ref"/.test(sent) ? ['env'] : []),
     ...(sent.includes('"volumes"') ? ['files', 'disk'] : []),
   ];
-  const sentences = namespaces
+  return namespaces
     .flatMap(({ workloads }) => workloads)
     .filter(({ key }) => keys.includes(key))
-    .flatMap((one) =>
-      one.uses.flatMap(({ object, how }) => (ways.includes(how) ? usage(one, object) : [])),
+    .flatMap((user) =>
+      user.uses.flatMap(({ object, how }) => (ways.includes(how) ? { user, object } : [])),
     );
+}
+
+/** Describes how workloads get their configuration or storage, if an action has set that. */
+export function describeNewUses(action: Action, application: Application): string[] {
+  const sentences = newUses(action, application).flatMap(({ user, object }) => usage(user, object));
   return [...new Set(sentences)];
 }
 

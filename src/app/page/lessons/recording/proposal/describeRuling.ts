@@ -8,7 +8,7 @@ import { nameObjects } from './nameAction.ts';
 const LIMITS_MAX = 4;
 
 /** Names an object, or some Pods by their workload. */
-function nameSubject({ key, workload, count, attempt }: Ruled): string {
+export function nameSubject({ key, workload, count, attempt }: Ruled): string {
   if (key.startsWith('Pod/') ? count === 1 : key === workload && attempt !== 'create')
     return nameObjects([key]);
   return translate('proposal:objects.podsOf', { count, workload: nameObjects([workload]) });

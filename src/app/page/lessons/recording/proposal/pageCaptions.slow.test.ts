@@ -13,8 +13,8 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
   const teacher = Teacher.start();
   await teacher.apply(await teacher.world.template('ingress'), 90);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating Ingress shop and 11 other objects | Requests for shop.example.com/ go to Service front. Requests for shop.example.com/cart go to Service cart.
-    Ingress shop 외 오브젝트 11개 생성 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
+    "Ingress shop routes to Service front and Service cart | Requests for shop.example.com/ go to Service front. Requests for shop.example.com/cart go to Service cart.
+    Ingress shop이 Service front, Service cart로 라우팅 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
     "Sending a request to shop.example.com/ | The Ingress shop has a rule for shop.example.com/. The rule routes to port 80 of the Service front.
@@ -26,8 +26,8 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
     2,
   );
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating NetworkPolicy deny | Traffic to Deployment front and Deployment cart is dropped unless a NetworkPolicy allows it.
-    NetworkPolicy deny 생성 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
+    "NetworkPolicy deny controls incoming traffic | Traffic to Deployment front and Deployment cart is dropped unless a NetworkPolicy allows it.
+    NetworkPolicy deny가 들어오는 트래픽을 제어 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
     "Sending a request to shop.example.com/ | A NetworkPolicy drops the request. No rule in deny allows traffic from ingress-nginx-controller on port 80.
@@ -80,7 +80,7 @@ it('agrees with its title while a change or a view is unfinished', async () => {
     result: 'progress',
   } as const;
   showClaim({ owner: 'time', scene: { kind: 'time', beats: [beat] }, beat: 0 });
-  expect(await teacher.slide()).toContain('Creating Deployment web | Deployment web has 3 of 3');
+  expect(await teacher.slide()).toContain('Deployment web runs 3 Pods | Deployment web has 3 of 3');
   showClaim();
   await teacher.type('kubectl scale deploy web --replicas=1', 0);
   expect(await teacher.slide()).toContain('still has 3 ready Pods, and the desired number is 1.');

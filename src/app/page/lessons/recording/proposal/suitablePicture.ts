@@ -9,6 +9,7 @@ import type { MomentSlide } from '../Recording.ts';
 import type { AccessAnswer } from './accessQuestion.ts';
 import { readAccessAnswer } from './accessQuestion.ts';
 import { placementOf } from './describePlacement.ts';
+import { newUses } from './describeRelations.ts';
 import { isRollback } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
@@ -41,7 +42,8 @@ const IN_DIAGRAM =
   /^(?:Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob|Service|Ingress|Gateway|HTTPRoute|NetworkPolicy|ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|PodDisruptionBudget|ResourceQuota|LimitRange|Namespace)\//;
 const ASKS_FOR_PLACES =
   /\bnodes?\b|\bno\b|wide|kube-system|\s-A\b|--all-namespaces|^(?!kubectl|k )/;
-const HTTP_CLIENT = /(?:^|[\s/])(?:curl|wget)\s/;
+/** Matches a command that sends a request. */
+export const HTTP_CLIENT = /(?:^|[\s/])(?:curl|wget)\s/;
 
 function isAboutNodes({ keys, effects, what }: Action, details: Details): boolean {
   if (keys.some((key) => key.startsWith('Node/'))) return true;
@@ -166,6 +168,9 @@ export async function suitablePicture(
   // Pointed at a ReplicaSet, the diagram draws the chain of owners.
   if (replicaSet)
     return { picture: { ...DIAGRAM, light: [replicaSet] }, alsoOn: ['map', 'diagram'] };
-  const hasOnlyPods = keys.every((key) => WITH_PODS.test(key)) && !effects?.rulings.length;
+  const hasOnlyPods =
+    keys.every((key) => WITH_PODS.test(key)) &&
+    !effects?.rulings.length &&
+    newUses(action, details.application).length === 0;
   return { picture: DIAGRAM, alsoOn: hasOnlyPods ? ['map', 'diagram'] : ['diagram'] };
 }

@@ -38,8 +38,8 @@ it('is about configuration: its sources, an update, and a file against a variabl
   const teacher = Teacher.start();
   await teacher.apply(CONFIGURED);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating StatefulSet app and 2 other objects | StatefulSet app uses ConfigMap settings as environment variables and as files in /config. StatefulSet app gets environment variables from Secret db.
-    StatefulSet app 외 오브젝트 2개 생성 | StatefulSet app은 ConfigMap settings를 환경 변수와 /config의 파일로 사용합니다. StatefulSet app은 Secret db에서 환경 변수를 가져옵니다."
+    "StatefulSet app uses ConfigMap settings and Secret db | StatefulSet app uses ConfigMap settings as environment variables and as files in /config. StatefulSet app gets environment variables from Secret db.
+    StatefulSet app에서 ConfigMap settings, Secret db 사용 | StatefulSet app은 ConfigMap settings를 환경 변수와 /config의 파일로 사용합니다. StatefulSet app은 Secret db에서 환경 변수를 가져옵니다."
   `);
   await teacher.type(`kubectl patch cm settings -p '{"data":{"color":"red"}}'`, 90);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
@@ -100,13 +100,13 @@ it('is about resources, OOMKilled and a Job, although an earlier Pod is still se
   const stress = 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M]';
   await teacher.apply(pod('greedy', `${stress}, resources: { limits: { memory: 100Mi } }`));
   expect(await teacher.slide(selected)).toMatchInlineSnapshot(`
-    "Creating Pod greedy | main exceeded its memory limit of 100Mi and was killed.
-    Pod greedy 생성 | main이 메모리 한도 100Mi를 넘어 종료되었습니다."
+    "Pod greedy runs out of memory | main exceeded its memory limit of 100Mi and was killed.
+    Pod greedy의 메모리 부족 | main이 메모리 한도 100Mi를 넘어 종료되었습니다."
   `);
   await teacher.type('kubectl create job pi --image=busybox -- true');
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating Job pi | Job pi is complete.
-    Job pi 생성 | Job pi가 완료되었습니다."
+    "Job pi runs to completion | Job pi is complete.
+    Job pi 완료 | Job pi가 완료되었습니다."
   `);
   expect(await teacher.slide(selected)).toMatchInlineSnapshot(`
     "Pod modest | Pod modest requests cpu=250m and is limited to cpu=1. The status of Pod modest is Running.
@@ -118,8 +118,8 @@ it('is about the replicas of an autoscaler under load, and not about response ti
   const teacher = Teacher.start();
   await teacher.apply(await teacher.world.template('autoscaling'), 1);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating HorizontalPodAutoscaler php-apache and 5 other objects | The HPA keeps Deployment php-apache between 1 and 10 replicas. Deployment php-apache has no ready Pods.
-    HorizontalPodAutoscaler php-apache 외 오브젝트 5개 생성 | HPA가 Deployment php-apache의 레플리카를 1~10개 사이에서 조정합니다. Deployment php-apache에는 준비된 Pod가 없습니다."
+    "An autoscaler manages Deployment php-apache | The HPA keeps Deployment php-apache between 1 and 10 replicas. Deployment php-apache has no ready Pods.
+    Deployment php-apache 오토스케일링 | HPA가 Deployment php-apache의 레플리카를 1~10개 사이에서 조정합니다. Deployment php-apache에는 준비된 Pod가 없습니다."
   `);
   await teacher.type('kubectl run client --image=nicolaka/netshoot -- sleep infinity', 60);
   const command = ['curl', 'http://php-apache'];
@@ -158,10 +158,10 @@ it('names everyday changes by what they do', async () => {
   }
   await teacher.click({ do: 'fault', fault: { kind: 'stop', target: 'worker-1' } }, 70);
   expect([...texts, await teacher.slide(MAP)].join('\n')).toMatchInlineSnapshot(`
-    "Creating Deployment web | Deployment web has 1 of 1 Pod ready.
-    Deployment web 생성 | Deployment web의 Pod 1개 중 1개가 준비되었습니다.
-    Creating Service web | Service web selects 1 ready Pod.
-    Service web 생성 | Service web은 준비된 Pod 1개를 선택합니다.
+    "Deployment web runs 1 Pod | Deployment web has 1 of 1 Pod ready.
+    Deployment web이 Pod 1개를 실행 | Deployment web의 Pod 1개 중 1개가 준비되었습니다.
+    Service web exposes Deployment web | Service web selects 1 ready Pod.
+    Service web으로 Deployment web 노출 | Service web은 준비된 Pod 1개를 선택합니다.
     Scaling Deployment web to 3 replicas | Deployment web has 3 of 3 Pods ready.
     Deployment web의 레플리카를 3개로 조정 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
     Running kubectl get deploy web | Deployment web has 3 of 3 Pods ready.
