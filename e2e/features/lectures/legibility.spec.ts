@@ -93,7 +93,7 @@ test('slides point at their subject, fill their space, and say where a request s
   for (const id of ['ingress', 'policy']) {
     await expectWide(id);
     await expect(slide(id).locator('[data-id="diagram/browser"]')).toBeInViewport({ ratio: 0.99 });
-    expect(await typeSizeOf(slide(id).getByText('selects').first())).toBeGreaterThan(15.5);
+    expect(await typeSizeOf(slide(id).getByText('targetPort').first())).toBeGreaterThan(19.9);
   }
   const stops = slide('policy').getByRole('list', { name: 'Steps of the request' });
   await expect(stops).toContainText(/A NetworkPolicy drops the request.*only-web/);

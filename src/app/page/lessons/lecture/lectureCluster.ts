@@ -2,6 +2,7 @@ import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
 import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import type { Order } from '../../../../protocol/orders.ts';
 import { storage } from '../../../base/kit/storage.ts';
+import type { NeighborSlide } from '../../../base/picture/NeighborSlides.ts';
 import { clusters } from '../../../base/session/clusters.ts';
 import { session } from '../../../base/session/session.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
@@ -22,6 +23,7 @@ export interface Moment {
   readonly cluster: ClusterView;
   /** For each slide of this moment, the slide that its picture is compared with. */
   readonly previous?: ReadonlyMap<Slide, Slide | undefined>;
+  readonly neighbors?: readonly NeighborSlide[];
 }
 
 const HOME_KEY = 'kubarium.lectureHome.1';

@@ -1,12 +1,14 @@
 import i18next from 'i18next';
 import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../../lessons/lecture/outline.ts';
+import type { NeighborSlide } from '../../../base/picture/NeighborSlides.ts';
 import { pageOrder } from '../../../views/scenes/SceneEntry.ts';
 import { loadPicture } from '../../pictures/loadPicture.ts';
 import { loadedEntry, pictureName } from '../../pictures/pictureTable.ts';
 import type { Deck } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { showMoment } from './lectureCluster.ts';
+import { neighborSteps } from './neighborSteps.ts';
 import type { Rehearsals } from './Rehearsals.ts';
 import type { Slide } from './Slide.ts';
 import { factsOf, readSlide } from './slideFacts.ts';
@@ -14,6 +16,11 @@ import { factsOf, readSlide } from './slideFacts.ts';
 interface Showing extends Pick<Deck, 'outline'> {
   readonly rehearsals: Rehearsals;
   readonly signal: AbortSignal;
+}
+
+interface PlacedSlide {
+  readonly entry: OutlineEntry;
+  readonly slide: Slide;
 }
 
 /** Loads the drawing of a step. A failure is left to its first use. */
@@ -42,6 +49,32 @@ function slideBefore({ outline, rehearsals }: Showing, own: OutlineEntry, index:
   return isCompared ? { entry, slide } : undefined;
 }
 
+/** Returns the picture of a slide, which is read if it has not been yet. A slide looks the same however it is reached. */
+async function pictureOf(showing: Showing, { entry, slide }: PlacedSlide) {
+  if (!factsOf(slide)) await readAt(showing, entry, slide.at);
+  const facts = factsOf(slide);
+  return facts instanceof Error ? undefined : facts;
+}
+
+/** Reads the slides that may share their layout with those of a step. */
+async function readNeighbors(showing: Showing, own: OutlineEntry): Promise<NeighborSlide[]> {
+  const { outline, rehearsals, signal } = showing;
+  const steps = neighborSteps(outline, own);
+  if (steps.length < 2 || !('view' in own.step) || !loadedEntry(own.step)?.marksChanges) return [];
+  const neighbors = [];
+  for (const entry of steps) {
+    while (!signal.aborted && !rehearsals.stepOf(entry)) await rehearsals.approach(entry, true);
+    for (const [index, slide] of rehearsals.stepOf(entry)?.slides.entries() ?? []) {
+      const before = slideBefore(showing, entry, index);
+      const other = before && (await pictureOf(showing, before));
+      const read = slide.error === undefined && (await pictureOf(showing, { entry, slide }));
+      if (!read) return neighbors;
+      neighbors.push({ own: read, other });
+    }
+  }
+  return neighbors;
+}
+
 /** Brings the page's cluster to a moment of a step that has been rehearsed, and reads the pictures of its slides. */
 export async function showSlides(
   showing: Showing,
@@ -53,9 +86,9 @@ export async function showSlides(
   for (const [index, slide] of showing.rehearsals.stepOf(entry)!.slides.entries()) {
     const before = slide.at === at ? slideBefore(showing, entry, index) : undefined;
     previous.set(slide, before?.slide);
-    // A slide looks the same however it is reached.
-    if (before && !factsOf(before.slide)) await readAt(showing, before.entry, before.slide.at);
+    if (before) await pictureOf(showing, before);
   }
+  const neighbors = await readNeighbors(showing, entry);
   const [moment] = await Promise.all([readAt(showing, entry, at), drawing]);
-  return { ...moment, previous };
+  return { ...moment, previous, neighbors };
 }

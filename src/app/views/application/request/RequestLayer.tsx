@@ -12,7 +12,7 @@ import { LoserTags } from './LoserTags.tsx';
 import { useRequest } from './requestStore.ts';
 import { isGood } from './results.ts';
 import type { Leg } from './trail.ts';
-import { crossPlace, legsOf, looseEnd, stopOutline, symptomWay } from './trail.ts';
+import { crossPlace, legsOf, looseEnd, looseStop, stopOutline, symptomWay } from './trail.ts';
 import { useEnding } from './useEnding.ts';
 import { isGone, workloadOf } from './workloadOf.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -164,7 +164,7 @@ function Trail({ journey, places }: Drawn) {
     i > current || isAnswer(stop) ? [] : { stop, i, leg: legs[i]!, tone: stop.last ? ending : '' },
   );
   const dead = passed.find((p) => p.stop.last);
-  const loose = dead?.stop.code.startsWith('caller.') ? dead.stop : undefined;
+  const loose = looseStop(passed.map(({ stop }) => stop));
   const cross =
     dead && !loose ? crossPlace(dead.leg, legs[journey.stops.findLastIndex(isAnswer)]) : undefined;
   const numbered = passed.filter(({ stop, i, leg }) =>

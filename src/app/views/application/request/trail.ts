@@ -1,7 +1,15 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
-import { clamp, distance, lineThrough, middleOf, sharedArea } from '../../../base/kit/geometry.ts';
+import {
+  boundsOf,
+  clamp,
+  distance,
+  lineThrough,
+  middleOf,
+  rectAround,
+  sharedArea,
+} from '../../../base/kit/geometry.ts';
 import { lengthOf, partOf, upToNearest } from '../../../base/kit/polyline.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Places } from '../Places.ts';
@@ -180,6 +188,28 @@ export function looseEnd(
   const bottom = caller.y + caller.h;
   const [below, above] = [end(bottom, bottom + STUB / 2), end(caller.y, caller.y - STUB / 2)];
   return above.covered <= below.covered && above.label.y >= 0 ? above : below;
+}
+
+/** Returns the stop at which a request has called a name or an address that leads nowhere. */
+export function looseStop(stops: readonly Stop[]): Stop | undefined {
+  const dead = stops.find(({ last }) => last);
+  return dead?.code.startsWith('caller.') ? dead : undefined;
+}
+
+/** Returns the boxes that a request draws into: along its way, and at its loose end. */
+export function trailBoxes(
+  journey: Journey,
+  places: Places,
+  workloadOf: (pod: string) => string,
+): Rect[] {
+  const way = legsOf(journey, places, workloadOf).flatMap(({ points, dot = points }) => [
+    ...points.map((point) => rectAround(point, 2 * HALO)),
+    ...dot.slice(-1).map((point) => rectAround(point, NUMBER_PX + HALO)),
+  ]);
+  const loose = looseStop(journey.stops);
+  const caller = loose && places.box(workloadOf(loose.at));
+  if (!caller) return way;
+  return [...way, boundsOf([looseEnd(caller, `${loose.params['target']}`, places).label], HALO)];
 }
 
 /** Returns SVG path data for the outline of a stop. That of a Pod's tile leaves room for its socket. */

@@ -15,6 +15,8 @@ const MARGIN = 12;
 const TABS_WIDTH = 340;
 /** About the size of a Service's tab, and how far its edge is above the Service if it lies on top, px. */
 const PILL_TAB = { w: 150, h: 20, rise: 14 };
+/** The text of a still entrance can end just above its edge, so its rule is this much lower, px. */
+const ENTRANCE_DROP = 4;
 /** A still picture grows upward by up to this much for a rule, px. */
 const STILL_SPARE = 170;
 
@@ -60,7 +62,8 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
     const { kind } = parseKey(key);
     const box = known.has(key) || kind === 'Namespace' ? undefined : boxOf(key);
     const anchor = box && kind === 'Service' ? pillEdge(box, places) : box;
-    if (anchor) known.set(key, { anchor, edge: 'bottom' });
+    const drop = kind === 'Ingress' && isPinned ? ENTRANCE_DROP : 0;
+    if (anchor) known.set(key, { anchor: { ...anchor, h: anchor.h + drop }, edge: 'bottom' });
     return known.get(key);
   };
   return { of, boxOf };

@@ -1,9 +1,11 @@
-import { useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { type NeighborSlide, NeighborSlides } from '../../../base/picture/NeighborSlides.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
+import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
@@ -12,15 +14,13 @@ import { useLoad } from '../load/loadStore.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { useRollouts } from '../rollout/rolloutStore.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
-import { shownNamespace } from './applicationQuestions.ts';
-import { comparedStates } from './comparedStates.ts';
 import type { StillState } from './layout/Stills.ts';
 import { OrOwners } from './OrOwners.tsx';
 import { RequestLine } from './RequestLine.tsx';
+import { shownStill } from './shownStill.ts';
 import { SpokenChanges } from './SpokenChanges.tsx';
 import { SpokenStops } from './SpokenStops.tsx';
 import { StillDrawing } from './StillDrawing.tsx';
-import { stillsOf } from './stillsOf.ts';
 import '../application.css';
 
 const PHONE_HEIGHT = 520;
@@ -45,19 +45,27 @@ function pinsOf(
   ];
 }
 
-/** The diagram at one moment. It shares its layout with the one that it is compared with. */
+const stillOfSlide = ({ own, other }: NeighborSlide) =>
+  shownStill({
+    picture: own.picture as ViewFields,
+    facts: own.facts as ApplicationFacts,
+    other: other?.facts as ApplicationFacts | undefined,
+    isAlone: true,
+    isBefore: own.isBefore,
+  });
+
+/** The diagram at one moment. It shares its layout with the one that it is compared with, and with neighboring slides. */
 export function RunApplication(props: DrawingProps<ApplicationFacts>) {
   const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
-  const { stills, shown, hasRequest } = useMemo(() => {
-    const { states, of } = comparedStates(facts, other, { side, isAlone, picture });
-    const compared = { states, of, isWithheld: isBefore };
-    return {
-      stills: stillsOf(picture, compared, shownNamespace(picture, facts)),
-      shown: of === 'runs' ? side! : states.indexOf(facts),
-      hasRequest: states.some(({ journey }) => journey),
-    };
-  }, [picture, facts, other, side, isAlone, isBefore]);
+  const neighbors = use(NeighborSlides);
+  const { slides, index } = useMemo(() => {
+    const own = neighbors?.findIndex((one) => one.own.facts === facts) ?? -1;
+    return own < 0
+      ? { slides: [shownStill({ picture, facts, other, side, isAlone, isBefore })], index: 0 }
+      : { slides: neighbors!.map(stillOfSlide), index: own };
+  }, [picture, facts, other, side, isAlone, isBefore, neighbors]);
+  const { stills, shown, hasRequest } = slides[index]!;
   const state = stills.states[shown]!;
   const pins = useMemo(() => pinsOf(facts, state, picture.stop), [facts, state, picture.stop]);
   const isRuled = Boolean(stills.ruleRoom?.framed.length);
@@ -68,7 +76,7 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
         <Pinned pins={pins}>
           <OrOwners {...props} box={box} isRuled={isRuled}>
             {hasRequest && <RequestLine journey={facts.journey} />}
-            <StillDrawing {...{ stills, shown, hasRequest }} />
+            <StillDrawing {...{ slides, index }} />
           </OrOwners>
         </Pinned>
       </div>

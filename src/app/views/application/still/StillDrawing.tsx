@@ -21,7 +21,8 @@ import { hasGatewayApi } from '../gateway/usePicture.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { browserOf } from './layout/extentOf.ts';
 import { layOutStills, NOTE_LINE, SMALLEST_TEXT, type StillLayout } from './layout/layOutStills.ts';
-import type { Stills, StillState } from './layout/Stills.ts';
+import { sharedStills, type ShownStill } from './layout/sharedStills.ts';
+import type { StillState } from './layout/Stills.ts';
 import './still.css';
 
 /** The room around a callout for its shadow. */
@@ -36,12 +37,12 @@ const MARGINS = [1, 1.12, 1.25, 1.45];
 const NAMES_MAX = 5;
 
 interface Props {
-  readonly stills: Stills;
-  /** The index of the state that is drawn. */
-  readonly shown: number;
+  /** The diagram is `slides[index]`. The others are its neighbors in a lecture. */
+  readonly slides: readonly ShownStill[];
+  readonly index: number;
 }
 
-interface StateProps extends Props {
+interface StateProps extends Pick<ShownStill, 'stills' | 'shown'> {
   readonly layout: StillLayout;
 }
 
@@ -156,12 +157,14 @@ function shortened(names: readonly string[]): readonly string[] {
 }
 
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
-export function StillDrawing({ stills, shown, hasRequest }: Props & { hasRequest: boolean }) {
+export function StillDrawing({ slides, index }: Props) {
   const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
-  const wording = useWording(stills.states.some(({ facts }) => hasGatewayApi(facts)));
+  const { hasRequest } = slides[index]!;
+  const states = slides.flatMap(({ stills }) => stills.states);
+  const wording = useWording(states.some(({ facts }) => hasGatewayApi(facts)));
   const host = use(OnCramped);
   // The route of a request needs all its stops.
   const maySummarize = !host && !hasRequest;
@@ -169,15 +172,18 @@ export function StillDrawing({ stills, shown, hasRequest }: Props & { hasRequest
     () => ({ box: { width, height }, place, wording, maySummarize }),
     [width, height, place, wording, maySummarize],
   );
+  const hasRoom = width * height > 0;
+  const { stills, shown } = useMemo(
+    () => (hasRoom ? sharedStills(slides, index, around) : slides[index]!),
+    [slides, index, around, hasRoom],
+  );
   const [tries, retry] = useCrampedTries(
     [stills, around],
     hasRequest || (host && place.scrolls) ? 0 : MARGINS.length - 1,
   );
   const layout = useMemo(
-    () =>
-      around.box.width * around.box.height > 0 &&
-      layOutStills(stills, { ...around, margin: MARGINS[tries]! }),
-    [stills, around, tries],
+    () => hasRoom && layOutStills(stills, { ...around, margin: MARGINS[tries]! }),
+    [stills, around, tries, hasRoom],
   );
   const omitted = layout
     ? [

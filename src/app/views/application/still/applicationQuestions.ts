@@ -4,9 +4,14 @@ import type { SendOrder } from '../../../../protocol/orders.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import type { ViewFacts, ViewFields } from '../../../base/picture/ViewProps.ts';
 
+/** Returns the keys of what a request has reached. */
+export function stopKeys(journey: Journey | undefined): readonly string[] {
+  return journey?.stops.flatMap(({ at }) => at || []) ?? [];
+}
+
 /** Returns the keys of the objects that the diagram must not fold away. */
 export function neededKeys(step: ViewFields, journey: Journey | undefined): readonly string[] {
-  const stops = journey?.stops.map((stop) => stop.at) ?? [];
+  const stops = stopKeys(journey);
   return [step.select, step.inside, step.subject, step.focus, ...stops].flatMap((key) => key || []);
 }
 

@@ -18,9 +18,10 @@ function isOtherExample(own: ApplicationFacts, other: ApplicationFacts): boolean
   return added > 0 && gone > 0 && kept < added + gone;
 }
 
-/** The previous slide's request, problems and rules would bring its subject onto a slide that has its own. */
-function withoutSubject(facts: ApplicationFacts): ApplicationFacts {
-  return { ...facts, journey: undefined, problems: [], rules: { ...NO_RULES, isFresh: false } };
+/** The previous slide's request would bring its route onto this one, and its problems and rules would undo a focus. */
+function withoutSubject(facts: ApplicationFacts, hasFocus: boolean): ApplicationFacts {
+  const rest = { ...facts, journey: undefined };
+  return hasFocus ? { ...rest, problems: [], rules: { ...NO_RULES, isFresh: false } } : rest;
 }
 
 /** Returns a picture's facts and those that it is compared with, in order. */
@@ -35,7 +36,7 @@ export function comparedStates(
   return {
     states: isFirst
       ? [own, other]
-      : [isAlone && picture.focus ? withoutSubject(other) : other, own],
+      : [isAlone ? withoutSubject(other, Boolean(picture.focus)) : other, own],
     of: side === undefined ? 'moments' : 'runs',
   };
 }

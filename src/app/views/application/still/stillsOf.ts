@@ -109,6 +109,7 @@ export function stillsOf(step: ViewFields, compared: Compared, namespace: string
     findings: shownProblems(step, state),
     changes: isWithheld ? NO_CHANGES : changes[i]!,
     rules: isWithheld ? NO_RULES : shownRules(step, state),
+    journey: state.journey,
   }));
   const changed = [...stills.at(-1)!.changes.objects.keys()];
   const subject = [

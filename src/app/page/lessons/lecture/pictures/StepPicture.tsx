@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { PicturedStep, StepOf } from '../../../../../lessons/lecture/Lecture.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
+import { NeighborSlides } from '../../../../base/picture/NeighborSlides.ts';
 import { RunPicture } from '../../../pictures/RunPicture.tsx';
 import { LessonText } from '../../LessonText.tsx';
 import type { Moment } from '../lectureCluster.ts';
@@ -32,13 +33,15 @@ export function StepPicture({ step, slide, moment, language, box, isUpright }: P
     ]),
   );
   return (
-    <RunPicture
-      {...{ facts, box }}
-      other={other instanceof Error ? undefined : other}
-      size={isUpright ? 'page' : 'slide'}
-      beat={slide.scene?.beat}
-      slide={{ cluster: slide.scene ? undefined : moment?.cluster, remarks }}
-    />
+    <NeighborSlides value={moment?.neighbors}>
+      <RunPicture
+        {...{ facts, box }}
+        other={other instanceof Error ? undefined : other}
+        size={isUpright ? 'page' : 'slide'}
+        beat={slide.scene?.beat}
+        slide={{ cluster: slide.scene ? undefined : moment?.cluster, remarks }}
+      />
+    </NeighborSlides>
   );
 }
 

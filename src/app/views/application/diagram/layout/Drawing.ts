@@ -164,6 +164,8 @@ export interface Brevity {
   readonly small: ReadonlySet<string>;
   /** If it is set, only these Pods and troubled ones have tiles. The others are marks. */
   readonly tiled?: ReadonlySet<string> | undefined;
+  /** Services lack the note about their callers, and a selector that is neither wrong nor changed. Deleted Pods have no outline. */
+  readonly isBare?: boolean;
 }
 
 /** What the layout reads besides the Namespaces. */

@@ -173,7 +173,8 @@ export function drawEntrancesBeside(sheet: Sheet, column: Column, top: number): 
     const box = drawEntrance(sheet, e, column, { y, w: column.w });
     sheet.outs.set(e.key, rightPort(column, box.x + box.w, box.y + half));
     y = box.y + box.h + NOTE.gap;
-    if (!e.controller || sheet.setting.reached) continue;
+    // The path that a request has matched is drawn below its entrance.
+    if (!e.controller || sheet.setting.reached || sheet.setting.brevity?.tiled) continue;
     const note = sheet.note(`${e.key}#by`, controllerNote(sheet, e, column.w), [box.x, y]);
     sheet.blocks.push(note);
     y += note.h + NOTE.gap;

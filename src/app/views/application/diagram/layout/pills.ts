@@ -51,11 +51,11 @@ export function cardOffset(column: Column, unit?: Unit): number {
 }
 
 function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width: number): Span[] {
-  const { t, reached } = sheet.setting;
+  const { t, reached, brevity } = sheet.setting;
   const own = shownCalls({ calls, reached }).filter((c) => c.service === s.key);
   const seen = own.filter((c) => c.first > 0);
   const [named] = own;
-  if (!named) return [];
+  if (!named || brevity?.isBare) return [];
   const dropped = dropNote(own, sheet.setting);
   if (dropped) return [span(dropped, 'plain')];
   if (seen.length === 0) {
@@ -136,11 +136,13 @@ function typeLine(sheet: Sheet, s: AppService): Span[] {
 }
 
 function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
-  const { t, reached } = sheet.setting;
+  const { t, reached, brevity } = sheet.setting;
   if (reached || !s.uid || s.type === 'ExternalName') return [];
   if (s.selector.length === 0) return [span(t('noSelector'), 'dim')];
   const tone = s.workloads.length === 0 ? toneOf(sheet.findingsAt(s.key)) : undefined;
   const changed = sheet.fieldsOf(s.key).filter(({ path }) => path.startsWith('spec.selector'));
+  const isWrong = s.workloads.length === 0 && !sheet.vacant.has(s.key);
+  if (brevity?.isBare && !isWrong && changed.length === 0) return [];
   const tags = s.selector.flatMap((label) => {
     const field = changed.find((one) => `${one.name}=${ownValue(one, sheet.setting)}` === label);
     const mark = field && valueSpan(field, sheet.setting);

@@ -15,12 +15,12 @@ import type { Cut } from './cuts.ts';
 import type { Stills } from './Stills.ts';
 
 /** Returns the slots of each state. A Pod keeps its slot from one moment to the next. */
-function slotsOf(stills: Stills, { states }: Cut): Setting['slots'][] {
+function slotsOf(stills: Stills, { states, brevity }: Cut): Setting['slots'][] {
   let slots = new Slots(() => 0);
   return states.map((state, i) => {
     const { changes } = stills.states[i]!;
     if (changes.side !== 'both') slots = new Slots(() => 0);
-    slots.update(withGonePods(state, states[i - 1], changes));
+    slots.update(withGonePods(state, brevity?.isBare ? undefined : states[i - 1], changes));
     slots.closeGaps(Infinity);
     const rows = new Map(workloadsOf(state).map((w) => [w.key, slots.of(w)]));
     return ({ key }) => rows.get(key) ?? [];

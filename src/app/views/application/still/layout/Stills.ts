@@ -1,4 +1,5 @@
 import type { Application } from '../../../../../protocol/application.ts';
+import type { Journey } from '../../../../../protocol/journey.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import type { RuleFacts } from '../../../../base/stores/ruleStore.ts';
 import type { Changes } from '../../diagram/layout/Changes.ts';
@@ -11,6 +12,7 @@ export interface StillState {
   readonly findings: readonly Finding[];
   readonly changes: Changes;
   readonly rules: RuleFacts;
+  readonly journey: Journey | undefined;
 }
 
 /** The states that share one layout, from the earliest to the latest, and what they are about. */

@@ -1,4 +1,5 @@
 import type {
+  AppEntrance,
   Application,
   AppNamespace,
   AppWorkload,
@@ -7,8 +8,9 @@ import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Brevity } from '../../diagram/layout/Drawing.ts';
 import { namespaceInKey } from '../../diagram/layout/keys.ts';
+import { stopKeys } from '../applicationQuestions.ts';
 import { connectedKeys, narrowedApplication } from '../focusedApplication.ts';
-import type { Stills } from './Stills.ts';
+import type { Stills, StillState } from './Stills.ts';
 
 /** What is left of the states at one step of dropping. */
 export interface Cut {
@@ -90,7 +92,35 @@ function widest({ states, subject, focus, namespace, ruleRoom }: Stills): Applic
   return isOnFrame ? all.map((state) => narrowedApplication(state, new Set(focus))) : all;
 }
 
-/** Yields ever less of the states, alike for all of them. The subject always stays. */
+/** Drops the rules of an Ingress that lead elsewhere, unless the request has matched none. */
+function withTakenRules(state: Application, route: readonly string[]): Application {
+  const narrow = (entrance: AppEntrance): AppEntrance => {
+    const routes = entrance.routes.filter(({ service }) => route.includes(service));
+    return routes.length > 0 ? { ...entrance, routes } : entrance;
+  };
+  const namespaces = state.namespaces.map((ns) => ({ ...ns, entrances: ns.entrances.map(narrow) }));
+  return { ...state, namespaces };
+}
+
+/** Yields the cuts that have only what a request has passed, and what has a problem. */
+function* routeCutsOf({ states: stills }: Stills, all: readonly Application[]) {
+  const route = stills.flatMap(({ journey }) => stopKeys(journey));
+  const keys = [...route, ...stills.flatMap(({ findings }) => findings.map(({ at }) => at))];
+  const taken = all.map((state) => withTakenRules(state, route));
+  const kept = connectedInAll(taken, keys, 'near');
+  const states = taken.map((state) => withoutShelf(narrowedApplication(state, kept), keys));
+  const brevity = { small: new Set<string>(), tiled: new Set(route) };
+  yield { states, brevity };
+  yield { states, brevity: { ...brevity, isBare: true } };
+  yield { states, brevity: { ...brevity, tiled: new Set<string>(), isBare: true } };
+}
+
+/** After a rollout, the old and the new Pods are too many for a card, and say no more than its changed field. */
+function hasRolled({ changes }: StillState): boolean {
+  return [...changes.objects.values()].filter(({ is }) => is === 'replaced').length > 1;
+}
+
+/** Yields ever less of the states, alike for all of them. The subject stays, and of a request at least its route. */
 export function* cutsOf(stills: Stills): Generator<Cut> {
   const { subject, ruleRoom } = stills;
   const all = widest(stills);
@@ -121,7 +151,14 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
   const core = connectedInAll(all, subject, 'near');
   const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));
   yield { states: least };
-  yield { states: least, brevity: { small: new Set(), tiled: new Set(subject) } };
+  const brevity = { small: new Set<string>(), tiled: new Set(subject) };
+  yield { states: least, brevity };
+  if (stills.states.at(-1)!.journey) yield* routeCutsOf(stills, all);
+  // An Ingress adds a row to its Services and their cards.
+  else if (subject.some((key) => key.startsWith('Ingress/')))
+    yield { states: least, brevity: { ...brevity, isBare: true } };
+  else if (stills.states.some(hasRolled))
+    yield { states: least, brevity: { ...brevity, tiled: new Set(), isBare: true } };
 }
 
 /**

@@ -1,7 +1,15 @@
-import { boundsOf, type Rect, rectAround, rectAt } from '../../../../base/kit/geometry.ts';
+import {
+  boundsOf,
+  overlaps,
+  type Rect,
+  rectAround,
+  rectAt,
+} from '../../../../base/kit/geometry.ts';
 import { type Placed, placesOf } from '../../diagram/layout/places.ts';
 import { BROWSER } from '../../Places.ts';
-import type { Stills } from './Stills.ts';
+import { trailBoxes } from '../../request/trail.ts';
+import { workloadOf } from '../../request/workloadOf.ts';
+import type { Stills, StillState } from './Stills.ts';
 
 /** The room around the things for sockets, fences and the marks of a request. */
 const MARGIN = { x: 24, y: 14 };
@@ -9,6 +17,8 @@ const MARGIN = { x: 24, y: 14 };
 const BAR_HEIGHT = 30;
 /** The room beside the name of an empty frame for the tab of its rule. */
 const TAB_WIDTH = 280;
+/** About the height of the rule that compares a request's path with that of an entrance. */
+const PATH_RULE_HEIGHT = 80;
 /** The browser at the left of a drawing, and above it. */
 const BROWSER_SIZE = { beside: 60, above: { width: 92, height: 26 } };
 
@@ -44,7 +54,24 @@ export function browserOf(frames: readonly Placed[], { hasBrowser }: Stills): Re
     : rectAround([x - beside / 2, y], beside);
 }
 
-/** Returns what must be in view of the frames of some states. */
+/** Returns whether a drawing has room below an entrance for the rule of a path. */
+export function hasRoomForPath(frames: readonly Placed[], bounds: Rect): boolean {
+  return frames.some(({ sheet: { things }, top }) =>
+    things.some(({ shape, box }) => {
+      const room = { ...box, y: box.y + box.h + 1, h: PATH_RULE_HEIGHT };
+      const isInside = shape === 'entrance' && top + room.y + room.h <= bounds.y + bounds.h;
+      return isInside && !things.some((other) => overlaps(other.box, room));
+    }),
+  );
+}
+
+/** Returns the boxes that a state's request draws into. It can leave the wires, and a sketch has none. */
+function trailOf(frames: readonly Placed[], { journey, facts }: StillState): Rect[] {
+  if (!journey || frames.some(({ sheet }) => sheet.setting.isSketch)) return [];
+  return trailBoxes(journey, placesOf(frames), (key) => workloadOf(key, facts));
+}
+
+/** Returns what must be in view of the frames of the last states. */
 export function extentOf(states: readonly (readonly Placed[])[], stills: Stills): Extent {
   const all = states.flat();
   const isEmpty = all.every(({ sheet }) => sheet.things.length === 1);
@@ -61,8 +88,11 @@ export function extentOf(states: readonly (readonly Placed[])[], stills: Stills)
   );
   const bottom = Math.max(0, ...all.map(({ sheet, top }) => top + sheet.height));
   const browsers = states.flatMap((frames) => browserOf(frames, stills) ?? []);
+  const trails = states.flatMap((frames, i) =>
+    trailOf(frames, stills.states.at(i - states.length)!),
+  );
   return {
-    bounds: boundsOf([isFramed ? rectAt(0, 0, right, bottom) : content, ...browsers]),
+    bounds: boundsOf([isFramed ? rectAt(0, 0, right, bottom) : content, ...browsers, ...trails]),
     frameRight: isFramed ? right : undefined,
   };
 }

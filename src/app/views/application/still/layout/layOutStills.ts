@@ -3,11 +3,11 @@ import type { Rect, Size } from '../../../../base/kit/geometry.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
-import { openCount } from '../../rules/diagramRules.ts';
+import { openCount, rulingsOf } from '../../rules/diagramRules.ts';
 import { type Cut, cutsOf, droppedNames, summariesOf } from './cuts.ts';
-import { type Extent, extentOf } from './extentOf.ts';
+import { type Extent, extentOf, hasRoomForPath } from './extentOf.ts';
 import { StateDrawer } from './StateDrawer.ts';
-import type { Stills } from './Stills.ts';
+import type { Stills, StillState } from './Stills.ts';
 
 /** The size of the diagram's smallest text, px. */
 export const SMALLEST_TEXT = 12;
@@ -82,6 +82,14 @@ function formOf(frames: readonly Placed[]): keyof typeof WORTH {
 const calloutsOf = ({ states }: Stills): number =>
   Math.min(2, Math.max(...states.map(({ findings, rules }) => openCount(rules, findings))));
 
+/** Returns the number of callouts that need room outside of a drawing. */
+function calloutsAround(stills: Stills, states: StillLayout['states'], bounds: Rect): number {
+  const isPathOnly = ({ rules, findings }: StillState): boolean =>
+    openCount(rules, findings) === Number(rulingsOf(rules)[0]?.rule === 'path');
+  const fitsInside = stills.states.every(isPathOnly) && hasRoomForPath(states.at(-1)!, bounds);
+  return fitsInside ? 0 : calloutsOf(stills);
+}
+
 function needsFullCards(stills: Stills): boolean {
   const { subject, states } = stills;
   const own = workloadsOf(states.at(-1)!.facts).filter(({ key }) => subject.includes(key));
@@ -143,14 +151,16 @@ class Attempt {
   layout(): StillLayout {
     const states = this.#drawn();
     const extent = extentOf(states, this.#stills);
-    const { area } = withCallouts(extent.bounds, this.#box, calloutsOf(this.#stills));
+    const callouts = calloutsAround(this.#stills, states, extent.bounds);
+    const { area } = withCallouts(extent.bounds, this.#box, callouts);
     const lacksDetails = this.#cut.lacksDetails === true;
     return { ...extent, states, area, lacksDetails, omitted: this.#omitted, box: this.#box };
   }
 
   #judge(room: Size, states: readonly (readonly Placed[])[]): Candidate {
     const { bounds } = extentOf(states, this.#stills);
-    const share = withCallouts(bounds, this.#box, calloutsOf(this.#stills)).scale / this.#legible;
+    const callouts = calloutsAround(this.#stills, states, bounds);
+    const share = withCallouts(bounds, this.#box, callouts).scale / this.#legible;
     const form = formOf(states.flat());
     const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
     const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
@@ -183,7 +193,7 @@ const byMerit = (a: Candidate, b: Candidate): number =>
   Number(b.suffices) - Number(a.suffices) || b.clarity - a.clarity || b.worth - a.worth;
 
 /** Where a still diagram is drawn. */
-interface Surroundings {
+export interface Surroundings {
   readonly box: Size;
   readonly place: Place;
   readonly wording: Wording;

@@ -1,15 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { Application, AppNamespace } from '../../../../../protocol/application.ts';
+import type { Journey, Stop } from '../../../../../protocol/journey.ts';
 import { diagramFaults, movedBoxes, wordingIn } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { withRandomGateways } from '../../../../../testing/randomGateways.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
 import { sweep } from '../../../../../testing/sweep.ts';
 import { PLACES } from '../../../../base/draw/fitPicture.ts';
+import { boundsOf } from '../../../../base/kit/geometry.ts';
 import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
 import type { Thing } from '../../diagram/layout/Drawing.ts';
+import { placesOf } from '../../diagram/layout/places.ts';
+import { looseEnd } from '../../request/trail.ts';
 import { type Compared, type DiagramFacts, stillsOf } from '../stillsOf.ts';
 import { layOutStills, SMALLEST_TEXT, type StillLayout } from './layOutStills.ts';
+import { sharedStills } from './sharedStills.ts';
 import { StateDrawer } from './StateDrawer.ts';
 
 const BOXES = {
@@ -286,6 +291,99 @@ describe('marks', () => {
       JSON.stringify(thingsOf(layOut({ states, of: 'moments', isWithheld }), 1));
     expect(drawn(false)).toMatch(/"change"|changed|"gone"/);
     expect(drawn(true)).not.toMatch(/"change"|changed|"gone"/);
+  });
+});
+
+/** Returns an application without its Ingress and its Secret, in the Namespace that has no frame. */
+function plain(application: Application): Application {
+  const less = edited(application, () => ({ entrances: [], shelf: [] }));
+  return JSON.parse(JSON.stringify(less).replaceAll('shop', 'default')) as Application;
+}
+
+describe('consecutive slides', () => {
+  const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+  const app = (...workloads: Parameters<typeof workload>[]) =>
+    plain(
+      shop(
+        workloads.map((one) => workload(...one)),
+        [],
+      ),
+    );
+  /** Returns the layout of each slide, with only its own state. */
+  function show(...moments: readonly (readonly [Application, fields?: object])[]) {
+    const facts = moments.map(([application]) => ({ application, problems: [] }));
+    const slides = moments.map(([, fields = {}], i) => {
+      const states = facts.slice(Math.max(0, i - 1), i + 1);
+      const stills = stillsOf(stepOf(fields), { states, of: 'moments' }, '');
+      return { stills, shown: states.length - 1, hasRequest: false };
+    });
+    return slides.map((_, i) => {
+      const { stills, shown } = sharedStills(slides, i, around);
+      const { states, omitted, bounds } = layOutStills(stills, around);
+      return { frames: states[shown]!, omitted: omitted[shown]!, bounds };
+    });
+  }
+
+  it('share their bounds and move no box', () => {
+    const pods = [['a'], ['a', 'b'], ['a']];
+    const all = show(...pods.map((own) => [app(['web', own])] as const));
+    for (const { frames, bounds } of all) {
+      expect(bounds).toEqual(all[0]!.bounds);
+      expect(movedBoxes([all[0]!.frames, frames])).toEqual([]);
+      expect(frames.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
+    }
+  });
+
+  it('do not lose the names of their Pods to a later slide that is fuller', () => {
+    const [first] = show([app(['web'])], [app(['web', ['c', 'd', 'e']])]);
+    const pod = first!.frames[0]!.sheet.things.find(({ id }) => id === 'Pod/default/web-a');
+    expect(pod?.shape).toBe('tile');
+  });
+
+  it('keep their own layouts if they focus on different workloads', () => {
+    const both = app(['web'], ['db']);
+    const all = show(
+      ...['web', 'db'].map((name) => [both, { focus: [`Deployment/default/${name}`] }] as const),
+    );
+    expect(all.map(({ omitted }) => omitted)).toEqual([['db'], ['web']]);
+  });
+});
+
+describe('a request', () => {
+  const layOutRequest = (application: Application, from: string, ...stops: Stop[]) => {
+    const address = { method: 'GET', host: 'shop.test', path: '/', from, client: from };
+    const journey: Journey = { ...address, root: 1, stops, outcome: 'timeout', us: 0 };
+    return layOut({ states: [{ application, problems: [], journey }], of: 'moments' }, {}, 'slide');
+  };
+
+  it('through an Ingress is legible on a slide, without the Services of other rules', () => {
+    const toApi = { host: 'shop.test', path: '/api', service: 'Service/shop/api', port: '80' };
+    const both = edited(shop([workload('web'), workload('api')], []), ({ entrances }) => ({
+      entrances: withFirst(entrances, ({ routes }) => ({ routes: [...routes, toApi] })),
+    }));
+    const stops: Stop[] = [
+      { code: 'ingress.rule', at: 'Ingress/shop/shop', params: {} },
+      { code: 'service.lists', at: toApi.service, params: {} },
+      { code: 'pod.answers', at: 'Pod/shop/api-a', params: {} },
+    ];
+    const layout = layOutRequest(both, '', ...stops);
+    const { box, bounds, omitted } = layout;
+    const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
+    expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+    expect(thingsOf(layout, 0).map(({ id }) => id)).toEqual(
+      expect.arrayContaining(stops.map(({ at }) => at)),
+    );
+    expect(omitted[0]).toContain('web');
+  });
+
+  it('has room for the name that it could not resolve', () => {
+    const client = { ...workload('client', ['a']), ...named('Pod', 'client-a'), kind: 'Pod' };
+    const application = plain(edited(shop([client], []), () => ({ services: [] })));
+    const at = 'Pod/default/client-a';
+    const stop: Stop = { code: 'caller.noName', at, params: { target: 'db' }, last: true };
+    const { states, bounds } = layOutRequest(application, at, stop);
+    const places = placesOf(states[0]!);
+    expect(boundsOf([bounds, looseEnd(places.box(at)!, 'db', places).label])).toEqual(bounds);
   });
 });
 
