@@ -56,7 +56,7 @@ test('an incident’s Browser shows the address of its load, also when it starts
   await expect(byId(page, 'browser/address')).toHaveValue(/\/books\/$/);
 });
 
-test('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo @release', async ({
+test('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo', async ({
   page,
   context,
   terminal,
