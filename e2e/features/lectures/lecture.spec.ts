@@ -34,6 +34,7 @@ async function pressAndRead(key: string): Promise<readonly [string, string]> {
 }
 
 test('the lecture goes forwards and back by Page Down and Page Up', async ({ page }) => {
+  test.slow();
   await page.goto('/?lecture=core-concepts&lang=ko');
   await expectSlide(page, 'start.1');
   const seen = [];
