@@ -64,6 +64,9 @@ function aboutChosen({ action, access, rollout, details }: Situation): Texts | u
 function aboutPicture({ picture, captions, action, details }: Situation): Texts | undefined {
   const { show, view } = picture;
   const { opened, background, resting, url } = captions;
+  const [policy = ''] = action?.isNew && !action.rejection ? action.keys : [];
+  if (action && show === 'matrix' && policy.startsWith('NetworkPolicy/'))
+    return { title: nameResult(action, details), text: describeResult(action, details) };
   const subject = UNCAPTIONED.find((name) => name === (show ?? view));
   if (subject) return { title: translate(`proposal:subject.${subject}`), text: '' };
   // The rest of these captions tells the user what to try.

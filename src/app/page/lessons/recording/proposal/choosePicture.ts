@@ -103,7 +103,7 @@ function isAsGood(
   details: Details,
 ): boolean {
   if (mainView(best.picture) !== 'diagram') return false;
-  if (view === 'diagram') return true;
+  if (view === 'diagram') return best.alsoOn.includes(view);
   // The map draws no owners.
   if (best.picture['light']) return false;
   const own = details.application.namespaces.filter(({ system }) => !system);

@@ -1,4 +1,4 @@
-import type { Ruling } from '../../../../../protocol/effects.ts';
+import type { Effects, Ruling } from '../../../../../protocol/effects.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import {
@@ -7,10 +7,15 @@ import {
   describeRelease,
   describeWritten,
 } from './describeChanges.ts';
-import { describeObjects, stateOf } from './describeObjects.ts';
+import { describeNodes, describeObjects, stateOf } from './describeObjects.ts';
 import { describePlacement } from './describePlacement.ts';
-import { describeAutoscaling, describeNewUses, describeRecords } from './describeRelations.ts';
-import { describeRuling, describeStanding } from './describeRuling.ts';
+import {
+  describeAutoscaling,
+  describeNewUses,
+  describeRecords,
+  describeSelection,
+} from './describeRelations.ts';
+import { describeRuling, describeStanding, nameSubject } from './describeRuling.ts';
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
@@ -37,6 +42,15 @@ export function describeDecisive({ effects, rejection }: Action): string {
   return effects ? describeRelease(effects) : '';
 }
 
+/** Names the replacements of evicted Pods that still have no node; or returns ''. */
+function describeStranded({ deleted, rulings }: Effects): string {
+  const waiting = rulings.find(
+    ({ subject, outcome }) => subject.attempt === 'schedule' && outcome === 'refused',
+  );
+  if (!waiting || !deleted.some(({ why }) => why === 'evicted')) return '';
+  return translate('proposal:outcome.schedule', { subject: nameSubject(waiting.subject) });
+}
+
 function isCordon(action: Action): boolean {
   const { name, after } = titleField(action) ?? {};
   return name === 'unschedulable' && after === 'true' && action.effects?.deleted.length === 0;
@@ -46,6 +60,8 @@ function isCordon(action: Action): boolean {
 export function describeResult(action: Action, details: Details): string {
   const { what, keys, effects } = action;
   if (what === 'load' || what === 'stopLoad') return describeAutoscaling(details.application) ?? '';
+  const { method, path } = action.read?.do === 'request' ? action.read : {};
+  if (method === 'GET' && path === '/api/v1/nodes' && !action.rejection) return describeNodes();
   if (!effects) return describeObjects(keys, details);
   const uses = describeNewUses(action, details.application);
   const rules = details.standing
@@ -59,6 +75,8 @@ export function describeResult(action: Action, details: Details): string {
     ...uses,
     isTold ? '' : describeWritten(effects),
     describePods(effects, details),
+    ...describeSelection(action, details.application),
+    describeStranded(effects),
     ...keys.map((key) => describePlacement(key, details)),
     isCordon(action) ? translate('proposal:cordoned') : '',
     describeNamespace(effects),

@@ -31,9 +31,17 @@ function podState(namespace: string, name: string): string {
 function nodeState(name: string): string {
   const node = readCluster().nodes[name];
   if (!node || node.status === 'Absent') return '';
-  const readiness = node.status === 'Ready' ? 'Ready' : 'NotReady';
-  const status = node.schedulable ? readiness : `${readiness},SchedulingDisabled`;
+  const condition = node.status === 'Ready' ? 'Ready' : 'NotReady';
+  const status = node.schedulable ? condition : `${condition},SchedulingDisabled`;
   return translate('proposal:state.status', { kind: 'Node', name, status });
+}
+
+/** Says how many nodes the cluster has, and how many of them are ready. */
+export function describeNodes(): string {
+  const { nodes, large } = readCluster();
+  const present = Object.values(nodes).filter(({ status }) => status !== 'Absent');
+  const ready = present.filter(({ status }) => status === 'Ready').length;
+  return large ? '' : translate('proposal:state.nodes', { ready, count: present.length });
 }
 
 /** Returns a sentence about the present state of an object, or ''. */
@@ -63,13 +71,32 @@ export function stateOf(key: string): string {
   return translate('proposal:state.service', { name, count });
 }
 
-function termination(key: string, { pods, application }: Details): string | undefined {
-  const count = pods.get(key)?.metadata?.deletionGracePeriodSeconds;
-  if (!count) return undefined;
-  const left = application.namespaces
+/** Names the Services of which a Pod is a ready endpoint, or an unready one; or returns ''. */
+function nameServices(key: string, isReady: boolean, { application }: Details): string {
+  const found = application.namespaces
     .flatMap(({ services }) => services)
-    .filter(({ endpoints }) => endpoints.some(({ pod, ready }) => pod === key && !ready));
-  const service = nameObjects(left.slice(0, 2).map((one) => one.key));
+    .filter(({ endpoints }) =>
+      endpoints.some(({ pod, ready }) => pod === key && ready === isReady),
+    );
+  return nameObjects(found.slice(0, 2).map((one) => one.key));
+}
+
+/** With a readiness probe, Running does not tell whether a Pod gets traffic. */
+function readiness(key: string, details: Details): string[] {
+  const { spec, status } = details.pods.get(key) ?? {};
+  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True');
+  if (!isReady || !spec?.containers?.some(({ readinessProbe }) => readinessProbe)) return [];
+  const service = nameServices(key, true, details);
+  return [
+    translate('proposal:state.passesProbe', { name: parseKey(key).name }),
+    service && translate('proposal:state.joinsService', { service }),
+  ];
+}
+
+function termination(key: string, details: Details): string | undefined {
+  const count = details.pods.get(key)?.metadata?.deletionGracePeriodSeconds;
+  if (!count) return undefined;
+  const service = nameServices(key, false, details);
   const leaving = service && translate('proposal:state.leavesService', { service });
   return `${translate('proposal:state.terminating', { count })} ${leaving}`.trim();
 }
@@ -117,6 +144,7 @@ export function describeObjects(
     ...keys.map((key) => describeContainers(key, details)),
     ...keys.flatMap((key) => describeRelations(key, details.application)),
     ...keys.flatMap((key) => details.pods.get(key) ?? []).map(resources),
+    ...keys.flatMap((key) => readiness(key, details)),
     ...keys.map(stateOf),
   ];
   return [...new Set(sentences)].filter(Boolean).slice(0, SENTENCES_MAX).join(' ');

@@ -47,6 +47,28 @@ export function describeNewUses(action: Action, application: Application): strin
   return [...new Set(sentences)];
 }
 
+/** Says whether a recent Service selects a new Pod that has a label of its selector, with whatever value. */
+export function describeSelection({ keys, recent, effects }: Action, { namespaces }: Application) {
+  const [key = ''] = keys;
+  const isNewPod = key.startsWith('Pod/') && effects?.created.some((one) => one.key === key);
+  const nameOf = (label: string): string => label.split('=')[0]!;
+  return (isNewPod ? namespaces : []).flatMap(({ workloads, services }) => {
+    // `kubectl run` gives every Pod the label `run`, so it says nothing of the teacher's intent.
+    const { labels = [] } = workloads.find((one) => one.key === key) ?? {};
+    const names = labels.map(nameOf).filter((name) => name !== 'run');
+    return services
+      .filter((one) => recent.includes(one.key))
+      .filter(({ selector }) => selector.some((label) => names.includes(nameOf(label))))
+      .map((one) =>
+        translate(`proposal:selection.${one.workloads.includes(key) ? 'matches' : 'differs'}`, {
+          service: nameObjects([one.key]),
+          pod: nameObjects([key]),
+          ...literals({ labels: one.selector.join(',') }),
+        }),
+      );
+  });
+}
+
 /** Describes what the names of some Services resolve to, unless they have no cluster IP. */
 export function describeRecords(keys: readonly string[], { namespaces }: Application): string[] {
   return namespaces

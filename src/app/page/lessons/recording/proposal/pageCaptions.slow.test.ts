@@ -1,6 +1,13 @@
 import i18next from 'i18next';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { DIAGRAM, loadProposalTexts, MAP, Teacher } from '../../../../../testing/Teacher.ts';
+import {
+  DIAGRAM,
+  loadProposalTexts,
+  MAP,
+  pod,
+  Teacher,
+  workload,
+} from '../../../../../testing/Teacher.ts';
 import { showClaim } from '../../../../base/stores/sceneStore.ts';
 
 vi.mock('../../../../base/session/session.ts', () => ({ session: {} }));
@@ -92,4 +99,42 @@ it('agrees with its title while a change or a view is unfinished', async () => {
   expect(await teacher.slide()).toContain(
     'Deleting Deployment web | The API server has not responded yet.',
   );
+});
+
+it('says what the teacher has set up to be compared', async () => {
+  const teacher = Teacher.start();
+  await teacher.type('kubectl get nodes', 1);
+  expect(await teacher.slide(MAP)).toMatch(/\| The cluster has (\d) of \1 nodes ready\./);
+  await teacher.type('kubectl create deploy web --image=nginx');
+  const clicked = { before: MAP, isClicked: true };
+  expect((await teacher.propose(DIAGRAM, clicked)).picture).toEqual(DIAGRAM);
+  await teacher.type('kubectl get deploy,rs,pods', 1);
+  expect((await teacher.add(DIAGRAM, clicked)).picture['light']).toEqual([
+    expect.stringMatching(/^ReplicaSet\/default\/web-/),
+  ]);
+  await teacher.type('kubectl expose deploy web --port=80', 2);
+  await teacher.type('kubectl run other --image=nginx --labels=app=other');
+  expect(await teacher.slide()).toContain('selects app=web, which Pod other does not match.');
+  await teacher.apply(pod('api', 'image: nginx, readinessProbe: { exec: { command: [cat, /a] } }'));
+  await teacher.type('kubectl exec api -- touch /a');
+  expect(await teacher.slide()).toContain(
+    'Pod api passes its readiness probe. It is a ready endpoint of Service web.',
+  );
+  await teacher.apply(
+    'apiVersion: networking.k8s.io/v1\nkind: NetworkPolicy\nmetadata: { name: deny }\nspec: { podSelector: {} }',
+    2,
+  );
+  expect(await teacher.slide({ ...DIAGRAM, show: 'matrix' })).toContain(
+    'NetworkPolicy deny controls incoming traffic | Traffic to',
+  );
+});
+
+it('names the Pod that a drain has left without a node', async () => {
+  const teacher = Teacher.start();
+  const claim = `{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }`;
+  await teacher.apply(workload('StatefulSet', 'db', `volumeClaimTemplates: [${claim}]`), 40);
+  await teacher.type(
+    `kubectl drain $(kubectl get pod db-0 -o jsonpath='{.spec.nodeName}') --ignore-daemonsets`,
+  );
+  expect(await teacher.slide(MAP)).toContain('evicted. Pod db-0 cannot be scheduled.');
 });

@@ -23,6 +23,10 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   readonly leftovers: readonly RuleName[];
   /** The keys of its objects, the most telling one first. */
   readonly keys: readonly string[];
+  /** What was aimed at since the slide before the previous one, and is therefore fresh in the audience's mind. */
+  readonly recent: readonly string[];
+  /** The last line since the previous slide, which may only have looked at its result; or ''. */
+  readonly lastLine: string;
   /** The line that was typed for it, if that may be shown; or ''. */
   readonly line: string;
   readonly rejection: { readonly code: number; readonly message: string } | undefined;
@@ -119,7 +123,9 @@ export async function readAction(
     lines.findLast(({ from, until = at }) => from <= time && time <= until);
   const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
-  if (!isNew && typed && typed.from > since) {
+  const lastLine = typed && typed.from > since ? typed.text : '';
+  const context = { recent: recent?.targets ?? [], lastLine };
+  if (!isNew && lastLine) {
     const range = { from: commands.length - 1, to: commands.length };
     // Reading the response would boot a second cluster of a preset's size.
     const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
@@ -128,7 +134,8 @@ export async function readAction(
     return {
       what: 'read',
       isNew: true,
-      line: typed.text,
+      line: lastLine,
+      ...context,
       read: read?.command,
       ...nothing,
       ...result,
@@ -153,6 +160,7 @@ export async function readAction(
     what,
     subject,
     isNew,
+    ...context,
     ...(!useCausesHidden.getState() && { effects }),
     changes: sent.map(({ command }) => command),
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),

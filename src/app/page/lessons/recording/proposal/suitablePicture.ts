@@ -42,6 +42,7 @@ const IN_DIAGRAM =
   /^(?:Pod|Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob|Service|Ingress|Gateway|HTTPRoute|NetworkPolicy|ConfigMap|Secret|PersistentVolumeClaim|HorizontalPodAutoscaler|PodDisruptionBudget|ResourceQuota|LimitRange|Namespace)\//;
 const ASKS_FOR_PLACES =
   /\bnodes?\b|\bno\b|wide|kube-system|\s-A\b|--all-namespaces|^(?!kubectl|k )/;
+const NAMES_REPLICA_SETS = /[\s,](?:rs|replicasets?|all)(?:[\s,/]|$)/;
 /** Matches a command that sends a request. */
 export const HTTP_CLIENT = /(?:^|[\s/])(?:curl|wget)\s/;
 
@@ -167,7 +168,10 @@ export async function suitablePicture(
   const replicaSet = firstReplicaSet(action, details);
   // Pointed at a ReplicaSet, the diagram draws the chain of owners.
   if (replicaSet)
-    return { picture: { ...DIAGRAM, light: [replicaSet] }, alsoOn: ['map', 'diagram'] };
+    return {
+      picture: { ...DIAGRAM, light: [replicaSet] },
+      alsoOn: NAMES_REPLICA_SETS.test(action.lastLine) ? [] : ['map', 'diagram'],
+    };
   const hasOnlyPods =
     keys.every((key) => WITH_PODS.test(key)) &&
     !effects?.rulings.length &&
