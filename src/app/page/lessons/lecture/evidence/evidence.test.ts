@@ -179,6 +179,17 @@ describe('when space is short', () => {
     ]);
   });
 
+  it('a lookup keeps its answer', () => {
+    const lines = [
+      'Server: 10.96.0.10',
+      'Address: 10.96.0.10:53',
+      'Name: web',
+      'Address: 10.96.0.9',
+    ];
+    const rows = briefRows(source('line', 'nslookup web', lines.join('\n')), {}, ['web']);
+    expect(texts(rows).slice(-2)).toEqual(lines.slice(-2));
+  });
+
   it('a table keeps its header and the subject, and marks what it omits', () => {
     const rows = briefRows(list, {}, ['data-8']).slice(1);
     expect(rows.map(({ cells, isCut }) => [cells![0], isCut])).toEqual([

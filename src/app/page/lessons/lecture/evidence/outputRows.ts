@@ -124,9 +124,11 @@ export function briefRows(
   const numbersOf = (test: (row: Row) => boolean) =>
     lines.flatMap((row, i) => (test(row) ? i + 1 : []));
   const usual = usualLines(source, lines);
+  const named = numbersOf(({ text }) => !isAdvice(text) && names.some((one) => text.includes(one)));
   const ranked = [
     ...numbersOf(({ kind }) => kind === 'error').reverse(),
-    ...numbersOf(({ text }) => !isAdvice(text) && names.some((name) => text.includes(name))),
+    // The answer of nslookup is on the line after the name.
+    ...named.flatMap((n) => (lines[n]?.text.startsWith('Address:') ? [n, n + 1] : n)),
     ...(endsWithNewest(source) ? usual.toReversed() : usual),
   ];
   // A command that retries prints the same line again.

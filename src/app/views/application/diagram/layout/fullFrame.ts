@@ -170,8 +170,12 @@ function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
 
 function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan) {
   const columnOf = (cell: Cell): Column => plan.columns[cell.column]!;
-  // No call can add a note to a still, but a wire from an entrance needs that room.
-  const least = sheet.setting.isSlide && sheet.ns.entrances.length === 0 ? 0 : CALL_NOTE.h;
+  // No call can add a note to a still, but a wire from above needs that room.
+  const isCalled = row.some(({ unit }) =>
+    sheet.setting.settled.some(({ service }) => service === unit.services[0]?.key),
+  );
+  const isFromAbove = sheet.ns.entrances.length > 0 || (plan.isSingle && isCalled);
+  const least = sheet.setting.isSlide && !isFromAbove ? 0 : CALL_NOTE.h;
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
     return service

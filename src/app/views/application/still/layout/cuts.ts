@@ -1,13 +1,16 @@
+import { equalJson } from '../../../../../go/json/jsonValue.ts';
 import type {
   AppEntrance,
   Application,
   AppNamespace,
+  AppService,
   AppWorkload,
 } from '../../../../../protocol/application.ts';
 import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Brevity } from '../../diagram/layout/Drawing.ts';
 import { namespaceInKey } from '../../diagram/layout/keys.ts';
+import { isOpenToOutside } from '../../diagram/layout/units.ts';
 import { stopKeys } from '../applicationQuestions.ts';
 import { connectedKeys, narrowedApplication } from '../focusedApplication.ts';
 import type { Stills, StillState } from './Stills.ts';
@@ -16,12 +19,14 @@ import type { Stills, StillState } from './Stills.ts';
 export interface Cut {
   readonly states: readonly Application[];
   readonly brevity?: Brevity;
-  /** The images and ports of unrelated objects are left out. */
+  /** Details that are unrelated to the subject are left out, such as images and ports. */
   readonly lacksDetails?: boolean;
 }
 
 /** The numbers of workloads that a summary tries. */
 const WORKLOAD_COUNTS = [16, 10, 6, 4, 2, 1];
+/** More cards do not fit even without their details. */
+const BARE_MAX = 3;
 
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
@@ -102,17 +107,53 @@ function withTakenRules(state: Application, route: readonly string[]): Applicati
   return { ...state, namespaces };
 }
 
+/** Drops the autoscalers, the gates and the ways in from outside that have no part in the subject. */
+function bareCut(stills: Stills, states: readonly Application[], tiled: readonly string[]): Cut {
+  const stops = stills.states.flatMap(({ journey }) => journey?.stops ?? []);
+  const findings = stills.states.flatMap((state) => state.findings);
+  const marked = new Set([
+    ...stills.states.flatMap(({ changes }) => [...changes.objects.keys()]),
+    ...findings.flatMap(({ at, object }) => [at, object]),
+  ]);
+  const isMeant = ({ key }: { key: string }) => marked.has(key) || stills.subject.includes(key);
+  const inside = (s: AppService): AppService => {
+    if (stills.hasBrowser || marked.has(s.key) || !isOpenToOutside(s)) return s;
+    const ports = s.ports.map((port) => ({ ...port, nodePort: 0 }));
+    return { ...s, type: 'ClusterIP', outside: [], ports };
+  };
+  const bare = ({ gauge, ingress, egress, ...w }: AppWorkload): AppWorkload => {
+    const own = stops.filter(({ at }) => w.pods.some(({ key }) => key === at));
+    const passed = new Set(own.map(({ gate }) => gate?.direction));
+    return {
+      ...w,
+      ...(gauge && isMeant(gauge) && { gauge }),
+      ...(ingress && (passed.has('ingress') || ingress.policies.some(isMeant)) && { ingress }),
+      ...(egress && (passed.has('egress') || egress.policies.some(isMeant)) && { egress }),
+    };
+  };
+  const less = states.map((state) => ({
+    ...state,
+    namespaces: state.namespaces.map((ns) => ({
+      ...ns,
+      services: ns.services.map(inside),
+      workloads: ns.workloads.map(bare),
+    })),
+  }));
+  const brevity = { small: new Set<string>(), tiled: new Set(tiled), isBare: true };
+  return { states: less, brevity, lacksDetails: !equalJson(less, states) };
+}
+
 /** Yields the cuts that have only what a request has passed, and what has a problem. */
-function* routeCutsOf({ states: stills }: Stills, all: readonly Application[]) {
-  const route = stills.flatMap(({ journey }) => stopKeys(journey));
-  const keys = [...route, ...stills.flatMap(({ findings }) => findings.map(({ at }) => at))];
+function* routeCutsOf(stills: Stills, all: readonly Application[]) {
+  const route = stills.states.flatMap(({ journey }) => stopKeys(journey));
+  const troubled = stills.states.flatMap(({ findings }) => findings.map(({ at }) => at));
+  const keys = [...route, ...troubled];
   const taken = all.map((state) => withTakenRules(state, route));
   const kept = connectedInAll(taken, keys, 'near');
   const states = taken.map((state) => withoutShelf(narrowedApplication(state, kept), keys));
-  const brevity = { small: new Set<string>(), tiled: new Set(route) };
-  yield { states, brevity };
-  yield { states, brevity: { ...brevity, isBare: true } };
-  yield { states, brevity: { ...brevity, tiled: new Set<string>(), isBare: true } };
+  yield { states, brevity: { small: new Set<string>(), tiled: new Set(route) } };
+  yield bareCut(stills, states, route);
+  yield bareCut(stills, states, []);
 }
 
 /** After a rollout, the old and the new Pods are too many for a card, and say no more than its changed field. */
@@ -165,7 +206,8 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
  * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
  * go last. If not even one card fits, a picture without a subject has only names.
  */
-export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
+export function* summariesOf(stills: Stills, cut: Cut): Generator<Cut> {
+  const { subject } = stills;
   const states = cut.states.map((state) => withoutShelf(state, subject));
   const workloads = states.flatMap(workloadsOf);
   const all = new Set(workloads.map(({ key }) => key));
@@ -187,8 +229,12 @@ export function* summariesOf({ subject }: Stills, cut: Cut): Generator<Cut> {
   };
   const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
   const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
-  for (const form of subject.length > 0 ? [asCards] : [asCards, asNames])
-    for (const count of tried) yield form(count);
+  for (const count of tried) {
+    const cards = asCards(count);
+    yield cards;
+    if (subject.length > 0 && count <= BARE_MAX) yield bareCut(stills, cards.states, subject);
+  }
+  if (subject.length === 0) yield* tried.map(asNames);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

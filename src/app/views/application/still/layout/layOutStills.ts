@@ -128,7 +128,15 @@ class Attempt {
 
   /** Returns whether all states are legible, with their wires. */
   suffices(): boolean {
-    return this.best.suffices && this.#judge(this.best.room, this.#drawn()).suffices;
+    if (!this.best.suffices) return false;
+    if (this.#judge(this.best.room, this.#drawn()).suffices) return true;
+    if (!this.#cut.brevity?.isBare) return false;
+    // The other states make it higher than its sketch, and little is left to drop.
+    const room = { ...this.best.room, height: HEIGHTS.at(-1)! };
+    const states = this.#drawer.drawAll(room);
+    const low = this.#judge(room, states);
+    if (low.suffices) [this.best, this.#states] = [low, states];
+    return low.suffices;
   }
 
   /** Judges a legible sketch again with its wires and all states, which can take more room. */

@@ -376,6 +376,57 @@ describe('a request', () => {
     expect(omitted[0]).toContain('web');
   });
 
+  describe('in a crowded application', () => {
+    const [CLIENT, SERVICE] = ['Pod/default/client-a', 'Service/default/web'];
+    const gate = (name: string) => ({
+      policies: [named('NetworkPolicy', name)],
+      rules: [{ peers: [{ workloads: [], text: 'role=frontend' }], ports: [] }],
+    });
+    const limits = { min: 2, max: 6, metric: 'CPU', current: '0%', target: '50%', ratio: 0 };
+    const gauge = { ...named('HorizontalPodAutoscaler', 'web'), ...limits };
+    const web = { ...workload('web'), gauge, ingress: gate('in'), egress: gate('out') };
+    const crowded = plain(
+      edited(shop([web, workload('db'), workload('api')], []), ({ services, workloads }) => ({
+        services: withFirst(services, ({ ports }) => ({
+          type: 'LoadBalancer',
+          outside: ['203.0.113.10:80'],
+          ports: withFirst(ports, () => ({ nodePort: 31762 })),
+        })),
+        workloads: [
+          ...workloads,
+          { ...workload('client', ['a']), ...named('Pod', 'client-a'), kind: 'Pod', uses: [] },
+        ],
+      })),
+    );
+    const calls = [{ from: CLIENT, service: SERVICE, namedIn: '', first: 1, last: 1 }];
+    const application = { ...crowded, calls };
+    const expectLegible = (layout: StillLayout, ...keys: string[]) => {
+      const { box, bounds } = layout;
+      const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
+      expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+      expect(thingsOf(layout, 0).map(({ key }) => key)).toEqual(expect.arrayContaining(keys));
+      expect(layout.lacksDetails).toBe(true);
+    };
+
+    it('is legible on a slide, with the gate that it has passed', () => {
+      const passed = { direction: 'ingress', toward: '', policies: ['in'] } as const;
+      const stops: Stop[] = [
+        { code: 'service.lists', at: SERVICE, params: {} },
+        { code: 'pod.answers', at: 'Pod/default/web-a', params: {}, gate: passed },
+      ];
+      const layout = layOutRequest(application, CLIENT, { ...stops[0]!, at: CLIENT }, ...stops);
+      expectLegible(layout, CLIENT, SERVICE, 'Pod/default/web-a', 'NetworkPolicy/default/in');
+    });
+
+    it('has a client and a Service that are legible beside the output of a lookup', () => {
+      const compared = { states: [{ application, problems: [] }], of: 'moments' } as const;
+      const stills = stillsOf(stepOf({ focus: [CLIENT, SERVICE] }), compared, '');
+      const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+      const box = { width: 724, height: 490 };
+      expectLegible(layOutStills(stills, { ...around, box }), CLIENT, SERVICE);
+    });
+  });
+
   it('has room for the name that it could not resolve', () => {
     const client = { ...workload('client', ['a']), ...named('Pod', 'client-a'), kind: 'Pod' };
     const application = plain(edited(shop([client], []), () => ({ services: [] })));
