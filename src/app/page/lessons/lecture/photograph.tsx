@@ -125,8 +125,8 @@ export interface Print extends Crop {
   readonly size: Size;
 }
 
-/** A picture that would be illegible on paper is drawn again on a slide of this size. */
-const TALL_SLIDE = { ...SLIDE, height: 1080 };
+/** A picture that would be illegible on paper is drawn again on slides of these heights. The last holds two whole pictures. */
+const TALL_HEIGHTS = [1080, 1280];
 
 async function photographCropped(drawn: DrawnSlide, signal: AbortSignal): Promise<Print> {
   let crop: Crop | undefined;
@@ -146,11 +146,16 @@ async function photographForPaper(drawn: DrawnSlide, signal: AbortSignal) {
   const { element } = print;
   const hasPicture = step.kind !== 'title' && step.kind !== 'recap';
   const hasCards = Boolean(shown.slides[shown.slide]!.evidence?.length);
-  if (!hasPicture || (!hasCards && !fitOnPaper(print).isCramped)) return { element, print };
-  const tall = await photographCropped({ ...drawn, hidesCards: true, size: TALL_SLIDE }, signal);
-  // With more room, a picture may choose a fuller layout with smaller labels.
   const printedText = (one: Print): number => one.smallestText * fitOnPaper(one).scale;
-  return { element, print: hasCards || printedText(tall) > printedText(print) ? tall : print };
+  let best = hasCards ? undefined : print;
+  for (const height of hasPicture ? TALL_HEIGHTS : []) {
+    if (best && !fitOnPaper(best).isCramped) break;
+    const size = { ...SLIDE, height };
+    const tall = await photographCropped({ ...drawn, hidesCards: true, size }, signal);
+    // With more room, a picture may choose a fuller layout with smaller labels.
+    if (!best || printedText(tall) > printedText(best)) best = tall;
+  }
+  return { element, print: best ?? print };
 }
 
 /** A slide with its photograph. */
