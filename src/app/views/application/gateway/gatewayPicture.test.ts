@@ -4,6 +4,7 @@ import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { diagramFaults, drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../testing/randomApplication.ts';
 import { withRandomGateways } from '../../../../testing/randomGateways.ts';
+import { shop, workload } from '../../../../testing/shopApplication.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { stack } from '../diagram/layout/places.ts';
 import { move } from '../diagram/moves.ts';
@@ -59,6 +60,28 @@ it('keeps as much of a Gateway in view as fits with its route', () => {
   expect(withParents(route!, Infinity).box.y).toBeLessThanOrEqual(gateway!.box.y);
   expect(withParents(route!, h + 10).box).toMatchObject({ y: y - 10, h: h + 10 });
   expect(withParents(gateway!, Infinity).box).toEqual(gateway!.box);
+});
+
+it('draws the backends of a route beside it in a low panel, also with an Ingress', () => {
+  const facts = withRandomGateways(shop([workload('web'), workload('cart')], []), 1);
+  const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
+  const backends = ns.services.map(({ key }) => ({
+    service: key,
+    port: 80,
+    percent: 50,
+    failure: '',
+  }));
+  const [first] = gatewayApi!.routes;
+  const route = { ...first!, rules: [{ ...first!.rules[0]!, backends }] };
+  const api = { gateways: gatewayApi!.gateways.slice(0, 1), routes: [route], grants: [] };
+  const namespaces = [{ ...ns, gatewayApi: api }];
+  const frames = stack(drawAll({ ...facts, namespaces }, { width: 790, height: 396 }));
+  const bottomOf = (keys: readonly string[]): number => {
+    const { y, h } = subjectIn(frames, keys)!.box;
+    return y + h;
+  };
+  expect(bottomOf(ns.workloads.map(({ key }) => key))).toBeLessThan(bottomOf([route.key]));
+  expect(diagramFaults(frames[0]!.sheet)).toEqual([]);
 });
 
 it('the arrow keys follow the wire of a rule to one of its Services', () => {

@@ -79,9 +79,10 @@ function drawn(
   const sheet = sheetFor(frame, form, plan);
   sheet.indent = gateways?.beside ?? 0;
   const end = gateways?.draw(sheet) ?? 0;
-  // Small cards are as high as rules, so they begin beside the first one.
+  // Small cards are as high as rules, so they begin beside the first one. An Ingress is beside the Gateways.
   const [, rule = 0] = sheet.routed.find((wire) => wire.start)?.start!.stub[0] ?? [];
-  const drop = sheet.indent === 0 ? end : form === 'small' ? rule - SMALL_H / 2 : 0;
+  const isBesideRules = form === 'small' && frame.united.entrances.length === 0;
+  const drop = sheet.indent === 0 ? end : isBesideRules ? rule - SMALL_H / 2 : 0;
   sheet.drop = sheet.held('drop', drop);
   drawRest(
     sheet,
@@ -246,8 +247,9 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   if (sideways && isLowEnough(frame, sideways, TILES_MAX - 2)) return sideways;
   const pair = lone ?? pairIn(frame, 2);
   const flat = { ...((pair && fullGrid(frame, ranking, pair)) ?? grid), isFlat: true };
-  // The backends of routes are one below the other.
-  const few = frame.gateways ? 2 : COLUMNS_MAX;
+  // The backends of routes are one below the other, and below any Ingress.
+  const above = (frame.gateways?.backends.length ?? 0) > 1 ? frame.ns.entrances.length : 0;
+  const few = frame.gateways ? 2 - above : COLUMNS_MAX;
   const isFew = frame.units.length <= few || flat.cells.every((cell) => cell.row === 0);
   return isFew || isLowEnough(frame, flat, 1) ? flat : undefined;
 }
