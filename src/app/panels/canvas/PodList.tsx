@@ -21,6 +21,8 @@ import { usePodMarks } from './rules/podMarks.ts';
 import { FoldsOtherPods, SubjectPods } from './SubjectPods.ts';
 
 const FOLDED_PX = 22;
+/** The width of the count of Pods, with its gap. */
+const COUNT_PX = 37;
 const TWO_ROWS_PX = 50;
 const MARGINS_FROM_W = 130;
 
@@ -57,11 +59,16 @@ function withOthersFolded(
 ) {
   const all = withOutlines(pods, outlines, tank);
   const own = pods.filter(isOwn);
+  const helps = always || all.slots.some(({ size }) => size === 'chip');
+  if (!helps || own.length === pods.length) return { ...all, folded: 0 };
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
-  const helps = always || (all.slots.some(({ size }) => size === 'chip') && rest.more === 0);
-  return helps && own.length < pods.length
-    ? { ...rest, folded: pods.length - own.length }
-    : { ...all, folded: 0 };
+  if (rest.more === 0) return { ...rest, folded: pods.length - own.length };
+  // A low tank has no row to spare, so it counts the others beside its own Pods.
+  const { slots, more } = arrangePods(own, { ...tank, w: tank.w - COUNT_PX });
+  return {
+    ...(more === 0 || always ? { slots, more: pods.length - slots.length } : all),
+    folded: 0,
+  };
 }
 
 interface Props {
@@ -127,7 +134,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   }, [pods, outlines, water, selected, lost, system, namespace, isSubject, always, ruleRoom]);
   // A Pod that keeps its slot as an outline does not fade out beside it.
   const gone = useGone(slots).filter(({ uid }) => !slots.some((slot) => slot.uid === uid));
-  const single = slots.length + gone.length === 1 && folded === 0;
+  const single = slots.length + gone.length === 1 && folded + more === 0;
   const moored = volume && isRoomy({ slots, more }) && userOf(volume, pods)?.uid;
   const ordered = slots.toSorted((a, b) => +(a.uid === moored) - +(b.uid === moored));
   return (

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useMemo, useState } from 'react';
+import { useCallback, useLayoutEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ruling } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -6,7 +6,7 @@ import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
 import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import type { Layout } from '../../../base/graph/layout.ts';
-import { overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
+import { clamp, overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
@@ -17,6 +17,8 @@ import './mapRules.css';
 const TAKEN =
   '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .aside-body > *, .map-changes';
 const DOCK_GAP = 4;
+/** A tether leaves a tile this far from its right end, where it crosses the least text. */
+const TETHER_INSET = 12;
 
 interface Measured {
   readonly taken: readonly Rect[];
@@ -49,6 +51,19 @@ function podOf(ruling: Ruling): string | undefined {
   return ruling.subject.attempt === 'schedule' ? undefined : ruling.subject.key;
 }
 
+/** Connects a Pod with its rule, which has found no room beside it. */
+function Tether({ tile, box }: { tile: Rect; box: Rect }) {
+  const x = tile.x + tile.w - TETHER_INSET;
+  const end = clamp(x, box.x, box.x + box.w);
+  const [from, edge] = box.y > tile.y ? [tile.y + tile.h, box.y] : [tile.y, box.y + box.h];
+  return (
+    <svg className="map-rule-tether" aria-hidden="true">
+      <path d={`M${x} ${from}V${end === x ? edge : box.y + box.h / 2}H${end}`} />
+      <circle cx={x} cy={from} r={3} />
+    </svg>
+  );
+}
+
 interface Props {
   readonly ruling: Ruling;
   readonly layout: Layout;
@@ -62,15 +77,23 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
   const [probe, setProbe] = useState<HTMLElement | null>(null);
   const [measured, setMeasured] = useState<Measured>();
   const [selected, select] = useState('');
+  const [distant, setDistant] = useState<Rect>();
+  const take = useCallback(
+    (spots: readonly RuleSpot[]) => {
+      setDistant(spots.find((spot) => spot.isAway ?? (onPlaced && spot.isDocked))?.box);
+      onPlaced?.(spots);
+    },
+    [onPlaced],
+  );
   const isPinned = useIsPinned();
   const pods = useCluster((s) => s.pods);
   const marks = usePodMarks();
   useLayoutEffect(() => {
     if (!probe) return undefined;
-    const take = (): void => setMeasured(measure(probe, layout));
-    take();
+    const update = (): void => setMeasured(measure(probe, layout));
+    update();
     // The live map moves its nodes to a new layout only after this render.
-    const frame = isPinned ? 0 : requestAnimationFrame(take);
+    const frame = isPinned ? 0 : requestAnimationFrame(update);
     return () => cancelAnimationFrame(frame);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
   }, [probe, layout, pods, marks, isPinned]);
@@ -111,10 +134,13 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
       <span ref={setProbe} className="map-rules-probe" style={{ width }} />
       {ground && (
         <RuleLayer
-          {...{ rules, ground, selected, onPlaced }}
+          {...{ rules, ground, selected }}
+          onPlaced={take}
           onSelect={select}
           hasNoDock={!onPlaced}
-        />
+        >
+          {tile && distant && <Tether tile={tile} box={distant} />}
+        </RuleLayer>
       )}
     </>
   );
