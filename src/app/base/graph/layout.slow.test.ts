@@ -195,6 +195,16 @@ describe('more workers, and phones', () => {
     const { trays } = layout(inThreeZones(count), 'card', LAPTOP);
     expect(trays.map(({ zone }) => zone)).toEqual(['zone-0', 'zone-1', 'zone-2']);
   });
+  it('keeps the messages of a stacked tank clear of the names of its node and its zone', () => {
+    const l = layout(inThreeZones(3), 'card', PHONE);
+    for (const [i, { nameY }] of l.trays.entries()) {
+      const { name, y } = l.places.get(`worker-${i + 1}`)!;
+      const { points } = route(l, `${name}/kube-proxy`, 'cp-1/kube-apiserver')!;
+      const branchY = points[1]![1];
+      expect(Math.min(nameY, y) - branchY).toBeGreaterThanOrEqual(10);
+      expect(branchY).toBeGreaterThan(l.rows[i - 1]?.dataY ?? l.apiY);
+    }
+  });
   it('gives every fitting of a stacked tank a place, and keeps zones between the lines', () => {
     const fittings = { tagWidth: 99, lids: 2, disks: 1 };
     const l = layout(

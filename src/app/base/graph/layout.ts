@@ -14,6 +14,7 @@ import type { MachineInput } from './MachineInput.ts';
 import type { Packing } from './packing.ts';
 import {
   AGENTS_W,
+  BRANCH_RISE,
   CNI_RISE,
   EXTRA_GAP,
   HEADING_H,
@@ -207,7 +208,9 @@ function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[
     const before = workers[i - 1];
     const continues =
       before?.zone === zone && (before.row === row || (packing && sharesHeading(g.rows, row)));
-    const nameY = packing ? y - HEADING_H / 2 : y + h + (details ? trayFoot - 7.5 : trayFoot / 2);
+    const nameY = packing
+      ? y - (isStack ? 7 : HEADING_H / 2)
+      : y + h + (details ? trayFoot - 7.5 : trayFoot / 2);
     const tray = continues ? trays.pop()! : { zone, nameY, x: x - rim, y: y - above, w: 0 };
     const width = Math.max(tray.w, x + w + rim - tray.x);
     trays.push({
@@ -220,11 +223,12 @@ function traysUnder(workers: readonly Place[], g: Grid, details: boolean): Tray[
   return trays;
 }
 
-/** Returns the branches of each row. Those of packed workers run along their edges. */
+/** Returns the branches of each row. Those of tiles and bars run along their edges. */
 function branchesOf(workers: readonly Place[], g: Grid, trunks: Row): Row[] {
   return g.rows.map((_, row) => {
     const { y, h } = workers.find((p) => p.row === row)!;
-    if (g.packing) return { apiY: y, dataY: y + h - CNI_RISE };
+    const rise = g.packing === 'stack' ? BRANCH_RISE : 0;
+    if (g.packing) return { apiY: y - rise, dataY: y + h - CNI_RISE };
     return {
       apiY: row === 0 ? trunks.apiY : y - 24,
       dataY: row === g.rows.length - 1 ? trunks.dataY : y + h + Math.max(19, g.trayFoot + 4),

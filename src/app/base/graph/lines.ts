@@ -92,7 +92,8 @@ function workerWires(p: Place, l: Layout, has: Has, out: Drawing): void {
   if (has(`${p.name}/kube-proxy`)) ports.push(stationAt(l, p, 'kube-proxy'));
   if (l.packing) {
     const x = l.risers!.api;
-    out.under.push(spur('api', `M${x} ${row.apiY}H${ports.at(-1)!.lineX}`));
+    const drops = ports.map((s) => `H${s.lineX}V${s.y}V${row.apiY}`);
+    out.under.push(spur('api', `M${x} ${row.apiY}${drops.join('')}`));
     out.stops.push({ kind: 'api', x, y: row.apiY });
   } else {
     out.under.push(spur('api', ports.map((s) => bent(s.lineX, row.apiY, s.y)).join('')));

@@ -19,6 +19,8 @@ const BARS_FROM = 25;
 export const HEADING_H = 18;
 /** The width that the agents and the pencil take of a stacked tank's heading. */
 export const AGENTS_W = 222;
+/** In a stack, a branch of the API line runs this far above its tank, clear of the names of the zone and the node. */
+export const BRANCH_RISE = HEADING_H - 1;
 /** The Pod network meets a worker this far above its lower edge. */
 export const CNI_RISE = 6;
 const ROW_GAP = 7;

@@ -36,7 +36,7 @@ function toTrunk(l: Layout, s: Station): readonly Point[] {
   }
   const y = l.rows[place.row]!.apiY;
   const start: readonly Point[] = [
-    [x, l.packing ? s.y + s.h : s.y],
+    [x, s.y < y ? s.y + s.h : s.y],
     [x, y],
   ];
   if (y === l.apiY || !l.risers) return start;

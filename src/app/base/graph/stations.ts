@@ -3,7 +3,7 @@ import type { TankParts } from './divideTank.ts';
 import { CELLS_H, divideSideways, divideTank, holdsFittings } from './divideTank.ts';
 import { graded } from './graded.ts';
 import type { Layout, Place } from './layout.ts';
-import { AGENTS_W, CNI_RISE } from './packing.ts';
+import { AGENTS_W, BRANCH_RISE, CNI_RISE } from './packing.ts';
 
 /** A component's position in the picture. */
 export interface Station extends Rect {
@@ -150,7 +150,8 @@ function packedWorker(p: Place, l: Layout): Interior {
   const isBar = l.packing === 'bars';
   if (
     isBar ||
-    (l.packing === 'stack' && l.rows.some((row) => row.dataY - row.apiY < UPRIGHT_FROM_H))
+    (l.packing === 'stack' &&
+      l.rows.some((row) => row.dataY - row.apiY - BRANCH_RISE < UPRIGHT_FROM_H))
   ) {
     // A bar keeps the water for one Pod's chip.
     const head = { x: 5, y: 2, w: isBar ? p.w - 48 : Math.round(p.w * 0.41), h: 16 };
