@@ -23,6 +23,8 @@ export interface Row {
   readonly text: string;
   /** The lines that follow this one are omitted. */
   readonly isCut?: boolean;
+  /** In a gap: how many lines of the whole output are not shown. */
+  readonly omitted?: number;
   /** In a table: the cells of this row, and the index of the line that has the table's header. */
   readonly cells?: readonly string[];
   readonly table?: number;

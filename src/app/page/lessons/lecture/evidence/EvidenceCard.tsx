@@ -1,3 +1,4 @@
+import { useTranslation } from 'react-i18next';
 import { Card } from '../../../../base/kit/Card.tsx';
 import { WholeNames } from '../../../../base/kit/RichText.tsx';
 import { YamlLine } from '../../../../base/kit/YamlLine.tsx';
@@ -6,11 +7,12 @@ import type { Evidence, Row } from './Evidence.ts';
 import './evidence.css';
 
 /** One line of a card. The sign of a change is text, so it survives copying and printing without color. */
-export function EvidenceRow({ is, row: { kind, text, isCut } }: { is: Evidence['is']; row: Row }) {
+export function EvidenceRow({ is, row }: { is: Evidence['is']; row: Row }) {
+  const { kind, text, isCut, omitted } = row;
   const isYaml = is === 'yaml' && kind !== 'heading';
   const plain = kind === 'command' ? <WholeNames text={text} /> : text;
   return (
-    <span className="evidence-row" data-row={kind}>
+    <span className="evidence-row" data-row={omitted ? 'count' : kind}>
       {isYaml && <b>{kind === 'added' ? '+ ' : kind === 'removed' ? '- ' : '  '}</b>}
       {isYaml && kind === 'same' ? <YamlLine text={text} /> : plain}
       {isCut && <span className="evidence-cut" />}
@@ -21,7 +23,11 @@ export function EvidenceRow({ is, row: { kind, text, isCut } }: { is: Evidence['
 
 /** A command with its output, or lines of YAML, in a width of `columns` characters. */
 export function EvidenceCard({ card, columns }: { card: Evidence; columns: number }) {
-  const { is, rows, isPending } = card;
+  const { t } = useTranslation('lecture');
+  const { is, isPending } = card;
+  const rows = card.rows.map((row) =>
+    row.omitted ? { ...row, text: t('linesNotShown', { count: row.omitted }) } : row,
+  );
   return (
     <Card
       as="pre"

@@ -7,7 +7,13 @@ import { useCrampedTries } from '../../../../base/draw/useCrampedTries.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Evidence } from './Evidence.ts';
 import { EvidenceCard } from './EvidenceCard.tsx';
-import { briefCards, evidenceLayouts, giveWay, isBetterApart } from './layOutEvidence.ts';
+import {
+  briefCards,
+  evidenceLayouts,
+  giveWay,
+  isBetterApart,
+  wholeBeside,
+} from './layOutEvidence.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
@@ -59,10 +65,12 @@ export function PictureWithEvidence({
     const rest = shown.slice(apart);
     const [best, ...others] = evidenceLayouts(rest, box, wanted, isUpright);
     const moved = others.find(({ place, scrolls }) => place !== best!.place && !scrolls);
+    const chosen = (tries === TRIES.moved && moved) || best!;
+    const whole = wholeBeside(cards.slice(apart), chosen);
     return {
       inner: shown.slice(0, apart),
-      own: rest,
-      layout: (tries === TRIES.moved && moved) || best!,
+      own: whole ? cards.slice(apart) : rest,
+      layout: whole ?? chosen,
     };
   }, [cards, width, height, wanted, isUpright, tries]);
   const { picture, fontSize, columns } = layout;

@@ -24,9 +24,12 @@ function alignTable(rows: readonly Row[], room: number): readonly Row[] {
   const widths = rows[0]!.cells!.map((_, i) =>
     Math.max(...rows.map(({ cells }) => lengthOf(cells?.[i] ?? ''))),
   );
+  const fitsWith = (gap: number) => widths.reduce((sum, width) => sum + gap + width) <= room;
+  // Close columns are easier to read than a table in two parts.
+  const gutter = !fitsWith(GUTTER) && fitsWith(1) ? 1 : GUTTER;
   const padded = (cell: string, i: number) =>
-    cell + ' '.repeat(widths[i]! - lengthOf(cell) + GUTTER);
-  return groupsOf(widths, room).flatMap((group) =>
+    cell + ' '.repeat(widths[i]! - lengthOf(cell) + gutter);
+  return (fitsWith(1) ? [[...widths.keys()]] : groupsOf(widths, room)).flatMap((group) =>
     rows.map((row) => {
       const { cells } = row;
       return cells

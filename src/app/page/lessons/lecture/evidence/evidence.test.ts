@@ -3,7 +3,7 @@ import { isHidden } from '../../../../views/application/still/hiddenCallouts.ts'
 import { alignTables } from './alignTables.ts';
 import { changedLines } from './changedLines.ts';
 import type { Row, Source } from './Evidence.ts';
-import { giveWay, isBetterApart, layOutEvidence } from './layOutEvidence.ts';
+import { giveWay, isBetterApart, layOutEvidence, wholeBeside } from './layOutEvidence.ts';
 import { briefRows, outputRows } from './outputRows.ts';
 import { yamlRows } from './yamlRows.ts';
 
@@ -49,6 +49,14 @@ describe('output', () => {
     const lines = ['note: the cache is cold', 'hint: run the migration first'];
     const logs = source('line', 'kubectl logs web', lines.join('\n'));
     expect(texts(outputRows(logs, {})).slice(1)).toEqual(lines);
+  });
+
+  it('narrows the gutters of a table that then fits', () => {
+    const rows = outputRows(WIDE, { columns: ['READY', 'STATUS', 'AGE'] });
+    expect(texts(alignTables(rows, 17)).slice(1, 3)).toEqual([
+      'READY STATUS  AGE',
+      '1/1   Running 40s',
+    ]);
   });
 
   it('continues a wide table below itself', () => {
@@ -176,6 +184,7 @@ describe('when space is short', () => {
       'node/worker-3 cordoned',
       'evicting pod default/db-0',
       refusal,
+      '…',
     ]);
   });
 
@@ -190,14 +199,32 @@ describe('when space is short', () => {
     expect(texts(rows).slice(-2)).toEqual(lines.slice(-2));
   });
 
-  it('a table keeps its header and the subject, and marks what it omits', () => {
+  it('a table keeps its header and the subject, and counts what it omits', () => {
     const rows = briefRows(list, {}, ['data-8']).slice(1);
-    expect(rows.map(({ cells, isCut }) => [cells![0], isCut])).toEqual([
-      ['NAME', false],
-      ['data-0', false],
-      ['data-1', true],
-      ['data-8', false],
-    ]);
+    const shown = rows.map(({ cells, omitted }) => omitted ?? cells![0]);
+    expect(shown).toEqual(['NAME', 'data-0', 'data-1', 6, 'data-8']);
+    expect(outputRows(list, {}).at(-1)!.omitted).toBe(2);
+  });
+
+  it('a single line is shown instead of its count', () => {
+    const rows = briefRows(source('line', 'ls', 'a\nb\nc\nd'), {}, []);
+    expect(texts(rows)).toEqual(['$ ls', 'a', 'b', 'c', 'd']);
+  });
+
+  it('output uses the height beside the picture, and takes no more of its width', () => {
+    const whole = [{ is: 'output', rows: outputRows(list, {}) }] as const;
+    const brief = [{ is: 'output', rows: briefRows(list, {}, []) }] as const;
+    const layout = layOutEvidence(
+      brief,
+      { width: 1184, height: 496 },
+      { width: 860, height: 452 },
+      false,
+    );
+    const { picture, cards, fontSize } = wholeBeside(whole, layout)!;
+    expect(picture).toEqual(layout.picture);
+    expect(cards.height).toBeGreaterThan(layout.cards.height);
+    expect(fontSize).toBeGreaterThanOrEqual(20);
+    expect(wholeBeside(whole, { ...layout, picture: { ...picture, height: 200 } })).toBeUndefined();
   });
 
   it('output gives way only if the picture needs the room', () => {

@@ -66,7 +66,7 @@ function measure(cards: readonly Evidence[], width: number, fontSize: number) {
       is === 'yaml' ? WRAP_WEIGHT.yaml : cells ? WRAP_WEIGHT.table : 1;
     for (const row of rows) wrapped -= weightOf(row);
     for (const row of alignTables(rows, columns)) {
-      height += row.kind === 'gap' ? EM.gapLine : count(row) * EM.line;
+      height += row.kind === 'gap' && !row.omitted ? EM.gapLine : count(row) * EM.line;
       wrapped += weightOf(row) * count(row);
     }
   }
@@ -142,4 +142,20 @@ export function giveWay(
   const isLegible = fontSize >= PLACES[isUpright ? 'uprightSlide' : 'slide'].leastText;
   if (isLegible && !scrolls && scaleOf(picture, wanted) >= SHORT_BELOW) return cards;
   return briefCards(cards);
+}
+
+/** Returns the layout of the whole cards in the column of their brief form, if they are legible there. */
+export function wholeBeside(
+  cards: readonly Evidence[],
+  brief: EvidenceLayout,
+): EvidenceLayout | undefined {
+  if (brief.place !== 'beside') return undefined;
+  const { width } = brief.cards;
+  const least = Math.min(brief.fontSize, PLACES.slide.leastText);
+  for (const [fontSize] of WIDE_TYPE.filter(([size]) => size >= least && size <= brief.fontSize)) {
+    const { columns, height } = measure(cards, width, fontSize);
+    if (height <= brief.picture.height)
+      return { ...brief, fontSize, columns, cards: { width, height } };
+  }
+  return undefined;
 }

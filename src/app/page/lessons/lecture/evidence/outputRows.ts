@@ -18,6 +18,8 @@ const COLORS = /\u001B\[[\d;]*[A-Za-z]/g;
 export const isAdvice = (line: string): boolean =>
   /^(?:note|hint): /.test(line) && findHint(line) !== undefined;
 
+const isPrinted = ({ text }: Row): boolean => text !== '' && !isAdvice(text);
+
 const cut = (text: string): string =>
   text.length > LINE_MAX ? `${text.slice(0, LINE_MAX)}…` : text;
 
@@ -65,7 +67,7 @@ function endsWithNewest(source: Source): boolean {
 
 /** Returns the numbers of the lines that are shown unless the step chooses others. */
 export function usualLines(source: Source, lines: readonly Row[]): readonly number[] {
-  const numbers = lines.flatMap(({ text }, i) => (text === '' || isAdvice(text) ? [] : i + 1));
+  const numbers = lines.flatMap((line, i) => (isPrinted(line) ? i + 1 : []));
   const isLast = endsWithNewest(source);
   const take = (count: number) => (isLast ? numbers.slice(-count) : numbers.slice(0, count));
   const { short, long, longFrom } = USUAL_LINES;
@@ -97,6 +99,16 @@ interface Choice {
   readonly columns?: readonly string[] | undefined;
 }
 
+/** Replaces the gaps with a single one, which counts the lines that are not shown. */
+function withCount(rows: readonly Row[], lines: readonly Row[]): readonly Row[] {
+  const last = rows.findLast(({ kind }) => kind === 'gap');
+  const shown = rows.slice(1).filter(({ kind }) => kind !== 'gap');
+  const omitted = lines.filter(isPrinted).length - shown.filter(isPrinted).length;
+  return rows.flatMap((row) =>
+    row === last ? { ...row, omitted } : row.kind === 'gap' ? [] : row,
+  );
+}
+
 /** Returns a command and the chosen part of its output. A row of a table brings its header. */
 export function outputRows(source: Source, choice: Choice): readonly Row[] {
   const lines = outputLines(source);
@@ -108,13 +120,13 @@ export function outputRows(source: Source, choice: Choice): readonly Row[] {
     if (shown.has(i)) {
       const cells = line.cells?.filter((_, n) => columns.includes(lines[line.table!]!.cells![n]!));
       rows.push(cells?.length ? { ...line, cells } : line);
-    } else if (line.text !== '' && !isAdvice(line.text) && rows.at(-1)!.kind !== 'gap')
+    } else if (isPrinted(line) && rows.at(-1)!.kind !== 'gap')
       rows.push({ kind: 'gap', text: '…' });
   }
-  return rows;
+  return choice.lines ? rows : withCount(rows, lines);
 }
 
-/** Returns at most four lines: the command, then errors, then those that have one of `names`, then the usual ones. */
+/** Returns the command and three lines: errors, then those that have one of `names`, then the usual ones. */
 export function briefRows(
   source: Source,
   { columns }: Choice,
@@ -141,11 +153,11 @@ export function briefRows(
     chosen.set(text, number);
     room -= needed;
   }
-  const rows = outputRows(source, {
-    columns,
-    lines: chosen.size > 0 ? [...chosen.values()] : usual,
-  });
-  return rows.flatMap((row, i) =>
-    row.kind === 'gap' ? [] : { ...row, isCut: rows[i + 1]?.kind === 'gap' },
-  );
+  const numbers = chosen.size > 0 ? [...chosen.values()] : usual;
+  const rows = withCount(outputRows(source, { columns, lines: numbers }), lines);
+  // One short line takes no more room than its count.
+  const isShort = lines.every(({ text, cells }) => cells || text.length <= BRIEF.columns);
+  return isShort && rows.some(({ omitted }) => omitted === 1)
+    ? outputRows(source, { columns })
+    : rows;
 }
