@@ -8,9 +8,8 @@ import { LessonText } from '../LessonText.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
-import { isOnCard } from './evidence/isOnCard.ts';
 import type { Photo, Print } from './photograph.tsx';
-import { commandsOf } from './slideFacts.ts';
+import { printedCommands, printedFiles } from './printedActions.ts';
 import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
 import { SlideText } from './SlideText.tsx';
@@ -96,6 +95,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
         </small>
       </h2>
     );
+  const commands = printedCommands(step, slide);
   return (
     <div className="handout-row">
       <PrintedPicture print={photo.print!} />
@@ -110,19 +110,10 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
         >
           {text}
         </p>
-        {'command' in step && step.command && !isOnCard(step.command, slide) && (
-          <pre>
-            <WholeNames text={step.command} />
-          </pre>
-        )}
         {step.kind === 'question' && <Options {...{ step, slide, language }} />}
-        {step.kind === 'do' && step.view !== 'terminal' && (
+        {commands.length > 0 && (
           <pre>
-            <WholeNames
-              text={commandsOf(step, slide)
-                .filter((line) => !isOnCard(line, slide))
-                .join('\n')}
-            />
+            <WholeNames text={commands.join('\n')} />
           </pre>
         )}
         {slide.text !== step.text && (
@@ -131,6 +122,12 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
           </p>
         )}
       </div>
+      {printedFiles(step, lecture.files).map((file) => (
+        <figure key={file.id} className="handout-file" translate="no">
+          <figcaption>{file.name}</figcaption>
+          <pre>{file.text.trimEnd()}</pre>
+        </figure>
+      ))}
       {slide.evidence?.map(
         (card) =>
           !card.isPending && <EvidenceCard key={card.is} card={card} columns={PAPER_COLUMNS} />,

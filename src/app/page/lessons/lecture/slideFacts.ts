@@ -17,7 +17,10 @@ export function factsOf(slide: Slide): PictureFacts | Error | undefined {
 }
 
 /** Returns the command lines among the actions of a step. */
-export function commandsOf({ do: actions }: PicturedStep, { vars }: Slide): readonly string[] {
+export function commandsOf(
+  { do: actions }: Pick<PicturedStep, 'do'>,
+  { vars }: Slide,
+): readonly string[] {
   return actions.flatMap(({ run, apply }) =>
     run ? fill(run, vars) : apply ? applyLine(apply) : [],
   );
