@@ -43,6 +43,8 @@ const SCROLLS_BELOW = 700;
 const TIERS_FROM = 880;
 /** Below this height the strip is one mark, px. */
 const STRIP_FROM = 690;
+/** Below this height the browser is shown only if it has something to open, px. */
+const BROWSER_FROM = 250;
 
 type Subview = ComponentType<{ readonly subject: string }>;
 
@@ -105,8 +107,9 @@ function AccessRegion() {
 
 function Body({
   hasRollouts,
+  isLow,
   ...props
-}: ComponentProps<typeof Diagram> & { hasRollouts: boolean }) {
+}: ComponentProps<typeof Diagram> & { hasRollouts: boolean; isLow: boolean }) {
   const opened = useOpenedRollout();
   const rollout = hasRollouts ? opened : undefined;
   const shows = useShows();
@@ -118,7 +121,7 @@ function Body({
   return (
     <>
       <div className="application-side">
-        {can('request') && <Browser />}
+        {can('request') && <Browser isLow={isLow} />}
         <div className="application-stack flex-column">
           {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}
           {!rollout && <Find />}
@@ -201,7 +204,11 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           {isAccess && <AccessRegion />}
           {!isAccess && content === 'nothing' && <NothingApplied />}
           {!isAccess && content === 'some' && (
-            <Body {...{ stacked, scrolls, alone }} hasRollouts={!hidden} />
+            <Body
+              {...{ stacked, scrolls, alone }}
+              hasRollouts={!hidden}
+              isLow={!scrolls && height < BROWSER_FROM}
+            />
           )}
         </div>
         {strip === 'row' && <Strip width={width} />}

@@ -120,7 +120,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen, co
   const stopRow = rows.find((row) => row.key === focused?.from) ?? rows[0]!;
   const stopColumn = columns.find((column) => column.key === focused?.to) ?? columns[0];
   return (
-    <div className="reach-scroll">
+    <div className="reach-scroll shades-more">
       <table
         {...(!compared && { role: 'grid', onKeyDown: move })}
         className={columns.length > WIDE_CELLS_MAX ? 'reach-matrix dense' : 'reach-matrix'}

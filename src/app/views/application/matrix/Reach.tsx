@@ -44,7 +44,7 @@ export function Legend({ matrix: { cells, omitted } }: { matrix: ReachMatrix }) 
           </span>
         </li>
       ))}
-      {omitted > 0 && <li>{t('omitted', { count: omitted })}</li>}
+      {omitted > 0 && <li className="reach-omitted">{t('omitted', { count: omitted })}</li>}
     </ul>
   );
 }

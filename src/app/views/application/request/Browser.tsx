@@ -125,7 +125,7 @@ function Status({ visited, waits }: { visited: Visited | undefined; waits: boole
 }
 
 /** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
-export function Browser() {
+export function Browser({ isLow }: { isLow: boolean }) {
   const { t } = useTranslation('request');
   const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
@@ -136,7 +136,7 @@ export function Browser() {
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
   const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
   // It stays mounted while hidden, because it also follows the requests of Pods.
-  const isNeeded = useBrowserNeeded();
+  const isNeeded = useBrowserNeeded(isLow);
   useAddresses();
   useEffect(() => {
     return player.attach();

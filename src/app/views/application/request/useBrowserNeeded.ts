@@ -6,10 +6,10 @@ import { isOpenToOutside } from '../diagram/layout/units.ts';
 import { useRequest } from './requestStore.ts';
 
 /**
- * Returns whether the simulated browser is shown. A lesson needs the space for its diagram, so it hides
- * the browser until that has something to open or to show, or the user asks for it.
+ * Returns whether the simulated browser is shown. A lesson or a low view needs the space for its diagram,
+ * so it hides the browser until that has something to open or to show, or the user asks for it.
  */
-export function useBrowserNeeded(): boolean {
+export function useBrowserNeeded(isLow: boolean): boolean {
   const isInLesson = useLessonOpen();
   // The diagram also draws a wire from the browser to an entrance that has no address yet.
   const hasEntrance = useApplication(
@@ -26,5 +26,5 @@ export function useBrowserNeeded(): boolean {
     (s) =>
       s.addresses.length > 0 || s.sending === 'browser' || (s.visited ?? s.cover) !== undefined,
   );
-  return useBrowserRequested() || !isInLesson || hasEntrance || isInUse;
+  return useBrowserRequested() || !(isInLesson || isLow) || hasEntrance || isInUse;
 }
