@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { use, useEffect, useState } from 'react';
+import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
@@ -8,6 +8,7 @@ import { LeastType } from '../../../base/draw/shapes.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
+import { useFollowingScroll } from '../useFollowingScroll.ts';
 import { UPRIGHT_BELOW } from './measures.ts';
 import '../path/path.css';
 import '../path/pathMotion.css';
@@ -46,21 +47,18 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
   const { size, focusY, shapes, moving, above, controls } = draw(isUpright);
   // On a phone, the controls need room for fingers.
   const isFullWidth = useMedia(NARROW) && scrolls && isUpright;
-  const { scale } = useFit(
+  const { scale, overflows } = useFit(
     isFullWidth ? { ...room, height: Infinity } : room,
     [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT) }],
-    isUpright,
+    isUpright || Boolean(figure?.closest('.path-tab.large')),
   );
-  useEffect(() => {
-    if (isUpright && focusY !== undefined)
-      figure?.scrollTo({ top: focusY * scale - room.height / 2 });
-  }, [figure, isUpright, focusY, scale, room.height]);
+  useFollowingScroll(figure, focusY && focusY * scale, room.height);
   const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (
     <figure
       ref={setFigure}
-      className={`path-picture leg-picture ${isUpright ? 'upright' : ''}`}
+      className={`path-picture leg-picture ${isUpright ? 'upright' : ''} ${overflows ? 'scrolls shades-more' : ''}`}
       aria-label={t(`picture.${leg}`)}
       data-id={`leg-picture/${leg}`}
     >

@@ -30,6 +30,8 @@ import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
 import type { PathProps } from './PathProps.ts';
 import { LAYOUTS, LEAST_TYPE_MAX, PLANS } from './plans.ts';
+import { travelled } from './travel.ts';
+import { useFollowingScroll } from '../useFollowingScroll.ts';
 import { beatsOf, QUICK_TRAVEL_MS } from './steps.ts';
 import './path.css';
 import './pathMotion.css';
@@ -93,8 +95,12 @@ export function PathPicture(props: PathProps) {
   const { leastText } = use(PicturePlace);
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
   const [figure, setFigure] = useState<HTMLElement | null>(null);
-  const { layout, scale } = useFit(useSize(figure), LAYOUTS[props.size ?? 'large'], false);
+  const room = useSize(figure);
+  const { size = 'large' } = props;
+  const { layout, scale, overflows } = useFit(room, LAYOUTS[size], size === 'large');
   const d = new Drawing({ ...props, size: layout.size });
+  const packetY = d.quick ? undefined : travelled(d).at(-1)?.leg.end[1];
+  useFollowingScroll(figure, packetY && packetY * scale, room.height);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
   // The box is measured in whole pixels, so the size is rounded up.
@@ -107,12 +113,20 @@ export function PathPicture(props: PathProps) {
   return (
     <figure
       ref={setFigure}
-      className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'}`}
+      className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'} ${overflows ? 'scrolls shades-more' : ''}`}
       aria-label={t('label')}
       data-id="path"
       style={{ '--mode': colour, '--wash': fill } as CSSProperties}
     >
-      <div className="path-stage" style={{ '--ratio': width / height } as CSSProperties}>
+      <div
+        className="path-stage"
+        style={
+          {
+            '--ratio': width / height,
+            width: overflows ? width * scale : undefined,
+          } as CSSProperties
+        }
+      >
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
         <div role="img" aria-label={captions[d.beat] ?? captions.at(-1) ?? resting}>
           <LeastType value={least}>
