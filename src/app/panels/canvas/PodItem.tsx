@@ -1,4 +1,4 @@
-import { memo, useRef } from 'react';
+import { memo, type ReactNode, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
@@ -7,6 +7,7 @@ import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
 import { podMark } from '../../base/graph/podMark.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
+import { textWidth } from '../../base/kit/textWidth.ts';
 import { WorkloadChip } from '../../base/kit/WorkloadChip.tsx';
 import { showScheduling } from '../../base/session/showScheduling.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -49,15 +50,19 @@ const VERSION_W = 34;
 /** The characters that the end of a name (`…x2k4q`) and the frame of a namespace take. */
 const AROUND_TAG = 8;
 
+const isUnready = (pod: PodRow): boolean => pod.class === 'waiting' && pod.status === 'Running';
+
+/** In a phone's queue, the status takes the place of the chip and of a note. */
+const isSlimPending = (pod: PodRow, size: PodSlot['size'], w: number): boolean =>
+  size === 'slim' && pod.node === '' && pod.status === 'Pending' && w < WORD_W;
+
 function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas'>): string {
   const { status, ready, containers, note } = pod;
   // Unlike other statuses, Terminating does not come from the lost kubelet.
   if (lost) return status === 'Terminating' ? status : t('nodeLost', { status });
   if (pod.wait?.what === 'pull') return t('pulling');
   if (note === 'volume') return t('awaitsVolume');
-  if (pod.class === 'waiting' && status === 'Running') {
-    return t('notReady', { status, ready, containers });
-  }
+  if (isUnready(pod)) return t('notReady', { status, ready, containers });
   if (pod.class === 'good' && pod.restarts > 0) {
     const restarts = t('restarts', { count: pod.restarts });
     return roomy ? `${status} · ${restarts}` : restarts;
@@ -71,10 +76,13 @@ interface TextProps extends Omit<PodSlot, 'uid' | 'size'> {
   readonly size: keyof typeof PRINT;
   readonly lost: boolean;
   readonly wait: PodRow['wait'];
+  /** What follows the name, and the width that it takes. */
+  readonly note: { readonly content: ReactNode; readonly width: number } | undefined;
 }
 
 /** Renders a Pod's name and, as far as there is room, its namespace and its status. */
-function PodText({ pod, size, w, h, lost, wait }: TextProps) {
+function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
+  const w = whole - (note?.width ?? 0);
   const { t } = useTranslation('canvas');
   const chosen = useReal((s) => s?.namespace);
   const foreign = useContextOf((context) => (chosen || namespaceOf(context)) !== pod.namespace);
@@ -84,8 +92,12 @@ function PodText({ pod, size, w, h, lost, wait }: TextProps) {
   const characters = Math.floor((w - PRINT[size].taken) / PRINT[size].character);
   const tagFits = pod.workload.length + AROUND_TAG + pod.namespace.length <= characters;
   const tagged = foreign && (two ? quiet || tagFits : roomy && quiet && !isSystem(pod.namespace));
-  const word = wordOf(pod, lost, two && w >= NOTE_W && !(tagged && quiet), t);
-  const worded = two || (!quiet && roomy && word.length * WORD_CHARACTER + NAME_LEAST_W <= w);
+  const full = wordOf(pod, lost, two && w >= NOTE_W && !(tagged && quiet), t);
+  const statusRoom = size === 'row' && whole < BESIDE_W ? whole : whole - PRINT[size].taken;
+  const isCut = two && textWidth(full, size === 'card' ? 12 : 11) > statusRoom;
+  const word = isCut && !lost && isUnready(pod) ? t('readyCount', { ...pod }) : full;
+  const fits = roomy && word.length * WORD_CHARACTER + NAME_LEAST_W <= w;
+  const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits);
   const tagBelow = tagged && two && quiet;
   const beside =
     (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? word.length : 0);
@@ -99,6 +111,7 @@ function PodText({ pod, size, w, h, lost, wait }: TextProps) {
       <span className="line">
         <PodName pod={pod} characters={Math.max(characters - beside, 8)} />
         {tagged && !tagBelow && tag}
+        {two && note?.content}
       </span>
       {worded && (
         <span className="line status" translate={word === pod.status ? 'no' : undefined}>
@@ -137,7 +150,8 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const system = isSystem(namespace);
   const isTagged = version !== '' && size !== 'chip' && w >= WORD_W;
   const room = isTagged ? w - VERSION_W : w;
-  const marks = noteIn?.(room, isTagged);
+  const isSlim = isSlimPending(pod, size, room);
+  const marks = noteIn?.(isSlim ? 0 : room, isTagged);
   // The cluster's own Pods take none of the workloads' hues.
   const chip = system
     ? { letter: name.charAt(0).toUpperCase(), hue: 0 }
@@ -180,13 +194,11 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
           if (pod.node === '' && can('seeInside')) showScheduling(pod);
         }}
       >
-        {(!system || size === 'chip' || w >= SYSTEM_CHIP_W) && (
+        {!isSlim && (!system || size === 'chip' || w >= SYSTEM_CHIP_W) && (
           <WorkloadChip letter={chip.letter} hue={chip.hue} />
         )}
-        {size !== 'chip' && (
-          <PodText {...{ pod, size, h, lost, wait }} w={room - (marks?.width ?? 0)} />
-        )}
-        {marks?.content}
+        {size !== 'chip' && <PodText {...{ pod, size, h, lost, wait }} w={room} note={marks} />}
+        {(size === 'chip' || h < TWO_LINES_H) && marks?.content}
         {isTagged && <span className="version">{t(`version.${version}`)}</span>}
         {wait ? (
           <WaitMark wait={wait} mark={mark} calm={pod.class === 'finished'} />

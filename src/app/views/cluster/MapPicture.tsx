@@ -63,6 +63,9 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
   const inFocus = [...useCluster((s) => s.pods).values()]
     .filter((pod) => names.includes(`${pod.namespace}/${pod.workload}`))
     .map((pod) => keyOfRow('Pod', pod));
+  // If all Pods had an outline, those that have just come would not stand out.
+  const arrived = inFocus.filter((key) => marks.pods.get(key)?.isNew);
+  const lit = [...light, ...(arrived.length > 0 ? arrived : inFocus)];
   const place = use(PicturePlace);
   const isSubject = subjectPods(focus, marks);
   const demand = useMapDemand({ light, hop, marks, isSubject, hasRemarks: props.remarks.size > 0 });
@@ -86,7 +89,7 @@ function FramedMap({ box, marks, ...props }: Props & { box: Size; marks: MapMark
   }, [marks, t]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    markLit(map.current!, { parts, hop, light: [...light, ...inFocus] }, layout);
+    markLit(map.current!, { parts, hop, light: lit }, layout);
   });
   const { ruling } = marks;
   const isAbreast = layout.narrow && !layout.packing && layout.rows.length > 0;

@@ -18,6 +18,8 @@ function Cells({ cells }: { cells: readonly Cell[] }) {
 }
 
 function MeterView({ flag, allows, rows, total, lack }: Meter) {
+  // Without a total, this saves a line.
+  const isBesideFlag = !total && allows === 'less';
   return (
     <span className="rule-meter" data-allows={allows}>
       <span className="rule-wall" style={{ gridRowEnd: rows.length + 2 }} />
@@ -44,7 +46,10 @@ function MeterView({ flag, allows, rows, total, lack }: Meter) {
         </span>
       )}
       {lack && (
-        <span className="rule-after rule-lack" style={{ gridRow: rows.length + 2 }}>
+        <span
+          className="rule-after rule-lack"
+          style={{ gridRow: isBesideFlag ? 1 : rows.length + 2 }}
+        >
           {lack}
         </span>
       )}

@@ -92,8 +92,11 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   const isShut = hasNoDock && spot?.isDocked;
   // Away from its edge, a rule has to name it.
   const isDocked = spot?.isDocked && !isShut;
+  const isOutside = spot?.beak && laid.edge === 'inside' && laid.widthMax === undefined;
   const title =
-    isDocked || spot?.isAway ? `${parseKey(rule.place).name} · ${rule.title}` : rule.title;
+    isDocked || spot?.isAway || isOutside
+      ? `${parseKey(rule.place).name} · ${rule.title}`
+      : rule.title;
   return (
     <div
       className="rule-spot"

@@ -75,7 +75,18 @@ it('draws requests and usage on one scale', () => {
   const [requests, usage] = (body as Meter).rows;
   expect(usage!.before[0]!.width / requests!.before[0]!.width).toBeCloseTo(0.1);
   expect(widthOf(usage!.before)).toBeCloseTo(widthOf(requests!.before));
-  expect(usage).toMatchObject({ before: [{}, { text: '0.3 CPU' }], lack: '1 short' });
+  expect(usage).toMatchObject({ before: [{}, { text: '0.3 CPU' }], lack: '1 CPU short' });
+});
+
+it('leaves out the usage of a node that even its usage would leave too small', () => {
+  const requested = { total: amount(0), users: [] };
+  const node = { node: 'Node/a', allocatable: amount(4), requested, short: amount(6) };
+  const { body } = draw({
+    rule: 'room',
+    required: { resource: 'cpu', asked: amount(10) },
+    found: { nodes: [{ ...node, used: amount(0.3) }] },
+  });
+  expect(body).toMatchObject({ rows: [{}], lack: '6 CPU short' });
 });
 
 it.each([

@@ -14,8 +14,9 @@ import {
 
 /** The widest cell that names a Pod, em. */
 const NAMED_WIDTH_MAX = 3.8;
-/** The width of the bar of one Pod, whose meter has to fit into a node, em. */
+/** The widths of the bars of a Pod and of a node, whose meters have to fit into a node, em. */
 const POD_BAR_WIDTH = 7.5;
+const NODE_BAR_WIDTH = 8.5;
 const SHORTFALL = { hue: 0, look: 'over', texts: [] } as const;
 
 /** Returns an amount with the unit that a manifest leaves out. */
@@ -149,24 +150,28 @@ function usageRow(used: Amount, resource: string, wall: number, scale: number): 
   return meterRow([own, rest], wall, scale);
 }
 
-/** Returns the meter of a node's requests and of its usage, which share one scale. */
+/** Returns the meter of a node's requests. Its usage is drawn on the same scale if that would have left room for the Pod. */
 export function roomMeter(
   { required: { resource, asked }, subject }: RulingOf<'room'>,
   { allocatable, requested, short, used }: RulingOf<'room'>['found']['nodes'][number],
   t: Say,
 ): Meter {
   const wall = allocatable.value;
-  const scale = barScale(wall, requested.total.value + asked.value);
+  const scale = Math.min(
+    barScale(wall, requested.total.value + asked.value),
+    NODE_BAR_WIDTH / wall,
+  );
   const own = partOf({ ...subject, key: subject.workload }, asked.value, 'asked', asked.text);
   const parts = [...partsOf(requested.users, true), own];
-  const lack = t('short', { amount: short.text });
+  const lack = t('short', { amount: withUnit(short, resource) });
+  const meter = { is: 'meter', flag: withUnit(allocatable, resource), allows: 'less' } as const;
+  const requests = meterRow(parts, wall, scale);
+  if (!used || used.value + asked.value > wall) return { ...meter, rows: [requests], lack };
   return {
-    is: 'meter',
-    flag: withUnit(allocatable, resource),
-    allows: 'less',
+    ...meter,
     rows: [
-      { label: t('room.requested'), ...meterRow(parts, wall, scale), ...(!used && { lack }) },
-      ...(used ? [{ label: t('room.used'), ...usageRow(used, resource, wall, scale), lack }] : []),
+      { label: t('room.requested'), ...requests },
+      { label: t('room.used'), ...usageRow(used, resource, wall, scale), lack },
     ],
   };
 }

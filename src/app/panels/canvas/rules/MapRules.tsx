@@ -119,15 +119,16 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
     });
   }, [ruling, tile, layout, isPinned, t]);
   const { width, height } = layout;
+  const home = tile ?? (rules.length === 1 ? rules[0]!.anchor : undefined);
   const ground = useMemo(
     () =>
       measured && {
         area: rectAt(0, 0, width, height),
         taken: measured.taken,
-        foreign: tile ? [...layout.places.values()].filter((box) => !overlaps(box, tile)) : [],
+        foreign: home ? [...layout.places.values()].filter((box) => !overlaps(box, home)) : [],
         dock: { x: DOCK_GAP, y: height + DOCK_GAP },
       },
-    [measured, tile, layout, width, height],
+    [measured, home, layout, width, height],
   );
   return (
     <>

@@ -24,12 +24,10 @@ function noteOf({ isNew, priority, isKept }: PodFacts, room: number, hasVersion:
   const short = isKept ? t('kept') : String(priority ?? '');
   const widthOf = (texts: readonly string[]): number =>
     texts.reduce((sum, text) => sum + (text ? textWidth(text, TEXT) + 10 : 0), 0);
-  const forms = [
-    [fresh, said],
-    ['', said],
-  ] as const;
+  const forms = [[fresh, said], ...(said ? [['', said] as const] : [])] as const;
   // The least form may take a part of the name's room.
-  const least = ['', widthOf([short]) <= room - STEM_ROOM ? short : ''] as const;
+  const brief = short ? (['', short] as const) : ([fresh, ''] as const);
+  const least = widthOf(brief) <= room - STEM_ROOM ? brief : (['', ''] as const);
   const [tag, text] = forms.find((form) => widthOf(form) <= room - NAME_ROOM) ?? least;
   const spoken = [fresh, said].filter(Boolean).join(', ');
   if (spoken === '') return undefined;
