@@ -211,6 +211,27 @@ describe('when space is short', () => {
     expect(texts(rows)).toEqual(['$ ls', 'a', 'b', 'c', 'd']);
   });
 
+  it('a whole table beside the picture takes smaller type rather than two parts', () => {
+    const nodes = ['cp-1    ', 'worker-1'].map(
+      (name) => `${name}   Ready    control-plane   45s   v1.36.3`,
+    );
+    const output = ['NAME       STATUS   ROLES           AGE   VERSION', ...nodes].join('\n');
+    const cards = [
+      { is: 'output', rows: outputRows(source('line', 'kubectl get nodes', output), {}) },
+    ] as const;
+    const column = { width: 444, height: 496 };
+    const brief = {
+      place: 'beside',
+      fontSize: 22,
+      columns: 37,
+      cards: column,
+      picture: column,
+      scrolls: false,
+    } as const;
+    const { fontSize, columns } = wholeBeside(cards, brief)!;
+    expect([fontSize, alignTables(cards[0].rows, columns).length]).toEqual([20, 4]);
+  });
+
   it('output uses the height beside the picture, and takes no more of its width', () => {
     const whole = [{ is: 'output', rows: outputRows(list, {}) }] as const;
     const brief = [{ is: 'output', rows: briefRows(list, {}, []) }] as const;

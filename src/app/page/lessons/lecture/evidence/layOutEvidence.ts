@@ -152,10 +152,11 @@ export function wholeBeside(
   if (brief.place !== 'beside') return undefined;
   const { width } = brief.cards;
   const least = Math.min(brief.fontSize, PLACES.slide.leastText);
-  for (const [fontSize] of WIDE_TYPE.filter(([size]) => size >= least && size <= brief.fontSize)) {
-    const { columns, height } = measure(cards, width, fontSize);
-    if (height <= brief.picture.height)
-      return { ...brief, fontSize, columns, cards: { width, height } };
-  }
-  return undefined;
+  const [best] = WIDE_TYPE.filter(([size]) => size >= least && size <= brief.fontSize)
+    .map(([fontSize]) => ({ fontSize, ...measure(cards, width, fontSize) }))
+    .filter(({ height }) => height <= brief.picture.height)
+    .sort((a, b) => a.wrapped - b.wrapped);
+  if (!best) return undefined;
+  const { fontSize, columns, height } = best;
+  return { ...brief, fontSize, columns, cards: { width, height } };
 }
