@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { use, useLayoutEffect, useMemo, useState } from 'react';
 import type { Size } from '../kit/geometry.ts';
 import { pxProperties } from '../kit/pxProperties.ts';
-import { useSize } from '../kit/useSize.ts';
 import type { Fit, Layout } from './fitPicture.ts';
 import { fitPicture } from './fitPicture.ts';
 import { LeastType } from './shapes.tsx';
 import { SharedScale, useSharedScale } from './sharedScale.ts';
 import { PicturePlace, useFit } from './useFit.ts';
+import { useRoom } from './useRoom.ts';
 import './pictureFrame.css';
 
 /** A layout, and what the frame may do with it. */
@@ -117,14 +117,13 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
 
 /** Draws a picture in the first of its layouts that is legible in a box, scaled to fit. */
 export function PictureFrame<L extends FramedLayout>({ box, ...props }: Props<L>) {
-  const [parent, setParent] = useState<HTMLElement | null>(null);
-  const measured = useSize(parent);
+  const [measured, setParent] = useRoom();
   const size = box ?? measured;
   const frame = size.width > 0 && size.height > 0 && <Fitted {...props} box={size} />;
   return box ? (
     frame
   ) : (
-    <div className="picture-frame-parent" ref={setParent}>
+    <div className="picture-frame-parent overlay" ref={setParent}>
       {frame}
     </div>
   );

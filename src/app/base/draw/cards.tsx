@@ -39,10 +39,10 @@ export function PodCard({
   ...rest
 }: PodProps) {
   return (
-    <span {...podLook(pod.condition, `pod-card ${className}`)} {...rest}>
+    <span {...podLook(pod.condition, `pod-card flex-row ${className}`)} {...rest}>
       <PodChip pod={pod} />
       {!nameless && (
-        <span className="pod-lines">
+        <span className="pod-lines grow">
           <PodName pod={pod} characters={characters} />
           {note && <small>{note}</small>}
         </span>
@@ -63,7 +63,7 @@ interface NodeProps extends HTMLAttributes<HTMLElement> {
 export function NodeCard({ node, aside, className, children, ...rest }: NodeProps) {
   return (
     <div {...lookOf('node', node.state, className)} {...rest}>
-      <div className="node-title">
+      <div className="node-title flex-row">
         {node.state && <Mark name={NODE_MARKS[node.state]} />}
         <b translate="no" className="cut grow">
           {node.name}
@@ -83,7 +83,7 @@ export function ServiceDisc() {
 /** A Service: its name, and below it its address. */
 export function ServiceCard({ service: { name, detail } }: { service: DrawnService }) {
   return (
-    <span {...lookOf('service', undefined, 'service-card')}>
+    <span {...lookOf('service', undefined, 'service-card flex-row')}>
       <ServiceDisc />
       <span className="cut" translate="no">
         <span className="dim">Service</span> <b>{name}</b>

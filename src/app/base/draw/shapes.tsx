@@ -1,9 +1,9 @@
-import { createContext, type CSSProperties, type ReactNode, use } from 'react';
+import { type ComponentProps, createContext, type CSSProperties, type ReactNode, use } from 'react';
 import type { MarkName } from '../kit/marks.ts';
 import type { Workload } from '../stores/workloads.ts';
 import { fitText, legible } from './fitText.ts';
 import type { Point, Rect } from '../kit/geometry.ts';
-import { between, rectAround } from '../kit/geometry.ts';
+import { between, middleOf, rectAround } from '../kit/geometry.ts';
 import type { Font } from '../kit/textWidth.ts';
 import { textWidth } from '../kit/textWidth.ts';
 import './shapes.css';
@@ -64,6 +64,11 @@ export function Text(props: TextProps) {
   );
 }
 
+/** A text that explains a name or a shape, in lighter type. */
+export function Note(props: TextProps) {
+  return <Text font="sans" tone="ink-2" {...props} />;
+}
+
 export interface Painted {
   readonly fill?: string | undefined;
   /** The colour and the width of the outline. */
@@ -84,6 +89,19 @@ function attributesOf({ fill, tone, width = 2, dashed, className }: Painted) {
 export function Box({ rect, round = 10, ...painted }: Painted & { rect: Rect; round?: number }) {
   const { x, y, w: width, h: height } = rect;
   return <rect {...{ x, y, width, height }} rx={round} {...attributesOf(painted)} />;
+}
+
+type LabeledProps = ComponentProps<typeof Box> &
+  Omit<TextProps, 'at' | 'align'> & { readonly ink?: string };
+
+/** A box with a text in its middle. `tone` is the colour of its outline, and `ink` that of its text. */
+export function LabeledBox({ ink, ...props }: LabeledProps) {
+  return (
+    <>
+      <Box {...props} />
+      <Text {...props} at={middleOf(props.rect)} align="middle" tone={ink} />
+    </>
+  );
 }
 
 /** A circle. */
@@ -135,7 +153,7 @@ interface TravelProps {
 
 /** Moves its children from one point to another when the beat opens. Without motion they are at the end. */
 export function Travel({ from, to, className = 'draw-travel', children }: TravelProps) {
-  const style = { '--dx': `${from[0] - to[0]}px`, '--dy': `${from[1] - to[1]}px` } as CSSProperties;
+  const style = { '--dx': `${from[0] - to[0]}px`, '--dy': `${from[1] - to[1]}px` };
   return (
     <At at={to}>
       <g {...{ className, style }}>{children}</g>
@@ -191,12 +209,9 @@ export function Plate({ at, tone, size: usual = 22, hollow, children }: PlatePro
   const rect = rectAround(at, textWidth(children, size) + size * 1.4, size * 1.8);
   const painted = hollow ? { fill: 'panel', tone, width: 2.5 } : { fill: tone };
   return (
-    <>
-      <Box rect={rect} round={rect.h / 2} {...painted} />
-      <Text {...{ at, size }} align="middle" tone={hollow ? tone : 'on-fill'}>
-        {children}
-      </Text>
-    </>
+    <LabeledBox {...{ rect, size }} round={rect.h / 2} {...painted} ink={hollow ? tone : 'on-fill'}>
+      {children}
+    </LabeledBox>
   );
 }
 

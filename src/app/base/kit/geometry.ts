@@ -12,10 +12,10 @@ export interface Rect {
 }
 
 /** The measured size of an element, or the room of a picture. */
-export interface Size {
+export type Size = {
   readonly width: number;
   readonly height: number;
-}
+};
 
 /** Keeps a number within two limits. If they cross, the lower one wins. */
 export function clamp(value: number, least: number, most: number): number {

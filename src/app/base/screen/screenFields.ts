@@ -141,6 +141,8 @@ export function pickFields(screen: Screen, names: readonly (keyof Screen)[]): Pa
   return Object.fromEntries(names.map((name) => [name, screen[name]]));
 }
 
+const SCENE_FIELDS = ['scene', 'beat', 'moment', 'about'] as const;
+
 /** Closes whatever is about an object or an event, which another cluster would not have. */
 export const NO_OBJECTS = pickFields(FIRST_SCREEN, [
   'why',
@@ -153,10 +155,7 @@ export const NO_OBJECTS = pickFields(FIRST_SCREEN, [
   'target',
   'client',
   'node',
-  'scene',
-  'beat',
-  'moment',
-  'about',
+  ...SCENE_FIELDS,
 ]);
 
 /** Returns a screen without the choices that were made in views which it does not show. */
@@ -169,16 +168,7 @@ export function shownFields(screen: Screen): Partial<Screen> {
 
 /** Returns the choices within the views, without the panels, tables and scenes that are open over them. */
 export function viewFields(screen: Screen): Partial<Screen> {
-  const over = new Set<keyof Screen>([
-    'select',
-    'panel',
-    'enlarged',
-    'why',
-    'scene',
-    'beat',
-    'moment',
-    'about',
-  ]);
+  const over = new Set<keyof Screen>(['select', 'panel', 'enlarged', 'why', ...SCENE_FIELDS]);
   return pickFields(
     screen,
     FIELD_NAMES.filter((name) => !over.has(name)),

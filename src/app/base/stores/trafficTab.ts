@@ -64,11 +64,6 @@ export function showLeg(leg: RequestLeg): void {
   showTraffic('path');
 }
 
-/** Leads from a kube-proxy to its rules. */
-export function compareModes(): void {
-  showLeg('service');
-}
-
 /** Opens the drawer Rules over the path, at a rule's line if one is given. */
 export function openRules(rule?: PathRule): void {
   useTrafficTab.setState({ tab: 'path', leg: 'service', rules: { rule }, node: '' });

@@ -21,7 +21,7 @@ interface Props {
 
 /** The indentation is padding, so that a wrapped line keeps it. */
 function indentOf(text: string): CSSProperties {
-  return { '--indent': `${text.length - text.trimStart().length}ch` } as CSSProperties;
+  return { '--indent': `${text.length - text.trimStart().length}ch` };
 }
 
 /** Lines of a file, with each control in place of its value and the numbers of the notes that cite them. */

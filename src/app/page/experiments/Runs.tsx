@@ -1,12 +1,11 @@
 import type { ComponentProps } from 'react';
-import { useState } from 'react';
 import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { ExperimentPicture } from '../../../lessons/experiment/Experiment.ts';
+import { useRoom } from '../../base/draw/useRoom.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
-import { useSize } from '../../base/kit/useSize.ts';
 import { TimeRuns } from '../../views/application/time/runs/lateTimeRuns.ts';
 import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsProps.ts';
 import { RunPair } from '../../views/comparison/RunPair.tsx';
@@ -23,8 +22,7 @@ interface Props extends Omit<TimeRunsProps, 'runs'> {
 
 function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
   const { facts, other, size, plays = 0, onPlayEnd } = props;
-  const [room, setRoom] = useState<HTMLElement | null>(null);
-  const { width, height } = useSize(room);
+  const [{ width, height }, setRoom] = useRoom();
   return (
     <div ref={setRoom} className="experiment-run">
       <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}>

@@ -63,10 +63,8 @@ export function ElectionFigure() {
   );
   const params = beat === 0 ? { ...shown?.params, machine: round?.lost ?? '' } : shown!.params;
   const caption = shown && t(beat === 0 ? 'election.steady' : shown.caption, literals(params));
-  const Large = round?.scene.Large;
+  const press = round && { scene: round.scene, beat };
   return (
-    <Figure name="election" label={t('election.label')} {...{ caption, error, control }}>
-      {Large && <Large beat={beat} />}
-    </Figure>
+    <Figure name="election" label={t('election.label')} {...{ caption, error, control, press }} />
   );
 }

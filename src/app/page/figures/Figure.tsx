@@ -5,6 +5,7 @@ import { wholePage } from '../../base/link/wholePage.ts';
 import { FIRST_SCREEN } from '../../base/screen/screenFields.ts';
 import { Fault } from '../../base/kit/Fault.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
+import type { Press } from '../../views/scenes/ExampleRun.ts';
 import './figures.css';
 
 interface Props {
@@ -17,18 +18,20 @@ interface Props {
   readonly control: ReactNode;
   /** The buttons that walk through the sentences. */
   readonly steps?: ReactNode;
-  readonly children: ReactNode;
+  readonly press: Press | undefined;
 }
 
 /** The frame of a small figure: its control, its picture and one sentence. */
-export function Figure({ name, label, caption, error, control, steps, children }: Props) {
+export function Figure({ name, label, caption, error, control, steps, press }: Props) {
   const { t } = useTranslation('figures');
   return (
     <main className={`figure figure-${name}`} aria-label={label}>
       <fieldset className="figure-control" disabled={caption === undefined}>
         {control}
       </fieldset>
-      <div className="figure-picture">{children}</div>
+      <div className="figure-picture">
+        {press?.scene.Large && <press.scene.Large beat={press.beat} />}
+      </div>
       {error !== undefined && (
         <Fault what="panel" error={error} onAgain={() => location.reload()} />
       )}

@@ -62,14 +62,12 @@ export function SceneFigure({
   const press = presses[n];
   const beat = press?.scene.beats[press.beat];
   const caption = beat && t(beat.caption, literals(beat.params));
-  const Large = press?.scene.Large;
+
   return (
     <Figure
       name={`scene-${name}`}
       label={t(computedKey(`${name}:embed.label`))}
-      {...{ caption, error, control, steps }}
-    >
-      {Large && <Large beat={press.beat} />}
-    </Figure>
+      {...{ caption, error, control, steps, press }}
+    />
   );
 }

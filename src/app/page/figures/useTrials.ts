@@ -1,31 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { linkOpened } from '../../base/link/linkStore.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
-
-/** Runs one trial at a time. Of those that are requested meanwhile, only the last runs. */
-class Trials<Choice> {
-  #running = false;
-  #next: readonly [Choice] | undefined;
-  readonly #run: (choice: Choice) => Promise<void>;
-
-  constructor(run: (choice: Choice) => Promise<void>) {
-    this.#run = run;
-  }
-
-  async request(choice: Choice): Promise<void> {
-    this.#next = [choice];
-    if (this.#running) return;
-    this.#running = true;
-    await linkOpened;
-    for (; this.#next;) {
-      const [now] = this.#next;
-      this.#next = undefined;
-      await this.#run(now);
-    }
-    this.#running = false;
-  }
-}
 
 /** Runs `trial` once the figure's cluster is prepared, and again for each new choice. */
 export function useTrials<Choice, Result>(
@@ -33,18 +9,19 @@ export function useTrials<Choice, Result>(
   trial: (choice: Choice) => Promise<Result>,
 ): { readonly result?: Result; readonly error?: unknown } {
   const [state, setState] = useState<{ result?: Result; error?: unknown }>({});
-  const [trials] = useState(
-    () =>
-      new Trials((c: Choice) =>
-        trial(c).then(
-          (result) => setState({ result }),
-          (error: unknown) => setState({ error }),
-        ),
-      ),
+  const queue = useRef<Promise<unknown>>(linkOpened);
+  const run = useEffectEvent((chosen: Choice) =>
+    trial(chosen).then(
+      (result) => setState({ result }),
+      (error: unknown) => setState({ error }),
+    ),
   );
   useEffect(() => {
-    void trials.request(choice);
-  }, [trials, choice]);
+    // Trials share one cluster, so they take turns. One that is replaced while it waits is skipped.
+    let isWanted = true;
+    queue.current = queue.current.then(() => (isWanted ? run(choice) : undefined));
+    return () => void (isWanted = false);
+  }, [choice]);
   return state;
 }
 

@@ -83,7 +83,7 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
   return (
-    <figure className="run-picture" data-picture={name} data-size={size} style={style}>
+    <figure className="run-picture flex-column" data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
         <Guard key={shown.key} what="panel">
           {(!slide || facts === undefined) && (

@@ -8,7 +8,7 @@ import { confirmDrain, editNode, startAddingNode } from '../../base/stores/nodeE
 import { barePodsOn } from './usePods.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
 import { can } from '../../base/stores/realStore.ts';
-import { compareModes } from '../../base/stores/trafficTab.ts';
+import { showLeg } from '../../base/stores/trafficTab.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import {
   cutOff,
@@ -148,7 +148,11 @@ function nodeEntries(name: string, t: T): readonly MenuEntry[] {
 function componentEntries(id: string, t: T): readonly MenuEntry[] {
   const row = readCluster().components[id];
   if (!row) return [];
-  const traffic = { id: 'component/traffic', label: t('menu.traffic'), act: compareModes };
+  const traffic = {
+    id: 'component/traffic',
+    label: t('menu.traffic'),
+    act: () => showLeg('service'),
+  };
   return [
     { id: 'component/show', label: t('menu.show'), act: () => select(id) },
     ...(row.binary === 'kube-proxy' ? [traffic, ...proxyEntries(row.machine)] : []),

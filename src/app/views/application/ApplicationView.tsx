@@ -120,7 +120,7 @@ function Body({
   }
   return (
     <>
-      <div className="application-side">
+      <div className="application-side flex-column">
         {can('request') && <Browser isLow={isLow} />}
         <div className="application-stack flex-column">
           {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}

@@ -142,7 +142,7 @@ export function MapPicture(props: Props) {
       <ChangedFields marks={marks} style={{ height: above, fontSize: leastText }} />
       <FramedMap {...props} marks={marks} box={{ width, height: props.height - above - below }} />
       {below > 0 && (
-        <ul className="part-remarks" style={{ height: below }}>
+        <ul className="part-remarks flex-row" style={{ height: below }}>
           {hop ? (
             <HopLine hop={hop} command={command} />
           ) : (

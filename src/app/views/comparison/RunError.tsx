@@ -5,9 +5,9 @@ import './comparison.css';
 export function RunError({ error }: { readonly error: string }) {
   const { t } = useTranslation('comparison');
   return (
-    <div role="alert" className="run-error" data-id="run/error">
+    <div role="alert" className="run-error spaced" data-id="run/error">
       <p className="error-text">{t('failed')}</p>
-      <pre className="code-block">{error}</pre>
+      <pre className="code-block pre-wrap">{error}</pre>
     </div>
   );
 }

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { use, useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../base/kit/Button.tsx';
-import { useSize } from '../../base/kit/useSize.ts';
 import { SharedScale, useLeastScale } from '../../base/draw/sharedScale.ts';
 import { OnCramped } from '../../base/draw/useFit.ts';
+import { useRoom } from '../../base/draw/useRoom.ts';
 import { BeforeAfter } from '../../base/kit/BeforeAfter.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
 import { RunError } from './RunError.tsx';
@@ -46,9 +46,8 @@ export function RunPair({ heads, medium, direction, children }: Props) {
     setSeen(settings);
     choose(undefined);
   }
-  const [root, setRoot] = useState<HTMLElement | null>(null);
+  const [{ width, height }, setRoot] = useRoom();
   const isPair = !use(IsCopied) && heads.length > 1;
-  const { width, height } = useSize(root);
   // The switch stays until the room changes, so that a new setting moves nothing.
   const room = [medium, width, medium === 'phone' || height].join();
   const [crampedIn, setCrampedIn] = useState('');
@@ -66,7 +65,7 @@ export function RunPair({ heads, medium, direction, children }: Props) {
   return (
     <div
       ref={setRoot}
-      className="before-after"
+      className="before-after fills"
       data-medium={medium}
       data-direction={isStacked ? 'rows' : direction}
       data-has-switch={hasSwitch || undefined}

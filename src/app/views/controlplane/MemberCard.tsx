@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ControlPlaneView, MemberView } from '../../../protocol/controlPlane.ts';
+import type { MemberView } from '../../../protocol/controlPlane.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { cutOff, heal, slow, start, stop } from '../../base/session/actions.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
@@ -8,16 +8,11 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { hasMajority } from './isReached.ts';
 import { LogEnd } from './LogEnd.tsx';
 import { memberMark, roleName } from './memberMark.ts';
-import { Neighbours } from './Neighbours.tsx';
+import { type MemberProps, Neighbours } from './Neighbours.tsx';
 import { useMemberWords } from './useMemberWords.ts';
 
 /** One-way latency of a member that was made slow, ms. */
 const SLOW_MS = 100;
-
-interface Props {
-  readonly member: MemberView;
-  readonly view: ControlPlaneView;
-}
 
 /** Renders the actions on a member's machine, each of which can be undone. */
 function Doings({ member, alone }: { readonly member: MemberView; readonly alone: boolean }) {
@@ -50,7 +45,7 @@ function Doings({ member, alone }: { readonly member: MemberView; readonly alone
 }
 
 /** Renders an etcd member: its role, the end of its log, and its current activity. */
-export function MemberCard({ member, view }: Props) {
+export function MemberCard({ member, view }: MemberProps) {
   const { t } = useTranslation('controlplane');
   const { machine, role, term, commit, cutOff: cut, latencyMs } = member;
   const words = useMemberWords(member, view);

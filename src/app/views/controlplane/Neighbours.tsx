@@ -8,7 +8,7 @@ import { hasMajority, isReached } from './isReached.ts';
 
 const BINARIES = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 
-interface Props {
+export interface MemberProps {
   readonly member: MemberView;
   readonly view: ControlPlaneView;
 }
@@ -17,7 +17,7 @@ interface Props {
  * Renders the components beside a member. Every API server whose etcd has a majority serves; of
  * each other component, one instance leads.
  */
-export function Neighbours({ member, view }: Props) {
+export function Neighbours({ member, view }: MemberProps) {
   const { t } = useTranslation('controlplane');
   const components = useCluster((s) => s.components);
   return (

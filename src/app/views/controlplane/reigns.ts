@@ -4,7 +4,6 @@ import { TAKEOVER_SPAN_US } from '../../../protocol/failover.ts';
 /** A period of leadership, µs; `until` is undefined while it lasts. */
 interface Reign {
   readonly machine: string;
-  readonly term: number;
   readonly from: number;
   readonly until: number | undefined;
 }

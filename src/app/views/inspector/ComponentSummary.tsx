@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { compareModes } from '../../base/stores/trafficTab.ts';
+import { showLeg } from '../../base/stores/trafficTab.ts';
 import { Facts } from '../../base/kit/Facts.tsx';
 import { SchedulerQueue } from './scheduler/SchedulerQueue.tsx';
 import { SchedulerSettings } from './scheduler/SchedulerSettings.tsx';
@@ -21,7 +21,7 @@ export function ComponentSummary({ row }: { row: ComponentRow }) {
         </>
       )}
       {row.binary === 'kube-proxy' && !hidden && (
-        <Button look="primary" data-id="button/open-traffic" onClick={compareModes}>
+        <Button look="primary" data-id="button/open-traffic" onClick={() => showLeg('service')}>
           {t('canvas:menu.traffic')}
         </Button>
       )}

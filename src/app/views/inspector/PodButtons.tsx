@@ -2,10 +2,10 @@ import { PackageOpen, ScrollText, SquareTerminal } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { openPod } from '../application/pod/openPod.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { typeInTerminal } from '../../base/stores/terminalLines.ts';
 import { usePodCommands } from '../../base/stores/usePodCommands.ts';
+import { openSubview } from '../application/openSubview.ts';
 
 /** Opens the Pod, or runs the kubectl command for its log or a shell in the terminal, where it can be read. */
 export function PodButtons({ pod }: { pod: PodRow }) {
@@ -21,7 +21,7 @@ export function PodButtons({ pod }: { pod: PodRow }) {
       <Button
         icon={PackageOpen}
         data-id="action/pod/open"
-        onClick={() => openPod(keyOfRow('Pod', pod))}
+        onClick={() => openSubview('pod', keyOfRow('Pod', pod))}
       >
         {t('openPod')}
       </Button>

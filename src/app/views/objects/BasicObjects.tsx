@@ -2,21 +2,15 @@ import { useTranslation } from 'react-i18next';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import { ServiceCard } from '../../base/draw/cards.tsx';
-import type { Remarks } from '../../base/picture/Remarks.ts';
 import { SlidePod } from './SlidePod.tsx';
 import type { Ownership } from './ownership.ts';
 import { podsIn } from './ownership.ts';
-import { Arrow, Claim, ObjectCard } from './parts.tsx';
+import { Arrow, Claim, ObjectCard, type Pointers } from './parts.tsx';
 
 const CLAIM = 'PersistentVolumeClaim';
 const NAMESPACES_MAX = 3;
 const SERVICES_MAX = 2;
 const PODS_MAX = 4;
-
-interface Props {
-  readonly light: readonly string[];
-  readonly remarks: Remarks;
-}
 
 interface Contents {
   readonly pods: readonly PodRow[];
@@ -41,7 +35,7 @@ function groupsOf({ pods, objects }: Contents) {
   );
 }
 
-function Inside({ light, remarks, ...contents }: Contents & Props) {
+function Inside({ light, remarks, ...contents }: Contents & Pointers) {
   const { t } = useTranslation('lecture');
   const groups = groupsOf(contents);
   const rest = contents.pods.length - new Set(groups.flatMap((group) => group.pods)).size;
@@ -61,7 +55,7 @@ function Inside({ light, remarks, ...contents }: Contents & Props) {
         <div
           key={service?.uid ?? ''}
           className="objects-group"
-          style={{ '--rows': Math.max(1, pods.length) } as React.CSSProperties}
+          style={{ '--rows': Math.max(1, pods.length) }}
         >
           {service && (
             <div className="objects-service">
@@ -94,7 +88,7 @@ function Inside({ light, remarks, ...contents }: Contents & Props) {
 }
 
 /** How the basic objects relate: a namespace holds Services, the Pods that they select, and the Pods' claims. */
-export function BasicObjects({ families, others, light, remarks }: Ownership & Props) {
+export function BasicObjects({ families, others, light, remarks }: Ownership & Pointers) {
   const pods = families.flatMap(podsIn);
   const namespaces = [
     'default',

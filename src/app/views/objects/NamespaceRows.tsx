@@ -52,7 +52,7 @@ function Listed({
   return (
     <>
       {labels.slice(0, NAMES_MAX).map((name) => (
-        <span key={name} className="objects-chip">
+        <span key={name} className="objects-chip flex-row">
           <KindIcon kind={kind} />
           <span translate="no" className="dim">
             {kind}
@@ -85,7 +85,7 @@ export function NamespaceRows({ names, pods, listed, remarks }: Props) {
         return (
           <li key={name} className="objects-namespace" data-id={`Namespace/${name}`}>
             <ObjectCard kind="Namespace" name={name} remark={remarks.get(name)} />
-            <div className="objects-flow">
+            <div className="objects-flow flex-wrap">
               <Workloads pods={own} />
               {LISTED_KINDS.map((kind) => (
                 <Listed

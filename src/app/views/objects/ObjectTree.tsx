@@ -4,16 +4,13 @@ import { BasicObjects } from './BasicObjects.tsx';
 import { OwnerRows } from './OwnerRows.tsx';
 import { ownershipOf, OWNING, podsIn } from './ownership.ts';
 import { WorkloadsOnNodes } from './WorkloadsOnNodes.tsx';
-import type { Remarks } from '../../base/picture/Remarks.ts';
+import type { Pointers } from './parts.tsx';
 
 /** More nodes or workloads than this leave no room for a column or a row for each. */
 const MATRIX_MAX = 5;
 
-interface Props {
+interface Props extends Pointers {
   readonly cluster: ClusterView;
-  /** The kinds that are lit. */
-  readonly light: readonly string[];
-  readonly remarks: Remarks;
   readonly slide: ViewFacts;
 }
 

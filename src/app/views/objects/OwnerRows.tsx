@@ -3,19 +3,15 @@ import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../../protocol/rows.ts';
 import { PodCard, ServiceCard } from '../../base/draw/cards.tsx';
 import type { ViewFacts } from '../../base/picture/ViewProps.ts';
-import type { Remarks } from '../../base/picture/Remarks.ts';
 import { SlidePod } from './SlidePod.tsx';
 import type { Branch, Ownership } from './ownership.ts';
-import { Arrow, More, ObjectCard } from './parts.tsx';
+import { Arrow, More, ObjectCard, type Pointers } from './parts.tsx';
 
 const FAMILIES_MAX = 4;
 const OTHERS_MAX = 3;
 const PODS_MAX = 6;
 
-interface Props extends Ownership {
-  /** Kinds, or the uids of single owners. */
-  readonly light: readonly string[];
-  readonly remarks: Remarks;
+interface Props extends Ownership, Pointers {
   readonly slide: ViewFacts;
 }
 
@@ -76,11 +72,7 @@ export function OwnerRows({ families, others, light, remarks, slide }: Props) {
   return (
     <ul className="objects-owners" data-dense={isDense || undefined}>
       {families.slice(0, FAMILIES_MAX).map(({ top, branches }) => (
-        <li
-          key={top?.uid ?? ''}
-          className="objects-family"
-          style={{ '--rows': branches.length } as React.CSSProperties}
-        >
+        <li key={top?.uid ?? ''} className="objects-family" style={{ '--rows': branches.length }}>
           {top && card(top)}
           {branches.map((branch) => (
             <Fragment key={branch.via?.uid ?? ''}>
@@ -94,7 +86,7 @@ export function OwnerRows({ families, others, light, remarks, slide }: Props) {
           ))}
         </li>
       ))}
-      <li className="objects-others">
+      <li className="objects-others flex-wrap">
         {shown.map((object) =>
           object.kind === 'Service' ? (
             <div

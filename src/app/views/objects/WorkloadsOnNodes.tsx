@@ -2,18 +2,15 @@ import { Fragment } from 'react';
 import type { NodeRow } from '../../../protocol/rows.ts';
 import { NodeCard, PodCard } from '../../base/draw/cards.tsx';
 import { nodeStateOf } from '../../base/draw/things.ts';
-import type { Remarks } from '../../base/picture/Remarks.ts';
 import type { Family } from './ownership.ts';
 import { podsIn } from './ownership.ts';
-import { Arrow, Claim, More, ObjectCard } from './parts.tsx';
+import { Arrow, Claim, More, ObjectCard, type Pointers } from './parts.tsx';
 
 const PODS_MAX = 3;
 
-interface Props {
+interface Props extends Pointers {
   readonly families: readonly Family[];
   readonly nodes: readonly NodeRow[];
-  readonly light: readonly string[];
-  readonly remarks: Remarks;
 }
 
 /** A row for each workload across a column for each node, which shows the rule of each controller. */
@@ -24,10 +21,7 @@ export function WorkloadsOnNodes({ families, nodes, light, remarks }: Props) {
     isLit: light.includes(kind),
   });
   return (
-    <div
-      className="objects-matrix"
-      style={{ '--nodes': nodes.length, '--rows': families.length } as React.CSSProperties}
-    >
+    <div className="objects-matrix" style={{ '--nodes': nodes.length, '--rows': families.length }}>
       <div className="objects-tanks">
         {nodes.map((node) => (
           <NodeCard key={node.name} node={{ name: node.name, state: nodeStateOf(node) }} />

@@ -47,9 +47,9 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
     const beat = facts.beats[index ?? -1];
     if (!facts.found)
       return (
-        <div className="run-scene-absent">
+        <div className="run-scene-absent spaced">
           <p>{t('nothing')}</p>
-          <samp>{facts.output}</samp>
+          <samp className="pre-wrap">{facts.output}</samp>
         </div>
       );
     if (isAlone)
@@ -60,8 +60,8 @@ export function withBeats<Facts>(Drawing: ComponentType<SceneProps<Facts>>) {
       );
     const caption = beat && <RichText text={t(beat.caption, literals(beat.params))} />;
     return (
-      <div className="run-scene" data-resting={caption ? undefined : ''}>
-        <div className="run-scene-stage">
+      <div className="run-scene flex-column" data-resting={caption ? undefined : ''}>
+        <div className="run-scene-stage flex-column">
           <IsCopied value={!beat}>
             <Drawing
               facts={facts.found}

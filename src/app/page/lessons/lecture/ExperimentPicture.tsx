@@ -46,7 +46,7 @@ export function ExperimentPicture({ step: { experiment: name, values }, files }:
   return (
     // A clicked control has the focus too, but must leave the arrow keys to the clicker.
     <div
-      className="slide-experiment-parts"
+      className="slide-experiment-parts fills"
       data-has-keyboard={hasKeyboard || undefined}
       onFocusCapture={({ target }) => setHasKeyboard(target.matches(':focus-visible'))}
       onPointerDownCapture={() => setHasKeyboard(false)}

@@ -5,6 +5,7 @@ import { lectureSections } from '../../../../lessons/lecture/outline.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { LessonText } from '../LessonText.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
+import { Select } from '../../../base/kit/choices.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded } from './Deck.ts';
 import './handout.css';
@@ -83,21 +84,17 @@ function Choices({
   choose,
 }: Pick<Deck, 'lecture'> & { choice: Choice; choose: (choice: Choice) => void }) {
   const { t } = useTranslation('lecture');
+  const sections = lectureSections(lecture);
   return (
     <>
-      <select
-        aria-label={t('chapters')}
+      <Select
+        label={t('chapters')}
         data-id="handout/chapter"
+        values={[-1, ...sections.keys()]}
         value={choice.chapter}
-        onChange={(e) => choose({ ...choice, chapter: Number(e.target.value) })}
-      >
-        <option value={-1}>{t('handout.all')}</option>
-        {[...lectureSections(lecture).entries()].map(([i, { title }]) => (
-          <option key={i} value={i}>
-            {plainTitle(title)}
-          </option>
-        ))}
-      </select>
+        textOf={(i) => (i < 0 ? t('handout.all') : plainTitle(sections[i]!.title))}
+        onChoose={(chapter) => choose({ ...choice, chapter })}
+      />
       {(['everySlide', 'answers', 'notes'] as const).map((name) => (
         <label key={name} className="flex-row">
           <input
@@ -132,7 +129,7 @@ export function Handout({ lecture, outline }: Deck) {
   const all = isReady ? printed.length : Math.max(count, outline.at(-1)!.last);
   return (
     <main className="handout" data-id="handout" aria-busy={error === undefined}>
-      <header>
+      <header className="flex-wrap">
         <Button look="bare" icon={ArrowLeft} data-id="handout/close" onClick={closeHandout}>
           {t('return')}
         </Button>

@@ -10,9 +10,8 @@ import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
 import type { Photo, Print } from './photograph.tsx';
 import { printedCommands, printedFiles } from './printedActions.ts';
-import type { Slide } from './Slide.ts';
 import { Copy } from './SlideCopy.tsx';
-import { SlideText } from './SlideText.tsx';
+import { type SlideProps, SlideText } from './SlideText.tsx';
 import { isProse } from './textShape.ts';
 
 /** The characters of output that fit across a page. */
@@ -46,15 +45,7 @@ function PrintedPicture({ print }: { print: Print }) {
   );
 }
 
-function Options({
-  step,
-  slide,
-  language,
-}: {
-  step: StepOf<'question'>;
-  slide: Slide;
-  language: string;
-}) {
+function Options({ step, slide, language }: SlideProps & { step: StepOf<'question'> }) {
   const { t } = useTranslation('lecture');
   const { answer, vars } = slide;
   const wording = (value: string) => {
@@ -112,7 +103,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
         </p>
         {step.kind === 'question' && <Options {...{ step, slide, language }} />}
         {commands.length > 0 && (
-          <pre>
+          <pre className="pre-wrap">
             <WholeNames text={commands.join('\n')} />
           </pre>
         )}
@@ -125,7 +116,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
       {printedFiles(step, lecture.files).map((file) => (
         <figure key={file.id} className="handout-file" translate="no">
           <figcaption>{file.name}</figcaption>
-          <pre>{file.text.trimEnd()}</pre>
+          <pre className="pre-wrap">{file.text.trimEnd()}</pre>
         </figure>
       ))}
       {slide.evidence?.map(

@@ -1,9 +1,9 @@
 import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
@@ -36,6 +36,7 @@ import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import { StepNotes } from './StepNotes.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { SlideError } from './pictures/StepPicture.tsx';
 import './lecture.css';
 import './uprightSlide.css';
 
@@ -97,8 +98,7 @@ function usePointing(): boolean {
 
 function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivElement | null> }) {
   const { t } = useTranslation('lecture');
-  const [box, setBox] = useState<HTMLElement | null>(null);
-  const stage = useSize(box);
+  const [stage, setBox] = useRoom();
   const size = slideSize(stage);
   const { width, height } = size;
   useEffect(() => {
@@ -111,12 +111,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
       <div style={{ ...size, scale: String(scale) }}>
         <div className="lecture-slide" ref={view} data-upright={isUpright(size) || undefined}>
           <ChapterBar {...open} onChoose={moveToChapter} />
-          {error !== '' && (
-            <div className="slide-error" role="alert">
-              <b>{t('noCluster')}</b>
-              <pre>{error}</pre>
-            </div>
-          )}
+          {error !== '' && <SlideError error={error} title={t('noCluster')} />}
           {error === '' && !shown && <output className="slide-preparing">{t('preparing')}</output>}
           {error === '' && shown && (
             <Guard what="panel" about={String(shown.step)}>
@@ -170,7 +165,7 @@ export function LectureView() {
         <PresenterScreen
           presenter={presenter}
           notes={<StepNotes open={open} />}
-          className="lecture"
+          className="lecture flex-column"
           aria-busy={busy}
           data-id="lecture"
           data-step={shown && `${outline[shown.step]!.step.id}.${shown.slide + 1}`}

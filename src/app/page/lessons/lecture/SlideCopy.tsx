@@ -1,5 +1,5 @@
-import { useLayoutEffect, useRef, useState } from 'react';
-import { useSize } from '../../../base/kit/useSize.ts';
+import { useLayoutEffect, useRef } from 'react';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { SLIDE } from './Deck.ts';
 
 /** Shows a copy of an element, which keeps the size of the original. */
@@ -14,8 +14,7 @@ export function Copy({ of, className }: { of: Element; className: string }) {
 
 /** Shows a photograph of a slide in the width of its place. */
 export function SlideCopy({ of }: { of: Element | undefined }) {
-  const [box, setBox] = useState<HTMLElement | null>(null);
-  const { width } = useSize(box);
+  const [{ width }, setBox] = useRoom();
   return (
     <div className="slide-copy surface" ref={setBox} data-id="slide/copy" inert>
       <div style={{ ...SLIDE, scale: String(width / SLIDE.width) }}>

@@ -6,8 +6,13 @@ import { useSay } from '../../../base/stores/useSay.ts';
 import { LessonText } from '../LessonText.tsx';
 import type { Slide } from './Slide.ts';
 
+export interface SlideProps {
+  readonly slide: Slide;
+  readonly language: string;
+}
+
 /** The sentence of a slide: the lecture's own, or that of its beat or hop. */
-export function SlideText({ slide, language }: { slide: Slide; language: string }) {
+export function SlideText({ slide, language }: SlideProps) {
   const { text, vars, hop, scene } = slide;
   const beat = scene?.beats[scene.beat];
   const { t } = useTranslation((beat?.caption.split(':')[0] ?? 'story') as TextNamespace);

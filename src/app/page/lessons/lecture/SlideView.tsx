@@ -18,7 +18,7 @@ import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
-import { SlideText } from './SlideText.tsx';
+import { type SlideProps, SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 import { commandsOf } from './slideFacts.ts';
@@ -31,11 +31,6 @@ const PictureWithEvidence = late(
   async () => (await import('./evidence/PictureWithEvidence.tsx')).PictureWithEvidence,
   Loading,
 );
-
-interface Props {
-  readonly slide: Slide;
-  readonly language: string;
-}
 
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
@@ -66,7 +61,7 @@ function Fitted({ children }: { children: ReactNode }) {
   );
 }
 
-function Choices({ step, slide, language }: Props & { step: StepOf<'question'> }) {
+function Choices({ step, slide, language }: SlideProps & { step: StepOf<'question'> }) {
   const { t } = useTranslation('lecture');
   const { answer, vars } = slide;
   const box = useFitting<HTMLOListElement>();

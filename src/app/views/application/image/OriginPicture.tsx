@@ -98,7 +98,7 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
   const slot = (name: Slot, children: ReactNode, isDone?: boolean) =>
     plan.slots[name] && (
       <div
-        className="origin-slot"
+        className="origin-slot flex-row"
         data-slot={name}
         data-done={isDone}
         style={rectStyle(plan.slots[name])}
@@ -106,21 +106,15 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
         {children}
       </div>
     );
+  const verb = (name: 'push' | 'load', isDone: boolean | undefined) =>
+    slot(name, controls[name] ?? <span className="origin-verb">{name}</span>, isDone);
   return (
     <div className="origin-plan">
       <OriginDrawing plan={plan} />
       {slot('head', head)}
       {slot('build', controls.build)}
-      {slot(
-        'push',
-        controls.push ?? <span className="origin-verb">push</span>,
-        content.computer?.isPushed,
-      )}
-      {slot(
-        'load',
-        controls.load ?? <span className="origin-verb">load</span>,
-        content.computer?.isLoaded,
-      )}
+      {verb('push', content.computer?.isPushed)}
+      {verb('load', content.computer?.isLoaded)}
       {slot('describe', controls.describe)}
       {slot(
         'pods',

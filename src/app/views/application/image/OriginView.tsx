@@ -2,8 +2,8 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { showSubview, useApplication } from '../../../base/stores/applicationStore.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
@@ -56,8 +56,7 @@ export function OriginView({ subject }: { readonly subject: string }) {
   const { t } = useTranslation('origin');
   const { key, origin, asking } = useOrigin(subject);
   useLitLines(origin);
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const room = useSize(element);
+  const [room, setElement, element] = useRoom();
   const { namespace, name } = parseKey(origin?.owner ?? key);
   return (
     <SubviewFrame

@@ -1,4 +1,5 @@
 import type { OriginNode, OriginPod } from '../../../../protocol/imageOrigin.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 
 const NODES_MAX = 3;
 const PODS_MAX = 2;
@@ -18,14 +19,10 @@ interface Rules<Thing> {
 
 function group<Thing>(things: readonly Thing[], { max, look, pods }: Rules<Thing>): Grouped<Thing> {
   if (things.length <= max) return { groups: things.map((thing) => [thing]), omitted: 0 };
-  const equal = new Map<string, Thing[]>();
-  for (const thing of things) {
-    const key = look(thing);
-    if (!equal.get(key)?.push(thing)) equal.set(key, [thing]);
-  }
+
   // A digest that is drawn already gives way, so that the cut hides no mixture.
   const seen = new Set<string | undefined>();
-  const ranked = [...equal.values()].map((members) => {
+  const ranked = [...groupedBy(things, look).values()].map((members) => {
     const own = pods(members[0]!);
     const isNew = own.some(({ digest }) => !seen.has(digest));
     for (const { digest } of own) seen.add(digest);

@@ -113,7 +113,7 @@ export function originControls(origin: ImageOrigin, t: Say): Controls {
   const { owner, containers, fields, computer } = origin;
   const container =
     containers.length > 1 ? (
-      <label className="origin-container flex-row">
+      <label className="flex-row nowrap">
         {t('container')}
         <Select
           values={containers.map(({ name }) => name)}

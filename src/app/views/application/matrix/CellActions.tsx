@@ -1,9 +1,10 @@
 import { Send } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import type { ReachCase, ReachParty } from '../../../../protocol/reach.ts';
+import type { ReachCase } from '../../../../protocol/reach.ts';
 import { addObject, fixObject } from '../../../panels/editor/change/fixObject.ts';
 import { sendFrom } from '../request/sending.ts';
 import { Button } from '../../../base/kit/Button.tsx';
+import type { CaseProps } from './GatePicture.tsx';
 import { partyName } from './wording.ts';
 
 function writeRule({ remedy, egress, ingress }: ReachCase): void {
@@ -12,10 +13,7 @@ function writeRule({ remedy, egress, ingress }: ReachCase): void {
   if (remedy?.do === 'create') void addObject(remedy.manifest, dropping.lines!.policy);
 }
 
-interface Props {
-  readonly from: ReachParty;
-  readonly to: ReachParty;
-  readonly shown: ReachCase;
+interface Props extends CaseProps {
   /** Takes the focus from the button, which disappears once the rule applies. */
   readonly onWrite: () => void;
 }

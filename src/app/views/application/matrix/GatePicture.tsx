@@ -35,14 +35,14 @@ function labelAt({ peers }: ReachGate, { labels }: ReachParty): string | undefin
   return labels.find((label) => asked.has(label.split('=')[0]!)) ?? labels[0];
 }
 
-interface Props {
+export interface CaseProps {
   readonly from: ReachParty;
   readonly to: ReachParty;
   readonly shown: ReachCase;
 }
 
 /** Draws how far a connection gets. The questions below it say the same in words. */
-export function GatePicture({ from, to, shown: { egress, ingress, passage } }: Props) {
+export function GatePicture({ from, to, shown: { egress, ingress, passage } }: CaseProps) {
   return (
     <div className="reach-picture" aria-hidden>
       <End party={from} gate={egress} side="from" reached />

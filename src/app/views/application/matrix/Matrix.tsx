@@ -1,4 +1,4 @@
-import type { CSSProperties, KeyboardEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
@@ -124,7 +124,7 @@ export function Matrix({ matrix: { rows, columns, cells }, namespace, chosen, co
       <table
         {...(!compared && { role: 'grid', onKeyDown: move })}
         className={columns.length > WIDE_CELLS_MAX ? 'reach-matrix dense' : 'reach-matrix'}
-        style={{ '--columns': columns.length } as CSSProperties}
+        style={{ '--columns': columns.length }}
         aria-label={t('title')}
       >
         <thead>

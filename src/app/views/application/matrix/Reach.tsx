@@ -20,7 +20,7 @@ import './reach.css';
 function Empty({ namespace }: { namespace: string }) {
   const { t } = useTranslation('reach');
   return (
-    <div className="reach-empty empty-state">
+    <div className="reach-empty empty-state grow dim">
       <Table2 size={32} aria-hidden />
       <p>
         <RichText text={t('empty', { namespace })} />

@@ -165,7 +165,7 @@ export function ContainerBox({ pod, container: c }: Props) {
   const hidden = useCausesHidden();
   return (
     <section
-      {...lookOf('container', c.class, `inside-container ${c.class} ${c.role}`)}
+      {...lookOf('container', c.class, `inside-container flex-column ${c.class} ${c.role}`)}
       aria-label={t('container', { name: c.name })}
       data-id={`container/${c.name}`}
     >

@@ -4,7 +4,6 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
@@ -16,9 +15,10 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import { Drawing } from './Drawing.tsx';
 import { SubviewFrame } from '../SubviewFrame.tsx';
-import { openPod } from './openPod.ts';
 import { podSentence } from './podSentence.ts';
 import { podNameEnd } from '../../../../protocol/podName.ts';
+import { useRoom } from '../../../base/draw/useRoom.ts';
+import { openSubview } from '../openSubview.ts';
 
 /** Offers the newest other Pod of a workload. With `follows` it opens that by itself. */
 function Successor({ workload, of, follows }: { workload: string; of: string; follows?: boolean }) {
@@ -31,11 +31,11 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
   );
   const key = next?.key;
   useEffect(() => {
-    if (follows && key) openPod(key);
+    if (follows && key) openSubview('pod', key);
   }, [follows, key]);
   if (!next) return null;
   return (
-    <Button data-id="inside/successor" onClick={() => openPod(next.key)}>
+    <Button data-id="inside/successor" onClick={() => openSubview('pod', next.key)}>
       {t('successor', { name: next.name })}
     </Button>
   );
@@ -65,8 +65,7 @@ function Opened({ id }: { id: string }) {
   const { value: pod, asking } = useAsked({ ask: 'podInside', key: id }, useCalm(readNow));
   const [workload, setWorkload] = useState(id);
   if (pod && pod.workload !== workload) setWorkload(pod.workload);
-  const [room, setRoom] = useState<HTMLElement | null>(null);
-  const size = useSize(room);
+  const [size, setRoom] = useRoom();
   const hidden = useCausesHidden();
   const inLesson = useLessonOpen();
   const caption = useCaption(pod);

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { COUNTS, countsText } from './counts.ts';
+import { COUNTS, countsText, totalOf } from './counts.ts';
 import { isStuck } from './isStuck.ts';
 import { useRollouts } from './rolloutStore.ts';
 import './rollout.css';
@@ -16,7 +16,7 @@ export function RolloutBar({ workload: { key } }: { readonly workload: AppWorklo
   const stuck = useProblems((all) => isStuck(all, rollout));
   const column = rollout?.columns.at(-1);
   if (!column) return null;
-  const isSingle = COUNTS.reduce((n, count) => n + column[count], 0) <= SEGMENTS_MAX;
+  const isSingle = totalOf(column) <= SEGMENTS_MAX;
   const segments = COUNTS.flatMap((count) => {
     const length = isSingle ? column[count] : Math.min(1, column[count]);
     return Array.from({ length }, (_, i) => ({

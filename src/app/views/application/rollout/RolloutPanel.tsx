@@ -122,7 +122,7 @@ export function RolloutPanel({ rollout }: { rollout: Rollout }) {
   return (
     <section
       className="rollout flex-column"
-      style={{ '--sets': Math.max(2, rollout.sets.length) } as React.CSSProperties}
+      style={{ '--sets': Math.max(2, rollout.sets.length) }}
       aria-label={t('name', { name: nameInKey(rollout.key) })}
     >
       <div className="rollout-box">

@@ -13,3 +13,6 @@ export function countsText(c: RolloutColumn, isStuck: boolean, t: Translate<'rol
     ...(c.starting > 0 ? [starting] : []),
   ].join(' · ');
 }
+
+/** Returns the number of all Pods in a column. */
+export const totalOf = (c: RolloutColumn): number => COUNTS.reduce((n, count) => n + c[count], 0);

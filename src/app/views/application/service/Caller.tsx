@@ -4,22 +4,21 @@ import { useTranslation } from 'react-i18next';
 import { verdictOf } from '../../../../protocol/outcome.ts';
 import type { AccessCaller, CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { Appear, Box, Chip, Sign, Text } from '../../../base/draw/shapes.tsx';
-import { middleOf, type Rect, rectAround } from '../../../base/kit/geometry.ts';
+import { middleOf, rectAround } from '../../../base/kit/geometry.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { type AccessActions, Actions } from './AccessActions.ts';
 import { Pressable, Suggestion } from './controls.tsx';
+import type { PartProps } from './places.tsx';
 import { Label } from './wires.tsx';
 import { addressOf, resultText } from './wording.ts';
 
 /** The three nested places, from the outermost one. */
 export const PLACES = ['internet', 'nodes', 'cluster'] as const;
 
-interface Props {
-  readonly access: ServiceAccess;
+interface Props extends PartProps {
   readonly id: CallerId;
-  readonly rect: Rect;
 }
 
 /** Returns where a caller stands. Only a controller behind a load balancer admits visitors. */

@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServiceCard } from '../../../base/draw/cards.tsx';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { showSubview } from '../../../base/stores/applicationStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
@@ -53,8 +53,7 @@ function changesOf(access: ServiceAccess): Omit<AccessActions, 'resend' | 'callP
 function Opened({ id, subject }: { id: string; subject: string }) {
   const { t } = useTranslation('serviceAccess');
   const { access, isLoading, choose } = useAccess(subject);
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const room = useSize(element);
+  const [room, setElement, element] = useRoom();
   const [chosenWay, setWay] = useState<Way>();
   if (access && !chosenWay)
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');

@@ -1,6 +1,6 @@
 import { type ReactNode, use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Box, Text } from '../../../base/draw/shapes.tsx';
+import { Box, Note, Text } from '../../../base/draw/shapes.tsx';
 import { Button } from '../../../base/kit/Button.tsx';
 import { middleOf, type Rect } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
@@ -61,16 +61,9 @@ export function Suggestion({
   return (
     <Pressable {...props}>
       <Box rect={props.rect} fill="canvas" tone="line-3" width={1.5} dashed />
-      <Text
-        at={middleOf(props.rect)}
-        align="middle"
-        size={18}
-        font="sans"
-        tone="ink-2"
-        max={props.rect.w - 8}
-      >
+      <Note at={middleOf(props.rect)} align="middle" size={18} max={props.rect.w - 8}>
         {`+ ${name}`}
-      </Text>
+      </Note>
     </Pressable>
   );
 }

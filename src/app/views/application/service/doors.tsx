@@ -1,11 +1,12 @@
 import { LogIn } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { AccessEntrance, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
-import { Box, Line, Text } from '../../../base/draw/shapes.tsx';
+import { Box, LabeledBox, Line, Text } from '../../../base/draw/shapes.tsx';
 import { type Point, type Rect, rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { ServiceType } from './AccessActions.ts';
 import { PortText, Suggestion } from './controls.tsx';
+import type { PartProps } from './places.tsx';
 import { Label } from './wires.tsx';
 
 /** The type, and the caller that uses its door, for each wall from the outermost one. */
@@ -21,10 +22,8 @@ export function hasDoor({ type, callers }: ServiceAccess, door: ServiceType): bo
   return door === 'NodePort' ? callers.you !== undefined : type !== 'Headless';
 }
 
-interface DoorProps {
-  readonly access: ServiceAccess;
+interface DoorProps extends PartProps {
   readonly type: ServiceType;
-  readonly rect: Rect;
   /** Where the button is that adds a missing door. */
   readonly suggestion: Rect;
 }
@@ -111,18 +110,11 @@ export function Door({ access, type, rect, suggestion }: DoorProps) {
 /** A small door of the controller's own Service. */
 export function Hatch({ at, port }: { at: Point; port: number }) {
   if (port === 0) return null;
+  const rect = rectAround(at, Math.max(48, textWidth(String(port), 20) + 14), 36);
   return (
-    <>
-      <Box
-        rect={rectAround(at, Math.max(48, textWidth(String(port), 20) + 14), 36)}
-        round={8}
-        fill="panel"
-        tone="ink-2"
-      />
-      <Text at={at} align="middle" size={20}>
-        {port}
-      </Text>
-    </>
+    <LabeledBox rect={rect} round={8} fill="panel" tone="ink-2" size={20}>
+      {port}
+    </LabeledBox>
   );
 }
 
@@ -147,7 +139,7 @@ export function HatchNote({
 }
 
 /** The controller of an Ingress or a Gateway, which is a caller inside the cluster, with its rule. */
-export function Controller({ access, rect }: { access: ServiceAccess; rect: Rect }) {
+export function Controller({ access, rect }: PartProps) {
   const { t } = useTranslation('serviceAccess');
   const { kind, path, backendPort, misses, hasController } = access.callers.entrance!;
   const [x, y, max] = [rect.x + 10, rect.y + rect.h / 2, rect.w - 16];

@@ -31,14 +31,14 @@ export function Walls({
   );
 }
 
+/** A part of the picture, at its place. */
+export interface PartProps {
+  readonly access: ServiceAccess;
+  readonly rect: Rect;
+}
+
 /** The Service's name and selector. */
-export function ServiceTitle({
-  access: { name, selector, podCount },
-  rect,
-}: {
-  access: ServiceAccess;
-  rect: Rect;
-}) {
+export function ServiceTitle({ access: { name, selector, podCount }, rect }: PartProps) {
   return (
     <Html rect={rect}>
       <div className="expose-title flex-row">
@@ -64,15 +64,8 @@ export function droppedAt(caller: AccessCaller | undefined): 'ingress' | 'egress
 }
 
 /** The fence of the NetworkPolicies around the Pods. It has a cross at `gate` if it lets no caller in. */
-export function PolicyFence({
-  access: { policies, callers },
-  rect,
-  gate,
-}: {
-  access: ServiceAccess;
-  rect: Rect;
-  gate: Point;
-}) {
+export function PolicyFence({ access, rect, gate }: PartProps & { gate: Point }) {
+  const { policies, callers } = access;
   if (policies.length === 0) return null;
   const tested = [callers.visitor, callers.you, callers.client, callers.entrance].filter(
     (caller) => caller?.result,

@@ -1,6 +1,6 @@
-import type { ComponentProps, CSSProperties, ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { AccessCaller } from '../../../../protocol/serviceAccess.ts';
-import { Line, Text } from '../../../base/draw/shapes.tsx';
+import { Line, Note, Text } from '../../../base/draw/shapes.tsx';
 import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
 import { SignView } from '../diagram/figures.tsx';
 import type { Sign } from '../diagram/layout/Drawing.ts';
@@ -13,7 +13,7 @@ export function arrives(...callers: readonly (AccessCaller | undefined)[]): bool
 
 /** A line of small print. It is centered unless it has `align`. */
 export function Label(props: ComponentProps<typeof Text>) {
-  return <Text size={18} font="sans" tone="ink-2" align="middle" {...props} />;
+  return <Note size={18} align="middle" {...props} />;
 }
 
 interface FigureProps extends Pick<Sign, 'shape' | 'at' | 'turn'> {
@@ -28,7 +28,7 @@ export function Figure({ shape, at, turn = 0, scale, tone, dashed, children }: F
   const style = {
     '--tone': `var(--${tone})`,
     strokeDasharray: dashed ? '2.6 2' : undefined,
-  } as CSSProperties;
+  };
   return (
     <g transform={`translate(${at.join()}) rotate(${turn})`} style={style}>
       <g transform={`scale(${scale})`}>

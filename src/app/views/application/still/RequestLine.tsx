@@ -13,14 +13,14 @@ export function RequestLine({ journey }: { journey: Journey | undefined }) {
   if (!journey)
     return (
       <p className="slide-request flex-row" style={{ visibility: 'hidden' }}>
-        <code>GET</code>
+        <code className="surface">GET</code>
       </p>
     );
   const { client, method, host, path, answer, outcome } = journey;
   return (
     <p className="slide-request flex-row">
       {client || <Globe aria-hidden />}
-      <code className="cut">
+      <code className="cut surface">
         {method} {host}
         {path}
       </code>

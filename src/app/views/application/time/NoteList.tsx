@@ -17,7 +17,7 @@ export function NoteList({ notes, only, onNote }: Props) {
   const listed = [...notes.entries()].filter(([i]) => only?.includes(i + 1) ?? true);
   if (listed.length === 0) return null;
   return (
-    <ol className="over-time-notes prose" aria-label={t('notes')}>
+    <ol className="over-time-notes spaced prose" aria-label={t('notes')}>
       {listed.map(([i, note]) => {
         const { lead, detail, field, source } = noteText(note, i18n.language);
         const code = field && <code>{field}</code>;

@@ -47,7 +47,7 @@ function Outcome({ tone, says }: TimeOutcome) {
 function Progress({ part }: { part: number }) {
   const { t } = useTranslation('overTime');
   return (
-    <label className="over-time-progress">
+    <label className="over-time-progress flex-row">
       {t('replaying')}
       <progress className="progress-bar" value={part} />
     </label>
@@ -116,8 +116,8 @@ function LivePicture({ subject, onActions }: LiveProps) {
       data-subview
       data-slide={isOnSlide || undefined}
     >
-      <header className="over-time-head">
-        <div className="over-time-title">
+      <header className="over-time-head flex-wrap">
+        <div className="over-time-title flex-row">
           <SubjectMenu subject={recording?.subject ?? subject} />
           {recording && <SinceMenu recording={recording} starts={starts} />}
         </div>

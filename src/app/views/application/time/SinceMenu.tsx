@@ -26,7 +26,7 @@ export function SinceMenu({ recording, starts }: SinceMenuProps) {
   const { t } = useTranslation('overTime');
   const since = useTimeSettings((settings) => settings.since);
   const { actions, from, isWatched, isCut } = recording;
-  if (isWatched) return <p className="over-time-since">{t('since.watched')}</p>;
+  if (isWatched) return <p className="over-time-since flex-row">{t('since.watched')}</p>;
   const sinceText = ({ kind, target }: TimeAction): string =>
     t(`since.${kind === 'create' && target === recording.subject ? 'applied' : kind}`, {
       name: parseKey(target || recording.subject).name,
@@ -59,11 +59,11 @@ export function SinceMenu({ recording, starts }: SinceMenuProps) {
     <LazyMenu
       name={text}
       dataId="time/since"
-      className="unstyled over-time-since"
+      className="unstyled over-time-since flex-row"
       entries={entries}
     >
       <span className="cut">{text}</span>
-      <ChevronDown className="over-time-arrow" aria-hidden />
+      <ChevronDown className="over-time-arrow dim" aria-hidden />
     </LazyMenu>
   );
 }

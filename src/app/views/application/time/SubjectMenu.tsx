@@ -49,13 +49,13 @@ export function SubjectMenu({ subject }: { readonly subject: string }) {
     <LazyMenu
       name={name ? `${name}: ${t('choose')}` : t('choose')}
       dataId="time/subject"
-      className="unstyled over-time-subject"
+      className="unstyled over-time-subject flex-row"
       entries={entries}
     >
       {kind === 'Node' && <Server aria-hidden />}
       {namespace && <WorkloadChip {...workloadNamed(namespace, name)} />}
       <b className="cut">{name || t('choose')}</b>
-      <ChevronDown className="over-time-arrow" aria-hidden />
+      <ChevronDown className="over-time-arrow dim" aria-hidden />
     </LazyMenu>
   );
 }

@@ -1,9 +1,9 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TimeRecording } from '../../../../protocol/overTime.ts';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { setTimeSettings, useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
@@ -42,8 +42,7 @@ export function TimeBody(
   const { recording, explanation, onAnnounce } = props;
   const { notes, selected } = explanation;
   const { t } = useTranslation('overTime');
-  const [room, setRoom] = useState<HTMLElement | null>(null);
-  const size = useSize(room);
+  const [size, setRoom, room] = useRoom();
   const isRunning = useTime(({ running }) => running);
   const isOnSlide = useIsPinned();
   const isProjected = useView(({ presenting }) => presenting) || isOnSlide;

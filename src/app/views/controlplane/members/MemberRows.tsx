@@ -29,7 +29,7 @@ export function MemberRows({ facts: runs, isBefore, box, size }: DrawingProps<re
               return (
                 <tr key={row} className={isIdle ? 'idle' : undefined}>
                   <th>{count}</th>
-                  <td aria-hidden>
+                  <td aria-hidden className="nowrap">
                     {Array.from({ length: count }, (_, i) => (
                       <i
                         key={i}

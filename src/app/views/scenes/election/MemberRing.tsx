@@ -5,7 +5,7 @@ import type { MarkName } from '../../../base/kit/marks.ts';
 import { isRunning } from './electionBeats.ts';
 import type { RingLayout } from './ringLayout.ts';
 
-interface Props {
+export interface RingProps {
   readonly members: readonly MemberState[];
   readonly layout: RingLayout;
 }
@@ -32,7 +32,7 @@ export function MemberRingLinks({
   members,
   layout: { places },
   thin,
-}: Props & { readonly thin?: boolean }) {
+}: RingProps & { readonly thin?: boolean }) {
   const pairs = places.flatMap((a, i) =>
     places.slice(0, i).map((b, j) => ({
       d: `M${a.join()}L${b.join()}`,
@@ -53,7 +53,11 @@ export function MemberRingLinks({
 }
 
 /** Draws the members with the marks of their roles. With `quorum`, those without one are red. */
-export function MemberRing({ members, layout, quorum = 0 }: Props & { readonly quorum?: number }) {
+export function MemberRing({
+  members,
+  layout,
+  quorum = 0,
+}: RingProps & { readonly quorum?: number }) {
   const { places, radius } = layout;
   const markOf = (m: MemberState): MarkName => {
     if (!isRunning(m)) return m.condition === 'unstarted' ? 'e-new' : 'c-down';

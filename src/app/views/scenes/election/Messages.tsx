@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import type { Ballot, MemberState, Reply } from '../../../../protocol/failover.ts';
+import type { Ballot, Reply } from '../../../../protocol/failover.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { between, distance } from '../../../base/kit/geometry.ts';
 import { Line, Sign, Text, Travel } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
+import type { RingProps } from './MemberRing.tsx';
 import type { RingLayout } from './ringLayout.ts';
 
 /** Returns the point at a share of the free way from one member to another, moved sideways. */
@@ -109,13 +110,8 @@ export function MessagesOfBallot({ ballot, layout }: Omit<ExchangeProps, 'voter'
   );
 }
 
-interface HeartbeatsProps {
-  readonly members: readonly MemberState[];
-  readonly layout: RingLayout;
-}
-
 /** Draws heartbeats from each leader to the followers that it reaches. */
-export function Heartbeats({ members, layout }: HeartbeatsProps) {
+export function Heartbeats({ members, layout }: RingProps) {
   return members.map(({ machine, lead, reaches }, i) => {
     if (lead === i || members[lead]?.role !== 'leader' || !reaches.includes(lead)) return null;
     const way = wayOf(layout, lead, i);

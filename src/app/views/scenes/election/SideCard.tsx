@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { wrapText } from '../../../base/draw/fitText.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
-import { At, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { At, Note, Panel, Sign, Text } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 
 interface Props {
@@ -26,9 +26,9 @@ export function SideCard({ rect: { x, y, w, h }, title, term, conclusion, childr
         <Text at={[0, inset]} size={22} tone="ink-2" max={w - 130}>
           {title}
         </Text>
-        <Text at={[w - 48, inset]} align="end" size={22} font="sans" tone="ink-3">
+        <Note at={[w - 48, inset]} align="end" size={22} tone="ink-3">
           {t('term', { term })}
-        </Text>
+        </Note>
         {children}
         {conclusion?.mark && <Sign name={conclusion.mark} at={[13, h - inset]} size={26} />}
         {lines.map((line, n) => (

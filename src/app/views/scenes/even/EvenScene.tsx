@@ -8,8 +8,7 @@ import { TOP_OF_THREE } from '../election/ringLayout.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { MemberRing, MemberRingLinks } from '../election/MemberRing.tsx';
 import { ringLayout } from '../election/ringLayout.ts';
-import type { Room } from '../stage/room.ts';
-import { Stage } from '../stage/Stage.tsx';
+import { type Room, Stage } from '../stage/Stage.tsx';
 import { upIn } from './evenBeats.ts';
 
 /** The heights of a row of the table and of its head, and the space of a card's heading. */

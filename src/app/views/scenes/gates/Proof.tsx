@@ -2,10 +2,10 @@ import { User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
-import type { Passage, QuotaUse } from '../../../../protocol/scenes.ts';
+import type { Passage } from '../../../../protocol/scenes.ts';
 import { messageLines } from '../../../base/draw/fitText.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
-import { Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Sign, Text } from '../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import type { GatesBeat } from './gatesBeats.ts';
@@ -44,9 +44,9 @@ function Finding({
       <Text at={[28, 36]} tone={tone}>
         {title}
       </Text>
-      <Text at={[indent, 36]} font="sans" tone="ink-2" max={552 - indent}>
+      <Note at={[indent, 36]} max={552 - indent}>
         {about}
-      </Text>
+      </Note>
       {children ?? <Sign name={isRefusal ? 'error' : 'ready'} at={[56, y]} size={56} />}
       {result && (
         <Text at={[100, y]} size={42} tone={tone === 'api' ? 'ink-1' : tone} max={452}>
@@ -54,9 +54,9 @@ function Finding({
         </Text>
       )}
       {note && (
-        <Text at={[28, 190]} font="sans" tone="ink-2" max={524}>
+        <Note at={[28, 190]} max={524}>
           {note}
-        </Text>
+        </Note>
       )}
       {[...lines.entries()].map(([i, line]) => (
         <Text
@@ -74,15 +74,8 @@ function Finding({
 }
 
 /** A tray as wide as the quota, with what is in use and what the request asks for. */
-function Tray({
-  quota: { resource, milli },
-  facts: { kind, name },
-  fits,
-}: {
-  readonly quota: QuotaUse;
-  readonly facts: Passage;
-  readonly fits: boolean;
-}) {
+function Tray({ facts: { kind, name, quota }, fits }: Pick<Props, 'facts'> & { fits: boolean }) {
+  const { resource, milli } = quota!;
   const isCount = !/cpu|memory|storage/.test(resource) && milli.used <= 3000;
   const total = Math.max(milli.hard, milli.used + milli.asked);
   const unit = Math.min(isCount ? 0.114 : Infinity, 420 / total);
@@ -135,9 +128,9 @@ function Sources({ facts: { added, kind } }: Props) {
           <Text at={[28, 88]} size={30} tone="ok">
             {t('defaults')}
           </Text>
-          <Text at={[200, 88]} font="sans" tone="ink-2" max={352}>
+          <Note at={[200, 88]} max={352}>
             {t('defaults.of', { kind })}
-          </Text>
+          </Note>
         </>
       )}
       {plugins.length > 0 && (
@@ -174,7 +167,7 @@ function Refusal({ facts, beat }: Props) {
         title="ResourceQuota"
         about={t('quota.limit', { ...quota })}
       >
-        <Tray quota={quota!} facts={facts} fits={false} />
+        <Tray facts={facts} fits={false} />
       </Finding>
     );
   }
@@ -253,7 +246,7 @@ export function Proof(props: Props) {
           about={t('quota.limit', { ...quota })}
           note={t('quota.fits', { ...quota })}
         >
-          <Tray quota={quota} facts={facts} fits />
+          <Tray facts={facts} fits />
         </Finding>
       );
     case 'stored':

@@ -9,6 +9,7 @@ import {
   Box,
   Disc,
   Line,
+  Note,
   Plate,
   Sign,
   Text,
@@ -101,9 +102,9 @@ function Action({ facts, beat, width }: Props) {
         <Text at={[x, y - 36]} align="middle" size={30} tone={tone}>
           {t(`does.${step}`)}
         </Text>
-        <Text at={[x, y + 34]} align="middle" size={20} font="sans" tone="ink-3" max={max}>
+        <Note at={[x, y + 34]} align="middle" size={20} tone="ink-3" max={max}>
           {t('via')}
-        </Text>
+        </Note>
       </>
     );
   }

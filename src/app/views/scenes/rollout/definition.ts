@@ -1,4 +1,4 @@
-import { COUNTS } from '../../application/rollout/counts.ts';
+import { totalOf } from '../../application/rollout/counts.ts';
 import { rolloutBeat } from '../../application/rollout/rolloutBeat.ts';
 import { untilColumn } from '../../application/rollout/untilColumn.ts';
 import { readRollout, type RolloutFacts } from './readRollout.ts';
@@ -28,9 +28,7 @@ export const entry = defineScene<RolloutFacts>({
     seconds,
     state: endedAt > 0 ? 'done' : stuck ? 'stuck' : 'running',
     fewestReady: Math.min(...columns.map(({ old, updated }) => old + updated)),
-    mostPods: Math.max(
-      ...columns.map((column) => COUNTS.reduce((sum, count) => sum + column[count], 0)),
-    ),
+    mostPods: Math.max(...columns.map(totalOf)),
   }),
   drawing: async () => (await import('./RunRollout.tsx')).RunRollout,
 });

@@ -1,4 +1,3 @@
-import type { CSSProperties } from 'react';
 import type { Point, Rect } from '../../../base/kit/geometry.ts';
 
 /** The number of nodes that get a card where there is no room for all. */
@@ -33,9 +32,4 @@ export interface Board {
   readonly junction: Point;
   /** SVG path from the scheduler to the junction. */
   readonly way: string;
-}
-
-/** Returns custom properties as a style. */
-export function variables(values: Readonly<Record<string, string | number>>): CSSProperties {
-  return Object.fromEntries(Object.entries(values).map(([name, v]) => [`--${name}`, v]));
 }

@@ -2,7 +2,6 @@ import { Check, Database, LockOpen, Tag, X } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
-import { variables } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import { decidingLabel, LabelPair, lackedLabel } from './LabelPair.tsx';
 import { drawnPod } from './podName.ts';
@@ -24,17 +23,14 @@ function Victims({ node: { victims } }: NodeProps) {
     <>
       <b className="sched-heading">{t('victims', { count: victims.length })}</b>
       {listed.map((pod, i) => (
-        <PodCard
-          key={pod.key}
-          pod={drawnPod(pod)}
-          className="sched-victim"
-          style={variables({ i })}
-        >
+        <PodCard key={pod.key} pod={drawnPod(pod)} className="sched-victim" style={{ '--i': i }}>
           <X />
         </PodCard>
       ))}
       {listed.length < victims.length && (
-        <p className="sched-line">{t('more', { count: victims.length - listed.length })}</p>
+        <p className="sched-line flex-row">
+          {t('more', { count: victims.length - listed.length })}
+        </p>
       )}
     </>
   );
@@ -52,7 +48,7 @@ function Passed(p: NodeProps) {
         <Token icon={Tag} text={withoutDomain(label)} />
       )}
       {(['cpu', 'memory', 'taint'] as const).map((check) => (
-        <p key={check} className="sched-line">
+        <p key={check} className="sched-line flex-row">
           <Check className="ok" />
           {t(check === 'taint' && taint ? 'passed.tolerated' : `passed.${check}`)}
         </p>
@@ -71,7 +67,7 @@ export function NodeFacts(p: NodeProps & { stamped: boolean }) {
   const claims = disks.filter((disk) => disk.node === node.name).map(({ claim }) => claim);
   const preempts = step === 'preempt' && node.victims.length > 0;
   return (
-    <div key={String(preempts)} className="sched-facts" aria-hidden="true">
+    <div key={String(preempts)} className="sched-facts flex-column" aria-hidden="true">
       {preempts && <Victims {...p} />}
       {!preempts && node.refusal && p.stamped && <Stamp refusal={node.refusal} />}
       {!preempts && node.refusal && <LabelPair {...p} />}
@@ -83,9 +79,9 @@ export function NodeFacts(p: NodeProps & { stamped: boolean }) {
         />
       )}
       {node.verdict === 'fits' && <Passed {...p} />}
-      {node.verdict === 'unseen' && <p className="sched-line">{t('verdict.unseen')}</p>}
+      {node.verdict === 'unseen' && <p className="sched-line flex-row">{t('verdict.unseen')}</p>}
       {claims.length > 0 && (
-        <p className="sched-disk">
+        <p className="sched-disk flex-row">
           <Database />
           {t('disk.here', { claim: claims.join(', ') })}
         </p>
@@ -122,14 +118,14 @@ export function Candidate({ style, children, ...p }: Props) {
     <NodeCard
       node={{ name: node.name }}
       aside={node.verdict === 'fits' && result}
-      className="sched-node"
+      className="sched-node flex-column"
       style={style}
       title={node.name}
       data-node={node.name}
       data-verdict={step === 'preempt' && node.victims.length > 0 ? 'preempts' : node.verdict}
       data-won={(isDecided && node === pictureAt(p).winner) || undefined}
     >
-      <div key={String(step === 'second')} className="sched-body">
+      <div key={String(step === 'second')} className="sched-body flex-column">
         <Requested {...p} />
         {score && <LabelPair {...p} />}
         {score ? <ScoreRows {...p} score={score} /> : <NodeFacts {...p} stamped />}

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { BEST } from './Board.ts';
 import type { NodeResult, Picture } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
@@ -45,20 +45,14 @@ export function FactsTable({ picture }: { picture: Picture }) {
     [...rows.map((row) => `${t(`topic.${row.topic}`)} ${row.points}`), `${t('same')} ${same}`].join(
       ', ',
     );
+  const rows = rowsOf(picture).map(({ 0: node, length: count }) => {
+    const score = count === 1 ? node!.score : undefined;
+    const name = count > 1 ? t('nodes', { count }) : node!.name;
+    return [name, verdictOf(node!), score?.total, score && partsOf(score)];
+  });
   return (
     <div className="sr">
-      <Table columns={COLUMNS.map((column) => t(`column.${column}`))}>
-        {rowsOf(picture).map(([node, ...others]) => (
-          <tr key={node!.name}>
-            <th scope="row">
-              {others.length > 0 ? t('nodes', { count: others.length + 1 }) : node!.name}
-            </th>
-            <td>{verdictOf(node!)}</td>
-            <td>{others.length === 0 && node!.score?.total}</td>
-            <td>{others.length === 0 && node!.score && partsOf(node!.score)}</td>
-          </tr>
-        ))}
-      </Table>
+      <RowTable columns={COLUMNS.map((column) => t(`column.${column}`))} rows={rows} />
     </div>
   );
 }

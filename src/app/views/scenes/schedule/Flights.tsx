@@ -5,7 +5,6 @@ import type { Point, Rect } from '../../../base/kit/geometry.ts';
 import { PendingPod } from './PendingPod.tsx';
 import { drawnPod } from './podName.ts';
 import type { Board, Card } from './Board.ts';
-import { variables } from './Board.ts';
 import type { ShowProps } from './Show.ts';
 
 /** The distance between two chips that have landed, em. */
@@ -25,12 +24,12 @@ interface FlightProps {
 /** Moves a Pod along the API line and through the kubelet. */
 function Flight({ from, card: { kubelet }, to, delay, children }: FlightProps) {
   const offset = ([x, y]: Point): string => `${x - to[0]}px ${y - to[1]}px`;
-  const route = variables({
-    start: offset(from),
-    turn: offset([kubelet[0], from[1]]),
-    port: offset(kubelet),
-    delay: `${delay ?? 0}ms`,
-  });
+  const route = {
+    '--start': offset(from),
+    '--turn': offset([kubelet[0], from[1]]),
+    '--port': offset(kubelet),
+    '--delay': `${delay ?? 0}ms`,
+  };
   return (
     <span
       className={delay === undefined ? 'sched-flight landed' : 'sched-flight'}

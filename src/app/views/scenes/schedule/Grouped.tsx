@@ -7,7 +7,7 @@ import { PendingPod } from './PendingPod.tsx';
 import { drawnPod } from './podName.ts';
 import { Card } from '../../../base/kit/Card.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { BEST, variables } from './Board.ts';
+import { BEST } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import { arrivals } from './Flights.tsx';
 import { Candidate, NodeFacts } from './Candidate.tsx';
@@ -32,7 +32,7 @@ function GroupHead({ nodes }: { nodes: readonly NodeResult[] }) {
   const { t } = useTranslation('schedule');
   const { refusal, verdict } = nodes[0]!;
   return (
-    <header aria-hidden="true">
+    <header className="flex-row" aria-hidden="true">
       {refusal ? (
         <Stamp refusal={refusal} isGroup />
       ) : (
@@ -73,10 +73,10 @@ function Group({
   const Box = open ? Card : 'div';
   return (
     <Box
-      className="sched-group"
+      className="sched-group flex-row"
       data-verdict={node.verdict}
       data-count={nodes.length}
-      style={variables({ order })}
+      style={{ '--order': order }}
     >
       <GroupHead nodes={nodes} />
       <Tiles nodes={nodes} open={open} />
@@ -111,9 +111,9 @@ function Targets(p: ShowProps) {
         const own = all.filter((a) => a.node === name);
         return (
           <NodeCard key={name} node={{ name }} data-node={name} data-count={own.length}>
-            <div className="sched-water">
+            <div className="sched-water flex-column">
               {own.slice(0, CHIPS_MAX).map((a) => (
-                <span key={a.pod.key} style={variables({ part: all.indexOf(a) / all.length })}>
+                <span key={a.pod.key} style={{ '--part': all.indexOf(a) / all.length }}>
                   {all.length <= BEST ? (
                     <PendingPod pod={a.pod} />
                   ) : (
@@ -169,7 +169,7 @@ export function Grouped({
         isOpen(group) === open && <Group key={group.key} {...{ ...p, group, open, order }} />,
     );
   return (
-    <div className="sched-grouped nowheel nopan">
+    <div className="sched-grouped flex-column overlay nowheel nopan">
       <div className="sched-groups">
         {head}
         {list(false)}
@@ -188,7 +188,7 @@ export function Grouped({
                 {...p}
                 node={node}
                 measures={{ em, widthOf, compared }}
-                style={{ flexBasis: CARD_EM.most * em, ...variables({ order }) }}
+                style={{ flexBasis: CARD_EM.most * em, '--order': order }}
               >
                 {p.step === 'bind' && node === winner && (
                   <span className="sched-drop" aria-hidden="true">

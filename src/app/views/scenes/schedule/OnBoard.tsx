@@ -1,6 +1,7 @@
 import { rectStyle } from '../../../base/kit/geometry.ts';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import type { Board, Card } from './Board.ts';
-import { TRAY_EM, variables } from './Board.ts';
+import { TRAY_EM } from './Board.ts';
 import { Candidate } from './Candidate.tsx';
 import { Flights } from './Flights.tsx';
 import type { Measures } from './Requested.tsx';
@@ -26,7 +27,7 @@ function NodeOnBoard({
   ...p
 }: NodeProps & { card: Card; order: number; measures: Measures }) {
   const { name, refusal } = p.node;
-  const style = { ...rectStyle(card.box), ...variables({ order }) };
+  const style = { ...rectStyle(card.box), '--order': order };
   if (needsBody(p.node, p.show))
     return <Candidate {...p} style={{ ...style, clipPath: aroundPorts(card) }} />;
   return (
@@ -55,7 +56,7 @@ export function OnBoard({ board, ...p }: ShowProps & { board: Board }) {
   const widthOf = (name: string): number => cards.get(name)?.body.w ?? width;
   const narrowest = Math.min(width, ...ranked.map(({ name }) => widthOf(name)));
   return (
-    <div style={variables({ narrowest: `${narrowest}px` })}>
+    <div style={pxProperties({ narrowest })}>
       {p.step !== 'rest' &&
         nodes.map((node, order) => {
           const card = cards.get(node.name);

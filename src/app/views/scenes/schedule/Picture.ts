@@ -1,6 +1,7 @@
 import type { Finding } from '../../../../engine/scheduler/why/Finding.ts';
 import type { DecisionView, NodeAtDecision, ShownPod } from '../../../../protocol/scheduling.ts';
 import { rankingOf } from '../../../../protocol/scheduling.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import type { Score } from './scores.ts';
 import { scoresOf } from './scores.ts';
 
@@ -66,14 +67,10 @@ export interface NodeGroup {
 
 /** Groups nodes by reason: refusals with the largest group first, then the other verdicts. */
 export function groupsOf({ nodes }: Pick<Picture, 'nodes'>): readonly NodeGroup[] {
-  const groups = new Map<string, NodeResult[]>();
-  for (const node of nodes) {
-    const { status, finding } = node.refusal ?? {};
-    const key = [node.verdict, status?.reasons, finding?.kind, finding?.subject].join(' ');
-    const group = groups.get(key);
-    if (group) group.push(node);
-    else groups.set(key, [node]);
-  }
+  const groups = groupedBy(nodes, ({ verdict, refusal }) => {
+    const { status, finding } = refusal ?? {};
+    return [verdict, status?.reasons, finding?.kind, finding?.subject].join(' ');
+  });
   const rank = ([n]: readonly NodeResult[]) => ['refused', 'fits', 'unseen'].indexOf(n!.verdict);
   const gap = (n: NodeResult): number =>
     n.victims.length > 0 ? -1 : shortfall(n.refusal?.finding);

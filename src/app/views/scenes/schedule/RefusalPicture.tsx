@@ -26,7 +26,7 @@ const VOLUME_REASONS = [
 /** The matching Pods of a domain as squares, with the new one beyond the limit. */
 function Squares({ amounts: { taken, asks } }: { amounts: Amounts }) {
   return (
-    <span className="sched-squares">
+    <span className="sched-squares flex-row">
       {taken > SQUARES_MAX && <b>{taken} ×</b>}
       {Array.from({ length: taken > SQUARES_MAX ? 1 : taken }, (_, i) => (
         <i key={i} />
@@ -62,16 +62,15 @@ function drawingOf(refusal: Refusal, pod: ShownPod): ReactNode {
       );
     case 'spread':
       return amounts && <Squares amounts={amounts} />;
-    case 'port':
-      return <Token icon={Plug} text={subject} />;
+
     case 'volume':
       // A disk in this card would look as if the node had it.
       if (sentenceOf(refusal) === 'lacks.volume.elsewhere') return null;
       return <Token icon={HardDrive} text={subject} missing />;
+    case 'port':
     case 'pinned':
-      return <Token icon={Pin} text={subject} />;
     case 'gate':
-      return <Token icon={Lock} text={subject} />;
+      return <Token icon={{ port: Plug, pinned: Pin, gate: Lock }[kind]} text={subject} />;
     default:
       return null;
   }
@@ -114,7 +113,7 @@ export function RefusalPicture({ refusal, pod, remoteDisk }: Props) {
       {drawing && <div className="sched-drawing">{drawing}</div>}
       {kind === 'resources' && amounts && <RoomTray resource={subject} amounts={amounts} />}
       {key && (
-        <p className="sched-line">
+        <p className="sched-line flex-row">
           {key === 'lacks.volume.elsewhere' && remoteDisk
             ? t('disk.remote', { ...remoteDisk })
             : t(key, { actual: actual && withoutDomain(actual), most: amounts?.has })}
@@ -125,7 +124,7 @@ export function RefusalPicture({ refusal, pod, remoteDisk }: Props) {
         <code className="sched-reason">+ {reasons.slice(1).join(', ')}</code>
       )}
       {holder && (
-        <p className="sched-line extra">
+        <p className="sched-line flex-row extra">
           {t('takenBy')} <PodCard pod={drawnPod(holder)} />
           {others
             .filter((p) => p.owner === '' || p.owner !== holder.owner)

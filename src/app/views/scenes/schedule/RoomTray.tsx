@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Amounts } from '../../../../engine/scheduler/why/Finding.ts';
 import { amountText, resourceName } from './amountText.ts';
-import { variables } from './Board.ts';
 
 /** The share of the width that a tray has when a request sticks out. A larger excess has a break mark. */
 const TRAY_SHARE = { most: 0.75, least: 0.35 };
@@ -48,13 +47,13 @@ export function RoomTray({ resource, amounts }: Props) {
           )}
           <b
             className={inside ? 'inside' : undefined}
-            style={variables({ from: percent(taken), to: percent(taken + asks) })}
+            style={{ '--from': percent(taken), '--to': percent(taken + asks) }}
           >
             {asks > 0 ? t('asks', { amount: text(asks) }) : t('asksNothing')}
           </b>
         </div>
       </div>
-      <p className="sched-line">
+      <p className="sched-line flex-row">
         {short <= 0 && <Check className="ok" />}
         <span>{t(has > 0 ? computedKey(`schedule:free${sort}`) : 'free.none', free)}</span>
         {short > 0 && <b className="short">{t('short', { amount: text(short) })}</b>}

@@ -4,18 +4,18 @@ import { useTranslation } from 'react-i18next';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useLitLines } from '../../../panels/editor/useLitLines.ts';
 import { usePodLines } from '../../inspector/why/usePodLines.ts';
-import { TRAY_EM, variables } from './Board.ts';
+import { TRAY_EM } from './Board.ts';
 import { FactsTable } from './FactsTable.tsx';
 import { litFields } from './litFields.ts';
 import { podName } from './podName.ts';
 import type { ShowProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
 
-const TRAY_SIZES = variables({
-  'tray-width': `${TRAY_EM.width}em`,
-  'tray-padding': `${TRAY_EM.padding}em`,
-  'slot-width': `${TRAY_EM.slot}em`,
-});
+const TRAY_SIZES = {
+  '--tray-width': `${TRAY_EM.width}em`,
+  '--tray-padding': `${TRAY_EM.padding}em`,
+  '--slot-width': `${TRAY_EM.slot}em`,
+};
 
 /** Lights the lines of the shown manifest that a step is about. */
 function LitFields({ show, step }: ShowProps) {

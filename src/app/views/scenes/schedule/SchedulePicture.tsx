@@ -1,13 +1,14 @@
-import { use, useState } from 'react';
+import { use } from 'react';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
 import type { SceneProps } from '../../../base/picture/SceneFacts.ts';
 import { Grouped } from './Grouped.tsx';
 import { SceneGroup } from './SceneGroup.tsx';
 import { scoresHeight } from './ScoreRows.tsx';
 import { needsBody, type Show } from './Show.ts';
 import { Subject } from './Tray.tsx';
+import '../../../base/draw/shapes.css';
 import './schedule.css';
 import './pictures.css';
 import './grouped.css';
@@ -61,8 +62,7 @@ function cardLayouts(shows: readonly Show[], leastText: number) {
 
 /** The nodes with their verdicts and scores. A run leaves out the Pod, because its manifest is in view. */
 export function SchedulePicture({ facts: show, beat, run }: SceneProps<Show>) {
-  const [element, setElement] = useState<HTMLElement | null>(null);
-  const measured = useSize(element);
+  const [measured, setElement] = useRoom();
   const { box = measured, other = show } = run ?? {};
   const { leastText } = use(PicturePlace);
   const layouts = run ? cardLayouts([show, other], leastText) : wholeLayouts(show, box);
@@ -74,7 +74,7 @@ export function SchedulePicture({ facts: show, beat, run }: SceneProps<Show>) {
   const form = run ? `node-cards ${layout.height === 0 ? 'low' : ''}` : 'large';
   const p = { show, step: show.steps[beat]! };
   return (
-    <div className={run ? 'run-scene-stage' : 'sched-large'} ref={setElement}>
+    <div className={run ? 'run-scene-stage flex-column' : 'sched-large overlay'} ref={setElement}>
       {box.width > 0 && (
         <SceneGroup {...p} className={form} style={{ fontSize: em }}>
           <Grouped

@@ -1,6 +1,5 @@
 import { Dice3 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { variables } from './Board.ts';
 import { Causes, causesOf } from './Causes.tsx';
 import { decidingLabel } from './LabelPair.tsx';
 import type { Picture } from './Picture.ts';
@@ -30,10 +29,10 @@ function Row({ row, rival }: { row: ScoreRow; rival: string | undefined }) {
   const { plugin, topic, weight, points } = row;
   const lead = rival === undefined ? 0 : row.lead;
   const [words, against] = [t(`topic.${topic}`), t('against', { node: rival })];
-  const shares = { score: `${points / weight}%`, lead: `${Math.max(0, lead) / weight}%` };
+  const shares = { '--score': `${points / weight}%`, '--lead': `${Math.max(0, lead) / weight}%` };
   return (
     <div className="sched-row" data-plugin={plugin}>
-      <p style={variables(shares)} title={`${words}: ${plugin}, ${points / weight} × ${weight}`}>
+      <p style={shares} title={`${words}: ${plugin}, ${points / weight} × ${weight}`}>
         <b>{points}</b>
         <span className="cut">
           {words}{' '}
@@ -59,8 +58,8 @@ export function ScoreRows({ score: { rows, same, reason }, ...p }: NodeProps & {
     ? t(`wins.${reason ? winningReason(reason) : 'tie'}`)
     : t(`loses.${reason?.topic ?? 'tie'}`);
   return (
-    <div className="sched-scores" aria-hidden="true">
-      <div className="sched-water">
+    <div className="sched-scores flex-column" aria-hidden="true">
+      <div className="sched-water flex-column">
         {hasCauses(picture) && <Causes node={p.node} />}
         <p className="sched-why">
           {won && !reason && <Dice3 />}

@@ -61,7 +61,7 @@ export function Subject(p: ShowProps) {
   ];
   const amount = amounts.filter(Boolean).join(', ');
   return STAGES[STAGE_OF[p.step]] === 'bind' ? (
-    <div className="sched-subject" aria-hidden="true">
+    <div className="sched-subject flex-row" aria-hidden="true">
       <Card>{t('scheduler')}</Card>
       <ArrowRight />
       <Card>kube-apiserver</Card>
@@ -69,7 +69,7 @@ export function Subject(p: ShowProps) {
       <Card>kubelet</Card>
     </div>
   ) : (
-    <div className="sched-subject">
+    <div className="sched-subject flex-row">
       <Slot {...p} />
       {amount ? t('asks', { amount }) : t('asksNothing')}
     </div>

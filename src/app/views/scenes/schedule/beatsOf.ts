@@ -92,36 +92,28 @@ function pendingSentence({ first, waiting: count, fixes: [fix] }: Show): Sentenc
   return ['pending.short', { ...params, node: fix.node }];
 }
 
-function sentenceOf(show: Show, step: Step): Sentence {
-  const { first, second = first } = show;
-  switch (step) {
-    case 'filter':
-      return filterSentence(first);
-    case 'score':
-      return ['score', { count: first.ranked.length }];
-    case 'choose':
-      return chooseSentence(first);
-    case 'bind':
-      return bindSentence(first);
-    case 'second':
-      return secondSentence(first, second);
-    case 'rest':
-      return restSentence(show);
-    case 'pending':
-      return pendingSentence(show);
-    case 'preempt': {
-      const { name, victims } = first.nodes.find((n) => n.victims.length > 0)!;
-      return ['preempt', { node: name, count: victims.length }];
-    }
-  }
+function preemptSentence({ nodes }: Picture): Sentence {
+  const { name, victims } = nodes.find((n) => n.victims.length > 0)!;
+  return ['preempt', { node: name, count: victims.length }];
 }
+
+const SENTENCES: Readonly<Record<Step, (show: Show) => Sentence>> = {
+  filter: ({ first }) => filterSentence(first),
+  score: ({ first }) => ['score', { count: first.ranked.length }],
+  choose: ({ first }) => chooseSentence(first),
+  bind: ({ first }) => bindSentence(first),
+  second: ({ first, second = first }) => secondSentence(first, second),
+  rest: restSentence,
+  pending: pendingSentence,
+  preempt: ({ first }) => preemptSentence(first),
+};
 
 /** Returns the name, caption and duration of each step. */
 export function beatsOf(show: Show): readonly Beat[] {
   const { pod, winner } = show.first;
   const common = { pod: shownName(pod, NAME_MAX), node: winner?.name ?? '' };
   return show.steps.map((step) => {
-    const [key, params] = sentenceOf(show, step);
+    const [key, params] = SENTENCES[step](show);
     return {
       name: `schedule:step.${step}`,
       caption: computedKey(`schedule:say.${key}`),

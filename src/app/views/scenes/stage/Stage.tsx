@@ -1,9 +1,14 @@
 import type { ReactNode } from 'react';
-import type { Room } from './room.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import './stage.css';
+
+/** The space of a picture in its own units. */
+export interface Room extends Size {
+  /** The picture uses its arrangement for narrow boxes. */
+  readonly upright: boolean;
+}
 
 /** The least space that each arrangement needs. */
 const USUAL = {
@@ -31,25 +36,16 @@ export function Stage({ label, facts: [head = [], ...rows], layouts = USUAL, chi
   const layoutsIn = ({ width, height }: Size) =>
     all.slice(width < Math.max(WIDE_FROM, height) ? 1 : 0);
   return (
-    <fieldset className="scene-stage" aria-label={label}>
+    <fieldset className="scene-stage overlay" aria-label={label}>
       <PictureFrame layouts={layoutsIn}>
         {({ room, layout: { upright } }) => (
-          <div className="stage-picture" aria-hidden="true">
+          <div className="stage-picture overlay" aria-hidden="true">
             {children({ ...room, upright })}
           </div>
         )}
       </PictureFrame>
       <div className="sr">
-        <Table data-id="scene/facts" columns={head}>
-          {rows.map(([name, ...cells]) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              {cells.map((cell, i) => (
-                <td key={head[i + 1]}>{cell}</td>
-              ))}
-            </tr>
-          ))}
-        </Table>
+        <RowTable data-id="scene/facts" columns={head} rows={rows} />
       </div>
     </fieldset>
   );

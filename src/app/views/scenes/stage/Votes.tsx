@@ -1,5 +1,5 @@
 import { rectAround } from '../../../base/kit/geometry.ts';
-import { At, Box, Line, Sign, Text } from '../../../base/draw/shapes.tsx';
+import { At, Box, Line, Note, Sign, Text } from '../../../base/draw/shapes.tsx';
 import type { MarkName } from '../../../base/kit/marks.ts';
 
 /** A member's seat in a count. */
@@ -42,17 +42,9 @@ export function Votes({ votes, quorum, pitch, tone }: Props) {
           />
           {mark && <Sign name={mark} at={[0, 0]} size={size * 0.6} />}
           {word && (
-            <Text
-              at={[0, 0]}
-              align="middle"
-              size={22}
-              font="sans"
-              tone="ink-3"
-              max={size - 6}
-              whole
-            >
+            <Note at={[0, 0]} align="middle" size={22} tone="ink-3" max={size - 6} whole>
               {word}
-            </Text>
+            </Note>
           )}
           {name && (
             <Text

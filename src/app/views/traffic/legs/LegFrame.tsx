@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import { use, useState } from 'react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
 import { LeastType } from '../../../base/draw/shapes.tsx';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import { useFollowingScroll } from '../useFollowingScroll.ts';
 import { UPRIGHT_BELOW } from './measures.ts';
@@ -22,11 +22,8 @@ interface Content {
   readonly size: Size;
   /** The place of the beat, which stays in sight where the picture scrolls. Without one, it stays where it is. */
   readonly focusY: number | undefined;
-  readonly shapes: ReactNode;
-  /** Is drawn in an SVG of its own, so that the rest is not painted again while it moves. */
-  readonly moving: ReactNode;
-  /** Covers what moves. */
-  readonly above?: ReactNode;
+  /** From the bottom to the top. What moves has a layer of its own, so that the rest is not repainted. */
+  readonly layers: readonly ReactNode[];
   readonly controls: ReactNode;
 }
 
@@ -41,10 +38,9 @@ interface Props {
 export function LegFrame({ leg, beats, beat, draw }: Props) {
   const { t } = useTranslation('legs');
   const { leastText, scrolls } = use(PicturePlace);
-  const [figure, setFigure] = useState<HTMLElement | null>(null);
-  const room = useSize(figure);
+  const [room, setFigure, figure] = useRoom();
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
-  const { size, focusY, shapes, moving, above, controls } = draw(isUpright);
+  const { size, focusY, layers, controls } = draw(isUpright);
   // On a phone, the controls need room for fingers.
   const isFullWidth = useMedia(NARROW) && scrolls && isUpright;
   const { scale, overflows } = useFit(
@@ -58,7 +54,7 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
   return (
     <figure
       ref={setFigure}
-      className={`path-picture leg-picture ${isUpright ? 'upright' : ''} ${overflows ? 'scrolls shades-more' : ''}`}
+      className={`path-picture overlay centring leg-picture ${isUpright ? 'upright' : ''} ${overflows ? 'scrolls shades-more' : ''}`}
       aria-label={t(`picture.${leg}`)}
       data-id={`leg-picture/${leg}`}
     >
@@ -69,17 +65,11 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
         <LeastType value={Math.min(leastText / scale + 0.05, LEAST_TYPE_MAX)}>
           {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
           <div role="img" aria-label={captions[beat]}>
-            <svg viewBox={viewBox} aria-hidden="true">
-              {shapes}
-            </svg>
-            <svg viewBox={viewBox} aria-hidden="true">
-              {moving}
-            </svg>
-            {above && (
-              <svg viewBox={viewBox} aria-hidden="true">
-                {above}
+            {layers.map((layer, i) => (
+              <svg key={i} viewBox={viewBox} aria-hidden="true">
+                {layer}
               </svg>
-            )}
+            ))}
           </div>
           {controls}
         </LeastType>

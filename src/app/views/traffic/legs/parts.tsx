@@ -1,8 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Line } from '../../../base/draw/shapes.tsx';
 import type { Point, Rect, Size } from '../../../base/kit/geometry.ts';
-import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
-import { Over } from '../path/Over.tsx';
+import { SpotMenu } from '../path/Over.tsx';
 import type { LegProps } from './LegProps.ts';
 
 /** A stretch of the packet's way. A new one grows when its beat opens. */
@@ -40,11 +39,5 @@ export function MenuSpot({ id, request, controls, box, within }: MenuProps) {
     id === 'client'
       ? t('path:menu.client', { name: request.client.name || t('path:browser') })
       : t('menu.address', { name: request.address });
-  return (
-    <Over {...{ box, within }}>
-      <LazyMenu {...{ name, entries }} dataId={`path/${id}`} className="path-spot">
-        {null}
-      </LazyMenu>
-    </Over>
-  );
+  return <SpotMenu {...{ id, box, within, entries }} label={name} />;
 }

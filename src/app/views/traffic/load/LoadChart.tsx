@@ -1,13 +1,12 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
 import type { LoadPeriod } from '../../../../protocol/load.ts';
 import { Line, Text } from '../../../base/draw/shapes.tsx';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { ModeMark } from '../../../base/kit/ModeMark.tsx';
-import { useSize } from '../../../base/kit/useSize.ts';
 import type { Plot } from './plot.ts';
 import { curveOf, failureMarks, plotOf } from './plot.ts';
 import { modeOf, partsOf } from './readings.ts';
@@ -157,8 +156,7 @@ interface Props {
 /** Plots the median as an area and p99 as a line, with each change of mode and the failures. */
 export function LoadChart({ periods, services, runs, compared }: Props) {
   const { t } = useTranslation('load');
-  const [box, setBox] = useState<HTMLElement | null>(null);
-  const size = useSize(box);
+  const [size, setBox] = useRoom();
   const shown = periods.filter((p) => p.points.length > 0);
   const plot = plotOf(shown, size, compared);
   return (

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import type { LoadCourse } from '../../../../protocol/load.ts';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import { useRevealed } from '../useRevealed.ts';
@@ -16,22 +16,12 @@ const time = (us: number | undefined): string => (us ? duration(us) : '–');
 function LoadTable({ periods }: Pick<LoadCourse, 'periods'>) {
   const { t } = useTranslation('load');
   const last = lastByMode(periods);
-  return (
-    <Table
-      caption={t('name')}
-      columns={[t('column.mode'), 'p50', 'p99', t('failed'), t('column.sync')]}
-    >
-      {PROXY_MODES.flatMap((mode) => last[mode] ?? []).map((period) => (
-        <tr key={period.mode}>
-          <th scope="row">{period.mode}</th>
-          <td>{time(period.times?.p50)}</td>
-          <td>{time(period.times?.p99)}</td>
-          <td>{failedPercent(period)}%</td>
-          <td>{time(period.syncUs)}</td>
-        </tr>
-      ))}
-    </Table>
-  );
+  const rows = PROXY_MODES.flatMap((mode) => last[mode] ?? []).map((period) => {
+    const { mode, times, syncUs } = period;
+    return [mode, time(times?.p50), time(times?.p99), `${failedPercent(period)}%`, time(syncUs)];
+  });
+  const columns = [t('column.mode'), 'p50', 'p99', t('failed'), t('column.sync')];
+  return <RowTable caption={t('name')} columns={columns} rows={rows} />;
 }
 
 interface Props {

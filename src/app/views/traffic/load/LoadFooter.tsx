@@ -1,11 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import type { LoadCourse, LoadPeriod } from '../../../../protocol/load.ts';
 import type { Target } from '../../../../protocol/parties.ts';
+import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { useSampleTick } from '../../../base/stores/useSampleTick.ts';
 import { LoadStatus } from '../../../panels/load/LoadResults.tsx';
 import { OpenConnections } from './BreakMenu.tsx';
-import { RulesInForce } from './RulesInForce.tsx';
+import { programmed, PROGRAMMING } from './programmed.ts';
 import './loadTab.css';
 
 /** Number of Pods whose share is listed. */
@@ -27,6 +30,20 @@ function Shares({ period: { answered, calls } }: { period: LoadPeriod }) {
         {more > 0 && <li>{t('andMore', { n: formatNumber(more) })}</li>}
       </ul>
     </>
+  );
+}
+
+/** How long it took from the newest Pod's readiness until the rules of every node led to it. */
+function RulesInForce() {
+  const { t } = useTranslation('load');
+  const { value } = useAsked(PROGRAMMING, useSampleTick());
+  const newest = programmed(value ?? []);
+  if (!newest) return null;
+  const { node, us } = newest.nodes.reduce((a, b) => (b.us > a.us ? b : a));
+  return (
+    <p className="load-in-force" title={t('inForceOf', { pod: newest.pod, node })}>
+      {t('inForce')} <b>{duration(us)}</b>
+    </p>
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Target } from '../../../../protocol/parties.ts';
+import { denyIngress } from '../view/manifests.ts';
 
 function pod(name: string, labels: object, container: object): object {
   return {
@@ -32,11 +33,6 @@ export function brokenEndpoint(
   if (scene === 'crashes') {
     return [pod(name, labels, { ...deaf, command: ['sh', '-c', 'sleep 5; exit 1'] })];
   }
-  const policy = {
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata: { name },
-    spec: { podSelector: { matchLabels: { scene: name } }, policyTypes: ['Ingress'] },
-  };
-  return [policy, pod(name, labels, { image: 'nginx:1.27' })];
+
+  return [denyIngress(name, { scene: name }), pod(name, labels, { image: 'nginx:1.27' })];
 }

@@ -3,11 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Rect } from '../../../base/kit/geometry.ts';
 import { rectAround } from '../../../base/kit/geometry.ts';
-import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import type { Drawing } from './drawing.ts';
 import { isStack } from './layout.ts';
 import { memoByValue } from './memoByValue.ts';
-import { Over } from './Over.tsx';
+import { Over, Spot, SpotMenu } from './Over.tsx';
 import type { PathProps } from './PathProps.ts';
 import { cardBox, plateBox, policyBox } from './places.ts';
 import { ruleSpots } from './ruleSpots.ts';
@@ -43,30 +42,6 @@ function TermSpot({ id, box }: { id: string; box: Rect }) {
   );
 }
 
-interface SpotProps {
-  readonly id: string;
-  readonly box: Rect;
-  readonly label: string;
-  readonly isOpen?: boolean;
-  readonly onClick: () => void;
-}
-
-function Spot({ id, box, label, isOpen, onClick }: SpotProps) {
-  return (
-    <Over box={box}>
-      <button
-        type="button"
-        className="path-spot"
-        aria-label={label}
-        aria-expanded={isOpen}
-        title={label}
-        data-id={`path/${id}`}
-        onClick={onClick}
-      />
-    </Over>
-  );
-}
-
 function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   const { t } = useTranslation('path');
   const { client, service, scheduler } = d.setting;
@@ -81,19 +56,8 @@ function Menus({ d, menus }: { d: Drawing; menus: PathProps['menus'] }) {
   ] as const;
   return all.map(({ id, box, name }) => {
     const entries = menus?.[id];
-    if (!box || !entries) return null;
-    return (
-      <Over key={id} box={box}>
-        <LazyMenu
-          name={t(`menu.${id}`, { name })}
-          dataId={`path/${id}`}
-          className="path-spot"
-          entries={entries}
-        >
-          {null}
-        </LazyMenu>
-      </Over>
-    );
+    const label = t(`menu.${id}`, { name });
+    return box && entries && <SpotMenu key={id} {...{ id, box, label, entries }} />;
   });
 }
 
@@ -112,10 +76,10 @@ function AllControls({ d, menus, onBackend, onRule, openRule }: Props) {
         ruleSpots(d).map(({ kind, name, box, rule }) => (
           <Spot
             key={`${kind} ${rule.text}`}
-            id={kind}
+            data-id={`path/${kind}`}
             box={box}
             label={t(`open.${kind}`, { name })}
-            isOpen={rule.text === openRule?.text}
+            aria-expanded={rule.text === openRule?.text}
             onClick={() => onRule(rule)}
           />
         ))}
@@ -125,7 +89,7 @@ function AllControls({ d, menus, onBackend, onRule, openRule }: Props) {
           return (
             <Spot
               key={card.place}
-              id={`backend/${backend.name}`}
+              data-id={`path/backend/${backend.name}`}
               box={cardBox(d, card)}
               label={t('open.backend', { name: backend.name })}
               onClick={() => onBackend(backend)}

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import type { Drawing } from './drawing.ts';
 import { fixedOrder } from './layout.ts';
 
@@ -13,7 +13,15 @@ export function Facts({ d, captions }: { d: Drawing; captions: readonly string[]
   const { counts } = d.after;
   const rows = fixedOrder(d.setting)
     .map((i) => d.setting.backends[i]!)
-    .filter((b, i) => i < ROWS_MAX || counts[b.address]);
+    .filter((b, i) => i < ROWS_MAX || counts[b.address])
+    .map(({ name, node, address }) => [
+      name,
+      <span key="node" translate="no">
+        {node.name}
+      </span>,
+      address,
+      counts[address] ?? 0,
+    ]);
   return (
     <div className="sr">
       {captions.length > 0 && (
@@ -25,20 +33,12 @@ export function Facts({ d, captions }: { d: Drawing; captions: readonly string[]
           ))}
         </ol>
       )}
-      <Table
+      <RowTable
         aria-label={t('backends')}
         data-id="path/backends"
         columns={COLUMNS.map((key) => t(key))}
-      >
-        {rows.map(({ name, node, address }) => (
-          <tr key={address}>
-            <th scope="row">{name}</th>
-            <td translate="no">{node.name}</td>
-            <td>{address}</td>
-            <td>{counts[address] ?? 0}</td>
-          </tr>
-        ))}
-      </Table>
+        rows={rows}
+      />
     </div>
   );
 }

@@ -1,5 +1,7 @@
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { Rect, Size } from '../../../base/kit/geometry.ts';
+import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
+import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { PLANS } from './plans.ts';
 
 const percent = (part: number, whole: number): string => `${((100 * part) / whole).toFixed(2)}%`;
@@ -7,7 +9,7 @@ const percent = (part: number, whole: number): string => `${((100 * part) / whol
 interface Props {
   readonly box: Rect;
   /** The picture's size in its own units. */
-  readonly within?: Size;
+  readonly within?: Size | undefined;
   readonly children: ReactNode;
 }
 
@@ -23,5 +25,32 @@ export function Over({ box, within: { width, height } = PLANS.large, children }:
     <div className="path-over" style={style}>
       {children}
     </div>
+  );
+}
+
+type SpotProps<Element> = Omit<Props, 'children'> & Element & { readonly label: string };
+
+/** A button over a part of the picture. */
+export function Spot({ box, within, label, ...button }: SpotProps<ComponentProps<'button'>>) {
+  return (
+    <Over {...{ box, within }}>
+      <button type="button" className="path-spot" aria-label={label} title={label} {...button} />
+    </Over>
+  );
+}
+
+/** A menu over a part of the picture. */
+export function SpotMenu({
+  id,
+  label,
+  entries,
+  ...over
+}: SpotProps<{ id: string; entries: () => readonly MenuEntry[] }>) {
+  return (
+    <Over {...over}>
+      <LazyMenu name={label} dataId={`path/${id}`} className="path-spot" entries={entries}>
+        {null}
+      </LazyMenu>
+    </Over>
   );
 }

@@ -1,4 +1,4 @@
-import type { ComponentType, CSSProperties, ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
@@ -113,19 +113,14 @@ export function PathPicture(props: PathProps) {
   return (
     <figure
       ref={setFigure}
-      className={`path-picture ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'} ${overflows ? 'scrolls shades-more' : ''}`}
+      className={`path-picture overlay centring ${dimmed ? 'dimmed' : ''} ${large ? '' : 'compact'} ${overflows ? 'scrolls shades-more' : ''}`}
       aria-label={t('label')}
       data-id="path"
-      style={{ '--mode': colour, '--wash': fill } as CSSProperties}
+      style={{ '--mode': colour, '--wash': fill }}
     >
       <div
         className="path-stage"
-        style={
-          {
-            '--ratio': width / height,
-            width: overflows ? width * scale : undefined,
-          } as CSSProperties
-        }
+        style={{ '--ratio': width / height, width: overflows ? width * scale : undefined }}
       >
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role */}
         <div role="img" aria-label={captions[d.beat] ?? captions.at(-1) ?? resting}>

@@ -16,7 +16,7 @@ export function RunPath({ facts, beat, run }: SceneProps<PathProps>) {
 /** The path to a Service before any request. */
 export function RestingPath({ facts }: { readonly facts: PathProps }) {
   return (
-    <div className="run-scene run-scene-stage" data-resting="">
+    <div className="run-scene run-scene-stage flex-column" data-resting="">
       <RunPath facts={facts} beat={0} />
     </div>
   );

@@ -1,5 +1,4 @@
 import { Send } from 'lucide-react';
-import type { CSSProperties } from 'react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PROXY_MODES, type ProxyMode } from '../../../../engine/api/ProxyMode.ts';
@@ -66,7 +65,7 @@ export function Race({ inView = false, faults, run }: Props) {
       data-id="race"
       data-failing={faults?.service}
     >
-      <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs } as CSSProperties}>
+      <div className="race-board" style={{ ...ROWS, '--own': ownUs / axisUs }}>
         {!run && (
           <div className="race-drive">
             <ServiceSlider onMove={finish} />

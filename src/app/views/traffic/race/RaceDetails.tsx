@@ -12,13 +12,14 @@ import {
   OTHER_NODE_US,
   responseTime,
 } from '../../../../engine/network/latency/responseTime.ts';
+import type { BackEnd } from '../../../../engine/network/latency/responseTime.ts';
+import { Segmented } from '../../../base/kit/choices.tsx';
 import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useRevealed } from '../useRevealed.ts';
-import { BackEndChoice } from './BackEndChoice.tsx';
-import { useBackEnd } from '../../../base/stores/raceStore.ts';
+import { setBackEnd, useBackEnd } from '../../../base/stores/raceStore.ts';
 import { LatencySources } from './sourceTables.tsx';
 import { SyncTimes } from './SyncTimes.tsx';
 import '../figureTable.css';
@@ -60,11 +61,12 @@ function PercentileRow({ mode, services }: { mode: ProxyMode; services: number }
 export function RaceDetails({ services }: { services: number }) {
   const { t } = useTranslation('race');
   const backEnd = useBackEnd();
+  const backEnds = Object.keys(BACK_ENDS) as BackEnd[];
   const percentiles = PERCENTILES.map((p) => `p${p}`);
   return (
     <div ref={useRevealed()} className="traffic-figures">
       <div className="flex-wrap">
-        <BackEndChoice />
+        <Segmented label={t('backEnd')} values={backEnds} value={backEnd} onChoose={setBackEnd} />
         <p>{t('about.backEnd')}</p>
       </div>
       <Table

@@ -1,4 +1,3 @@
-import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
@@ -67,7 +66,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
   return (
     <div
       className={`race-row ${MODE_TRAITS[mode].relays ? 'relays' : ''} ${basis}`}
-      style={{ '--mode': MODE_LOOKS[mode].colour } as CSSProperties}
+      style={{ '--mode': MODE_LOOKS[mode].colour }}
       data-id={`race/${mode}`}
       data-us={fault ? undefined : shownUs}
       data-chosen={isChosen || undefined}
@@ -80,7 +79,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
       <Mechanism mode={mode} compared={compared} />
       <div className="race-track">
         {fault ? (
-          <b className={`race-failure ${fault}`}>
+          <b className={`race-failure flex-row ${fault}`}>
             {t(`fault.${fault}`, { service: faults.service, policy: faults.policy })}
           </b>
         ) : (
@@ -88,7 +87,7 @@ export function RaceRow({ faults, isChosen, ...bar }: Props) {
         )}
       </div>
       {fault && fault !== 'untried' ? (
-        <p className="race-time race-failure">
+        <p className="race-time race-failure flex-row">
           <Mark name="m-lost" size={22} /> {t(fault === 'dropped' ? fault : 'failed')}
         </p>
       ) : (

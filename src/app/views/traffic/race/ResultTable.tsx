@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import type { Faults } from './faults.ts';
 import type { Runner } from './runners.ts';
 
@@ -21,19 +21,12 @@ export function ResultTable({
   };
   return (
     <div className="sr">
-      <Table
+      <RowTable
         aria-label={t('name')}
         data-id="table/race"
         columns={COLUMNS.map((id) => t(`column.${id}`))}
-      >
-        {all.map((runner) => (
-          <tr key={runner.mode}>
-            <th scope="row">{runner.mode}</th>
-            <td>{timeOf(runner)}</td>
-            <td>{t(`basis.${runner.basis}`)}</td>
-          </tr>
-        ))}
-      </Table>
+        rows={all.map((runner) => [runner.mode, timeOf(runner), t(`basis.${runner.basis}`)])}
+      />
     </div>
   );
 }

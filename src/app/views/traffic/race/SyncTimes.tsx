@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { TextKeys } from '../../../base/kit/translate.ts';
+import type { TextKeys, Translate } from '../../../base/kit/translate.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { Select } from '../../../base/kit/choices.tsx';
-import { Table } from '../../../base/kit/Table.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
@@ -15,8 +15,7 @@ import '../figureTable.css';
 const COLUMNS = ['column.mode', 'sync.when', 'sync.writes', 'sync.takes', 'column.basis'] as const;
 const MODELS = ['published', 'measured', 'measuredNft'] as const;
 
-function Row({ row }: { row: Answers['labSyncs'][number] }) {
-  const { t } = useTranslation('race');
+function cellsOf(row: Answers['labSyncs'][number], t: Translate<'race'>) {
   const { mode, full, lines, calls, ms, heldMs, basis } = row;
   const counted = (key: TextKeys['race'], count: number): string[] =>
     count > 0 ? [t(key, { count, shown: formatNumber(count) })] : [];
@@ -24,20 +23,15 @@ function Row({ row }: { row: Answers['labSyncs'][number] }) {
     ...counted('sync.lines', lines),
     ...counted(MODE_TRAITS[mode].relays ? 'sync.runs' : 'sync.calls', calls),
   ];
-  return (
-    <tr>
-      <th scope="row">{mode}</th>
-      <td>{t(full ? 'sync.all' : 'sync.one')}</td>
-      <td>{written.join(', ')}</td>
-      <td>
-        <b>{duration(ms * 1000)}</b>
-      </td>
-      <td>
-        {t(`basis.${basis}`)}
-        {heldMs > 0 && ` (${duration(heldMs * 1000)})`}
-      </td>
-    </tr>
-  );
+  const held = heldMs > 0 ? ` (${duration(heldMs * 1000)})` : '';
+  const takes = <b>{duration(ms * 1000)}</b>;
+  return [
+    mode,
+    t(full ? 'sync.all' : 'sync.one'),
+    written.join(', '),
+    takes,
+    t(`basis.${basis}`) + held,
+  ];
 }
 
 /** What kube-proxy writes in each mode and how long that takes, beside what was published or measured. */
@@ -56,14 +50,11 @@ export function SyncTimes({ services }: { services: number }) {
         textOf={(id) => t(`model.${id}`)}
         onChoose={setModel}
       />
-      <Table
+      <RowTable
         caption={t('sync.title', { n: formatNumber(services) })}
         columns={COLUMNS.map((c) => t(c))}
-      >
-        {rows.map((row) => (
-          <Row key={`${row.mode} ${row.full}`} row={row} />
-        ))}
-      </Table>
+        rows={rows.map((row) => cellsOf(row, t))}
+      />
       <SyncSources model={model} />
     </>
   );

@@ -7,7 +7,7 @@ import type {
 } from '../../../../engine/network/latency/LatencyModel.ts';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { SYNC_MODELS } from '../../../../engine/network/latency/syncModels.ts';
-import { Table } from '../../../base/kit/Table.tsx';
+import { RowTable } from '../../../base/draw/RowTable.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import '../figureTable.css';
@@ -33,19 +33,16 @@ function Sources({ of, constants }: Props) {
   return (
     <details>
       <summary>{t(`sources.${of}`)}</summary>
-      <Table
+      <RowTable
         caption={t('sources')}
         columns={(['constant', 'value', 'basis', 'source'] as const).map((c) => t(`column.${c}`))}
-      >
-        {Object.entries(constants).map(([name, { value, basis, source }]) => (
-          <tr key={name}>
-            <th scope="row">{t(computedKey(`race:constant.${name}`))}</th>
-            <td>{value}</td>
-            <td>{t(`basis.${basis}`)}</td>
-            <td>{t(computedKey(`race:source.${source}`))}</td>
-          </tr>
-        ))}
-      </Table>
+        rows={Object.entries(constants).map(([name, { value, basis, source }]) => [
+          t(computedKey(`race:constant.${name}`)),
+          value,
+          t(`basis.${basis}`),
+          t(computedKey(`race:source.${source}`)),
+        ])}
+      />
     </details>
   );
 }

@@ -1,6 +1,6 @@
 import type { RefObject } from 'react';
 import { use, useCallback, useLayoutEffect, useState } from 'react';
-import { IsCopied } from '../../../base/stores/motion.ts';
+import { IsCopied, prefersLessMotion } from '../../../base/stores/motion.ts';
 
 /** Real time for one simulated µs. */
 const MS_PER_US = 16;
@@ -18,8 +18,6 @@ function paint(root: HTMLElement, now: number): void {
   }
 }
 
-const isStill = (): boolean => window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-
 /**
  * Runs the race's clock up to `lastUs`, at first and after `start`. It writes to the DOM below
  * `root`, so React renders only at the start and at the end.
@@ -27,7 +25,7 @@ const isStill = (): boolean => window.matchMedia('(prefers-reduced-motion: reduc
 export function useRaceClock(root: RefObject<HTMLElement | null>, lastUs: number) {
   const isCopied = use(IsCopied);
   /** A new object for each run; undefined while the result is shown. */
-  const [run, setRun] = useState(() => (isCopied || isStill() ? undefined : {}));
+  const [run, setRun] = useState(() => (isCopied || prefersLessMotion() ? undefined : {}));
   useLayoutEffect(() => {
     const element = root.current;
     if (!run || !element) return undefined;
@@ -47,7 +45,7 @@ export function useRaceClock(root: RefObject<HTMLElement | null>, lastUs: number
   }, [root, run, lastUs]);
   return {
     running: run !== undefined,
-    start: useCallback(() => setRun(isStill() ? undefined : {}), []),
+    start: useCallback(() => setRun(prefersLessMotion() ? undefined : {}), []),
     finish: useCallback(() => setRun(undefined), []),
   };
 }

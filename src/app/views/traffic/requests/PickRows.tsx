@@ -4,13 +4,7 @@ import type { RequestPath } from '../../../../protocol/requestPath.ts';
 import { Card } from '../../../base/kit/Card.tsx';
 import { SLOTS } from '../path/tally.ts';
 import type { Remarks } from '../../../base/picture/Remarks.ts';
-
-interface Props {
-  readonly requests: readonly RequestPath[];
-  readonly remarks: Remarks;
-  /** The results are not shown yet. */
-  readonly isBefore: boolean;
-}
+import type { RowsProps } from './RequestRows.tsx';
 
 const pickerOf = ({ setting }: RequestPath): string => setting.scheduler || setting.mode;
 
@@ -29,7 +23,7 @@ function PodNumber({ index }: { index: number }) {
 }
 
 /** The Pod that answered each of a step's requests, in a row for each scheduler of ipvs and each other mode. */
-export function PickRows({ requests, remarks, isBefore }: Props) {
+export function PickRows({ requests, remarks, isBefore }: RowsProps & { remarks: Remarks }) {
   const { t } = useTranslation('lecture');
   const backends = requests
     .flatMap(({ setting }) => setting.backends)

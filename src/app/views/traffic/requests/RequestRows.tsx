@@ -27,7 +27,7 @@ function ResultMark({ result, size }: { result: Result; size: number }) {
 }
 
 /** The Pods behind the Service, and which of them have refused a connection. */
-function Backends({ requests }: Pick<Props, 'requests'>) {
+function Backends({ requests }: Pick<RowsProps, 'requests'>) {
   const { t } = useTranslation('lecture');
   const refusing = requests.flatMap(({ first, dials, setting }) =>
     [first, ...dials]
@@ -52,14 +52,14 @@ function Backends({ requests }: Pick<Props, 'requests'>) {
   );
 }
 
-interface Props {
+export interface RowsProps {
   readonly requests: readonly RequestPath[];
   /** The results are not shown yet. */
   readonly isBefore: boolean;
 }
 
 /** The results of a step's requests, in a row for each mode of kube-proxy. */
-export function RequestRows({ requests, isBefore }: Props) {
+export function RequestRows({ requests, isBefore }: RowsProps) {
   const { t } = useTranslation('lecture');
   const modes = [...new Set(requests.map((r) => r.setting.mode))];
   return (

@@ -76,6 +76,7 @@ export function RuleTools(p: Props) {
         <div className="fields flex-row">
           <input
             type="search"
+            className="grow"
             aria-label={wanted}
             placeholder={wanted}
             value={p.search}

@@ -30,7 +30,7 @@ function BeforeRequest({ leg }: { leg: 'name' | 'network' }) {
   if (missing && !isLesson) return <Offer missing={missing} leg={leg} />;
   if (!parties || busy > 0) return <Loading />;
   return (
-    <div className="leg-notice">
+    <div className="leg-notice overlay empty-state">
       <p>
         <b>{t(`invite.${leg}`)}</b>
       </p>
@@ -59,7 +59,7 @@ export function LegBody({ leg, hasLegs }: { leg: RequestLeg; hasLegs: boolean })
   }
   const missing = missingOf(parties);
   return (
-    <div className="leg-notice" data-id="leg/notice">
+    <div className="leg-notice overlay empty-state" data-id="leg/notice">
       <p>
         <RichText text={t(absenceOf(whole, leg))} />
       </p>

@@ -23,7 +23,7 @@ function LegButton({ leg }: { leg: RequestLeg }) {
   const result = state && t(`state.${state}`);
   return (
     <label
-      className={`leg-button holds-input ${checked ? 'on' : ''}`}
+      className={`leg-button flex-row holds-input ${checked ? 'on' : ''}`}
       data-id={`leg/${leg}`}
       data-state={state}
       title={destination}
@@ -73,9 +73,9 @@ export function LegStrip({ hasLegs }: { hasLegs: boolean }) {
   const isNetwork = useTrafficTab((s) => s.leg === 'network');
   if (!hasLegs && !isNetwork) return null;
   return (
-    <div className="leg-strip">
+    <div className="leg-strip flex-row">
       {hasLegs && (
-        <div className="leg-buttons" role="radiogroup" aria-label={t('legs')}>
+        <div className="leg-buttons flex-row" role="radiogroup" aria-label={t('legs')}>
           {REQUEST_LEGS.map((leg, i) => (
             <Fragment key={leg}>
               {i > 0 && <ChevronRight size={20} aria-hidden />}

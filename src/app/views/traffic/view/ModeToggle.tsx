@@ -1,4 +1,3 @@
-import type { CSSProperties } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
@@ -112,10 +111,7 @@ export function ModeToggle({ current, times, note, later = false, onChoose }: Pr
   const { t } = useTranslation('trafficView');
   const offered = useCluster(() => offeredModes().join()).split(',');
   return (
-    <div
-      className="mode-toggle flex-column fills"
-      style={{ '--modes': PROXY_MODES.length } as CSSProperties}
-    >
+    <div className="mode-toggle flex-column fills" style={{ '--modes': PROXY_MODES.length }}>
       <p className="mode-what">
         <b>{t('time')}</b> {note}
       </p>

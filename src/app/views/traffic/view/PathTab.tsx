@@ -1,4 +1,3 @@
-import type { CSSProperties } from 'react';
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PathBackend } from '../../../../protocol/requestPath.ts';
@@ -103,13 +102,13 @@ export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean })
       ) : (
         <SmallHead isBlock={isBlock} />
       )}
-      <div className="path-main grow">
+      <div className="path-main flex-column grow">
         <LegStrip hasLegs={hasLegs} />
         {hasLegs && isUpright && leg === 'service' && <Comparison />}
         <div
           ref={large ? null : stage}
-          className="traffic-stage"
-          style={{ '--plan-width': width, '--plan-height': height } as CSSProperties}
+          className="traffic-stage fills"
+          style={{ '--plan-width': width, '--plan-height': height }}
         >
           {showsRules ? <Picture size={size} /> : <LegBody {...{ leg, hasLegs }} />}
           <RulesDrawer />

@@ -182,7 +182,7 @@ export class TrafficDriver {
     const name = await this.#freeName('client', namespace, ['Pod']);
     await this.#createAll([clientPod(name, lowest?.node.name)], namespace);
     this.choice = { ...this.choice, client: `${namespace}/${name}` };
-    await this.#until('notReady', (p) => this.#hasClient(p));
+    await this.#until('notReady', (p) => p.client === this.choice.client);
   }
 
   /** Switches all kube-proxies. */
@@ -293,10 +293,6 @@ export class TrafficDriver {
     const pod = await this.#port.order({ ask: 'object', key: `Pod/${client.name}` });
     if (!pod || pod.history[0]?.change === 'DELETED') return true;
     return ['Succeeded', 'Failed'].includes((pod.object as Pod).status?.phase ?? '');
-  }
-
-  #hasClient({ client }: Parties): boolean {
-    return client === this.choice.client;
   }
 
   async #freeName(base: string, namespace: string, kinds: readonly Manifest['kind'][]) {

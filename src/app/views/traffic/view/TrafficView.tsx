@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react';
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
@@ -91,8 +92,7 @@ interface Props {
 
 function Tabs({ only }: Props) {
   const { t } = useTranslation('trafficView');
-  const [box, setBox] = useState<HTMLElement | null>(null);
-  const { width } = useSize(box);
+  const [{ width }, setBox] = useRoom();
   const size = sizeFor(width);
   const alone = only === 'race' || size !== 'large' ? only : undefined;
   const tab = useTrafficTab((s) => alone ?? s.tab);

@@ -1,7 +1,7 @@
 import type { Target } from '../../../../protocol/parties.ts';
 import { CASE_LABEL, CASE_OF_LABEL, caseName } from '../../../../protocol/parties.ts';
 import type { Manifest } from './manifests.ts';
-import { BACKENDS, backends, HTTP, idlePod, spread } from './manifests.ts';
+import { BACKENDS, backends, denyIngress, HTTP, idlePod, spread } from './manifests.ts';
 
 /** What a case adds. No case changes an object of the user: each calls a Service of its own. */
 interface Addition {
@@ -68,15 +68,10 @@ function ownedBy(id: AddingCase, name: string, pods: number): readonly Manifest[
     const spec = { ...idlePod('closed'), ...spread(labels) };
     return [backends(name, labels, pods - 1), { apiVersion: 'v1', kind: 'Pod', metadata, spec }];
   }
-  const policy: Manifest = {
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'NetworkPolicy',
-    metadata: { name },
-    spec: { podSelector: { matchLabels: labels }, policyTypes: ['Ingress'] },
-  };
+
   return [
     ...(pods > 0 ? [backends(name, labels, pods)] : []),
-    ...(id === 'policy' ? [policy] : []),
+    ...(id === 'policy' ? [denyIngress(name, labels)] : []),
   ];
 }
 

@@ -64,3 +64,9 @@ export function exampleService(name: string): readonly Manifest[] {
     backends(name, selector, BACKENDS),
   ];
 }
+
+/** Returns a policy that lets no connection reach the Pods with some labels. */
+export function denyIngress(name: string, matchLabels: Labels): Manifest {
+  const spec = { podSelector: { matchLabels }, policyTypes: ['Ingress'] };
+  return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name }, spec };
+}

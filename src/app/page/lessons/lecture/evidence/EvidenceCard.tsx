@@ -12,7 +12,7 @@ export function EvidenceRow({ is, row }: { is: Evidence['is']; row: Row }) {
   const isYaml = is === 'yaml' && kind !== 'heading';
   const plain = kind === 'command' ? <WholeNames text={text} /> : text;
   return (
-    <span className="evidence-row" data-row={omitted ? 'count' : kind}>
+    <span className="evidence-row pre-wrap" data-row={omitted ? 'count' : kind}>
       {isYaml && <b>{kind === 'added' ? '+ ' : kind === 'removed' ? '- ' : '  '}</b>}
       {isYaml && kind === 'same' ? <YamlLine text={text} /> : plain}
       {isCut && <span className="evidence-cut" />}

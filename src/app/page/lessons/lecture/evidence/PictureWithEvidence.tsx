@@ -82,7 +82,7 @@ export function PictureWithEvidence({
     height: Math.round(picture.height / scale),
   };
   return (
-    <div className="evidence-split" data-place={layout.place}>
+    <div className="evidence-split grow" data-place={layout.place}>
       {inner.length > 0 ? (
         <div style={picture}>
           <PictureWithEvidence {...{ step, isUpright }} cards={inner} box={picture}>

@@ -46,11 +46,11 @@ export function StepPicture({ step, slide, moment, language, box, isUpright }: P
 }
 
 /** Says why a slide has no picture. */
-export function SlideError({ error }: { readonly error: string }) {
+export function SlideError({ error, title }: { error: string; title?: string }) {
   const { t } = useTranslation('lecture');
   return (
     <div className="slide-error" role="alert">
-      <b>{t('failed')}</b>
+      <b>{title ?? t('failed')}</b>
       <pre>{error}</pre>
     </div>
   );

@@ -53,9 +53,10 @@ async function get(what: string, ...fields: string[]): Promise<string[]> {
 
 const all = (text: string, pattern: RegExp) =>
   [...text.matchAll(pattern)].map((match) => match[1]!);
-const partsOf = (html: string, name: string) => html.split(`class="objects-${name}"`).slice(1);
+const partsOf = (html: string, name: string) =>
+  html.split(new RegExp(`class="objects-${name}[ "]`)).slice(1);
 const podsIn = (html: string) => all(html, /data-id="Pod\/[^/]+\/([^"]+)"/g);
-const claimsIn = (html: string) => all(html, /objects-claim" title="([^"]+)"/g);
+const claimsIn = (html: string) => all(html, /objects-claim [^>]*title="([^"]+)"/g);
 const CLAIMS = 'spec.volumes[*].persistentVolumeClaim.claimName';
 
 it('connects the Service to its endpoints and each Pod to its claim, in their namespaces', async () => {
@@ -77,7 +78,7 @@ it('connects the Service to its endpoints and each Pod to its claim, in their na
 
 it('puts each Pod in the row of its controller and the column of its node', async () => {
   const html = renderToStaticMarkup(createElement(ObjectTree, await open('workloads')));
-  const nodes = all(html, /class="node-title".*?<b[^>]*>(.*?)</g);
+  const nodes = all(html, /class="node-title .*?<b[^>]*>(.*?)</g);
   const drawn = partsOf(html, 'row').flatMap((row) => {
     const owner = all(row, /<p><b[^>]*>(\w+)</g).at(-1);
     return partsOf(row, 'cell').flatMap((cell, i) =>

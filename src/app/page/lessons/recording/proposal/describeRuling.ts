@@ -3,6 +3,7 @@ import { parseKey } from '../../../../../protocol/keys.ts';
 import { literals } from '../../../../../protocol/markup.ts';
 import { translate } from '../../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
+import { podRuleIn } from './podRuleIn.ts';
 
 /** More of a LimitRange's values would not fit on a slide. */
 const LIMITS_MAX = 4;
@@ -101,9 +102,8 @@ function taint({ subject, required: { nodes } }: RulingOf<'taint'>): string {
 
 /** Words the scheduler's message, if it names a rule about where other Pods are. */
 function schedulerReason(message: string): string {
-  if (message.includes('anti-affinity')) return translate('proposal:unplaced.antiAffinity');
-  if (message.includes('pod affinity rules')) return translate('proposal:unplaced.affinity');
-  return message.includes('topology spread') ? translate('proposal:unplaced.spread') : '';
+  const rule = podRuleIn(message);
+  return rule ? translate(`proposal:unplaced.${rule === 'repelled' ? 'antiAffinity' : rule}`) : '';
 }
 
 /** Returns what a rule requires and has found; '' if the problem or the response says it better. */

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { Rollout, RolloutColumn, RolloutPod } from '../../../../../protocol/rollout.ts';
-import { Box, Line, Sign, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { clamp, middleOf, rectAt } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
-import { COUNTS } from '../counts.ts';
+import { COUNTS, totalOf } from '../counts.ts';
 import { TYPE } from './layout.ts';
 import { VERSION_LOOKS } from './SetShape.tsx';
 import { limitTexts } from './words.ts';
@@ -29,9 +29,6 @@ const LOOKS = {
 } as const;
 
 type BlockKind = keyof typeof LOOKS;
-
-const totalOf = (column: RolloutColumn): number =>
-  COUNTS.reduce((n, count) => n + column[count], 0);
 
 const readyIn = ({ old, updated }: RolloutColumn): number => old + updated;
 
@@ -144,32 +141,20 @@ function ChangeLabel({
   const subject = what === 'ready' || what === 'unready' ? 'ready' : isNew ? 'new' : 'old';
   const words = [what === 'created' || what === 'ready' ? '+1' : '−1', t(`block.${subject}`)];
   return (max >= 60 ? [words.join(' ')] : words).map((line, i) => (
-    <Text
-      key={line}
-      at={[x, y + i * 15]}
-      align="middle"
-      size={TYPE}
-      font="sans"
-      tone="ink-2"
-      max={max}
-    >
+    <Note key={line} at={[x, y + i * 15]} align="middle" size={TYPE} max={max}>
       {line}
-    </Text>
+    </Note>
   ));
 }
 
+interface ChartProps {
+  readonly rollout: Rollout;
+  readonly rect: Rect;
+  readonly upright: boolean;
+}
+
 /** One column for each change, then the newest in a frame, then the goal. */
-function Columns({
-  rollout,
-  plot,
-  row,
-  upright,
-}: {
-  rollout: Rollout;
-  plot: Rect;
-  row: number;
-  upright: boolean;
-}) {
+function Columns({ rollout, rect: plot, row, upright }: ChartProps & { row: number }) {
   const { t } = useTranslation('rollout');
   const { columns, endedAt, wanted, kept } = rollout;
   const hasGoal = endedAt === 0 && rollout.from.length > 0;
@@ -237,17 +222,8 @@ function Columns({
 }
 
 /** The Pods after each change, in the band that maxSurge and maxUnavailable allow. */
-export function LimitsChart({
-  rollout,
-  rect,
-  upright,
-  leastRows = 1,
-}: {
-  leastRows?: number;
-  rollout: Rollout;
-  rect: Rect;
-  upright: boolean;
-}) {
+export function LimitsChart(props: ChartProps & { leastRows?: number }) {
+  const { rollout, rect, upright, leastRows = 1 } = props;
   const { t } = useTranslation('rollout');
   const { wanted, surge, unavailable, columns } = rollout;
   const [most, least] = [wanted + surge, Math.max(0, wanted - unavailable)];
@@ -287,7 +263,7 @@ export function LimitsChart({
       />
       <Line path={across(0)} tone="line-2" width={1} />
       <Line path={across(wanted)} tone="line-3" width={1} dashed />
-      <Columns {...{ rollout, plot, row, upright }} />
+      <Columns {...props} rect={plot} row={row} />
       <Line path={across(most)} tone="ok" />
       <Line path={across(least)} tone={hue} />
       {ticks.map((pods) => (

@@ -24,7 +24,7 @@ export function RolloutChart({
     (height) => ({ ...layout, height, fills: 'room', labelsGrow: true }) as const,
   );
   return (
-    <div className="rollout-picture" data-id="rollout">
+    <div className="rollout-picture overlay" data-id="rollout">
       <PictureFrame layouts={layouts}>
         {({ room: { width, height: most } }) => {
           const height = Math.min(most, CHART.most);

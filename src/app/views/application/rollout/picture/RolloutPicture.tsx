@@ -4,7 +4,8 @@ import type { Rollout } from '../../../../../protocol/rollout.ts';
 import { PictureFrame } from '../../../../base/draw/PictureFrame.tsx';
 import { PicturePlace } from '../../../../base/draw/useFit.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import { Line, Text } from '../../../../base/draw/shapes.tsx';
+import { RowTable } from '../../../../base/draw/RowTable.tsx';
+import { Line, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { Button } from '../../../../base/kit/Button.tsx';
 import { lineThrough, rectStyle } from '../../../../base/kit/geometry.ts';
@@ -58,15 +59,15 @@ function Heading({ rollout, stuck, layout }: PartProps) {
           {t(`state.${state}`)}
         </Text>
       )}
-      <Text at={[MARGIN, 33]} size={14} font="sans" tone="ink-2">
+      <Note at={[MARGIN, 33]} size={14}>
         {kind + fitName(nameInKey(rollout.key), 14, max - textWidth(kind, 14))}
-      </Text>
+      </Note>
       <Text at={[width - MARGIN, 13]} align="end" size={size} max={max} whole>
         {total}
       </Text>
-      <Text at={[width - MARGIN, 33]} align="end" size={13} font="sans" tone="ink-2" max={max}>
+      <Note at={[width - MARGIN, 33]} align="end" size={13} max={max}>
         {note}
-      </Text>
+      </Note>
     </>
   );
 }
@@ -121,33 +122,18 @@ function Facts({ rollout, stuck, layout }: PartProps) {
     ...(['ceiling', 'floor'] as const).map((of) => limitTexts(rollout, of, t).join(': ')),
     ...(service ? [`Service ${service.name}: ${serviceText(rollout, t)}`] : []),
   ];
+  const head = ['Pod', t('facts.version'), t('facts.status'), ...(service ? ['Service'] : [])];
+  const rows = layout.sets.flatMap(({ set, cards }) =>
+    cards.map(({ pods, isEndpoint }) => [
+      pods.length > 1 ? t('pods', { n: pods.length }) : pods[0]!.name,
+      `${setTitle(set, rollout, t)}, ${set.version}`,
+      statusText(pods[0]!, t),
+      ...(service ? [t(isEndpoint ? 'traffic.some' : 'traffic.none')] : []),
+    ]),
+  );
   return (
     <div className="sr">
-      <table data-id="scene/facts">
-        <caption>{summary.join('; ')}</caption>
-        <thead>
-          <tr>
-            <th scope="col">Pod</th>
-            <th scope="col">{t('facts.version')}</th>
-            <th scope="col">{t('facts.status')}</th>
-            {service && <th scope="col">Service</th>}
-          </tr>
-        </thead>
-        <tbody>
-          {layout.sets.flatMap(({ set, cards }) =>
-            cards.map(({ pods, isEndpoint }) => (
-              <tr key={pods[0]!.name}>
-                <th scope="row">
-                  {pods.length > 1 ? t('pods', { n: pods.length }) : pods[0]!.name}
-                </th>
-                <td>{`${setTitle(set, rollout, t)}, ${set.version}`}</td>
-                <td>{statusText(pods[0]!, t)}</td>
-                {service && <td>{t(isEndpoint ? 'traffic.some' : 'traffic.none')}</td>}
-              </tr>
-            )),
-          )}
-        </tbody>
-      </table>
+      <RowTable data-id="scene/facts" caption={summary.join('; ')} columns={head} rows={rows} />
       <ol aria-label={t('columns')}>
         {columns.slice(-CHANGES_READ).map((column) => (
           <li key={column.change ? column.revision : 'start'}>
@@ -195,7 +181,7 @@ export function RolloutPicture({
 }: Props & { readonly onSelect?: (key: string) => void }) {
   const place = use(PicturePlace);
   return (
-    <div className="rollout-picture" data-id="rollout">
+    <div className="rollout-picture overlay" data-id="rollout">
       <PictureFrame layouts={(box) => rolloutForms(props.rollout, box, place)}>
         {(fit) => {
           const layout = layOutRollout(props.rollout, fit);

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { podNameEnd } from '../../../../../protocol/podName.ts';
 import type { Rollout } from '../../../../../protocol/rollout.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
-import { Box, Chip, Sign, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Chip, LabeledBox, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape } from '../../../../base/draw/thingShapes.tsx';
 import { podMark } from '../../../../base/graph/podMark.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
@@ -22,13 +22,13 @@ export const VERSION_LOOKS = {
 /** A narrower card leaves out its workload's chip. */
 const CHIP_FROM = 108;
 
-function Card({
-  card: { pods, rect },
-  rollout,
-}: {
-  card: PlacedSet['cards'][number];
-  rollout: Rollout;
-}) {
+interface Props {
+  readonly placed: PlacedSet;
+  readonly rollout: Rollout;
+  readonly upright: boolean;
+}
+
+function Card({ card: { pods, rect }, rollout }: Props & { card: PlacedSet['cards'][number] }) {
   const { t } = useTranslation('rollout');
   const pod = pods[0]!;
   const [namespace, workload] = [namespaceInKey(rollout.key), nameInKey(rollout.key)];
@@ -58,15 +58,8 @@ function Card({
 }
 
 /** A ReplicaSet or a revision: its Pods, its version, and its replicas at the start and now. */
-export function SetShape({
-  placed,
-  rollout,
-  upright,
-}: {
-  placed: PlacedSet;
-  rollout: Rollout;
-  upright: boolean;
-}) {
+export function SetShape(props: Props) {
+  const { placed, rollout, upright } = props;
   const { t } = useTranslation('rollout');
   const { set, rect, cards } = placed;
   const [left, right, bottom] = [rect.x + PADDING, rect.x + rect.w - PADDING, rect.y + rect.h];
@@ -93,52 +86,38 @@ export function SetShape({
       {cards.map((card, i) => (
         <g key={card.pods[0]!.name}>
           {rollout.service && !card.isEndpoint && i > lastWired && (
-            <Text
+            <Note
               at={[card.rect.x + card.rect.w / 2, rect.y + 11]}
               align="middle"
               size={13}
-              font="sans"
               tone="ink-3"
               max={card.rect.w}
             >
               {t('traffic.none')}
-            </Text>
+            </Note>
           )}
-          <Card card={card} rollout={rollout} />
+          <Card {...props} card={card} />
         </g>
       ))}
       {cards.length === 0 && (
-        <Text
-          at={[rect.x + rect.w / 2, rect.y + 38]}
-          align="middle"
-          size={14}
-          font="sans"
-          tone="ink-3"
-        >
+        <Note at={[rect.x + rect.w / 2, rect.y + 38]} align="middle" size={14} tone="ink-3">
           {t('set.empty')}
-        </Text>
+        </Note>
       )}
       <Text at={[left, bottom - 36]} size={15} max={beside - left}>
         {title}
       </Text>
       {textWidth(`${title}  ${unit}`, 15) < beside - left && (
-        <Text at={[beside, bottom - 35]} align="end" size={13} font="sans" tone="ink-2">
+        <Note at={[beside, bottom - 35]} align="end" size={13}>
           {unit}
-        </Text>
+        </Note>
       )}
       <Text at={[right, bottom - 36]} align="end" size={18}>
         {replicas}
       </Text>
-      <Box rect={chip} round={4} fill={look.fill} />
-      <Text
-        at={[left + chip.w / 2, bottom - 14.5]}
-        align="middle"
-        max={chip.w - 6}
-        size={13}
-        tone={look.ink}
-      >
+      <LabeledBox rect={chip} round={4} {...look} size={13} max={chip.w - 6}>
         {version}
-      </Text>
+      </LabeledBox>
       <Text at={[left + chip.w + 6, bottom - 14]} size={13} font="mono" tone="ink-2">
         {fitName(nameInKey(set.key), 12, right - left - chip.w - 6)}
       </Text>

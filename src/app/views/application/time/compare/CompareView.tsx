@@ -86,7 +86,7 @@ export function CompareView({ request, onAction, onClose }: Props) {
       data-id="region/compare-edit"
       data-subview
     >
-      <header className="over-time-head compare-edit-head">
+      <header className="over-time-head flex-wrap compare-edit-head">
         <SubjectMenu subject={subject} />
         <p data-outdated={isOutdated || undefined}>{t(isOutdated ? 'outdated' : 'about')}</p>
         <Button look="link" data-id="compare/close" data-no-picture onClick={close}>

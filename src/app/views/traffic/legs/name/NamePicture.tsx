@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { NameLookup } from '../../../../../protocol/wholeRequest.ts';
-import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle } from '../../../../base/draw/thingShapes.tsx';
 import { lineThrough, rectAt } from '../../../../base/kit/geometry.ts';
 import { Chevron } from '../../path/draw/marks.tsx';
@@ -32,16 +32,16 @@ function Client({ request: { client }, controls, lookup, layout }: LegProps & La
   const { client: rect, typed } = layout;
   const right = typed.x + typed.w;
   const rule = ndotsRule(lookup);
-  const note = { size: 18, font: 'sans', tone: 'ink-2' } as const;
+
   const order = lookup.queries.length === 1 ? 'search.none' : 'search';
   return (
     <PodShape pod={client} rect={rect} size={20}>
       <PodTitle pod={client} at={[16, 28]} width={144} size={20} />
       {controls?.client && <Chevron at={[170, 29]} />}
       {client.namespace !== '' && (
-        <Text at={[right, 28]} align="end" max={right - 188} {...note}>
+        <Note at={[right, 28]} align="end" max={right - 188} size={18}>
           {t('namespace', { name: client.namespace })}
-        </Text>
+        </Note>
       )}
       <Box rect={typed} round={8} fill="raised" tone="line-3" />
       <Text
@@ -55,18 +55,18 @@ function Client({ request: { client }, controls, lookup, layout }: LegProps & La
         {lookup.name}
       </Text>
       {controls?.address && <Chevron at={[right - 20, 81]} />}
-      <Text at={[54, 134]} {...note} font="mono">
+      <Note at={[54, 134]} size={18} font="mono">
         /etc/resolv.conf
-      </Text>
+      </Note>
       <Text at={[54, 161]} size={20} tone="wait" max={right - 54}>
         {t(lookup.isParallel ? 'search.parallel' : order)}
       </Text>
       {rule && (
         <>
-          <Text at={[20, rect.h - 22]} {...note} font="mono" heavy>{`ndots:${lookup.ndots}`}</Text>
-          <Text at={[104, rect.h - 22]} {...note} max={right - 100}>
+          <Note at={[20, rect.h - 22]} size={18} font="mono" heavy>{`ndots:${lookup.ndots}`}</Note>
+          <Note at={[104, rect.h - 22]} size={18} max={right - 100}>
             {t(rule, { ndots: lookup.ndots })}
-          </Text>
+          </Note>
         </>
       )}
     </PodShape>
@@ -138,9 +138,9 @@ function Domain({ row: { form, query, count }, layout, y, state, hasEnded }: Dom
         {count > 1 ? several : query.suffix || t('asTyped')}
       </Text>
       {isUnasked && (
-        <Text at={[right - 10, y]} align="end" size={16} font="sans" tone="ink-2" max={84}>
+        <Note at={[right - 10, y]} align="end" size={16} max={84}>
           {t('unasked')}
-        </Text>
+        </Note>
       )}
     </>
   );
@@ -211,20 +211,18 @@ export function NamePicture(props: LegProps) {
     return {
       size: layout.size,
       focusY: layout.rows[steps[beat]!.row]! + (steps[beat]!.isResponse ? 100 : 0),
-      shapes: (
+      layers: [
         <>
           <Client {...props} {...laid} />
           <Server {...laid} />
-        </>
-      ),
-      moving: (
+        </>,
         <SearchList
           key={props.request.id}
           {...laid}
           step={steps[beat]!}
           moves={props.beat !== undefined}
-        />
-      ),
+        />,
+      ],
       controls: (
         <>
           <MenuSpot {...props} id="client" box={CLIENT_TITLE} within={layout.size} />

@@ -1,6 +1,14 @@
 import { useTranslation } from 'react-i18next';
 import type { NameLookup, NameQuery } from '../../../../../protocol/wholeRequest.ts';
-import { Appear, Box, Line, Sign, Text, Travel } from '../../../../base/draw/shapes.tsx';
+import {
+  Appear,
+  LabeledBox,
+  Line,
+  Note,
+  Sign,
+  Text,
+  Travel,
+} from '../../../../base/draw/shapes.tsx';
 import { ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import { rectAround, rectAt } from '../../../../base/kit/geometry.ts';
@@ -74,33 +82,19 @@ function Result({ lookup, query, max }: Pick<Props, 'lookup' | 'query'> & { max:
   const isFound = result === 'found';
   const missing = fault ? t(`fault.${fault.cause}`, faultParams(fault)) : t('noResponse');
   const text = records[0] ?? (result === 'unanswered' ? missing : result);
-  const type = isFound
-    ? ({ size: 32, font: 'mono' } as const)
-    : ({ size: 24, font: 'bold' } as const);
-  const width = Math.min(max, textWidth(text, type.size, type.font) + 48);
+  const look = isFound
+    ? ({ size: 32, font: 'mono', fill: 'ok', tone: 'ok', ink: 'on-fill' } as const)
+    : ({ size: 24, font: 'bold', fill: 'fail 10', tone: 'fail', ink: 'fail' } as const);
+  const width = Math.min(max, textWidth(text, look.size, look.font) + 48);
   const rect = rectAround([0, 0], width, isFound ? 50 : 38);
   const more = records.length > 1 ? ` · ${t('path:more', { more: records.length - 1 })}` : '';
   return (
     <>
-      <Box
-        rect={rect}
-        round={rect.h / 2}
-        fill={isFound ? 'ok' : 'fail 10'}
-        tone={isFound ? 'ok' : 'fail'}
-        width={2.5}
-      />
-      <Text
-        at={[0, 0]}
-        align="middle"
-        heavy
-        tone={isFound ? 'on-fill' : 'fail'}
-        max={width - 28}
-        {...type}
-      >
+      <LabeledBox rect={rect} round={rect.h / 2} width={2.5} heavy max={width - 28} {...look}>
         {text}
-      </Text>
+      </LabeledBox>
       {(isFound || fault) && (
-        <Text at={[0, 42]} align="middle" size={20} tone={isFound ? 'ok' : 'fail'} max={max}>
+        <Text at={[0, 42]} align="middle" size={20} tone={look.tone} max={max}>
           {fault ? fault.node : t(`found.${lookup.found}`) + more}
         </Text>
       )}
@@ -117,16 +111,9 @@ function Knowledge({ lookup: { service }, query: { result }, layout, y }: Props)
     return (
       <>
         <ServiceShape service={service} rect={rectAt(x, top, max, 58)} size={19} />
-        <Text
-          at={[x + max / 2, top + 76]}
-          align="middle"
-          size={18}
-          font="sans"
-          tone="ink-2"
-          max={max}
-        >
+        <Note at={[x + max / 2, top + 76]} align="middle" size={18} max={max}>
           {t('namespace', { name: service.namespace })}
-        </Text>
+        </Note>
       </>
     );
   }

@@ -1,16 +1,15 @@
 import { Fragment, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Crossing } from '../../../../../protocol/wholeRequest.ts';
-import { Box, Line, Sign, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { lineThrough, middleOf, rectAround } from '../../../../base/kit/geometry.ts';
-import { Over } from '../../path/Over.tsx';
+import { Over, Spot } from '../../path/Over.tsx';
 import { ipOf } from '../../path/steps.ts';
 import { LegFrame } from '../LegFrame.tsx';
 import type { LegProps } from '../LegProps.ts';
 import { MenuSpot } from '../parts.tsx';
 import { Ends, NodeTank } from './Ends.tsx';
-import type { NetworkLayout } from './networkLayout.ts';
 import { focusOf, networkLayout } from './networkLayout.ts';
 import type { NetworkStep } from './networkSteps.ts';
 import { networkSteps, packetAt, responseEnd, wireIndex } from './networkSteps.ts';
@@ -18,12 +17,10 @@ import { PacketCard } from './PacketCard.tsx';
 import { ReadoutCard, readoutHeight } from './ReadoutCard.tsx';
 import { readoutOf } from './readoutOf.ts';
 import { FaultBox, Lens, StationShape } from './StationShape.tsx';
-import { Trail, Wiring } from './Wiring.tsx';
+import { type LaidCrossing, Trail, Wiring } from './Wiring.tsx';
 import { useShownChoice } from '../../../../base/screen/shownChoices.ts';
 
-interface Laid extends LegProps {
-  readonly crossing: Crossing;
-  readonly layout: NetworkLayout;
+interface Laid extends LegProps, LaidCrossing {
   readonly step: NetworkStep;
   /** The index of the station whose readout is open, or -1. */
   readonly open: number;
@@ -124,9 +121,9 @@ function Leader({ layout: { readout, places }, open }: Laid) {
     return (
       <>
         <Lens x={readout.x + 62} y={top} />
-        <Text at={[readout.x + 78, top]} size={18} font="sans" tone="ink-3" max={310}>
+        <Note at={[readout.x + 78, top]} size={18} tone="ink-3" max={310}>
           {t('readout.hint')}
-        </Text>
+        </Note>
       </>
     );
   }
@@ -163,34 +160,21 @@ function Spots(props: Laid & { onOpen: (key: string) => void }) {
     const readout = readoutOf(request, i);
     if (rect && controls?.openService && (kind === 'nat' || kind === 'proxy')) {
       const box = layout.isUpright ? rectAround(middleOf(rect), rect.w, TARGET_HEIGHT) : rect;
-      return (
-        <Over key={key} {...{ box, within }}>
-          <button
-            type="button"
-            className="path-spot"
-            aria-label={t(`mark.${kind}`)}
-            title={t('open.service')}
-            onClick={controls.openService}
-          />
-        </Over>
-      );
+      const labels = { label: t(`mark.${kind}`), title: t('open.service') };
+      return <Spot key={key} {...{ box, within }} {...labels} onClick={controls.openService} />;
     }
     if (!rect || !readout) return null;
     const label = `${readout.tool}: ${readout.host} ${readout.subject}`;
     const isOpen = i === open;
     return (
       <Fragment key={key}>
-        <Over box={rect} within={within}>
-          <button
-            ref={isOpen ? opener : null}
-            type="button"
-            className="path-spot"
-            aria-label={label}
-            title={label}
-            aria-expanded={isOpen}
-            onClick={() => onOpen(isOpen ? '' : key)}
-          />
-        </Over>
+        <Spot
+          ref={isOpen ? opener : null}
+          box={rect}
+          {...{ within, label }}
+          aria-expanded={isOpen}
+          onClick={() => onOpen(isOpen ? '' : key)}
+        />
         {isOpen && (
           <Over box={layout.readout} within={within}>
             <ReadoutCard
@@ -232,23 +216,21 @@ export function NetworkPicture(props: LegProps) {
     return {
       size: layout.size,
       focusY: readout ? middleOf(layout.readout)[1] : packetY,
-      shapes: (
+      layers: [
         <>
           {layout.frames.map((frame) => (
             <NodeTank key={frame.title.join()} {...{ frame, isUpright }} />
           ))}
           <Wiring {...laid} />
-        </>
-      ),
-      moving: <Trail key={moment} {...laid} start={steps[beat - 1]?.reach ?? -1} />,
-      above: (
+        </>,
+        <Trail key={moment} {...laid} start={steps[beat - 1]?.reach ?? -1} />,
         <>
           <Ends {...laid} />
           {controls && !isUpright && <Leader {...laid} />}
           <Stations {...laid} />
           <Packet {...laid} />
-        </>
-      ),
+        </>,
+      ],
       controls: controls && <Spots {...laid} onOpen={(key) => setChosen({ key, moment })} />,
     };
   };

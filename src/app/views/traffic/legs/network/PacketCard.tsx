@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { Headers } from '../../../../../protocol/wholeRequest.ts';
-import { Appear, Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Appear, Box, LabeledBox, Line, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
-import { middleOf, rectAround, rectAt } from '../../../../base/kit/geometry.ts';
+import { rectAround, rectAt } from '../../../../base/kit/geometry.ts';
 import { ipOf } from '../../path/steps.ts';
 import { ENVELOPE_HEIGHT } from './networkLayout.ts';
 
@@ -19,21 +19,17 @@ export function Address({
   fill?: string;
 }) {
   return (
-    <>
-      <Box rect={rect} round={5} fill={fill} />
-      <Text
-        at={middleOf(rect)}
-        align="middle"
-        size={size}
-        font="mono"
-        heavy
-        tone="on-fill"
-        max={rect.w - 6}
-        whole
-      >
-        {ip}
-      </Text>
-    </>
+    <LabeledBox
+      {...{ rect, fill, size }}
+      round={5}
+      font="mono"
+      heavy
+      ink="on-fill"
+      max={rect.w - 6}
+      whole
+    >
+      {ip}
+    </LabeledBox>
   );
 }
 

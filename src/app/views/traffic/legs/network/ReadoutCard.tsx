@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { shortName } from '../../../../base/kit/shortName.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
@@ -54,9 +54,9 @@ export function ReadoutCard({ readout, rect: { w, h }, tries, onClose }: Props) 
           </Text>
         ))}
         {note && (
-          <Text at={[14, h - 23]} size={17} font="sans" tone="ink-2" max={w - 26} whole>
+          <Note at={[14, h - 23]} size={17} max={w - 26} whole>
             {t(`readout.${note}`, { tries })}
-          </Text>
+          </Note>
         )}
       </svg>
       <button type="button" className="path-spot" aria-label={t('close')} onClick={onClose} />

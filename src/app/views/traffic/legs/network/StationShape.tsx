@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Crossing, PacketFault, Station } from '../../../../../protocol/wholeRequest.ts';
-import { Box, Disc, Line, Sign, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Disc, LabeledBox, Line, Note, Sign, Text } from '../../../../base/draw/shapes.tsx';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { middleOf, rectAround } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
@@ -50,16 +50,9 @@ function InterfaceBox({
         <Address ip={ip} rect={rectAround([right - 56, y], 112, 26)} size={20} />
       )}
       {role !== 'ethernet' && role !== 'pod' && (
-        <Text
-          at={[right, y]}
-          align="end"
-          size={16}
-          font="sans"
-          tone="ink-2"
-          max={right - rect.x - 26 - textWidth(name, 20)}
-        >
+        <Note at={[right, y]} align="end" size={16} max={right - rect.x - 26 - textWidth(name, 20)}>
           {t(`role.${role}`)}
-        </Text>
+        </Note>
       )}
       {opens && <Lens x={right + 18} y={y} />}
     </>
@@ -173,19 +166,16 @@ export function StationShape(props: Props) {
       )
     );
   }
-  const isProxy = station.kind === 'proxy';
+  const [fill, ink] = station.kind === 'proxy' ? ['ink-1', 'panel'] : ['panel', 'ink-1'];
   return (
-    <>
-      <Box rect={rect} round={rect.h / 2} fill={isProxy ? 'ink-1' : 'panel'} tone="ink-1" />
-      <Text
-        at={middleOf(rect)}
-        align="middle"
-        size={16}
-        tone={isProxy ? 'panel' : 'ink-1'}
-        max={rect.w - 16}
-      >
-        {t(`mark.${station.kind}`)}
-      </Text>
-    </>
+    <LabeledBox
+      {...{ rect, fill, ink }}
+      round={rect.h / 2}
+      tone="ink-1"
+      size={16}
+      max={rect.w - 16}
+    >
+      {t(`mark.${station.kind}`)}
+    </LabeledBox>
   );
 }

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Crossing } from '../../../../../protocol/wholeRequest.ts';
-import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note } from '../../../../base/draw/shapes.tsx';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import {
   between,
@@ -16,13 +16,13 @@ import { wayBetween } from './networkLayout.ts';
 import type { NetworkStep } from './networkSteps.ts';
 import { responseEnd, wireIndex } from './networkSteps.ts';
 
-interface Laid {
+export interface LaidCrossing {
   readonly crossing: Crossing;
   readonly layout: NetworkLayout;
 }
 
 /** The links between the stations, the tunnel and the name of the wire. */
-export function Wiring({ crossing, layout }: Laid) {
+export function Wiring({ crossing, layout }: LaidCrossing) {
   const { t } = useTranslation('legs');
   const { stations } = crossing;
   const index = wireIndex(crossing);
@@ -41,9 +41,9 @@ export function Wiring({ crossing, layout }: Laid) {
       {tunnel && <Line path={tunnel} tone="paper" width={25} />}
       <Line path={lineThrough(wayBetween(layout, -1, stations.length))} className="rail" />
       {wire?.kind === 'wire' && (
-        <Text size={16} font="sans" tone="ink-2" {...place}>
+        <Note size={16} {...place}>
           {wire.via ? t('wire.via', { node: wire.via }) : t(tunnel ? 'wire.vxlan' : 'wire')}
-        </Text>
+        </Note>
       )}
     </>
   );
@@ -75,7 +75,7 @@ export function Trail({
   layout,
   step,
   start,
-}: Laid & { step: NetworkStep; start: number }) {
+}: LaidCrossing & { step: NetworkStep; start: number }) {
   const { stations, responseFault } = crossing;
   const { motion } = step;
   const arrives = step.reach === stations.length - 1 && stations.at(-1)?.kind !== 'fault';

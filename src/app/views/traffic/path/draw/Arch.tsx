@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { growingRules } from '../../../../../engine/network/latency/responseTime.ts';
 import { middleOf } from '../../../../base/kit/geometry.ts';
-import { Box, Disc, Plate, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Disc, Note, Plate, Text } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
+import type { Point } from '../../../../base/kit/geometry.ts';
 import { timeText } from '../../timeText.ts';
 import type { Drawing, Moment } from '../drawing.ts';
 import type { Card } from '../layout.ts';
@@ -27,15 +28,9 @@ export function Redirects({ d }: Drawn) {
       {run &&
         d.plan.large &&
         (['both.1', 'both.2'] as const).map((key, i) => (
-          <Text
-            key={key}
-            at={[run.x + run.w + 10, middleOf(run)[1] - 9 + 18 * i]}
-            font="sans"
-            tone="ink-2"
-            size={14}
-          >
+          <Note key={key} at={[run.x + run.w + 10, middleOf(run)[1] - 9 + 18 * i]} size={14}>
             {t(key)}
-          </Text>
+          </Note>
         ))}
       {target && (
         <When when={d.moment('find')}>
@@ -70,24 +65,19 @@ function Turns({ d }: Drawn) {
   return (
     <When when={when}>
       {(done) =>
-        d.exits.map((card, nth) => (
-          <g
-            key={card.place}
-            className={`path-turn ${card === (done ? after : before) ? 'hit' : ''}`}
-            data-part="turn"
-          >
-            <circle cx={xOf(nth)} cy={turn[1]} r={radius} />
-            <Text
-              at={[xOf(nth), turn[1]]}
-              align="middle"
-              size={radius + 2}
-              max={2 * radius - 5}
-              whole
-            >
-              {card.number}
-            </Text>
-          </g>
-        ))
+        d.exits.map((card, nth) => {
+          const isHit = card === (done ? after : before);
+          const at: Point = [xOf(nth), turn[1]];
+          const type = { size: radius + 2, max: 2 * radius - 5, tone: isHit ? 'ink-1' : 'panel' };
+          return (
+            <g key={card.place} className={isHit ? 'hit' : undefined} data-part="turn">
+              <Disc {...{ at, radius }} fill={isHit ? 'panel' : 'none'} tone="panel" />
+              <Text at={at} align="middle" whole {...type}>
+                {card.number}
+              </Text>
+            </g>
+          );
+        })
       }
     </When>
   );

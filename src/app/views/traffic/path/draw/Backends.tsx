@@ -36,7 +36,7 @@ function lineOf({ d, card }: CardProps, nth: number): { at: Point; max: number }
 }
 
 /** A card's second line: its address, or what has happened there. */
-function Note({ d, card, reached }: CardProps & { reached: PathAttempt | undefined }) {
+function CardNote({ d, card, reached }: CardProps & { reached: PathAttempt | undefined }) {
   const { t } = useTranslation('path');
   const { backends, client } = d.setting;
   const says = (): readonly [text: string, tone: string, font: Font] => {
@@ -109,7 +109,7 @@ function BackendCard({ d, card }: CardProps) {
       </When>
       <Title d={d} card={card} />
       <When when={changesNote && when}>
-        {(done) => <Note d={d} card={card} reached={done ? reached : undefined} />}
+        {(done) => <CardNote d={d} card={card} reached={done ? reached : undefined} />}
       </When>
       {plan.large && <Counter d={d} card={card} />}
       {walled && <Wall d={d} at={d.onCard(plan.card - 18, card)} height={plan.cardSize[1] - 8} />}

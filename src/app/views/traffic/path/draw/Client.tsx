@@ -4,7 +4,7 @@ import { computedKey } from '../../../../base/kit/translate.ts';
 import type { PathSetting, RequestPath } from '../../../../../protocol/requestPath.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { rectAt } from '../../../../base/kit/geometry.ts';
-import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle, ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
@@ -43,9 +43,9 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
           <Text at={[right, y + 45]} align="end" tone="ink-2" size={type.text}>
             {`+${formatNumber(hopUs(d.later))} µs`}
           </Text>
-          <Text at={[right, y + 67]} align="end" font="sans" tone="ink-2" size={type.note}>
+          <Note at={[right, y + 67]} align="end" size={type.note}>
             {t('hop')}
-          </Text>
+          </Note>
         </g>
       )}
     </>

@@ -6,6 +6,8 @@ import type { Drawing, Moment } from '../drawing.ts';
 import { conntrackBox } from '../places.ts';
 import type { Drawn } from './marks.tsx';
 
+const IDLE = { fill: 'panel', tone: 'line-2', width: 1.5 };
+
 /** Returns the moment at which a packet takes the lane of tracked connections. */
 function laneUsedAt(d: Drawing, part: number): Moment {
   if (d.bypasses) return d.moment('track', 0.5);
@@ -52,7 +54,7 @@ export function Conntrack({ d }: Drawn) {
     <When when={laneUsedAt(d, relays ? 0.7 : 0.3)}>
       {(used) => (
         <g data-part="conntrack">
-          <Box className={`entry ${used ? 'lit' : ''}`} rect={box} round={8} />
+          <Box rect={box} round={8} {...(used ? { className: 'lit' } : IDLE)} />
           <Text
             at={[middleOf(box)[0], box.y + 16]}
             align="middle"

@@ -1,4 +1,5 @@
-import { Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { rectAt } from '../../../../base/kit/geometry.ts';
 import { When } from './marks.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
 import type { Card } from '../layout.ts';
@@ -28,11 +29,11 @@ export function Counter({ d, card }: Drawn & { card: Card }) {
   const fails = (slot: Slot): boolean => slot.failed.some((address) => own.has(address));
   const mark = (slot: Slot) => {
     const x = left + SLOT_STEP * slots.indexOf(slot);
-    const look = slot === newest ? 'slot newest' : 'slot';
-    if (own.has(slot.served))
-      return <rect key={slot.id} className={look} x={x} y={y - 8} width={7} height={16} rx={2} />;
+    const bar = { rect: rectAt(x, y - 8, 7, 16), fill: slot === newest ? 'data' : 'ink-2' };
+    if (own.has(slot.served)) return <Box key={slot.id} className="slot" {...bar} round={2} />;
     const cross = `M${x + 0.5},${y - 3}l6,6m0,-6l-6,6`;
-    return fails(slot) && <path key={slot.id} className="slot-failed" d={cross} />;
+    if (!fails(slot)) return null;
+    return <Line key={slot.id} className="slot-failed" path={cross} tone="fail" width={2.2} />;
   };
   const count = (tally: Tally, tone?: string) => (
     <Text at={[box.x + box.w - 9, y - 6]} align="end" tone={tone} size={28} max={38} whole>

@@ -1,7 +1,6 @@
-import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../../../base/kit/translate.ts';
-import { Disc, Text } from '../../../../base/draw/shapes.tsx';
+import { Disc, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import type { Card } from '../layout.ts';
@@ -50,17 +49,15 @@ export function DialFace({ d, hasMenu }: Drawn & { hasMenu: boolean }) {
         </Text>
       )}
       {hasMenu && <Chevron at={[x + 4 + textWidth(scheduler, 28) / 2, y + 45]} />}
-      <Text
+      <Note
         at={[upright ? x : x - 6, y + below]}
         align="middle"
-        font="sans"
-        tone="ink-2"
         size={type.text}
         max={dial.radius + 14}
         whole
       >
         {t(`scheduler.${scheduler}`, { defaultValue: '' })}
-      </Text>
+      </Note>
     </g>
   );
 }
@@ -78,7 +75,7 @@ export function Dial({ d }: Drawn) {
     ...turning,
     '--from': `${degreesOf(d.previous)}deg`,
     rotate: `${degreesOf(hasTurned ? d.picked : d.previous)}deg`,
-  } as CSSProperties;
+  };
   const scale = ((dial.radius - dial.contact - 2) / POINTER).toFixed(2);
   return (
     <>

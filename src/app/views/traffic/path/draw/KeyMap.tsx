@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { PathEntry } from '../../../../../protocol/requestPath.ts';
 import { fitName } from '../../../../base/draw/fitText.ts';
 import { middleOf } from '../../../../base/kit/geometry.ts';
-import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import { formatNumber } from '../../../../base/kit/formatNumber.ts';
@@ -36,9 +36,9 @@ function OtherKey({ d, entry, nth }: Drawn & { entry: PathEntry; nth: number }) 
       >
         {entry.address}
       </Text>
-      <Text at={[x, y + size * 0.62]} align="middle" font="sans" tone="ink-3" size={size}>
+      <Note at={[x, y + size * 0.62]} align="middle" tone="ink-3" size={size}>
         {fitName(entry.name, size, max)}
-      </Text>
+      </Note>
     </g>
   );
 }

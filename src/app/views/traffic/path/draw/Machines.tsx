@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { PathNode } from '../../../../../protocol/requestPath.ts';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import { lineThrough, rectBetween } from '../../../../base/kit/geometry.ts';
-import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { NodeShape, NodeTitle } from '../../../../base/draw/thingShapes.tsx';
 import { lookOf } from '../../../../base/draw/things.ts';
@@ -109,15 +109,9 @@ function OtherNodes({ d }: Drawn) {
           </Text>
         )}
         {large && (
-          <Text
-            at={[box.x + box.w - 11, at[1]]}
-            align="end"
-            font="sans"
-            tone="ink-3"
-            size={type.text}
-          >
+          <Note at={[box.x + box.w - 11, at[1]]} align="end" tone="ink-3" size={type.text}>
             {`+${formatNumber(hopUs(d.later))} µs`}
-          </Text>
+          </Note>
         )}
       </NodeShape>
     );
@@ -181,9 +175,9 @@ export function Machines({ d }: Drawn) {
           <Text at={[16, 510]} tone="mode" size={type.title}>
             {mode}
           </Text>
-          <Text at={[noteX, 510]} font="sans" tone="ink-2" size={type.note}>
+          <Note at={[noteX, 510]} size={type.note}>
             {t(leftover ? 'leftover' : `since.${mode}`)}
-          </Text>
+          </Note>
         </>
       )}
       <OtherNodes d={d} />

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import { rectAround } from '../../../../base/kit/geometry.ts';
-import { Box, Sign } from '../../../../base/draw/shapes.tsx';
+import { Box, Disc, Sign } from '../../../../base/draw/shapes.tsx';
 import { When } from './marks.tsx';
 import { MODE_LOOKS } from '../../../../base/kit/modeLooks.ts';
 import { flaggedStep, flagsOf } from '../flags.ts';
@@ -76,12 +76,7 @@ function Crosses({ d, when }: Drawn & { when: (travel: Travel) => number | boole
         {(done) =>
           done && (
             <g data-part="cross">
-              <circle
-                className="cross"
-                cx={travel.leg.end[0]}
-                cy={travel.leg.end[1]}
-                r={packet / 2}
-              />
+              <Disc at={travel.leg.end} radius={packet / 2} fill="panel" tone="fail" width={3} />
               <Sign name="m-lost" at={travel.leg.end} size={packet * 0.62} />
             </g>
           )

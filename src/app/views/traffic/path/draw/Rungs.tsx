@@ -1,6 +1,6 @@
 import { fitName } from '../../../../base/draw/fitText.ts';
 import { middleOf, rectAround } from '../../../../base/kit/geometry.ts';
-import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, LabeledBox, Line, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { When } from './marks.tsx';
 import type { Drawing } from '../drawing.ts';
@@ -11,12 +11,19 @@ import type { Rung } from '../rungs.ts';
 import { THIN_STEP } from '../rungs.ts';
 import type { Drawn } from './marks.tsx';
 
+/** A rule before and after the packet has read it. `mark` is the path of its verdict. */
+const RUNG_LOOKS = {
+  unread: { fill: 'pale', tone: 'ink-1', mark: '' },
+  passed: { fill: 'half', tone: 'ink-1', mark: 'm9,-5l10,10m0,-10l-10,10' },
+  matched: { fill: 'mode', tone: 'on-fill', mark: 'm7,0l5,5 9,-10' },
+};
+
 interface RungProps {
   readonly rung: Rung;
   readonly spine: number;
   /** The size of the address. */
   readonly size: number;
-  readonly state: string;
+  readonly state: keyof typeof RUNG_LOOKS;
 }
 
 const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, state }: RungProps) {
@@ -24,14 +31,12 @@ const Rule = memoByValue(function Rule({ rung: { entry, box }, spine, size, stat
   const { x, w: width } = box;
   const text = entry.address || 'NodePorts';
   const room = width - 40 - textWidth(text, size, 'mono');
+  const { fill, tone, mark } = RUNG_LOOKS[state];
   return (
-    <g className={`path-rung ${state}`} data-part="rung">
-      <path className="tie" d={`M${spine},${y}H${x}`} />
-      <Box rect={box} round={5} />
-      {state === 'matched' && <path className="verdict" d={`M${x + 7},${y}l5,5 9,-10`} />}
-      {state === 'passed' && (
-        <path className="verdict" d={`M${x + 9},${y - 5}l10,10m0,-10l-10,10`} />
-      )}
+    <g className={state} style={{ color: `var(--${tone})` }} data-part="rung">
+      <Line path={`M${spine},${y}H${x}`} tone="mode" />
+      <Box rect={box} round={5} fill={fill} tone="mode" />
+      {mark && <Line path={`M${x},${y}${mark}`} tone={tone} width={2.5} />}
       <Text at={[x + 28, y]} font="mono" heavy={state === 'matched'} size={size}>
         {text}
       </Text>
@@ -57,15 +62,18 @@ function reached(d: Drawing, y: number) {
   return part <= 1 && d.moment('find', part);
 }
 
+const THIN = { tone: 'mode', width: 0.8 };
+const READ = { className: 'read', fill: 'wait-fill' };
+
 function ThinRungs({ d, rung: { entry, box, thin } }: Drawn & { rung: Rung }) {
   const heights = Array.from({ length: thin }, (_, i) => box.y + THIN_STEP * i);
   return (
-    <g className="path-thin" data-part="thin" data-rules={entry.count}>
-      <path d={heights.map((y) => `M${d.plan.spine},${y + 2}H${box.x}`).join('')} />
+    <g data-part="thin" data-rules={entry.count}>
+      <Line path={heights.map((y) => `M${d.plan.spine},${y + 2}H${box.x}`).join('')} {...THIN} />
       {heights.map((y) => (
         <When key={y} when={reached(d, y)}>
           {(read) => (
-            <Box className={read ? 'read' : undefined} rect={{ ...box, y, h: 4.5 }} round={2} />
+            <Box rect={{ ...box, y, h: 4.5 }} round={2} fill="pale" {...THIN} {...(read && READ)} />
           )}
         </When>
       ))}
@@ -80,12 +88,16 @@ function Cost({ d }: Drawn) {
   if (!run || !d.whatIf || d.later || us === 0 || d.setting.own < 0) return null;
   const [middle, y] = middleOf(run.box);
   const x = d.plan.large ? d.plan.spine / 2 - 2 : middle;
+  const rect = rectAround([x, y], 100, d.plan.type.title + 12);
   return (
-    <g className="path-cost" data-part="cost">
-      <Box rect={rectAround([x, y], 100, d.plan.type.title + 12)} round={4} />
-      <Text at={[x, y]} align="middle" size={d.plan.type.title}>
-        {`+${us} µs`}
-      </Text>
+    <g data-part="cost">
+      <LabeledBox
+        rect={rect}
+        round={4}
+        fill="wait-fill"
+        ink="on-wait"
+        size={d.plan.type.title}
+      >{`+${us} µs`}</LabeledBox>
     </g>
   );
 }
@@ -100,7 +112,9 @@ function AllRungs({ d }: Drawn) {
         const verdict = index === d.setting.own ? 'matched' : 'passed';
         return (
           <When key={index} when={reached(d, middleOf(rung.box)[1])}>
-            {(read) => <Rule {...{ rung, spine }} size={type.text} state={read ? verdict : ''} />}
+            {(read) => (
+              <Rule {...{ rung, spine }} size={type.text} state={read ? verdict : 'unread'} />
+            )}
           </When>
         );
       })}

@@ -1,7 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import type { Point } from '../../../../base/kit/geometry.ts';
 import { rectAround } from '../../../../base/kit/geometry.ts';
-import { Box, Text } from '../../../../base/draw/shapes.tsx';
+import { Box, Line, Text } from '../../../../base/draw/shapes.tsx';
 import type { Drawing, Moment } from '../drawing.ts';
 
 export interface Drawn {
@@ -30,7 +30,7 @@ export function When({ when, children }: { when: Moment; children: (done: boolea
 }
 
 export function Chevron({ at: [x, y] }: { at: Point }) {
-  return <path className="chevron" d={`M${x - 5},${y - 2}l5,5 5,-5`} />;
+  return <Line path={`M${x - 5},${y - 2}l5,5 5,-5`} tone="ink-2" width={1.75} />;
 }
 
 /** The pips of each face, as column and row from 0 to 2. */
@@ -71,7 +71,7 @@ export function Die({ at, size, face, hit = false, rolls }: DieProps) {
 export function Wall({ d, at: [x, y], height }: Drawn & { at: Point; height: number }) {
   return (
     <g className="path-wall" transform={d.plan.upright ? `rotate(90 ${x} ${y})` : undefined}>
-      <Box rect={rectAround([x, y], 11, height)} round={2} />
+      <Box rect={rectAround([x, y], 11, height)} round={2} fill="fail" />
       <path d={`M${x},${y - height / 2 + 21}v${height - 30}`} />
     </g>
   );
