@@ -160,6 +160,8 @@ export interface RuleRoom {
 
 /** What a picture that is short of room draws in less detail. */
 export interface Brevity {
+  /** All cards are small, however few they are. */
+  readonly hasSmallCards?: boolean;
   /** The workloads that are only named, in a small box. */
   readonly small: ReadonlySet<string>;
   /** If it is set, only these Pods and troubled ones have tiles. The others are marks. */

@@ -351,6 +351,7 @@ function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
 function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
   const { ns, setting, units } = frame;
   const whole = (sheet: Sheet) => ({ sheet, isOpened: false });
+  if (setting.brevity?.hasSmallCards) return whole(small(frame));
   if (ns.workloads.length <= WORKLOADS_MAX && units.length <= 2 * WORKLOADS_MAX) {
     const ranking = rank(units, asMeant(setting.settled), frame.entered, 0);
     if (setting.width < SINGLE_BELOW) return whole(single(frame, ranking, true));

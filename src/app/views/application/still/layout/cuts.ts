@@ -232,7 +232,9 @@ export function* summariesOf(stills: Stills, cut: Cut): Generator<Cut> {
   for (const count of tried) {
     const cards = asCards(count);
     yield cards;
-    if (subject.length > 0 && count <= BARE_MAX) yield bareCut(stills, cards.states, subject);
+    if (subject.length === 0 || count > BARE_MAX) continue;
+    yield bareCut(stills, cards.states, subject);
+    if (count > 1) yield { ...cards, brevity: { small: new Set(), hasSmallCards: true } };
   }
   if (subject.length === 0) yield* tried.map(asNames);
 }

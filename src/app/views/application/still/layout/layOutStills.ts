@@ -25,7 +25,7 @@ const BESIDE_ROOM = 70;
 const WORKLOADS_MAX = 20;
 /** How much of its scale a form is worth, given that it says less. */
 const WORTH = { full: 1, flat: 0.88, small: 0.6 };
-/** A legible drawing is vague if small cards hide what its subject is about. */
+/** A legible drawing is vague if it lacks a part of its subject, or small cards hide what that is about. */
 const CLARITY = { illegible: 0, vague: 1, clear: 2 } as const;
 /** A subject with more workloads is shown better by small cards than by some of its full ones. */
 const FULL_CARDS_MAX = 3;
@@ -90,11 +90,20 @@ function calloutsAround(stills: Stills, states: StillLayout['states'], bounds: R
   return fitsInside ? 0 : calloutsOf(stills);
 }
 
-function needsFullCards(stills: Stills): boolean {
-  const { subject, states } = stills;
-  const own = workloadsOf(states.at(-1)!.facts).filter(({ key }) => subject.includes(key));
-  return subject.length > 0 && (own.length <= FULL_CARDS_MAX || calloutsOf(stills) > 0);
+/** Counts the workloads of the subject in the last state, or in what is left of it. */
+function subjectCount({ subject, states }: Stills, cut?: Cut): number {
+  const facts = cut?.states.at(-1) ?? states.at(-1)!.facts;
+  return workloadsOf(facts).filter(({ key }) => subject.includes(key)).length;
 }
+
+function needsFullCards(stills: Stills): boolean {
+  const isFew = subjectCount(stills) <= FULL_CARDS_MAX;
+  return stills.subject.length > 0 && (isFew || calloutsOf(stills) > 0);
+}
+
+/** Returns whether a cut lacks a workload of the subject. Only a callout is worth that. */
+const cutsSubject = (stills: Stills, cut: Cut): boolean =>
+  calloutsOf(stills) === 0 && subjectCount(stills, cut) < subjectCount(stills);
 
 /** One step of dropping, with its layouts. */
 class Attempt {
@@ -173,7 +182,8 @@ class Attempt {
     const isIllegible = form !== 'small' && share < ILLEGIBLE_BELOW;
     const worth = Math.min(LARGE_ENOUGH, share) * WORTH[isIllegible ? 'small' : form];
     const suffices = share >= 1 && form !== 'small';
-    const legible = suffices || !needsFullCards(this.#stills) ? CLARITY.clear : CLARITY.vague;
+    const saysLess = !suffices || cutsSubject(this.#stills, this.#cut);
+    const legible = saysLess && needsFullCards(this.#stills) ? CLARITY.vague : CLARITY.clear;
     const clarity = share >= 1 && this.#maySummarize ? legible : CLARITY.illegible;
     return { room, worth, suffices, clarity };
   }

@@ -500,6 +500,25 @@ describe('when space is short', () => {
     expect(thingsOf(layout, 1).map(({ key }) => key)).toContain(KEYS);
   });
 
+  it.each([1, 2, 3])('%i new Pods stay in a low box, beside a new Service', (count) => {
+    const web = { ...workload('web', ['a', 'b', 'c']), uses: [] };
+    const pods = ['other', 'third', 'fourth']
+      .slice(0, count)
+      .map((name) => ({ ...workload(name, ['a']), ...named('Pod', name), kind: 'Pod', uses: [] }));
+    const after = edited(shop([web], []), () => ({
+      workloads: [web, ...(pods as (typeof web)[])],
+      entrances: [],
+      shelf: [],
+    }));
+    const before = edited(after, () => ({ workloads: [web], services: [] }));
+    const stills = stillsOf(stepOf({}), { states: pair(before, after), of: 'moments' }, '');
+    const around = { place: PLACES.slide, wording: wordingIn('en'), maySummarize: true };
+    const layout = layOutStills(stills, { ...around, box: { width: 1184, height: 277 } });
+    expect(layout.omitted).toEqual([[], []]);
+    expect(thingsOf(layout, 1).map(({ key }) => key)).toContain('Service/shop/web');
+    expect(scaleOf(layout) * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
+  });
+
   it('nothing is dropped while all fits', () => {
     const two = shop(many.namespaces[0]!.workloads.slice(0, 2), []);
     expect(layOut(one(two), { select: WEB }).omitted).toEqual([[]]);
