@@ -63,6 +63,7 @@ function withOthersFolded(
   if (!helps || own.length === pods.length) return { ...all, folded: 0 };
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
   if (rest.more === 0) return { ...rest, folded: pods.length - own.length };
+  if (!always && all.more === 0) return { ...all, folded: 0 };
   // A low tank has no row to spare, so it counts the others beside its own Pods.
   const { slots, more } = arrangePods(own, { ...tank, w: tank.w - COUNT_PX });
   return {
