@@ -39,7 +39,7 @@ test("slides draw the page's views, in the handout too, and go live in them", as
   await expect(slide('map').locator('.host.sel')).toHaveCSS('outline-style', 'solid');
 
   await page.keyboard.press('PageDown');
-  await expect(slide('request').getByText('200 OK', { exact: true })).toBeVisible();
+  await expect(slide('request').locator('.slide-request').getByText('200 OK')).toBeVisible();
   const pods = slide('request').locator('[data-id^="Pod/default/web-"]');
   await expect(pods).toHaveCount(4);
   for (const pod of await pods.all()) await expect(pod).toBeInViewport({ ratio: 0.99 });
