@@ -388,7 +388,7 @@ describe('the house', () => {
   it("turns a user's file into text only with decodeBytes", () => {
     const reasons: Readonly<Record<string, string>> = {
       'app/base/kit/picture/pageFiles.ts': 'makes a data URL of a font or an image',
-      'app/page/lessons/recording/preview/slideSvg.ts': "reads the page's own style sheets",
+      'app/page/recorder/preview/slideSvg.ts': "reads the page's own style sheets",
       'app/base/link/shareCode.ts': 'a code that the page has made',
       'app/panels/keep/backup/backupFile.ts': 'a file that the page has made',
       'cli/convert/convert.ts': 'bytes for decodeBytes',

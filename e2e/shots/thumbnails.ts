@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { listedExperiments } from '../../src/build/listedExperiments.ts';
 
-const FOLDER = new URL('../../src/app/page/lessons/index/thumbnails/', import.meta.url);
+const FOLDER = new URL('../../src/app/page/recorder/thumbnails/', import.meta.url);
 
 /** Twice the width of a card, px. */
 const WIDTH = 400;

@@ -7,7 +7,7 @@ interface TextFiles {
   breaking: typeof import('./panels/breaking/breaking.en.json');
   canvas: typeof import('./panels/canvas/canvas.en.json');
   change: typeof import('./base/draw/change.en.json');
-  class: typeof import('./page/lessons/class/class.en.json');
+  class: typeof import('./page/course/class/class.en.json');
   compose: typeof import('./panels/editor/compose/compose.en.json');
   controlplane: typeof import('./views/controlplane/controlplane.en.json');
   copies: typeof import('./panels/keep/copies/copies.en.json');
@@ -34,12 +34,12 @@ interface TextFiles {
   kinds: typeof import('./views/inspector/kinds.en.json');
   newCluster: typeof import('./page/frame/newCluster/newCluster.en.json');
   presenter: typeof import('./page/presenter/presenter.en.json');
-  evidence: typeof import('./page/lessons/recording/evidence/evidence.en.json');
-  proposal: typeof import('./page/lessons/recording/proposal/proposal.en.json');
-  strip: typeof import('./page/lessons/recording/strip.en.json');
-  recording: typeof import('./page/lessons/recording/recording.en.json');
-  ownExperiments: typeof import('./page/lessons/experiment/ownExperiments.en.json');
-  lecture: typeof import('./page/lessons/lecture/lecture.en.json');
+  evidence: typeof import('./page/recorder/evidence/evidence.en.json');
+  proposal: typeof import('./page/recorder/proposal/proposal.en.json');
+  strip: typeof import('./page/recorder/strip.en.json');
+  recording: typeof import('./page/recorder/recording.en.json');
+  ownExperiments: typeof import('./page/authoring/experiment/ownExperiments.en.json');
+  lecture: typeof import('./page/lectures/lecture.en.json');
   taskResult: typeof import('./page/lessons/result/taskResult.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');

@@ -7,7 +7,7 @@ const SCRIPT = 'preloadLink.js';
 /** The source files with which each kind of link begins. */
 const ENTRIES = {
   lesson: ['lessons/openLink.ts', 'strip/TaskStrip.tsx'],
-  lecture: ['lecture/openLectureLink.ts', 'lecture/LectureView.tsx'],
+  lecture: ['lectures/openLectureLink.ts', 'recorder/RecordableLectureView.tsx'],
   question: ['experiment/ExperimentPage.tsx'],
   experiment: ['experimentFiles/loadLinkedExperiment.ts', 'experiments/ExperimentView.tsx'],
 };

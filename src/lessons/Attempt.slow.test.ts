@@ -31,7 +31,7 @@ describe('an attempt', () => {
       ...read('../docs/writing-lessons.md').matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
     ].map((m) => m[1]!);
     expect(examples).toHaveLength(2);
-    for (const text of [...examples, read('../app/page/lessons/editor/example.yaml')]) {
+    for (const text of [...examples, read('../app/page/curriculum/draft/example.yaml')]) {
       const { attempt, phaseAfter } = await open(text);
       expect(await phaseAfter(1)).toBe('open');
       await attempt.solve();

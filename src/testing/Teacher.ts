@@ -3,8 +3,8 @@ import i18next from 'i18next';
 import { mirror, useCluster } from '../app/base/stores/clusterStore.ts';
 import { setProblems } from '../app/base/stores/problemStore.ts';
 import { showClaim } from '../app/base/stores/sceneStore.ts';
-import type { ViewChoice } from '../app/page/lessons/recording/proposal/choosePicture.ts';
-import { proposeSlide } from '../app/page/lessons/recording/proposeSlide.ts';
+import type { ViewChoice } from '../app/page/recorder/proposal/choosePicture.ts';
+import { proposeSlide } from '../app/page/recorder/proposeSlide.ts';
 import { drawJourney } from '../app/views/application/request/requestStore.ts';
 import { stopBeats } from '../app/views/application/request/stopBeats.ts';
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
@@ -19,8 +19,8 @@ export const DIAGRAM = { kind: 'tour', view: 'application' };
 
 const LANGUAGES = ['en', 'ko'];
 const TEXT_FILES = [
-  'page/lessons/recording/recording',
-  'page/lessons/recording/proposal/proposal',
+  'page/recorder/recording',
+  'page/recorder/proposal/proposal',
   'page/frame/undone/undone',
   'views/application/application',
   'views/application/request/request',

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/diskTest.ts';
 
-const EXAMPLE = readFileSync('src/app/page/lessons/experiment/example.yaml', 'utf8');
+const EXAMPLE = readFileSync('src/app/page/authoring/experiment/example.yaml', 'utf8');
 const MINE = EXAMPLE.replace(/^question: .*/m, 'question: Is <b>mine</b> slow?');
 const QUESTION = { name: 'Is <b>mine</b> slow?' };
 

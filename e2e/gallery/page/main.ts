@@ -76,7 +76,7 @@ window.gallery = {
     await document.fonts.ready;
     // Panels take their widths two frames after the window has changed.
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
-    const { settle } = await import('../../../src/app/page/lessons/lecture/photograph.tsx');
+    const { settle } = await import('../../../src/app/page/lectures/photograph.tsx');
     await settle(document.querySelector('#root')!);
     for (const animation of document.getAnimations())
       if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();

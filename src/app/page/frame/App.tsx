@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'react';
-import { closeLeftLecture, followLectureLink } from '../lessons/lecture/followLectureLink.ts';
+import { closeLeftLecture, followLectureLink } from '../lectures/followLectureLink.ts';
 import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
-import { classCodeLoaded, classLinkLoaded } from '../lessons/prefetchClassLink.ts';
-import { useStripOpen } from '../lessons/recording/stripOpen.ts';
+import { classCodeLoaded, classLinkLoaded } from './prefetchClassLink.ts';
+import { useStripOpen } from '../recorder/stripOpen.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { guardApplies } from '../../panels/editor/applying.ts';
@@ -83,7 +83,7 @@ const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
 const LectureView = late(
   withTexts(
     ['lecture', 'notes', 'keys', 'presenter'],
-    async () => (await import('../lessons/lecture/LectureView.tsx')).LectureView,
+    async () => (await import('../recorder/RecordableLectureView.tsx')).RecordableLectureView,
   ),
   Blank,
 );
@@ -129,7 +129,7 @@ const NodeEditor = late(
 const SlideStrip = late(
   withTexts(
     ['recording', 'strip', 'evidence', 'keys', 'lecture', 'presenter', 'lessons', 'fileChoice'],
-    async () => (await import('../lessons/recording/SlideStrip.tsx')).SlideStrip,
+    async () => (await import('../recorder/SlideStrip.tsx')).SlideStrip,
   ),
 );
 

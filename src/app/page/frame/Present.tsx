@@ -48,21 +48,18 @@ import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
 
 const LectureOffer = late(
-  withTexts(
-    ['lecture'],
-    async () => (await import('../lessons/lecture/LectureOffer.tsx')).LectureOffer,
-  ),
+  withTexts(['lecture'], async () => (await import('../lectures/LectureOffer.tsx')).LectureOffer),
 );
 
 const RecordingToast = late(
-  async () => (await import('../lessons/recording/RecordingToast.tsx')).RecordingToast,
+  async () => (await import('../recorder/RecordingToast.tsx')).RecordingToast,
 );
 
 /** The keys that the footer names; `?` lists all. */
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
 async function showLectures(): Promise<void> {
-  const catalogue = await fetchClicked(() => import('../lessons/catalogue.ts'));
+  const catalogue = await fetchClicked(() => import('../curriculum/catalogue.ts'));
   if (!catalogue) return;
   leavePresent();
   catalogue.showIndex('lectures');

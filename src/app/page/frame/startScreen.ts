@@ -46,7 +46,7 @@ export function startScreen({ embed, real }: Settings): void {
   const history = new ScreenHistory({
     addsEntries: isPage && window.top === window,
     fields: real ? REAL_FIELDS : isPage ? undefined : EMBED_FIELDS,
-    closeLecture: async () => (await import('../lessons/lecture/lecturePlayer.ts')).leaveLecture(),
+    closeLecture: async () => (await import('../lectures/lecturePlayer.ts')).leaveLecture(),
   });
   if (real) history.start();
   else void linkOpened.then(() => history.start());

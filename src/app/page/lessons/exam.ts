@@ -1,10 +1,15 @@
 import { drawExam, EXAM } from '../../../lessons/drawExam.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { findLesson, listBuiltInCourses, listCourseOf, showIndex } from './catalogue.ts';
+import {
+  findLesson,
+  listBuiltInCourses,
+  listCourseOf,
+  showIndex,
+} from '../curriculum/catalogue.ts';
 import { leaveLesson, openLesson } from './player.ts';
 import { usePlayer } from './playerStore.ts';
-import { addProgress } from './progress.ts';
+import { addProgress } from '../curriculum/progress.ts';
 
 /** Returns the real seconds that are left of an exam. */
 export function secondsLeft({ begun }: ExamResult): number {

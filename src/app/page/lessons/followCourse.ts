@@ -1,5 +1,5 @@
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';
-import { OWN } from './catalogue.ts';
+import { OWN } from '../curriculum/catalogue.ts';
 import { renameOpenCourse } from './playerStore.ts';
 
 /** Keeps the open lesson and the open page of the index with a course that now has another key. */

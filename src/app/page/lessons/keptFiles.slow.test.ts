@@ -82,7 +82,7 @@ it.each([
 
 it('counts a restored file as work even if the editor already has it', async () => {
   (await loadPage()).writeFile(MINE.name, MINE.content);
-  const { DOCUMENT_ACTIONS } = await import('./documentKinds.ts');
+  const { DOCUMENT_ACTIONS } = await import('../course/documentKinds.ts');
   const { useWork } = await import('../../base/stores/workStore.ts');
   const head = { id: 'a', at: 1, key: MINE.name, name: MINE.name };
   await DOCUMENT_ACTIONS.file!.putBack!({ ...head, kind: 'file', files: [MINE] });
@@ -97,7 +97,7 @@ it('restores files up to the limit, and names those that they replace', async ()
     text: 'a',
   }));
   page.restoreFiles({ files, active: 0 });
-  const { DOCUMENT_ACTIONS } = await import('./documentKinds.ts');
+  const { DOCUMENT_ACTIONS } = await import('../course/documentKinds.ts');
   const head = { id: 'a', at: 1, key: 'a', name: 'a', kind: 'file' } as const;
   const restore = async (name: string) =>
     DOCUMENT_ACTIONS.file!.putBack!({ ...head, files: [{ name, content: 'b' }] });

@@ -5,7 +5,13 @@ import { fragmentParameters } from '../../base/link/address.ts';
 import { decodeText } from '../../base/link/shareCode.ts';
 import { director } from '../../base/stores/Director.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { addCourse, findLesson, listCourseOf, showIndex, showProblems } from './catalogue.ts';
+import {
+  addCourse,
+  findLesson,
+  listCourseOf,
+  showIndex,
+  showProblems,
+} from '../curriculum/catalogue.ts';
 import { startExam } from './exam.ts';
 import { fetchCourse } from '../../base/download/fetchCourse.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';

@@ -26,8 +26,14 @@ import {
   unfoldSubject,
   visitAfter,
 } from './arrangePage.ts';
-import type { Entry } from './catalogue.ts';
-import { addressWith, DRAFT, listCourseOf, parametersOf, taskKeys } from './catalogue.ts';
+import type { Entry } from '../curriculum/catalogue.ts';
+import {
+  addressWith,
+  DRAFT,
+  listCourseOf,
+  parametersOf,
+  taskKeys,
+} from '../curriculum/catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
 import { loadShellFor } from './loadShellFor.ts';
@@ -51,7 +57,7 @@ import {
   usePlayer,
   visitId,
 } from './playerStore.ts';
-import { addProgress } from './progress.ts';
+import { addProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */

@@ -9,7 +9,7 @@ import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { hideCauses, hideTraffic, setInExam } from '../../base/stores/lessonStore.ts';
-import type { Entry } from './catalogue.ts';
+import type { Entry } from '../curriculum/catalogue.ts';
 import type { Home } from './spareProfile.ts';
 
 /** The part of the player's state that survives a reload. */

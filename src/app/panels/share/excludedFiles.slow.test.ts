@@ -10,7 +10,7 @@ import { Host } from '../../../worker/Host.ts';
 import { QUESTIONS } from '../../../worker/questions.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { decodeShare, decodeText } from '../../base/link/shareCode.ts';
-import type { Recording } from '../../page/lessons/recording/Recording.ts';
+import type { Recording } from '../../page/recorder/Recording.ts';
 import type { Edits } from './Choice.ts';
 
 vi.mock('../editor/files/deletedFiles.ts', () => ({ keepCopy: vi.fn() }));
@@ -22,11 +22,10 @@ const { session } = await import('../../base/session/session.ts');
 const { activateFileNamed, FIRST_FILES, restoreFiles } =
   await import('../../base/stores/editorStore.ts');
 const { restoreTerminalFiles } = await import('../../base/stores/terminalFiles.ts');
-const { lectureSource } = await import('../../page/lessons/recording/lectureSource.ts');
-const { withNewSlide, withRun } = await import('../../page/lessons/recording/operations.ts');
-const { recordSlide } = await import('../../page/lessons/recording/recordSlide.ts');
-const { recordedFiles, sharedRecording } =
-  await import('../../page/lessons/recording/sharedRecording.ts');
+const { lectureSource } = await import('../../page/recorder/lectureSource.ts');
+const { withNewSlide, withRun } = await import('../../page/recorder/operations.ts');
+const { recordSlide } = await import('../../page/recorder/recordSlide.ts');
+const { recordedFiles, sharedRecording } = await import('../../page/recorder/sharedRecording.ts');
 const { applyActive } = await import('../editor/applying.ts');
 const { convertActive, editManifests } = await import('../editor/compose/converting.ts');
 const { writeContent } = await import('../editor/fileContents.ts');

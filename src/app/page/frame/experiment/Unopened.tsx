@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Problem } from '../../../../lessons/readDocument.ts';
-import { Problems } from '../../lessons/Problems.tsx';
+import { Problems } from '../../curriculum/Problems.tsx';
 import { PageLink } from './PageLink.tsx';
 import '../../lessons/lessons.css';
 import './experimentPage.css';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Attempt } from '../../../../lessons/Attempt.ts';
 import { session } from '../../../base/session/session.ts';
-import { hiddenCluster } from '../lecture/hiddenCluster.ts';
+import { hiddenCluster } from '../hiddenCluster.ts';
 import type { Result } from './readResult.ts';
 import { readResult } from './readResult.ts';
 

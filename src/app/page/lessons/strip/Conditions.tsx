@@ -7,7 +7,7 @@ import { excerpt } from '../../../../lessons/findings.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
-import { LessonText } from '../LessonText.tsx';
+import { LessonText } from '../../curriculum/LessonText.tsx';
 import '../../../base/kit/progressBar.css';
 
 const MARKS = { met: CircleCheck, unmet: CircleDashed, unknown: Circle };

@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import '../../../base/kit/fields.css';
-import { exportProgress } from '../exportProgress.ts';
-import { setProgress, useProgress } from '../progress.ts';
+import { exportProgress } from '../../curriculum/exportProgress.ts';
+import { setProgress, useProgress } from '../../curriculum/progress.ts';
 import './handIn.css';
 
 /** At a lesson's end: asks for the student's name, and saves the progress file for the teacher. */

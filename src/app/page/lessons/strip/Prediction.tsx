@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { literal } from '../../../../protocol/markup.ts';
-import { LessonText } from '../LessonText.tsx';
+import { LessonText } from '../../curriculum/LessonText.tsx';
 import { guess } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 

@@ -1,0 +1,232 @@
+import { Check, Download, Link } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { RawFile } from '../../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../lessons/decodeFolder.ts';
+import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
+import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
+import { fileKindOf } from '../../../lessons/fileKindOf.ts';
+import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import { ownExperimentProblems } from '../../../lessons/lecture/ownExperimentProblems.ts';
+import { readLecture, surveyLecture } from '../../../lessons/lecture/readLecture.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import type { Problem } from '../../../lessons/readDocument.ts';
+import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { Button } from '../../base/kit/Button.tsx';
+import { Dialog } from '../../base/kit/Dialog.tsx';
+import { CopyButton } from '../../base/kit/CopyButton.tsx';
+import { download } from '../../base/kit/download.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
+import { RichText } from '../../base/kit/RichText.tsx';
+import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
+import { LINK_MAX, pageAddress } from '../../panels/share/makeShare.ts';
+import { encodeText } from '../../base/link/shareCode.ts';
+import { DRAFT } from '../curriculum/catalogue.ts';
+import { IncludeExperiment } from './experiment/IncludeExperiment.tsx';
+import { FileButton } from '../curriculum/FileButton.tsx';
+import { LECTURE_LINK_MAX } from '../lectures/lectureLink.ts';
+import { DRAFT_LECTURE } from '../lectures/lectureList.ts';
+import { openLesson } from '../lessons/player.ts';
+import { Problems } from '../curriculum/Problems.tsx';
+import { editLesson, setDraft, useDraft } from '../curriculum/draft/draft.ts';
+import { LecturePreview } from './LecturePreview.tsx';
+import { LessonPreview } from './LessonPreview.tsx';
+import './lessonEditor.css';
+
+const SlidePreview = late(
+  withTexts(['lecture'], async () => (await import('./SlidePreview.tsx')).SlidePreview),
+);
+const ExperimentPreview = late(
+  withTexts(
+    ['ownExperiments'],
+    async () => (await import('./ExperimentPreview.tsx')).ExperimentPreview,
+  ),
+  Loading,
+);
+const SourcePane = late(async () => (await import('./SourcePane.tsx')).SourcePane, Loading);
+
+/** The paragraphs of the reference, by the kind of file. */
+const FIELDS = {
+  lesson: ['lesson', 'task', 'step', 'check', 'cel', 'course'],
+  lecture: ['lecture', 'lectureStep', 'kinds', 'step', 'check', 'cel'],
+  experiment: ['experiment', 'control', 'step', 'check', 'cel'],
+} as const;
+
+/** The dialog's title and description, and the heading of the reference. */
+const HEADINGS = {
+  lesson: ['write', 'editor.about', 'editor.fields'],
+  lecture: ['editor.lectureTitle', 'editor.lectureAbout', 'editor.lectureFields'],
+  experiment: ['editor.experimentTitle', 'editor.experimentAbout', 'editor.experimentFields'],
+} as const;
+
+const READERS = { lesson: readLesson, lecture: readLecture, experiment: readExperiment };
+
+const NONE: readonly Problem[] = [];
+
+/** Esc in the text closes its suggestions or lets Tab leave it. */
+function keepForText(e: KeyboardEvent): void {
+  if (!(e.target as Element).closest('.monaco-editor')) return;
+  // The dialog stays open for a key that is marked as handled.
+  e.preventDefault();
+}
+
+interface PreviewProps {
+  readonly file: Lesson | Lecture;
+  readonly source: string;
+  readonly onClose: () => void;
+}
+
+function Preview({ file, source, onClose }: PreviewProps) {
+  if ('tasks' in file) {
+    const play = (task: number): void => {
+      onClose();
+      void openLesson({ course: DRAFT, lesson: file, source }, task);
+    };
+    return <LessonPreview lesson={file} onTry={play} />;
+  }
+  const present = async (step: number): Promise<void> => {
+    const code = await fetchClicked(() => import('../lectures/lecturePlayer.ts'));
+    // A reload of the lecture reads the stored draft.
+    setDraft(source);
+    onClose();
+    code?.openLecture({ name: DRAFT_LECTURE, lecture: file, source }, { step, slide: 0 });
+  };
+  return <LecturePreview lecture={file} onTry={(step) => void present(step)} />;
+}
+
+/** Returns the link of a valid text, '' while it is made, and whether the last one was too long. */
+function useLink(text: string, valid: boolean, kind: string) {
+  const [made, setMade] = useState({ text: '', link: '' });
+  useEffect(() => {
+    let wanted = valid;
+    void encodeText(text).then(
+      (code) => wanted && setMade({ text, link: `${pageAddress()}#${kind}=${code}` }),
+    );
+    return () => void (wanted = false);
+  }, [text, valid, kind]);
+  const longest = kind === 'lesson' ? LINK_MAX : LECTURE_LINK_MAX;
+  return { link: made.text === text ? made.link : '', isTooLong: made.link.length > longest };
+}
+
+/** Returns the last lecture that was valid with its step at a line, and the warnings of the present one. */
+function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string, line: number) {
+  const now = useMemo(() => {
+    if (!file || !('chapters' in file)) return undefined;
+    const { stepLines, endless } = surveyLecture(file, text);
+    return {
+      lecture: file,
+      stepLines,
+      warnings: [...endless, ...ownExperimentProblems(file, text)],
+    };
+  }, [file, text]);
+  const [last, setLast] = useState(now);
+  if (now && now !== last) setLast(now);
+  const stepLine = Math.max(...(last?.stepLines.filter((first) => first <= line) ?? []));
+  const step = Math.max(0, last?.stepLines.indexOf(stepLine) ?? 0);
+  return { lecture: last?.lecture, step, warnings: now?.warnings ?? NONE };
+}
+
+function LinkButton({ link }: { link: string }) {
+  const { t } = useTranslation('lessons');
+  return (
+    <CopyButton text={link} dataId="editor/link">
+      {(copied) => (
+        <>
+          {copied ? <Check size={14} aria-hidden /> : <Link size={14} aria-hidden />}
+          {t(copied ? 'editor.copied' : 'editor.link')}
+        </>
+      )}
+    </CopyButton>
+  );
+}
+
+/** The text of a lesson, lecture or experiment beside its preview or its mistakes, with the ways to share it. */
+export function LessonEditor({ onClose }: { onClose: () => void }) {
+  const { t } = useTranslation('lessons');
+  const { key, text, replaced } = useDraft();
+  const kind = fileKindOf(text);
+  const read = useMemo(() => READERS[kind](text), [kind, text]);
+  const [refused, setRefused] = useState(NONE);
+  const [reveal, setReveal] = useState<{ line: number }>();
+  const file = 'value' in read ? read.value : undefined;
+  const problems = 'problems' in read ? read.problems : NONE;
+  const [line, onCaret] = useState(1);
+  const { lecture, step, warnings } = useSurvey(file, text, line);
+  const { link, isTooLong } = useLink(text, file !== undefined, kind);
+  const [title, about, fields] = HEADINGS[kind];
+  const open = (chosen: readonly RawFile[]): void => {
+    const files = decodeFolder(chosen);
+    setRefused('problems' in files ? files.problems : []);
+    if ('value' in files) editLesson(Object.values(files.value)[0]);
+  };
+  return (
+    <Dialog
+      className="lesson-editor"
+      title={t(title)}
+      about={<RichText text={`${t(about)} ${t('editor.keys')}`} />}
+      onClose={onClose}
+      onEscapeKeyDown={keepForText}
+    >
+      {isTooLong && (
+        <p className="as-file" data-id="editor/as-file">
+          {t('editor.tooLong')}
+        </p>
+      )}
+      {!isTooLong && <LongLinkNote link={link} />}
+      <div className="lesson-sides fills" data-kind={kind}>
+        <div className="lesson-source">
+          <SourcePane {...{ text, problems, warnings, reveal, onCaret }} />
+        </div>
+        <div className="lesson-beside flex-column">
+          {kind === 'lecture' && lecture && <SlidePreview lecture={lecture} step={step} />}
+          <section className="lesson-preview" aria-label={t('editor.preview')}>
+            <Problems problems={warnings} onLine={(at) => setReveal({ line: at })} />
+            {file && 'title' in file && <Preview file={file} source={text} onClose={onClose} />}
+            <IncludeExperiment problems={problems} />
+            <Problems problems={problems} onLine={(at) => setReveal({ line: at })} />
+            {kind === 'experiment' && (
+              <ExperimentPreview
+                key={key}
+                experiment={file && 'controls' in file ? file : undefined}
+                source={text}
+              />
+            )}
+            <details>
+              <summary>{t(fields)}</summary>
+              {FIELDS[kind].map((id) => (
+                <p key={id}>
+                  <RichText text={t(`fields.${id}`)} />
+                </p>
+              ))}
+            </details>
+          </section>
+        </div>
+      </div>
+      <Problems problems={refused} />
+      <footer>
+        <FileButton dataId="editor/open" accept=".yaml,.yml,.md" onFiles={open}>
+          {t('open')}
+        </FileButton>
+        {replaced !== undefined && (
+          <Button look="link" onClick={() => editLesson(replaced)}>
+            {t('editor.restore')}
+          </Button>
+        )}
+        <span className="grow" />
+        {!isTooLong && <LinkButton link={link} />}
+        <Button
+          look={isTooLong ? 'primary' : 'outlined'}
+          icon={Download}
+          data-id="editor/save"
+          onClick={() => download(`${file?.id ?? kind}.${isMarkdown(text) ? 'md' : 'yaml'}`, text)}
+        >
+          {t('editor.save')}
+        </Button>
+        <Button onClick={onClose}>{t('close')}</Button>
+      </footer>
+    </Dialog>
+  );
+}

@@ -1,0 +1,27 @@
+import { experimentLink } from '../../../base/experimentFiles/experimentLink.ts';
+import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
+import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
+import { addExperiment } from '../../../base/experimentFiles/ownExperiments.ts';
+import { storeUnsaved } from '../../../base/kit/unsaved.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { showIndex, showProblems, useCatalogue } from '../../curriculum/catalogue.ts';
+
+/** Adds experiment files to the list and shows their mistakes. A file that came alone opens. */
+export async function openExperimentFiles(
+  files: readonly (readonly [name: string, text: string])[],
+  cameAlone: boolean,
+): Promise<void> {
+  const added: ExperimentEntry[] = [];
+  const problems = files.flatMap(([file, source]) => {
+    const read = addExperiment(source);
+    if ('problems' in read) return read.problems.map((problem) => ({ ...problem, file }));
+    added.push(read.value);
+    return [];
+  });
+  if (problems.length === 0 && !cameAlone) return;
+  showProblems({ problems: [...(cameAlone ? [] : useCatalogue.getState().problems), ...problems] });
+  showIndex(OWN_SECTION);
+  const only = files.length === 1 && !handedIn().isBlock && added[0];
+  // An experiment has its own page, so this one is left only if nothing would be lost.
+  if (only && (await storeUnsaved())) window.location.assign(await experimentLink(only));
+}

@@ -1,0 +1,37 @@
+import { Check, X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import type { ExamResult } from '../../../lessons/Progress.ts';
+import { duration } from '../../base/kit/clock.ts';
+import { findLesson } from '../curriculum/catalogue.ts';
+import { LessonLink } from './LessonLink.tsx';
+
+/** Finished exams, each task with a link to its lesson. */
+export function ExamResults({ exams }: { exams: readonly ExamResult[] }) {
+  const { t, i18n } = useTranslation('lessons');
+  return exams.map(({ seed, begun, seconds, tasks }) => (
+    <div key={begun} className="exam-result" data-id="exam/result">
+      <h4>
+        <b>{t('exam.score', { done: tasks.filter((x) => x.passed).length, all: tasks.length })}</b>{' '}
+        <small>
+          {t('exam.number', { seed: String(seed) })} · {duration(seconds * 1e6)} ·{' '}
+          {new Date(begun).toLocaleDateString(i18n.language)}
+        </small>
+      </h4>
+      <ol className="lesson-links flex-wrap">
+        {tasks.map(({ lesson, passed }) => {
+          const entry = findLesson(lesson);
+          return (
+            <li key={lesson} className="flex-row">
+              {passed ? (
+                <Check size={14} className="passed" aria-label={t('isDone')} />
+              ) : (
+                <X size={14} className="missed" aria-label={t('exam.missed')} />
+              )}
+              {entry ? <LessonLink entry={entry} /> : lesson}
+            </li>
+          );
+        })}
+      </ol>
+    </div>
+  ));
+}

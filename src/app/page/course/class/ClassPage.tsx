@@ -1,0 +1,103 @@
+import { Download } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
+import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/classTable.ts';
+import { findLesson, courseOutline, useCatalogue } from '../../curriculum/catalogue.ts';
+import { FileButton } from '../../curriculum/FileButton.tsx';
+import { LessonLink } from '../LessonLink.tsx';
+import { openChosen } from '../openFiles.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { ClassNotes } from './ClassNotes.tsx';
+import { setClass, useClass } from './classStore.ts';
+import { ClassTable, STATES } from './ClassTable.tsx';
+import { downloadClass } from './downloadClass.ts';
+import { plainTitle } from '../../../base/kit/plainTitle.ts';
+import { taskName } from './taskName.ts';
+import './class.css';
+
+function HardTask({ column }: { column: TaskColumn }) {
+  const { course, lesson, n, counts } = column;
+  const { t } = useTranslation('class');
+  const entry = findLesson(lesson.id, course.id);
+  const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
+  return (
+    <li className="error-note">
+      <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
+      <p className="flex-wrap">{taskName(column)}</p>
+      <p className="flex-wrap">
+        {(['stuck', 'helped'] as const)
+          .filter((state) => counts[state] > 0)
+          .map((state) => (
+            <span key={state}>
+              <i className={`class-mark ${state}`} /> {t(`${state}.count`, { n: counts[state] })}
+            </span>
+          ))}
+      </p>
+    </li>
+  );
+}
+
+function Legend() {
+  const { t } = useTranslation('class');
+  return (
+    <p className="class-legend flex-wrap">
+      {STATES.map((state) => (
+        <span key={state}>
+          <i className={`class-mark ${state}`} /> {t(state)}
+        </span>
+      ))}
+    </p>
+  );
+}
+
+/** The progress files of a class as one table, with the tasks at which it is stuck. */
+export function ClassPage() {
+  const { t } = useTranslation('class');
+  const students = useClass((c) => c.students);
+  const courses = useCatalogue((c) => c.courses);
+  const all = useMemo(() => classTable(students, courses.map(courseOutline)), [students, courses]);
+  const columns = all.slice(0, TASKS_MAX);
+  const hardest = hardestTasks(columns);
+  const hasStudents = students.length > 0;
+  return (
+    <div className="class-page flex-column">
+      <header className="flex-wrap">
+        <h3>{t('title')}</h3>
+        <p className="dim">{t('about')}</p>
+        <FileButton dataId="class/add" accept=".json" multiple onFiles={openChosen}>
+          {t('add')}
+        </FileButton>
+        {hasStudents && (
+          <>
+            <Button
+              icon={Download}
+              data-id="class/csv"
+              onClick={() => downloadClass(students, columns, t)}
+            >
+              {t('csv')}
+            </Button>
+            <Button look="bare" onClick={() => setClass()}>
+              {t('clear')}
+            </Button>
+          </>
+        )}
+      </header>
+      {!hasStudents && <p className="class-empty empty-state">{t('empty')}</p>}
+      <ClassNotes />
+      {hardest.length > 0 && (
+        <section className="class-hardest" aria-label={t('hardest')}>
+          <h4>{t('hardest')}</h4>
+          <ol className="spaced">
+            {hardest.map((column) => (
+              <HardTask key={column.key} column={column} />
+            ))}
+          </ol>
+        </section>
+      )}
+      {hasStudents && <ClassTable students={students} columns={columns} hardest={hardest} />}
+      {hasStudents && (columns.length > 0 ? <Legend /> : <p className="dim">{t('nothing')}</p>)}
+      {all.length > TASKS_MAX && <p role="alert">{t('cut', { n: TASKS_MAX })}</p>}
+    </div>
+  );
+}

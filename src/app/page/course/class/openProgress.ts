@@ -1,0 +1,36 @@
+import type { Student } from '../../../../lessons/class/Student.ts';
+import { STUDENTS_MAX, withStudents } from '../../../../lessons/class/Student.ts';
+import { readProgress } from '../../../../lessons/Progress.ts';
+import type { Problem } from '../../../../lessons/readDocument.ts';
+import { showIndex, showProblems } from '../../curriculum/catalogue.ts';
+import { showImported } from '../../curriculum/progress.ts';
+import { setClass, useClass } from './classStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+
+/** Shows one progress file by itself, or adds files to the class. A damaged file stops no other. */
+export function openProgress(
+  files: readonly (readonly [name: string, text: string])[],
+  unread: readonly Problem[],
+): void {
+  // A student may have handed in several times.
+  if (files.length > 4 * STUDENTS_MAX) return refuseMore();
+  const problems = [...unread];
+  const students = files.flatMap(([file, text]): readonly Student[] => {
+    const read = readProgress(text);
+    if ('value' in read) return [{ ...read.value, file }];
+    problems.push(...read.problems.map((p) => ({ ...p, file })));
+    return [];
+  });
+  const isAlone = files.length + unread.length === 1 && useView.getState().section !== 'class';
+  const all = withStudents(useClass.getState().students, students);
+  if (!isAlone && all.students.length > STUDENTS_MAX) return refuseMore();
+  showProblems({ problems });
+  if (students.length === 0) return;
+  if (isAlone) showImported(students[0]);
+  else setClass(all);
+  showIndex(isAlone ? 'progress' : 'class');
+}
+
+function refuseMore(): void {
+  showProblems({ problems: [{ line: 0, code: 'students', detail: String(STUDENTS_MAX) }] });
+}

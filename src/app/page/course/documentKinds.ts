@@ -1,0 +1,111 @@
+import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
+import { readProgress } from '../../../lessons/Progress.ts';
+import { documentsOf } from '../../base/documents/documents.ts';
+import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
+import type {
+  CourseKeys,
+  DocumentKinds,
+  Restored,
+  SavedDocument,
+} from '../../base/documents/SavedDocument.ts';
+import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { noteOwnFiles } from '../../base/stores/workStore.ts';
+import { moveProgress, withCourseKeys } from '../curriculum/courseProgress.ts';
+import { addProgress, progressDocument, trashProgress } from '../curriculum/progress.ts';
+import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
+
+const loadCatalogue = () => fetchLate(() => import('../curriculum/catalogue.ts'));
+
+async function openLecture(document: SavedDocument): Promise<void> {
+  const source = contentOf(document);
+  if (source === undefined) return setStripOpen(true);
+  const { openLectureFiles } = await fetchLate(() => import('../lectures/openLectureFiles.ts'));
+  openLectureFiles({ [document.name]: source }, true);
+}
+
+async function openExperiment(document: SavedDocument): Promise<void> {
+  const code = await fetchLate(() => import('../authoring/experiment/openExperimentFiles.ts'));
+  await code.openExperimentFiles([[document.name, contentOf(document) ?? '']], true);
+}
+
+async function openCourse({ key }: SavedDocument): Promise<void> {
+  const { OWN, showIndex } = await loadCatalogue();
+  showIndex(OWN + key);
+}
+
+async function openDraft(document: SavedDocument): Promise<void> {
+  (await fetchLate(() => import('../curriculum/draft/draft.ts'))).editLesson(contentOf(document));
+}
+
+async function openNotes(document: SavedDocument): Promise<void> {
+  (await fetchLate(() => import('../../base/documents/chooseCopy.ts'))).swapNotes(document);
+}
+
+async function putFilesBack({ files }: SavedDocument): Promise<Restored> {
+  const { hasRoomFor, putFiles } = await fetchLate(
+    () => import('../../panels/editor/files/putFiles.ts'),
+  );
+  // An entry that exceeds the limit by itself must still be restorable, into an empty editor.
+  if (!hasRoomFor(files.slice(0, MAX_FILES).map(({ name }) => name))) return { is: 'noRoom' };
+  const opened = putFiles(new Map(files.map(({ name, content }) => [name, content])));
+  // They leave the trash, so this visit must be kept even if it already had the same files.
+  noteOwnFiles();
+  return { is: 'changed', replaced: opened?.replaced };
+}
+
+function moveCourse(from: string, to: string): () => void {
+  const follow = (before: string, after: string): void =>
+    void fetchClicked(() => import('../lessons/followCourse.ts')).then((code) =>
+      code?.followCourse(before, after),
+    );
+  const moveBack = moveProgress(from, to);
+  follow(from, to);
+  return () => {
+    moveBack();
+    follow(to, from);
+  };
+}
+
+function followLecture(from: string, to: string): void {
+  if (useLectureMode.getState() === 'off') return;
+  void fetchClicked(() => import('../lectures/followLecture.ts')).then((code) =>
+    code?.followLecture(from, to),
+  );
+}
+
+function moveLecture(from: string, to: string): () => void {
+  followLecture(from, to);
+  // A lecture from a link has no recording, so it would leave the strip empty.
+  const closesStrip =
+    useStripOpen.getState() &&
+    !documentsOf('lecture').some((lecture) => contentOf(lecture, RECORDING_FILE));
+  if (closesStrip) setStripOpen(false);
+  return () => {
+    followLecture(to, from);
+    if (closesStrip) setStripOpen(true);
+  };
+}
+
+function putProgressBack(document: SavedDocument, courses: CourseKeys = new Map()): Restored {
+  const before = contentOf(progressDocument());
+  const read = readProgress(contentOf(document) ?? '');
+  if ('value' in read) addProgress({ ...read.value, ...withCourseKeys(read.value, courses) });
+  return { is: contentOf(progressDocument()) === before ? 'unchanged' : 'changed' };
+}
+
+/** How each kind of document is opened, moved and restored. */
+export const DOCUMENT_ACTIONS: DocumentKinds = {
+  lecture: { open: openLecture, move: moveLecture },
+  course: { open: openCourse, move: moveCourse },
+  experiment: { open: openExperiment },
+  draft: { open: openDraft },
+  notes: { open: openNotes, isOpen: ({ key }) => key === NOTES_KEY },
+  file: { putBack: putFilesBack },
+  progress: {
+    open: async () => (await loadCatalogue()).showIndex('progress'),
+    current: progressDocument,
+    remove: trashProgress,
+    putBack: putProgressBack,
+  },
+};

@@ -1,0 +1,64 @@
+import type { RawFile } from '../../../lessons/decodeFolder.ts';
+import { decodeFolder } from '../../../lessons/decodeFolder.ts';
+import { isExperiment } from '../../../lessons/experiment/isExperiment.ts';
+import { isLecture } from '../../../lessons/lecture/readLecture.ts';
+import { isProgressFile } from '../../../lessons/Progress.ts';
+import type { Problem } from '../../../lessons/readDocument.ts';
+import { loadDocuments } from '../../base/documents/loadDocuments.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { askForPersistence } from '../../base/kit/storage.ts';
+import { addCourse, showIndex, showProblems, useCatalogue } from '../curriculum/catalogue.ts';
+import { openProgress } from './class/openProgress.ts';
+
+/** A file's name with its text. Progress files from different folders may have one name. */
+export type TextFile = readonly [name: string, text: string];
+
+/** Opens the files that are not `taken`. Returns true if there are none. */
+function openOthers(
+  files: readonly TextFile[],
+  taken: readonly TextFile[],
+  unread: readonly Problem[],
+): boolean {
+  const others = files.filter((file) => !taken.includes(file));
+  const hasNone = others.length + unread.length === 0;
+  if (!hasNone) open(others, unread);
+  return hasNone;
+}
+
+function open(files: readonly TextFile[], unread: readonly Problem[]): void {
+  const experiments = files.filter(([, text]) => isExperiment(text));
+  if (experiments.length > 0) {
+    const cameAlone = openOthers(files, experiments, unread);
+    return void fetchClicked(() => import('../authoring/experiment/openExperimentFiles.ts')).then(
+      (code) => code?.openExperimentFiles(experiments, cameAlone),
+    );
+  }
+  const lectures = files.filter(([, text]) => isLecture(text));
+  if (lectures.length > 0) {
+    const cameAlone = openOthers(files, lectures, unread);
+    return void fetchClicked(() => import('../lectures/openLectureFiles.ts')).then((code) =>
+      code?.openLectureFiles(Object.fromEntries(lectures), cameAlone),
+    );
+  }
+  const progress = files.filter((file) => isProgressFile(...file));
+  const lessons = files.filter((file) => !progress.includes(file));
+  if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
+  const isRefused = lessons.length > 0 && !addCourse({ value: Object.fromEntries(lessons) });
+  if (progress.length === 0) return showIndex();
+  openProgress(progress, [...unread, ...(isRefused ? useCatalogue.getState().problems : [])]);
+}
+
+/** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */
+export function openFiles(files: readonly TextFile[], unread: readonly Problem[] = []): void {
+  if (!files.every((file) => isProgressFile(...file))) void askForPersistence();
+  void loadDocuments().then(() => open(files, unread));
+}
+
+/** Opens the files of a file dialog. */
+export function openChosen(files: readonly RawFile[]): void {
+  const decoded = files.map((file) => decodeFolder([file]));
+  openFiles(
+    decoded.flatMap((read) => ('value' in read ? Object.entries(read.value) : [])),
+    decoded.flatMap((read) => ('problems' in read ? read.problems : [])),
+  );
+}

@@ -1,0 +1,91 @@
+import { ownKinds } from '../../../kubectl/resources/customKinds.ts';
+import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
+import type { Chapter, Lecture } from '../../../lessons/lecture/Lecture.ts';
+import type { Position } from '../../../protocol/Position.ts';
+import { pageDownloads } from '../../base/download/pageDownloads.ts';
+import { session } from '../../base/session/session.ts';
+import { templateText } from '../../base/stores/templateText.ts';
+import { hiddenCluster } from '../lessons/hiddenCluster.ts';
+import { Rehearsal } from './Rehearsal.ts';
+import type { Slide } from './Slide.ts';
+
+/** The slides of a step, and how far its chapter had run when the step ended. */
+export interface RehearsedStep {
+  readonly slides: readonly Slide[];
+  readonly end: Position;
+}
+
+let lastHidden = 0;
+
+/** A chapter's rehearsal in a hidden cluster. It runs in short turns, and stands still between them. */
+export class ChapterRun {
+  readonly hidden = ++lastHidden;
+  readonly steps: RehearsedStep[] = [];
+  /** Resolves to the position after the boot. */
+  readonly started: Promise<Position>;
+  readonly #abort = new AbortController();
+  readonly #cluster = hiddenCluster(this.hidden);
+  readonly #withKinds = ownKinds();
+  readonly #onSlow: Rehearsal['onSlow'];
+  #resume: () => void;
+  #turn: { readonly end: () => void; readonly fail: (error: unknown) => void } | undefined;
+
+  constructor(lecture: Lecture, chapter: Chapter, onSlow: Rehearsal['onSlow']) {
+    const { order } = this.#cluster;
+    const config = chapterConfig(chapter);
+    this.started = order({ ask: 'startTrial', config, variation: 0, keepsPast: true }).then(() =>
+      order({ ask: 'bookmark' }),
+    );
+    // The first turn reports a failure.
+    this.started.catch(() => undefined);
+    const port = {
+      ...this.#cluster,
+      template: templateText,
+      downloads: pageDownloads(),
+      pause: this.#pause,
+    };
+    const rehearsal = new Rehearsal(lecture, port, this.#abort.signal);
+    this.#onSlow = onSlow;
+    rehearsal.onSlow = (slow) => this.#abort.signal.aborted || onSlow(slow);
+    this.#resume = () =>
+      void this.#run(rehearsal.steps(chapter)).catch((error: unknown) => this.#turn?.fail(error));
+  }
+
+  /** Runs one action, some seconds of waiting, or the rest of a step. Turns must not overlap. */
+  takeTurn(): Promise<void> {
+    this.#abort.signal.throwIfAborted();
+    return this.#withKinds(
+      () =>
+        new Promise<void>((end, fail) => {
+          this.#turn = { end, fail };
+          this.#resume();
+        }),
+    );
+  }
+
+  /** Ends the rehearsal and deletes its cluster. */
+  close(): void {
+    this.#abort.abort();
+    this.#onSlow(undefined);
+    this.#turn?.fail(this.#abort.signal.reason);
+    // A worker that has failed has lost the cluster anyway.
+    session.order({ ask: 'endHidden', hidden: this.hidden }).catch(() => undefined);
+  }
+
+  async #run(steps: AsyncIterable<readonly Slide[]>): Promise<void> {
+    let end = await this.started;
+    for await (const slides of steps) {
+      // A failed step shows its error at the previous moment, even if its cluster has crashed.
+      if (slides[0]!.error === undefined || slides[0]!.at > end.at)
+        end = await this.#cluster.order({ ask: 'bookmark' });
+      this.steps.push({ slides, end });
+      await this.#pause();
+    }
+  }
+
+  readonly #pause = (): Promise<void> =>
+    new Promise((resume) => {
+      this.#resume = resume;
+      this.#turn!.end();
+    });
+}

@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import { builtInSource } from '../../../lessons/experiment/builtInExperiments.ts';
+import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
+import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
+import type { Lecture, StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { Read } from '../../../lessons/readDocument.ts';
+import { Fault } from '../../base/kit/Fault.tsx';
+import { fetchLate } from '../../base/kit/fetchLate.ts';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
+import { openingChoices } from '../experiments/linkedChoices.ts';
+import { loadExperimentView } from '../experiments/loadExperimentView.ts';
+import { Problems } from '../curriculum/Problems.tsx';
+import './experimentSlide.css';
+
+const ExperimentView = late(loadExperimentView, Loading);
+
+interface Props {
+  readonly step: StepOf<'experiment'>;
+  readonly files: Lecture['files'];
+}
+
+async function readNamed(name: string, files: Props['files']): Promise<Read<Experiment>> {
+  return readExperiment((Object.hasOwn(files, name) ? files[name] : await builtInSource(name))!);
+}
+
+/** Runs the experiment of a step, apart from the chapter's cluster. */
+export function ExperimentPicture({ step: { experiment: name, values }, files }: Props) {
+  const [read, setRead] = useState<Read<Experiment>>();
+  const [error, setError] = useState<unknown>();
+  const [hasKeyboard, setHasKeyboard] = useState(false);
+  const [actionSlot, setActionSlot] = useState<Element | null>(null);
+  useEffect(() => {
+    ExperimentView.prefetch();
+    if (error === undefined) fetchLate(() => readNamed(name, files)).then(setRead, setError);
+  }, [name, files, error]);
+  if (error !== undefined)
+    return <Fault what="late" error={error} onAgain={() => setError(undefined)} />;
+  if (!read) return <Loading />;
+  if ('problems' in read)
+    return (
+      <div className="slide-error">
+        <Problems problems={read.problems.map((problem) => ({ ...problem, file: name }))} />
+      </div>
+    );
+  return (
+    // A clicked control has the focus too, but must leave the arrow keys to the clicker.
+    <div
+      className="slide-experiment-parts fills"
+      data-has-keyboard={hasKeyboard || undefined}
+      onFocusCapture={({ target }) => setHasKeyboard(target.matches(':focus-visible'))}
+      onPointerDownCapture={() => setHasKeyboard(false)}
+    >
+      <ExperimentView
+        layout="slide"
+        experiment={read.value}
+        choices={{ ...openingChoices(read.value), ...values }}
+        hasQuestion={false}
+        actionSlot={actionSlot}
+      />
+      <div ref={setActionSlot} className="slide-experiment-action" />
+    </div>
+  );
+}

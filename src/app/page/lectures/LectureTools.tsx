@@ -1,0 +1,89 @@
+import { Link, List, Printer, SquareTerminal, Unlink, X } from 'lucide-react';
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { slideNumber } from '../../../lessons/lecture/outline.ts';
+import { Button } from '../../base/kit/Button.tsx';
+import { keyName } from '../../base/kit/keyName.ts';
+import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
+import { KEYS } from '../../base/kit/keys.ts';
+import { useLiveSlot } from '../../base/stores/lectureMode.ts';
+import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
+import { useMedia } from '../../base/kit/useMedia.ts';
+import type { Tool } from '../presenter/PresenterBar.tsx';
+import { PresenterBar, ToolButton } from '../presenter/PresenterBar.tsx';
+import { COMPACT } from '../presenter/screens.ts';
+import type { Presenter } from '../presenter/usePresenter.ts';
+import type { LectureActions } from './lectureKeys.ts';
+import type { OpenLecture } from './lecturePlayer.ts';
+import { leaveLecture, returnToScript } from './lecturePlayer.ts';
+import { SlideLinkDialog } from './SlideLinkDialog.tsx';
+import '../../base/kit/noteBar.css';
+
+const ICONS = { chapters: List, live: SquareTerminal, handout: Printer };
+
+const shownSlide = (): HTMLElement | null =>
+  document.querySelector('.lecture-stage .lecture-slide');
+
+interface Props {
+  readonly open: OpenLecture;
+  readonly presenter: Presenter;
+  readonly actions: LectureActions;
+}
+
+/** The presenter's bar with the buttons that only a lecture has. */
+export function LectureTools({ open, presenter, actions }: Props) {
+  const { t } = useTranslation(['lecture', 'keys']);
+  const [isSharing, setSharing] = useState(false);
+  const { shown, outline, isTooLarge } = open;
+  const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
+  const isFirst = shown?.step === 0 && shown.slide === 0;
+  const isLast = shown?.step === outline.length - 1 && shown.slide === shown.slides.length - 1;
+  const tool = (name: keyof typeof ICONS): Tool => ({
+    id: `lecture/${name}`,
+    label: t(`keys:lecture.${name}`),
+    icon: ICONS[name],
+    shortcut: KEYS.lecture[name][0],
+    act: actions[name],
+  });
+  const share = {
+    id: 'lecture/share',
+    label: t(isTooLarge ? 'share.asFile' : 'share.title'),
+    icon: isTooLarge ? Unlink : Link,
+    act: () => setSharing(true),
+  };
+  return (
+    <>
+      <PresenterBar
+        presenter={presenter}
+        prefix="lecture"
+        names={{ stepBack: { disabled: isFirst }, step: { disabled: isLast && !open.error } }}
+        tools={[share, tool('handout'), tool('live')]}
+        leave={{ label: t('leave'), act: () => void leaveLecture() }}
+      >
+        <ToolButton {...tool('chapters')} />
+        <LanguageMenu short />
+        <SavePictureButton of={shownSlide} name={`slide-${number}`} />
+      </PresenterBar>
+      {isSharing && <SlideLinkDialog open={open} onClose={() => setSharing(false)} />}
+    </>
+  );
+}
+
+/** The way back to the script, during live use: in the page's bar, or below a layout that has none. */
+export function LiveBar() {
+  const { t } = useTranslation('lecture');
+  const isCompact = useMedia(COMPACT);
+  const slot = useLiveSlot();
+  const bar = (
+    <aside className="lecture-live below-frame flex-row" aria-label={t('live')}>
+      <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
+        {t('return')} {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
+      </Button>
+      <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
+        {t('leave')}
+      </Button>
+    </aside>
+  );
+  return slot ? createPortal(bar, slot) : bar;
+}

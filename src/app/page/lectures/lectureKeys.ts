@@ -1,0 +1,50 @@
+import { hasOwnKeys, keyIn, meantFor } from '../../base/kit/keys.ts';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import type { Moves, Presenter } from '../presenter/usePresenter.ts';
+import { actionOf } from '../presenter/usePresenter.ts';
+import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
+
+/** What a lecturer can do. */
+export type LectureActions = Presenter['actions'] &
+  Readonly<Record<'chapters' | 'live' | 'handout', () => void>>;
+
+/** How a lecture moves. */
+export const LECTURE_MOVES: Moves = {
+  step: () => moveLecture(1),
+  stepBack: () => moveLecture(-1),
+  first: () => moveLecture({ step: 0, slide: 0 }),
+  last: () =>
+    moveLecture({ step: (useOpenLecture.getState()?.outline.length ?? 1) - 1, slide: Infinity }),
+};
+
+/** Returns whether a key operates a control or the picture of an experiment that was reached with Tab. */
+function isForExperiment({ key, target }: KeyboardEvent): boolean {
+  const focused = (target as Partial<Element>).closest?.('[data-has-keyboard]');
+  return Boolean(focused) && /^(Arrow\w+|Enter| )$/.test(key);
+}
+
+/** Returns what a key does in the script. The page's own keys would move or change the cluster. */
+function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
+  const ofPage = keyIn('page', e);
+  // In the handout, keys scroll, print or select a checkbox.
+  if (useOpenLecture.getState()?.handout) {
+    if (ofPage) e.stopPropagation();
+    return undefined;
+  }
+  if (isForExperiment(e)) return undefined;
+  const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e.target, e.key);
+  return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
+}
+
+/** Returns what a key does during live use. Present has the clicker's keys. */
+function whileLive(e: KeyboardEvent): (() => void) | undefined {
+  if (hasOwnKeys(e.target) && e.key.startsWith('Page')) return undefined;
+  const isPresented = useView.getState().presenting && keyIn('presenter', e);
+  return keyIn('live', e) && !isPresented ? returnToScript : undefined;
+}
+
+/** Returns what a key does while a lecture is open. */
+export function lectureAction(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
+  return useLectureMode.getState() === 'live' ? whileLive(e) : inScript(e, actions);
+}

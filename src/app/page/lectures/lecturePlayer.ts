@@ -1,0 +1,444 @@
+import i18next from 'i18next';
+import { flushSync } from 'react-dom';
+import { create } from 'zustand';
+import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import type { Size } from '../../base/kit/geometry.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
+import { followLink } from '../../panels/keep/tab.ts';
+import { choosePace } from '../../base/session/choosePace.ts';
+import { director } from '../../base/stores/Director.ts';
+import { discardFile, openFile, useEditor } from '../../base/stores/editorStore.ts';
+import { beginLiveUse, setLectureMode, useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { templateText } from '../../base/stores/templateText.ts';
+import { beginTyping } from '../../base/stores/panelPlaces.ts';
+import { select, setDockOpen, setPresenting, useView } from '../../base/stores/viewStore.ts';
+import { setFullScreen } from '../presenter/fullScreen.ts';
+import type { Deck } from './Deck.ts';
+import { needsCluster, SLIDE } from './Deck.ts';
+import type { Moment } from './lectureCluster.ts';
+import { branchAt, leaveLectureCluster, showMoment } from './lectureCluster.ts';
+import { isPrivate, lectureAddress, lectureFragment, slideUrl } from './lectureLink.ts';
+import type { LectureEntry } from './lectureList.ts';
+import { DRAFT_LECTURE } from './lectureList.ts';
+import { fileAt, rememberView, screenOfStep, showRequestOf } from './liveView.ts';
+import type { Photo } from './photograph.tsx';
+import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
+import { prepareAhead } from './prepareAhead.ts';
+import { isDrawn } from './pictures/isDrawn.ts';
+import type { SlowCommand } from './Rehearsal.ts';
+import { Rehearsals } from './Rehearsals.ts';
+import type { Move, Place, Shown } from './Walk.ts';
+import { Walk } from './Walk.ts';
+import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { navigate } from '../../base/screen/navigate.ts';
+import { loadDrawing, showSlides } from './showSlides.ts';
+
+/** The lecture that is open. */
+export interface OpenLecture extends Deck {
+  readonly entry: LectureEntry;
+  /** When it was opened, by the page's clock. */
+  readonly began: number;
+  /** Is undefined until the first slide is known. */
+  readonly shown: Shown<Moment> | undefined;
+  /** The cluster is not yet that of the last press. */
+  readonly busy: boolean;
+  /** The number of presses so far. */
+  readonly presses: number;
+  /** The time of the last press, until its slide is shown. */
+  readonly awaitedSince?: number | undefined;
+  readonly slow: SlowCommand | undefined;
+  /** The handout is shown in place of the slides. */
+  readonly handout: boolean;
+  /** The lecture exists only in this browser, and does not fit into a link. */
+  readonly isTooLarge?: boolean;
+  /** Why the cluster could not be opened, or ''. */
+  readonly error: string;
+}
+
+export const useOpenLecture = create<OpenLecture | undefined>(() => undefined);
+
+interface Playing {
+  readonly walk: Walk<Moment>;
+  readonly rehearsals: Rehearsals;
+  readonly abort: AbortController;
+}
+
+/** A press forwards after this long a wait asks for the same slide again, and not for the one after it, ms. */
+const REPEAT_MS = 2000;
+
+let current: Playing | undefined;
+
+/** Ends the work that nobody is waiting for: the preparation of other slides, and the next one's photograph. */
+let background = new AbortController();
+
+/** The slide on screen, and the size at which it is laid out. */
+let stage: { readonly element: Element | null; readonly size: Size } = {
+  element: null,
+  size: SLIDE,
+};
+
+/** The photographs of the open lecture's slides that need the cluster, by language, size and place. */
+const photos = new Map<string, Element>();
+const keyOf = ({ step, slide }: Place, { width, height }: Size): string =>
+  `${i18next.language} ${width}x${height} ${step}.${slide}`;
+
+/** Lectures are opened and left one after the other. */
+let switching: Promise<unknown> = Promise.resolve();
+
+/** The seek with which live use began, or the run for the handout. */
+let branching: Promise<unknown> | undefined;
+
+/** The step's file, while it is in the editor for live use. */
+let lent: { readonly id: number; readonly text: string } | undefined;
+
+/** Restores the view that the user had before the lecture. */
+let restoreView: (() => void) | undefined;
+
+function update(change: Partial<OpenLecture>): void {
+  useOpenLecture.setState((open) => ({ ...open!, ...change }), true);
+}
+
+function inTurn(work: () => Promise<unknown>): Promise<unknown> {
+  return (switching = switching.then(work).catch(reportFailure));
+}
+
+function setAddress(address: string): void {
+  // If the browser refuses, the next slide writes the URL again.
+  if (address === window.location.href || replaceUrl(address)) followLink();
+}
+
+/** Takes back what the page was given for live use. */
+function takeBack(): void {
+  const { files } = useEditor.getState();
+  if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) discardFile(lent.id);
+  lent = undefined;
+}
+
+/** Gives the window to the script. Views that send requests or have the caption are closed first. */
+function enterScript(): void {
+  restoreView ??= rememberView();
+  setPresenting(false);
+  navigate({ view: 'cluster', tab: 'path' });
+  director.scenes.close();
+  takeBack();
+  setLectureMode('script');
+}
+
+async function leaveLesson(): Promise<void> {
+  if (useLessonOpen.getState()) await (await import('../lessons/player.ts')).leaveLesson();
+}
+
+function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
+  const { entry, outline } = open;
+  const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
+  const earlier = switching;
+  const packing = Promise.resolve(isPrivate(entry) ? lectureFragment(entry.source) : undefined);
+  if (isPrivate(entry))
+    packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
+  const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
+    void loadDrawing(step.step);
+    await Promise.all([earlier, branching]);
+    await leaveLesson();
+    if (at === undefined) return showMoment(rehearsals, step, at, signal);
+    return showSlides({ outline, rehearsals, signal }, step, at);
+  };
+  return new Walk(outline, {
+    async enter(step) {
+      // The step's code downloads meanwhile. The walk's next turn reports a failure.
+      if ('do' in step.step) rehearsals.approach(step, false).catch(() => undefined);
+      await seek(step);
+    },
+    slidesOf: (step) => rehearsals.stepOf(step)?.slides,
+    approach: (step) => rehearsals.approach(step, true),
+    seek,
+    show(shown) {
+      if (signal.aborted) return;
+      update({ shown, error: '', awaitedSince: undefined });
+      const { id } = outline[shown.step]!.step;
+      const step = shown.slide > 0 ? `${id}.${shown.slide + 1}` : id;
+      void packing.then(
+        (fragment) => signal.aborted || setAddress(slideUrl(entry.name, step, fragment)),
+      );
+    },
+    setBusy: (busy) => change({ busy }),
+  });
+}
+
+/** Ends the open walk. Its cluster stays. */
+function endWalk(): void {
+  const ended = current;
+  current = undefined;
+  background.abort();
+  ended?.abort.abort();
+  ended?.rehearsals.close();
+  if (ended) void inTurn(() => ended.walk.settled());
+}
+
+/** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
+export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide: 0 }): void {
+  endWalk();
+  photos.clear();
+  const { lecture } = entry;
+  const outline = lectureOutline(lecture);
+  const state = { shown: undefined, busy: true, slow: undefined, handout: false, error: '' };
+  const open = { entry, lecture, outline, began: pageClock.now(), presses: 0, ...state };
+  const abort = new AbortController();
+  useOpenLecture.setState(open, true);
+  const rehearsals = new Rehearsals(lecture, (slow) => abort.signal.aborted || update({ slow }));
+  current = { walk: createWalk(open, rehearsals, abort.signal), rehearsals, abort };
+  enterScript();
+  moveLecture(place);
+}
+
+/** Photographs the slide on screen, so that its picture stays while the cluster is elsewhere. */
+function keepPhoto(): void {
+  const { shown, busy, outline, error } = useOpenLecture.getState()!;
+  const { element, size } = stage;
+  if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
+  if (error === '' && isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
+}
+
+/** Sets the walk in motion. Resolves to false if it has failed, which the slide then reports. */
+async function follow(
+  playing: Playing,
+  start: (walk: Walk<Moment>) => Promise<void>,
+): Promise<boolean> {
+  keepPhoto();
+  try {
+    await start(playing.walk);
+    return true;
+  } catch (error) {
+    // A worker that was restarted has lost the hidden clusters.
+    playing.rehearsals.clear();
+    if (playing === current) update({ error: (error as Error).message });
+    return false;
+  }
+}
+
+/** Resolves when the slide on screen is completely drawn. */
+async function slideDrawn(signal: AbortSignal): Promise<void> {
+  await slideReached();
+  if (stage.element && !signal.aborted) await settle(stage.element, signal);
+}
+
+/** Shows another slide, and then prepares the others. */
+export function moveLecture(move: Move): void {
+  const [playing, open] = [current, useOpenLecture.getState()];
+  if (!playing || !open || open.handout) return;
+  const now = pageClock.now();
+  if (move === 1 && open.busy && open.shown && now - (open.awaitedSince ?? now) > REPEAT_MS) return;
+  background.abort();
+  const { signal } = (background = new AbortController());
+  update({ presses: open.presses + 1, awaitedSince: now });
+  void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
+    await slideDrawn(signal);
+    void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
+    if (hasArrived)
+      await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
+  });
+}
+
+/** Resolves when the cluster is that of the last press. */
+export async function slideReached(): Promise<void> {
+  await current?.walk.settled();
+}
+
+/** Shows the first slide of a chapter. */
+export function moveToChapter(section: number): void {
+  const step = useOpenLecture.getState()!.outline.findIndex((e) => e.section === section);
+  moveLecture({ step, slide: 0 });
+}
+
+/** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
+export async function goLive({ paused = false } = {}): Promise<void> {
+  const playing = current;
+  if (!playing || useOpenLecture.getState()!.handout || useLectureMode.getState() !== 'script')
+    return;
+  const { walk, rehearsals } = playing;
+  background.abort();
+  const { presses } = useOpenLecture.getState()!;
+  await follow(playing, () => walk.openCluster());
+  await rehearsals.idle();
+  const open = useOpenLecture.getState();
+  if (!open?.shown || open.handout || open.presses !== presses) return;
+  const { lecture, outline, shown, error } = open;
+  const name = fileAt(lecture, outline[shown.step]!);
+  const text =
+    name && (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name));
+  const slide = shown.slides[shown.slide]!;
+  const { step = outline[shown.step]!.step } = slide;
+  const screen = await fetchClicked(() => screenOfStep(step, slide.vars));
+  if (!screen) return;
+  if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
+  // The user may have left the lecture while its slide was being prepared.
+  if (walk !== current?.walk) return;
+  const { scene, at: end } = slide;
+  const at = scene?.beats[scene.beat]!.at ?? end;
+  if (name && text) lendFile(name, text);
+  walk.forgetCluster();
+  // The slide's race gives the visitor's number back as it closes.
+  flushSync(() => beginLiveUse(Boolean(text), at));
+  // After a reload, the selection of the visitor's own cluster may have been restored.
+  select('');
+  // The dock would finish opening later, and then replace the slide's own panel.
+  if (!screen.panel) beginTyping();
+  navigate(screen);
+  if (error !== '') return;
+  // Without a branch, the clock would repeat the rest of the step.
+  branching = branchAt(at, current.abort.signal).catch(reportFailure);
+  await branching;
+  if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
+  showRequestOf(slide);
+  choosePace('story');
+  if (!paused) director.play();
+}
+
+function lendFile(name: string, text: string): void {
+  const before = useEditor.getState().files.length;
+  openFile(name, text);
+  const { files, active } = useEditor.getState();
+  if (files.length > before) lent = { id: active, text };
+}
+
+/** Returns from live use to the slide that was left, with its cluster as the script has it. */
+export function returnToScript(): void {
+  if (!current) return;
+  enterScript();
+  moveLecture(current.walk.place);
+}
+
+/** Sets the element of the slide on screen, and the size at which it is laid out. */
+export function setStage(element: Element | null, size: Size): void {
+  stage = { element, size };
+}
+
+/** Returns the photograph of a slide that needs the cluster, if it has been drawn before. */
+export function photoOf(place: Place, size = stage.size): Element | undefined {
+  return photos.get(keyOf(place, size));
+}
+
+/** Returns a photograph of the slide after the one on screen, unless a press comes first. */
+export async function photographNext(place: Place): Promise<Element | undefined> {
+  const [playing, open, { signal }] = [current, useOpenLecture.getState(), background];
+  if (!playing || !open) return undefined;
+  const { walk, rehearsals } = playing;
+  if (walk.place.step !== place.step || walk.place.slide !== place.slide) return undefined;
+  const isLast = !walk.slidesOf(place.step)?.[place.slide + 1];
+  const next = isLast ? { step: place.step + 1, slide: 0 } : { ...place, slide: place.slide + 1 };
+  const entry = open.outline[next.step];
+  if (!entry) return undefined;
+  await prepareAhead(rehearsals, [entry], 0, signal);
+  const slides = walk.slidesOf(next.step);
+  if (!slides) return undefined;
+  const draw = (view?: Moment) => photograph({ ...open, shown: { ...next, slides, view } }, signal);
+  if (!needsCluster(entry.step)) return draw();
+  // The slide on screen needs its own photograph while the cluster is away.
+  if (!photoOf(place)) await slideDrawn(signal);
+  const visit = async (view: Moment): Promise<void> => {
+    const photo = await draw(view);
+    if (!signal.aborted) photos.set(keyOf(next, SLIDE), photo);
+  };
+  if (!signal.aborted && !photoOf(next, SLIDE))
+    await follow(playing, () => walk.detour({ ...next, visit }));
+  return photoOf(next, SLIDE);
+}
+
+/** Shows the handout in place of the slides. */
+export function openHandout(): void {
+  if (!current || useLectureMode.getState() !== 'script') return;
+  background.abort();
+  update({ handout: true });
+}
+
+/** Opens the handout of a lecture. */
+export function printLecture(entry: LectureEntry): void {
+  openLecture(entry);
+  openHandout();
+}
+
+/** Returns from the handout to the slide that was left. */
+export function closeHandout(): void {
+  update({ handout: false });
+  if (!current) return;
+  current.walk.forgetCluster();
+  moveLecture(current.walk.place);
+}
+
+/** Hands over a photograph of each slide of a lecture, or of one chapter. */
+async function photographAll(
+  deck: Deck,
+  rehearsals: Rehearsals,
+  { signal, onPhoto }: Listener,
+  chapter?: number,
+): Promise<void> {
+  try {
+    await leaveLesson();
+    for await (const photo of photographSlides(deck, rehearsals, signal, chapter)) {
+      onPhoto(photo);
+      // In a hidden window the next slide would not be laid out.
+      if (document.hidden) await new Promise(requestAnimationFrame);
+    }
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  }
+}
+
+/** What gets the photographs of a run, until it aborts. */
+interface Listener {
+  readonly signal: AbortSignal;
+  readonly onPhoto: (photo: Photo) => void;
+  readonly onSlow: (slow: SlowCommand | undefined) => void;
+}
+
+/** Photographs all slides of the open lecture. Its next move waits for that. */
+export async function photographLecture(deck: Deck, listener: Listener): Promise<void> {
+  if (!current) return;
+  const { walk, rehearsals } = current;
+  // A move that is under way must end first, because it would wait for this run.
+  await walk.settled();
+  const stop = useOpenLecture.subscribe((open) => listener.onSlow(open?.slow));
+  const run = Promise.resolve(branching)
+    .then(() => photographAll(deck, rehearsals, listener))
+    .finally(stop);
+  branching = run.catch(() => undefined);
+  return run;
+}
+
+/** Photographs a chapter of a lecture that is not open, and returns to the visitor's cluster. */
+export function photographDraft(deck: Deck, chapter: number, listener: Listener): Promise<unknown> {
+  return inTurn(async () => {
+    if (current || listener.signal.aborted) return;
+    const rehearsals = new Rehearsals(deck.lecture, listener.onSlow);
+    listener.signal.addEventListener('abort', () => rehearsals.close());
+    await photographAll(deck, rehearsals, listener, chapter).finally(() => {
+      rehearsals.close();
+      return current ?? leaveLectureCluster();
+    });
+  });
+}
+
+/** Ends the lecture and returns to the visitor's own cluster. */
+export function leaveLecture(): Promise<unknown> {
+  const isDraft = useOpenLecture.getState()?.entry.name === DRAFT_LECTURE;
+  endWalk();
+  setAddress(lectureAddress({}));
+  setFullScreen(false);
+  return inTurn(async () => {
+    await branching;
+    if (current) return;
+    takeBack();
+    await leaveLectureCluster().finally(() => {
+      if (current) return;
+      if (useView.getState().job === 'type') setDockOpen(false);
+      restoreView?.();
+      restoreView = undefined;
+      setLectureMode('off');
+      useOpenLecture.setState(undefined, true);
+    });
+    if (isDraft && !current) (await import('../curriculum/draft/draft.ts')).editLesson();
+  });
+}

@@ -1,0 +1,49 @@
+import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import { drawJourney } from '../../views/application/request/requestStore.ts';
+import type { Slide } from './Slide.ts';
+import { navigate } from '../../base/screen/navigate.ts';
+import { currentScreen } from '../../base/screen/currentScreen.ts';
+import { FIRST_SCREEN, pickFields, viewFields } from '../../base/screen/screenFields.ts';
+import type { Screen } from '../../base/screen/Screen.ts';
+import type { Variables } from '../../../lessons/variables.ts';
+import { screenOfPicture } from '../pictures/pictureTable.ts';
+
+/** Returns the screen of the page that has the subject of a step's picture. */
+export async function screenOfStep(step: LectureStep, vars: Variables): Promise<Partial<Screen>> {
+  const first = pickFields(FIRST_SCREEN, ['view', 'tab', 'leg', 'show', 'rollout']);
+  if (!('do' in step)) return first;
+  // The slide has shown the scene, so only its subject stays. Live use has the terminal anyway.
+  const { scene: _, about, panel, ...screen } = await screenOfPicture(step, vars);
+  return {
+    ...first,
+    services: 0,
+    ...screen,
+    ...(about && { select: about }),
+    ...(panel && panel !== 'terminal' && { panel }),
+  };
+}
+
+/** Draws a slide's request in the live page. Call it after the seek, which removes requests. */
+export function showRequestOf({ journey, isBefore }: Slide): void {
+  if (journey && !isBefore) drawJourney(journey, journey.stops.length - 1);
+}
+
+/** Returns a function that gives the user back what the page shows now. */
+export function rememberView(): () => void {
+  const screen = viewFields(currentScreen());
+  return () => navigate(screen);
+}
+
+/** Returns the name of a step's file, or else of the last one that its chapter has shown or applied. */
+export function fileAt(
+  { chapters }: Lecture,
+  { chapter, index }: OutlineEntry,
+): string | undefined {
+  const names = chapters[chapter]!.steps.slice(0, index + 1).flatMap((step) =>
+    'do' in step
+      ? [...step.do.map(({ apply }) => apply), 'file' in step ? step.file : undefined]
+      : [],
+  );
+  return names.findLast((name) => name !== undefined);
+}

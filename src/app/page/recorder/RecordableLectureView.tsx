@@ -1,0 +1,28 @@
+import { useEffect } from 'react';
+import { late } from '../../base/kit/late.tsx';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { LiveBar } from '../lectures/LectureTools.tsx';
+import { LectureView } from '../lectures/LectureView.tsx';
+import { RecordingToast } from './RecordingToast.tsx';
+import { useRetaking } from './retaking.ts';
+import { showNotice } from './useRecording.ts';
+
+const RetakeBar = late(async () => (await import('./RetakeBar.tsx')).RetakeBar);
+
+/** The open lecture, with what the recorder adds while its cluster is live. */
+export function RecordableLectureView() {
+  const retaken = useRetaking();
+  const isLive = useLectureMode() === 'live';
+  const isPresenting = useView((view) => view.presenting);
+  // The strip's last notice is not meant for the class.
+  useEffect(() => {
+    showNotice(undefined);
+  }, []);
+  return (
+    <>
+      <LectureView liveBar={retaken.id ? <RetakeBar {...retaken} /> : <LiveBar />} />
+      {isLive && !isPresenting && <RecordingToast />}
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+import { Check, Download, Link } from 'lucide-react';
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
+import { CopyButton } from '../../base/kit/CopyButton.tsx';
+import { Dialog } from '../../base/kit/Dialog.tsx';
+import { download } from '../../base/kit/download.ts';
+import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
+import { pageAddress } from '../../panels/share/makeShare.ts';
+import { hasSecret } from '../../panels/share/secrets.ts';
+import { SharedContents } from '../../panels/share/SharedContents.tsx';
+import { useChoice } from '../../panels/share/useChoice.ts';
+import { lectureFragment } from '../lectures/lectureLink.ts';
+import { usePendingSlides } from './addSlide.ts';
+import { lectureSource } from './lectureSource.ts';
+import type { Recording } from './Recording.ts';
+import { playedActions, withoutNotes } from './Recording.ts';
+import { recordedFiles, sharedRecording } from './sharedRecording.ts';
+
+interface Props {
+  readonly recording: Recording;
+  readonly onClose: () => void;
+}
+
+/** Offers the recorded lecture as a link and as a file. */
+export function ShareRecording({ recording, onClose }: Props) {
+  const { t } = useTranslation(['recording', 'strip']);
+  const isIncomplete = usePendingSlides((count) => count > 0);
+  const [includesNotes, setIncludesNotes] = useState(true);
+  const { files, history } = useMemo(() => recordedFiles(recording), [recording]);
+  const choosing = useChoice(files, history);
+  const { choice } = choosing;
+  const shared = useMemo(() => sharedRecording(recording, choice), [recording, choice]);
+  const remaining = useMemo(() => (shared ? recordedFiles(shared).files : []), [shared]);
+  const source = useMemo(
+    () => (shared ? lectureSource(includesNotes ? shared : withoutNotes(shared)) : ''),
+    [shared, includesNotes],
+  );
+  const [packed, setPacked] = useState<{ source: string; link: string | undefined }>();
+  useEffect(() => {
+    let isWanted = true;
+    void lectureFragment(source).then(
+      (fragment) => isWanted && setPacked({ source, link: fragment && pageAddress() + fragment }),
+    );
+    return () => void (isWanted = false);
+  }, [source]);
+  // The previous link may still contain the notes, or a file.
+  const link = shared && packed?.source === source && !isIncomplete ? packed.link : '';
+  const isLong = link === undefined;
+  const writesSecret = shared?.runs.some((run) =>
+    playedActions(shared, run).some((action) => action.writesSecret),
+  );
+  const name = recording.title.match(/[\p{L}\p{N}]+/gu)?.join('-') ?? recording.id;
+  return (
+    <Dialog
+      className="recorded-share fields"
+      title={t('share.title')}
+      about={t('share.about')}
+      onClose={onClose}
+    >
+      {recording.slides.some(({ notes }) => notes.trim()) && (
+        <label className="flex-row">
+          <input
+            type="checkbox"
+            checked={includesNotes}
+            onChange={(e) => setIncludesNotes(e.target.checked)}
+          />
+          {t('share.notes')}
+        </label>
+      )}
+      <SharedContents
+        {...choosing}
+        of="lecture"
+        remains={(one) => remaining.some((file) => file.name === one)}
+      />
+      {shared && !isLong && (
+        <input
+          readOnly
+          aria-label={t('share.link')}
+          data-id="recording/link"
+          value={link}
+          placeholder={isIncomplete ? t('strip:capturing') : undefined}
+          onFocus={(e) => e.target.select()}
+        />
+      )}
+      {isLong ? <p className="warning-note">{t('share.long')}</p> : <LongLinkNote link={link} />}
+      {(writesSecret === true || hasSecret(source)) && (
+        <p className="warning-note">{t('share.secret')}</p>
+      )}
+      <footer>
+        <CopyButton text={link ?? ''} className={isLong ? 'btn' : 'btn primary'}>
+          {(copied) => (
+            <>
+              {copied ? <Check size={16} aria-hidden /> : <Link size={16} aria-hidden />}
+              {t(copied ? 'share.copied' : 'share.copy')}
+            </>
+          )}
+        </CopyButton>
+        <Button
+          look={isLong ? 'primary' : 'outlined'}
+          icon={Download}
+          data-id="recording/download"
+          disabled={isIncomplete || !shared}
+          onClick={() => download(`${name.toLowerCase()}.yaml`, source)}
+        >
+          {t('share.download')}
+        </Button>
+        <Button onClick={onClose}>{t('done')}</Button>
+      </footer>
+    </Dialog>
+  );
+}

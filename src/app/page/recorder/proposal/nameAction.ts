@@ -1,0 +1,121 @@
+import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import type { WrittenField } from '../../../../protocol/effects.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
+import { literal } from '../../../../protocol/markup.ts';
+import { translate } from '../../../base/kit/translate.ts';
+import { objectRef } from '../../../base/story/objectKey.ts';
+import type { Action } from './readAction.ts';
+
+type Request = Extract<ClusterCommand, { do: 'request' }>;
+
+/** The paths of the fields that have a title of their own. */
+const TITLE_FIELDS = /^spec\.(?:replicas|unschedulable)$|\]\.image$|\/restartedAt$/;
+
+/** A longer command would fill the title. */
+const fitsTitle = (command: string): boolean => /^[^`\n]{1,48}$/.test(command);
+
+/** Names one or two objects, or the first one and the number of the others. */
+export function nameObjects(keys: readonly string[]): string {
+  const [first = '', second] = keys
+    .map(parseKey)
+    .map(({ kind, name }) => `${kind} \`${literal(name)}\``);
+  if (keys.length > 2)
+    return translate('proposal:objects.many', { first, others: keys.length - 1 });
+  return second ? translate('proposal:objects.two', { first, second }) : first;
+}
+
+/** Returns the field that is all that an action has written, if a title can say what became of it. */
+export function titleField({ effects }: Action): WrittenField | undefined {
+  const [only, second] = effects?.written.filter(({ isDirect }) => isDirect) ?? [];
+  const [field, other] = only?.fields ?? [];
+  return !second && !other && TITLE_FIELDS.test(field?.path ?? '') ? field : undefined;
+}
+
+/** Returns whether a command is the request of `kubectl rollout undo`. */
+export function isRollback(command: ClusterCommand): boolean {
+  const body = command.do === 'request' && command.body;
+  return Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
+}
+
+/** Names an update by what it has written. */
+function nameUpdate(action: Action, requests: readonly Request[], objects: string) {
+  if (requests.every(isRollback)) return translate('proposal:action.rollBack', { objects });
+  const written = action.effects?.written.filter(({ isDirect }) => isDirect) ?? [];
+  const { name, after } = titleField(action) ?? {};
+  const one = { objects: nameObjects(written.map(({ key }) => key)) };
+  if (name === 'image')
+    return translate('proposal:action.image', { ...one, image: literal(after ?? '') });
+  if (name === 'replicas')
+    return translate('proposal:action.scale', { ...one, count: Number(after) });
+  if (name === 'restartedAt') return translate('proposal:action.restart', one);
+  if (name === 'unschedulable')
+    return translate(`proposal:action.${after === 'true' ? 'cordon' : 'uncordon'}`, one);
+  const paths = written.flatMap(({ fields }) => fields.map(({ path }) => path));
+  if (paths.length === 0) return undefined;
+  if (paths.every((path) => path === 'spec.taints')) return translate('proposal:action.taint', one);
+  const isLabel = paths.every((path) => path.startsWith('metadata.labels.'));
+  return translate(isLabel ? 'proposal:action.label' : 'proposal:action.PATCH', one);
+}
+
+function nameRequests(requests: readonly Request[], action: Action) {
+  const { keys, what, rejection, effects } = action;
+  const to = (name: string) => requests.filter(({ path }) => objectRef(path).subresource === name);
+  const objects = nameObjects(keys);
+  if (to('eviction').length > 0 && keys[0]!.startsWith('Node/'))
+    return translate('proposal:action.drain', { objects });
+  if (what === 'exec') {
+    const lines = new Set(to('exec').map(({ query }) => [query?.['command']].flat().join(' ')));
+    const [command = ''] = lines.size === 1 ? lines : [];
+    const verb = fitsTitle(command) ? 'exec' : 'execLong';
+    return translate(`proposal:action.${verb}`, { objects, command: literal(command) });
+  }
+  if (what === 'eviction') return translate('proposal:action.evict', { objects });
+  if (what !== 'POST' && what !== 'PATCH' && what !== 'DELETE') return undefined;
+  const count = (name: string): number => requests.filter(({ method }) => method === name).length;
+  if (rejection) {
+    // A server-side apply creates an object with a PATCH.
+    const isCreation = effects?.rulings[0]?.subject.attempt === 'create';
+    const verb = count(what) === requests.length ? what : 'PATCH';
+    return translate(`proposal:attempt.${isCreation ? 'POST' : verb}`, { objects });
+  }
+  const [made = [], gone = []] = [effects?.created, effects?.deleted].map((all) =>
+    all?.filter(({ isDirect }) => isDirect),
+  );
+  if (made.length >= keys.length && gone.length === 0)
+    return translate('proposal:action.POST', { objects });
+  const update = made.length + gone.length === 0 && nameUpdate(action, requests, objects);
+  const verb = count(what) === requests.length ? what : 'PATCH';
+  return update || translate(`proposal:action.${verb}`, { objects });
+}
+
+function nameTraffic(command: ClusterCommand | undefined): string | undefined {
+  if (command?.do !== 'load' && command?.do !== 'traffic') return undefined;
+  const words = command.command;
+  const url = words.find((word) => word.includes('://')) ?? (words.length === 2 && words[1]);
+  if (!url) return undefined;
+  return command.do === 'load'
+    ? translate('proposal:action.load', { url: literal(url), count: command.perSecond })
+    : translate('proposal:action.request', { url: literal(url) });
+}
+
+/** Returns the title of a slide about an action, or '' if the action has no name. */
+export function nameAction(action: Action): string {
+  const { what, subject, changes, keys, line, effects } = action;
+  if (effects?.release) {
+    const { did, name, revision } = effects.release;
+    return translate(`proposal:helm.${did}`, { name: literal(name), revision });
+  }
+  const requests = changes.filter((command) => command.do === 'request');
+  const own =
+    requests.length > 0 && keys.length > 0
+      ? nameRequests(requests, action)
+      : nameTraffic(changes[0]);
+  if (own) return own;
+  if (requests.length === changes.length && line)
+    return fitsTitle(line)
+      ? translate('proposal:action.line', { command: literal(line) })
+      : translate('proposal:action.line', { command: literal(line.split(/\s+/, 2).join(' ')) });
+  if (what === 'other') return '';
+  const name = translate(`undone:what.${what}`, { subject: literal(subject), defaultValue: '' });
+  return name.replace(/^(?!kube)[a-z]/, (letter) => letter.toUpperCase());
+}

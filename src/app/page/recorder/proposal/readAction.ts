@@ -1,0 +1,171 @@
+import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import type { Effects, RuleName, Ruling } from '../../../../protocol/effects.ts';
+import type { Exchange } from '../../../../protocol/Exchange.ts';
+import { isChange } from '../../../../protocol/isChange.ts';
+import type { LastAction } from '../../../../protocol/lastAction.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { NotedScript } from '../../../../protocol/Script.ts';
+import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
+import { writesSecret } from '../../../panels/share/secrets.ts';
+
+/** What the teacher did last. `what` is `read` for a line that changed nothing. */
+export interface Action extends Pick<LastAction, 'what' | 'subject'> {
+  /** It happened after the previous slide. */
+  readonly isNew: boolean;
+  /** Absent for a line that only reads, and while the causes of faults are hidden. */
+  readonly effects?: Effects;
+  readonly changes: readonly ClusterCommand[];
+  /** The last request of a line that only reads. */
+  readonly read?: ClusterCommand | undefined;
+  /** The rules that have decided something only because an earlier subject has left them behind. */
+  readonly leftovers: readonly RuleName[];
+  /** The keys of its objects, the most telling one first. */
+  readonly keys: readonly string[];
+  /** What was aimed at since the slide before the previous one, and is therefore fresh in the audience's mind. */
+  readonly recent: readonly string[];
+  /** The last line since the previous slide, which may only have looked at its result; or ''. */
+  readonly lastLine: string;
+  /** The line that was typed for it, if that may be shown; or ''. */
+  readonly line: string;
+  readonly rejection: { readonly code: number; readonly message: string } | undefined;
+}
+
+/** Where the teacher's actions are read from. */
+export interface ActionSources {
+  readonly order: SendOrder;
+  readonly scripts: readonly NotedScript[];
+}
+
+/** A manifest is usually about the first of these that it contains, and the rest supports that. */
+const RANKS = [
+  /^(HorizontalPodAutoscaler|NetworkPolicy|Ingress|HTTPRoute|Node)\//,
+  /^(Deployment|StatefulSet|DaemonSet|ReplicaSet|CronJob|Job|Pod)\//,
+  /^(?!Namespace\/)/,
+  /^/,
+];
+
+function ranked(all: readonly string[]): string[] {
+  // A drain is about its node, and not about each Pod that it evicts.
+  const keys = all[0]?.startsWith('Node/') ? all.filter((key) => !key.startsWith('Pod/')) : all;
+  return [...new Set(RANKS.flatMap((rank) => keys.filter((key) => rank.test(key))))];
+}
+
+/** Returns the error with which the API server has answered a request that only reads. */
+function readError({ reply }: Exchange): Action['rejection'] {
+  const { code = 0, body } = reply?.response ?? {};
+  const { message = '' } = (body ?? {}) as { message?: string };
+  return code >= 400 ? { code, message } : undefined;
+}
+
+function rejectionOf({ rulings: [first] }: Effects): Action['rejection'] {
+  if (first?.code === undefined) return undefined;
+  return { code: first.code, message: first.rule === 'other' ? first.found.message : '' };
+}
+
+/** A node that was cordoned before is no target of its drain. */
+function drainedNodes(line = ''): string[] {
+  const [, name] = /\sdrain\s+(?:nodes?\/)?([a-z\d][\w.-]*)/.exec(line) ?? [];
+  return name ? [`Node/${name}`] : [];
+}
+
+function readKeys({ command }: Exchange): string[] {
+  const read = objectRef(command.do === 'request' ? command.path : '');
+  return read.name ? [keyOfRow(kindNameOf(read.resource), read)] : [];
+}
+
+/** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
+function isLeftover(ruling: Ruling, recent: readonly string[]): boolean {
+  if (ruling.outcome === 'refused') return false;
+  if (ruling.rule === 'taint') {
+    const tainted = ruling.required.nodes.filter(({ taint }) => taint);
+    return (
+      ruling.found.tolerations.length === 0 && !tainted.some(({ node }) => recent.includes(node))
+    );
+  }
+  const isSetting = ruling.rule === 'limitDefault' || ruling.rule === 'podSecurity';
+  return isSetting && !recent.includes(ruling.source) && !recent.includes(ruling.place);
+}
+
+function leftoversOf(effects: Effects | undefined, recent: Effects | undefined): Ruling[] {
+  return effects?.rulings.filter((one) => isLeftover(one, recent?.targets ?? [])) ?? [];
+}
+
+const namesOf = (rulings: readonly Ruling[]): RuleName[] => [
+  ...new Set(rulings.map(({ rule }) => rule)),
+];
+
+/** The times of a new slide, of the one before it, and of the one before that, µs. */
+export interface SlideTimes {
+  readonly at: number;
+  readonly since: number;
+  readonly earlier: number;
+}
+
+/**
+ * Returns the last change up to `at`. A later line that only reads is taken as a look at its result,
+ * unless the slide at `since` already came after that change. Times are µs.
+ */
+export async function readAction(
+  { at, since, earlier }: SlideTimes,
+  { order, scripts }: ActionSources,
+): Promise<Action | undefined> {
+  const [last, recent, input] = await Promise.all([
+    order({ ask: 'effects', until: at }),
+    order({ ask: 'effects', since: earlier, until: at }),
+    order({ ask: 'input' }),
+  ]);
+  const commands = input.commands.filter((command) => command.at <= at);
+  // A line that a reload has cut off has no end.
+  const lines = scripts.filter((one) => one.is === 'line' && (one.until || one === scripts.at(-1)));
+  const lineAt = (time = 0) =>
+    lines.findLast(({ from, until = at }) => from <= time && time <= until);
+  const isNew = last !== undefined && last.at > since;
+  const typed = lineAt(commands.at(-1)?.at);
+  const lastLine = typed && typed.from > since ? typed.text : '';
+  const context = { recent: recent?.targets ?? [], lastLine };
+  if (!isNew && lastLine) {
+    const range = { from: commands.length - 1, to: commands.length };
+    // Reading the response would boot a second cluster of a preset's size.
+    const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
+    const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
+    const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
+    return {
+      what: 'read',
+      isNew: true,
+      line: lastLine,
+      ...context,
+      read: read?.command,
+      ...nothing,
+      ...result,
+    };
+  }
+  if (!last) return undefined;
+  const { what = 'other', subject = '' } =
+    (await order({ ask: 'actionBefore', at: last.at })) ?? {};
+  // At a high pace, the attempts of one `kubectl drain` are too far apart to count as one action.
+  const drain =
+    what === 'eviction'
+      ? lines.findLast(
+          ({ from, until = at, text }) =>
+            from <= last.at && last.at <= until && /\sdrain\s/.test(text),
+        )
+      : undefined;
+  const whole = (drain && (await order({ ask: 'effects', since: drain.from, until: at }))) ?? last;
+  const stale = leftoversOf(whole, recent);
+  const effects = { ...whole, rulings: whole.rulings.filter((one) => !stale.includes(one)) };
+  const sent = commands.filter((one) => one.at >= effects.at && isChange(one.command));
+  return {
+    what,
+    subject,
+    isNew,
+    ...context,
+    ...(!useCausesHidden.getState() && { effects }),
+    changes: sent.map(({ command }) => command),
+    keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
+    leftovers: namesOf(stale),
+    line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
+    rejection: rejectionOf(effects),
+  };
+}

@@ -1,0 +1,147 @@
+import { parseKey } from '../../../protocol/keys.ts';
+import { literals, parseMarkup } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
+import { describeAccess } from './proposal/accessQuestion.ts';
+import type { Choice } from './proposal/choosePicture.ts';
+import { describeDecisive, describeResult } from './proposal/describeAction.ts';
+import { describeObjects } from './proposal/describeObjects.ts';
+import { describeAvoided } from './proposal/describePlacement.ts';
+import { describeAutoscaling } from './proposal/describeRelations.ts';
+import { describeRollout } from './proposal/describeRollout.ts';
+import { nameAction, nameObjects } from './proposal/nameAction.ts';
+import { nameResult } from './proposal/nameResult.ts';
+import type { Action } from './proposal/readAction.ts';
+import type { Captions } from './proposal/readCaptions.ts';
+import type { Details } from './proposal/readDetails.ts';
+import { workloadIn } from './proposal/readDetails.ts';
+import type { MomentSlide } from './Recording.ts';
+
+type Moment = Pick<MomentSlide, 'picture' | 'at'>;
+type Texts = Pick<MomentSlide, 'title' | 'text'>;
+
+/** The page's caption does not describe these pictures. */
+const UNCAPTIONED = ['matrix', 'access', 'rules', 'path'] as const;
+
+/** Returns the bold and the plain stretches of a text, with their code in backticks. */
+function phrasesOf(markup: string) {
+  return parseMarkup(markup)
+    .map(({ isBold, spans }) => ({
+      isBold,
+      text: spans.map(({ text, isCode }) => (isCode ? `\`${text}\`` : text)).join(''),
+    }))
+    .filter(({ text }) => text !== '');
+}
+
+function withoutBold(markup: string): string {
+  return phrasesOf(markup)
+    .map(({ text }) => text)
+    .join('');
+}
+
+/** If a caption begins with a bold sentence, that is the title. */
+function splitCaption(caption: string): Texts {
+  const [first] = phrasesOf(caption);
+  const title = first?.isBold && /[.!?]$/.test(first.text) ? first.text : '';
+  return { title, text: withoutBold(caption).slice(title.length).trim() };
+}
+
+/** All that the texts of a slide depend on. */
+export interface Situation extends Pick<Choice, 'access' | 'rollout'> {
+  readonly picture: Moment['picture'];
+  readonly previous: Moment | undefined;
+  readonly captions: Captions;
+  readonly action: Action | undefined;
+  readonly details: Details;
+}
+
+/** Returns the texts for a picture of an action's permissions or of its rollout. */
+function aboutChosen({ action, access, rollout, details }: Situation): Texts | undefined {
+  const text = access ? describeAccess(access) : rollout && describeRollout(rollout, details);
+  return action && text ? { title: nameAction(action), text } : undefined;
+}
+
+/** Returns the texts for a picture that has a subject of its own. */
+function aboutPicture({ picture, captions, action, details }: Situation): Texts | undefined {
+  const { show, view } = picture;
+  const { opened, background, resting, url } = captions;
+  const [policy = ''] = action?.isNew && !action.rejection ? action.keys : [];
+  if (action && show === 'matrix' && policy.startsWith('NetworkPolicy/'))
+    return { title: nameResult(action, details), text: describeResult(action, details) };
+  const subject = UNCAPTIONED.find((name) => name === (show ?? view));
+  if (subject) return { title: translate(`proposal:subject.${subject}`), text: '' };
+  // The rest of these captions tells the user what to try.
+  const [lead = ''] = withoutBold(background).split(/(?<=\.) /);
+  if (view === 'race')
+    return { title: translate('proposal:subject.race'), text: splitCaption(opened).title };
+  if (view === 'load') {
+    const title =
+      (action?.isNew && lead && nameAction(action)) || translate('proposal:subject.load');
+    return { title, text: describeAutoscaling(details.application) ?? lead };
+  }
+  if (show && resting) return splitCaption(resting);
+  return url
+    ? { title: translate('proposal:action.request', literals({ url })), text: opened }
+    : undefined;
+}
+
+/** Returns the texts about an object that the teacher has opened, or has selected for this slide. */
+function aboutSelection({
+  picture,
+  previous,
+  captions,
+  action,
+  details,
+}: Situation): Texts | undefined {
+  const { view, inside, select, stop } = picture;
+  const actionOn = (key: string) =>
+    action?.isNew && action.keys.includes(key) && !action.rejection && nameResult(action, details);
+  if (typeof inside === 'string') {
+    const workload = workloadIn(details.application, inside)?.key ?? inside;
+    const title =
+      actionOn(inside) ||
+      actionOn(workload) ||
+      translate('proposal:subject.inside', { name: parseKey(inside).name });
+    return { title, text: captions.resting || describeObjects([inside], details) };
+  }
+  if (view !== 'application' || typeof select !== 'string' || stop) return undefined;
+  const isUnsettled = action?.effects?.isPending || (action?.isNew && describeDecisive(action));
+  if (isUnsettled && action?.keys.includes(select)) return undefined;
+  if (action && select === previous?.picture['select']) return undefined;
+  return {
+    title: actionOn(select) || nameObjects([select]),
+    text: captions.opened || describeObjects([select], details),
+  };
+}
+
+/** Returns a title that the audience can see even if the teacher never edits it. */
+export function nameView({ view }: Moment['picture']): string {
+  return translate(
+    view === 'application' ? 'recording:view.application' : 'recording:view.cluster',
+  );
+}
+
+function aboutAction({ picture, captions, action, details }: Situation): Texts {
+  const { opened, background, hop, isProblem } = captions;
+  const decisive = action ? describeDecisive(action) : '';
+  // A problem's caption stays while the teacher goes on, and does not say what a command did.
+  if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
+  const title = (action && nameResult(action, details)) || nameView(picture);
+  if (action && decisive)
+    return { title, text: `${decisive} ${describeAvoided(action, details)}`.trim() };
+  const drawn = picture['kind'] === 'scene' ? background : hop;
+  if (action?.effects?.isPending) return { title, text: drawn || translate('proposal:pending') };
+  return { title, text: drawn || (action && describeResult(action, details)) || background };
+}
+
+/**
+ * Returns the texts for a new slide: about what the teacher has opened, or else about the last action
+ * and its result. The page's caption would not do, because it has often moved on to a side effect.
+ */
+export function proposeText(situation: Situation): Texts {
+  const { title, text } =
+    aboutChosen(situation) ??
+    aboutPicture(situation) ??
+    aboutSelection(situation) ??
+    aboutAction(situation);
+  return { title: withoutBold(title), text: withoutBold(text) };
+}

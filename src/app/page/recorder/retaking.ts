@@ -1,0 +1,18 @@
+import { create } from 'zustand';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+
+/** The id of the slide that is being retaken from its own moment, and whether the page has reached it. */
+export const useRetaking = create(() => ({ id: '', isReady: false }));
+
+/** Makes the live use that `goLive` begins a retake of a slide. */
+export async function beginRetake(id: string, goLive: () => Promise<void>): Promise<void> {
+  useRetaking.setState({ id, isReady: false });
+  await goLive();
+  // The teacher can leave, or turn to another slide, while the cluster is being prepared.
+  if (useLectureMode.getState() !== 'live') return useRetaking.setState({ id: '' });
+  useRetaking.setState({ isReady: true });
+  const stop = useLectureMode.subscribe(() => {
+    stop();
+    useRetaking.setState({ id: '' });
+  });
+}
