@@ -7,7 +7,7 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { LeastType } from '../../../base/draw/shapes.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
-import { useSize } from '../../../base/kit/useSize.ts';
+import { useRoom } from '../../../base/draw/useRoom.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
 import { Controls } from './Controls.tsx';
 import { Arch, Redirects } from './draw/Arch.tsx';
@@ -94,8 +94,7 @@ export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
   const { leastText } = use(PicturePlace);
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
-  const [figure, setFigure] = useState<HTMLElement | null>(null);
-  const room = useSize(figure);
+  const [room, setFigure, figure] = useRoom();
   const { size = 'large' } = props;
   const { layout, scale, overflows } = useFit(room, LAYOUTS[size], size === 'large');
   const d = new Drawing({ ...props, size: layout.size });
