@@ -7,7 +7,7 @@ import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
 import { ALL_SCENARIOS } from '../scenarios/scenarios.ts';
 import { DOMAIN_IDS } from './domains.ts';
 import { compileExpression } from './expression.ts';
-import { language, list, scalar, text, words } from './fields.ts';
+import { background, id, language, list, scalar, text, words } from './fields.ts';
 import { drawing, scenic } from './lecture/picture.ts';
 import { loadAddress } from './load.ts';
 import { variablesIn } from './variables.ts';
@@ -39,11 +39,9 @@ function countOf(o: object, keys: readonly string[]): number {
   return keys.filter((key) => key in o).length;
 }
 
-const ID = /^[a-z0-9][a-z0-9-]{0,62}$/;
-const id = v.pipe(v.string(), v.regex(ID, 'id'));
 const fileName = v.pipe(
   v.string(),
-  v.check((name) => ID.test(name) || isInFolder(name), 'id'),
+  v.check((name) => v.is(id, name) || isInFolder(name), 'id'),
 );
 const pattern = parsedBy(goPattern);
 const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
@@ -236,6 +234,7 @@ export const LESSON = v.strictObject({
   minutes: v.optional(v.number()),
   domains: v.optional(list(v.picklist(DOMAIN_IDS)), []),
   about: v.optional(text),
+  background: v.optional(background),
   causes: v.optional(v.picklist(['shown', 'hidden']), 'shown'),
   captions: v.optional(v.picklist(['steps', 'state']), 'steps'),
   start: v.optional(v.pipe(start, checkNodes()), {}),

@@ -1,8 +1,7 @@
 import * as v from 'valibot';
-import type { Read } from './readDocument.ts';
-import { readDocument, refusal, validate, withHints } from './readDocument.ts';
 
-const FORMAT = 'kubarium-progress-1';
+/** The `format` of a progress file. */
+export const PROGRESS_FORMAT = 'kubarium-progress-1';
 const EXAMS_MAX = 20;
 
 const examResult = v.object({
@@ -11,6 +10,17 @@ const examResult = v.object({
   begun: v.number(),
   seconds: v.number(),
   tasks: v.array(v.object({ lesson: v.string(), task: v.string(), passed: v.boolean() })),
+});
+
+/** `chosen` and `result` name options. There is no result if none of them held in the run. */
+const guess = v.object({ chosen: v.string(), result: v.optional(v.string()) });
+
+/** `step` is the ID of a lecture's step. */
+const place = v.object({
+  course: v.string(),
+  chapter: v.string(),
+  item: v.string(),
+  step: v.optional(v.string()),
 });
 
 /** The schema of a learner's progress. */
@@ -24,6 +34,12 @@ export const PROGRESS = v.object({
   helped: v.optional(v.array(v.string()), []),
   /** Newest first. */
   exams: v.optional(v.array(examResult), []),
+  /** The keys of the lectures and experiments that are done, such as `experiment/deploy`. */
+  seen: v.optional(v.array(v.string()), []),
+  /** The item that was last opened from a course. */
+  place: v.optional(place),
+  /** The first guess at each question: `experiment/ID`, `lecture/ID.STEP` or `lesson/ID.TASK`. */
+  guesses: v.optional(v.record(v.string(), guess), {}),
 });
 
 const title = v.union([v.string(), v.record(v.string(), v.string())]);
@@ -36,7 +52,10 @@ const outline = v.object({
 });
 
 /** A file also lists the teachers' courses that its tasks belong to. Earlier releases ignore them. */
-const PROGRESS_FILE = v.object({ ...PROGRESS.entries, courses: v.optional(v.array(outline), []) });
+export const PROGRESS_FILE = v.object({
+  ...PROGRESS.entries,
+  courses: v.optional(v.array(outline), []),
+});
 
 /** The titles and tasks of a course. */
 export type Outline = v.InferOutput<typeof outline>;
@@ -61,6 +80,9 @@ export function mergeProgress(own: Progress, added: Partial<Progress>): Progress
     done,
     helped: done.filter((key) => !unaided.has(key)),
     exams: [...exams.values()].sort((a, b) => b.begun - a.begun).slice(0, EXAMS_MAX),
+    seen: [...new Set(both.flatMap((p) => p.seen))],
+    place: own.place ?? added.place,
+    guesses: { ...added.guesses, ...own.guesses },
   };
 }
 
@@ -69,22 +91,11 @@ export function writeProgress(progress: Progress, own: readonly Outline[] = []):
   const courses = own.filter((c) =>
     c.lessons.some((l) => l.tasks.some((key) => progress.done.includes(key))),
   );
-  const content = { format: FORMAT, ...progress, ...(courses.length > 0 && { courses }) };
+  const content = { format: PROGRESS_FORMAT, ...progress, ...(courses.length > 0 && { courses }) };
   return `${JSON.stringify(content, undefined, 1)}\n`;
 }
 
 /** Returns whether a file is meant as a progress file, even if it is damaged. */
 export function isProgressFile(name: string, text: string): boolean {
   return /\.json$/i.test(name) || /"format": *"kubarium-progress-/.test(text.slice(0, 200));
-}
-
-/** Reads a progress file. */
-export function readProgress(text: string): Read<ProgressFile> {
-  const doc = readDocument(text);
-  if ('problems' in doc) return withHints<never>(text, doc);
-  const isProgress = v.is(v.object({ format: v.literal(FORMAT) }), doc.value.data);
-  return withHints(
-    text,
-    isProgress ? validate(PROGRESS_FILE, doc.value) : refusal('progress', FORMAT, 0),
-  );
 }

@@ -14,3 +14,9 @@ export const scalar = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.t
 export const language = v.pipe(v.string(), v.regex(/^[a-z]{2}$/, 'language'));
 const translations = v.pipe(v.record(language, words), v.minEntries(1, 'empty'));
 export const text = v.lazy((input) => (typeof input === 'object' && input ? translations : words));
+export const id = v.pipe(v.string(), v.regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'id'));
+/** The step of a lecture that explains a lesson or an experiment. */
+export const background = v.pipe(
+  v.string(),
+  v.regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'expected LECTURE/STEP'),
+);

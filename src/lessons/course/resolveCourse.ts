@@ -1,0 +1,54 @@
+import type { ChapterEntry, CourseFile } from './CourseFile.ts';
+import type { CourseChapter, CourseItem, ItemKind, Phase, Syllabus } from './Syllabus.ts';
+
+/** What the names in a course file refer to. */
+interface Library {
+  /** By key for built-in items, and by file name for the course's own. */
+  readonly items: ReadonlyMap<string, CourseItem>;
+  readonly chapters: readonly CourseChapter[];
+}
+
+function unavailable(key: string): CourseItem {
+  const [kind, id] = key.split('/') as [ItemKind, string];
+  return { key, kind, id, title: id, isUnavailable: true };
+}
+
+function resolveChapter(entry: ChapterEntry, { items, chapters }: Library): CourseChapter {
+  const used = chapters.find(({ id }) => id === entry.use);
+  const itemsIn = (phase: Phase): readonly CourseItem[] =>
+    entry[phase]?.map((name) => items.get(name) ?? unavailable(name)) ?? used?.[phase] ?? [];
+  const { id = entry.use!, part, question = used?.question, about = used?.about } = entry;
+  return {
+    id,
+    title: entry.title ?? used?.title ?? id,
+    ...(part && { part }),
+    ...(question && { question }),
+    ...(about && { about }),
+    needs: entry.needs ?? used?.needs ?? [],
+    misconceptions: entry.misconceptions ?? used?.misconceptions ?? [],
+    understand: itemsIn('understand'),
+    predict: itemsIn('predict'),
+    practice: itemsIn('practice'),
+    fix: itemsIn('fix'),
+    optional: itemsIn('optional'),
+  };
+}
+
+/** Replaces the names in a course by the chapters and items that they refer to. */
+export function resolveCourse(
+  { id, title, about, chapters }: CourseFile,
+  library: Library,
+): Syllabus {
+  const resolved = chapters
+    .filter(({ hidden }) => !hidden)
+    .map((entry) => resolveChapter(entry, library));
+  return { id, title, ...(about && { about }), chapters: resolved };
+}
+
+/** Returns a list of lessons, as earlier releases had them, as a course of one chapter. */
+export function oneChapter(
+  { id, title, about }: Pick<CourseFile, 'id' | 'title' | 'about'>,
+  practice: string[],
+): CourseFile {
+  return { id, title, chapters: [{ id, title, ...(about && { about }), practice }] };
+}
