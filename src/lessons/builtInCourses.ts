@@ -12,6 +12,8 @@ const FOLDERS = [
   'tools',
   'cluster',
   'incidents',
+  // New lessons go here, so that a finished course of an earlier release stays finished.
+  'chapters',
 ];
 
 const FILES = import.meta.glob<string>('../scenarios/courses/*/*.yaml', {

@@ -4,6 +4,7 @@ title:
   ko: Pod를 만드는 컨트롤러
 minutes: 5
 domains: [kcna/fundamentals, cka/workloads, ckad/deployment]
+background: chapter-controllers/count
 about:
   en: A Deployment creates ReplicaSets, which create and replace Pods.
   ko: Deployment가 ReplicaSet을 만들고, ReplicaSet이 Pod를 만들고 교체합니다.

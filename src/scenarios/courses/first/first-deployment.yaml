@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-why/desired-state
 about:
   en: Scale to three Pods, then delete one and see what happens.
   ko: Pod를 3개로 늘린 뒤, 하나를 지우면 어떻게 되는지 봅니다.

@@ -6,6 +6,7 @@ minutes: 3
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-why/cluster
 about:
   en: Run nginx without choosing the machine.
   ko: 머신을 고르지 않고 nginx를 실행합니다.

@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-why/ports
 about:
   en: Find out where a request fails, and fix it.
   ko: 요청이 끊기는 곳을 찾아 한 줄을 고칩니다.
@@ -66,8 +67,8 @@ tasks:
       - run: kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
     visit: ${{ ip }}
     after:
-      en: The shop is open again, and you have finished First steps. Under **All lessons**, continue with **Core concepts** to see how the cluster does all this, or with **Break and fix** for more troubleshooting. Or paste your own Compose file into the editor in **My cluster**.
-      ko: 쇼핑몰이 다시 열렸습니다. 첫걸음은 여기까지입니다. **수업 목록**에서 클러스터의 내부 동작이 궁금하면 **핵심 개념**으로, 장애를 더 찾아보고 싶으면 **장애 찾아 고치기**로 이어 가세요. **내 클러스터**의 편집기에 내 Compose 파일을 붙여 넣어 볼 수도 있습니다.
+      en: The shop is open again. Green Pods did not mean that customers could get in, so you followed a request to where it stopped. You have now run, updated, and fixed an app on Kubernetes. Next, find out what the cluster does when you press **Apply**.
+      ko: 쇼핑몰이 다시 열렸습니다. Pod가 초록색인데도 접속이 안 되면 이렇게 요청이 끊기는 곳을 찾으면 됩니다. 이제 쿠버네티스에서 앱을 실행하고, 업데이트하고, 고쳐 보았습니다. 다음에는 **적용**을 누를 때 클러스터 안에서 무슨 일이 일어나는지 알아봅니다.
 files:
   service: |
     apiVersion: v1

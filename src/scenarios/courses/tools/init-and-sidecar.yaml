@@ -4,6 +4,7 @@ title:
   ko: 초기화 컨테이너와 사이드카
 minutes: 5
 domains: [cka/workloads, ckad/design]
+background: chapter-controllers/init
 about:
   en: Run one helper container before the application starts, and another alongside it.
   ko: 어떤 보조 컨테이너는 애플리케이션보다 먼저 끝나야 하고, 어떤 것은 옆에서 실행되다 함께 끝나야 합니다.
@@ -54,8 +55,8 @@ tasks:
       - run: kubectl delete pod site --force
       - apply: site-with-init
     after:
-      en: The Pod showed Init:0/1 until `fetch` had exited with code 0, and only then did `nginx` start. No request can arrive before the page exists. The containers share the page through a volume.
-      ko: '`fetch`가 종료 코드 0으로 끝날 때까지 Pod는 Init:0/1이었고, 그 뒤에야 `nginx`가 시작되었습니다. 그래서 페이지가 없는 동안 요청을 받을 일이 없습니다. 페이지는 볼륨으로 전달되었습니다.'
+      en: The Pod showed Init:0/1 until `fetch` had exited with code 0, and only then did `nginx` start. No request can arrive before the page exists. The containers share the page through a volume, a folder that both can see.
+      ko: '`fetch`가 종료 코드 0으로 끝날 때까지 Pod는 Init:0/1이었고, 그 뒤에야 `nginx`가 시작되었습니다. 그래서 페이지가 없는 동안 요청을 받을 일이 없습니다. 페이지는 두 컨테이너가 함께 쓰는 폴더인 볼륨으로 전달되었습니다.'
 
   - id: sidecar
     text:
@@ -73,7 +74,7 @@ tasks:
       - en: 'A sidecar is an init container with `restartPolicy: Always`. The next container does not wait for it to finish.'
         ko: '사이드카는 `restartPolicy: Always`를 지정한 초기화 컨테이너입니다. 다음 컨테이너는 사이드카가 끝나기를 기다리지 않습니다.'
       - en: 'Move `shipper` to `initContainers`, and add `restartPolicy: Always` below its `image`. Then press **Apply** and **Delete and create again**.'
-        ko: '`shipper`를 `initContainers`로 옮기고 `image` 아래에 그 줄을 넣으세요. 그런 다음 **적용**과 **지우고 다시 만들기**를 누르세요.'
+        ko: '`shipper`를 `initContainers`로 옮기고 `image` 아래에 `restartPolicy: Always`를 넣으세요. 그런 다음 **적용**과 **지우고 다시 만들기**를 누르세요.'
     check:
       - ready: job/report
         label:

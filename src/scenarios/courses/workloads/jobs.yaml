@@ -4,6 +4,7 @@ title:
   ko: Job과 CronJob
 minutes: 5
 domains: [ckad/design, cka/workloads]
+background: chapter-controllers/job
 about:
   en: See how a Job retries after a failure, then run a task on a schedule.
   ko: 실패한 Job이 재시도하는 과정을 보고, 작업을 일정에 따라 실행합니다.
@@ -65,6 +66,8 @@ tasks:
     hints:
       - en: Use `kubectl create cronjob --image --schedule`. The schedule's five fields are minute, hour, day, month, and weekday.
         ko: '`kubectl create cronjob --image --schedule`을 쓰세요. 다섯 필드는 분, 시, 일, 월, 요일입니다.'
+      - en: "Quote the schedule, and put the program after `--`: `kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date`"
+        ko: "일정은 따옴표로 감싸고, 프로그램은 `--` 뒤에 적습니다: `kubectl create cronjob tick --image=busybox:1.36 --schedule='* * * * *' -- date`"
     check:
       - get: cronjob/tick
         jsonpath: '{.spec.schedule}'

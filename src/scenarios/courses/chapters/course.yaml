@@ -1,0 +1,9 @@
+id: chapters
+title:
+  en: More lessons
+  ko: 추가 수업
+about:
+  en: Lessons that were written for the chapters of the course.
+  ko: 각 장의 내용에 맞춰 만든 수업입니다.
+lessons:
+  - undeletable-pod.yaml

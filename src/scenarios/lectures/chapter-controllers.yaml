@@ -1,0 +1,579 @@
+id: chapter-controllers
+title:
+  en: The loop that keeps counting
+  ko: 쉬지 않고 개수를 세는 루프
+about:
+  en: How controllers replace Pods, and which kind of controller suits which work.
+  ko: 컨트롤러가 Pod를 어떻게 다시 만드는지, 어떤 일에 어떤 컨트롤러가 맞는지 알아봅니다.
+chapters:
+  - title: { en: The loop, ko: 루프 }
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: Who brings my Pod back?
+          ko: 지운 Pod는 누가 다시 만들까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: One of three Pods is deleted. Something notices that it wants three and counts two, and creates a new Pod.
+            ko: Pod 3개 중 하나가 지워지자, 누군가 2개뿐임을 알아채고 새 Pod를 만듭니다.
+        prose:
+          en: Delete one of a Deployment’s Pods, and another appears before you can blink. Who noticed? Let’s slow it down, and follow the loop in the picture.
+          ko: Deployment의 Pod는 지워도 곧바로 다시 생깁니다. 누가 알아챈 걸까요? 그림의 화살표를 따라 천천히 살펴보겠습니다.
+
+      - id: number
+        kind: scene
+        scene: reconcile
+        beat: owner
+        do:
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        until: { ready: deployment/web }
+        text:
+          en: '**You write down a number.** The Deployment gets a ReplicaSet to hold it.'
+          ko: '**원하는 개수만 적습니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
+        prose:
+          en: 'We create a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server, where the cluster’s programs look up what you want.'
+          ko: '`replicas: 3`이라고 적은 Deployment를 만들면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자는 클러스터의 기록을 관리하는 API 서버인데, 여기에 기록 2개가 생겼을 뿐입니다.'
+
+      - id: count
+        kind: scene
+        scene: reconcile
+        beat: create
+        until: { get: pods, cel: items.size() == 3 }
+        text:
+          en: '**A controller counts.** It wants three Pods and finds none, so it creates three.'
+          ko: '**개수는 컨트롤러가 셉니다.** 3개가 있어야 하는데 하나도 없으니 3개를 만듭니다.'
+        prose:
+          en: 'A **controller** is a small program that keeps asking one question: does what exists match what you asked for? A thermostat does the same with the temperature of a room. The controller at the bottom wants three Pods and finds none, so it creates three. Now the numbers match, and it waits.'
+          ko: '**컨트롤러**는 “지금 상태가 원하는 상태와 같은가”만 계속 확인하는 작은 프로그램입니다. 설정 온도에 맞춰 보일러를 켜고 끄는 온도 조절기와 비슷합니다. 그림 아래쪽의 컨트롤러는 3개가 있어야 하는데 하나도 없으니 Pod 3개를 만듭니다. 개수가 맞으면 다음 변화를 기다립니다.'
+
+      - id: delete
+        kind: scene
+        scene: reconcile
+        beat: delete
+        takes: 30s
+        let:
+          pod: { get: pods, jsonpath: '{.items[0].metadata.name}' }
+          ip: { get: pods, jsonpath: '{.items[0].status.podIP}' }
+        do:
+          - run: kubectl delete pod ${{ pod }} --wait=false
+          - wait: 10s
+        until: { get: 'pod/${{ pod }}', fails: true }
+        text:
+          en: '**Now we delete one.** The controller wants three and has two.'
+          ko: '**하나를 지워 보겠습니다.** 3개가 있어야 하는데 2개뿐입니다.'
+        prose:
+          en: 'Watch the three squares. One is empty: the controller wants three and has two. It doesn’t know whether you slipped or meant it, and it doesn’t need to. Two is less than three.'
+          ko: 그림 아래쪽의 네모 3개를 보세요. 한 칸이 비었습니다. 실수로 지웠는지 일부러 지웠는지 컨트롤러는 모르고, 알 필요도 없습니다. 하나가 모자란다는 사실만 봅니다.
+
+      - id: replace
+        kind: scene
+        scene: reconcile
+        beat: replace
+        until:
+          ready: pods
+          cel: items.size() == 3 && items.all(p, p.metadata.name != vars.pod && p.status.podIP != vars.ip)
+        text:
+          en: '**Your Pod did not come back.** This is a new Pod, with a new name.'
+          ko: '**지운 Pod가 돌아온 것은 아닙니다.** 이름부터 다른 새 Pod입니다.'
+        prose:
+          en: Look at the name in the last row. This is a new Pod, made from the same template. It gets its own IP address and remembers nothing of the old one. Pods are never revived, only replaced.
+          ko: 맨 아랫줄의 이름을 보세요. 같은 템플릿으로 만든 새 Pod입니다. IP 주소도 새로 받고, 이전 Pod가 하던 일은 전혀 모릅니다. Pod는 되살아나지 않고 교체될 뿐입니다.
+
+      - id: delete-owner
+        kind: question
+        view: objects
+        takes: 90s
+        let:
+          old: { get: pods }
+        do:
+          - run: kubectl delete replicaset -l app=web
+          - wait: 10s
+        until: { ready: deployment/web }
+        observe:
+          get: pods
+          cel: "items.size() == 0 ? 'none' : items.exists(p, vars.old.contains(p.metadata.name)) ? 'same' : 'new'"
+        text:
+          en: What if we delete the ReplicaSet?
+          ko: ReplicaSet을 지우면 어떻게 될까요?
+        prose:
+          en: It owns these Pods, and the Deployment has a controller too. What is running ten seconds later?
+          ko: 이 Pod들은 ReplicaSet의 소유이고, Deployment에도 담당 컨트롤러가 있습니다. 10초 뒤에는 무엇이 실행 중일까요?
+        options:
+          - { value: none, text: { en: Nothing, ko: 아무것도 없음 } }
+          - { value: same, text: { en: The same 3 Pods, ko: 기존 Pod 3개 } }
+          - { value: new, text: { en: 3 new Pods, ko: 새 Pod 3개 } }
+        after:
+          en: The Deployment gets a new ReplicaSet, which gets new Pods.
+          ko: ReplicaSet이 다시 만들어지고, Pod도 새로 생깁니다.
+        explanation:
+          en: All three names have changed. The old Pods were deleted along with their owner. Then the Deployment’s controller found its ReplicaSet missing, and made another. It is the same loop, one level up.
+          ko: 이름 3개가 모두 바뀌었습니다. 기존 Pod는 소유자와 함께 삭제되었습니다. 그러자 Deployment의 컨트롤러가 ReplicaSet이 없어진 것을 보고 다시 만들었습니다. 한 단계 위에도 같은 루프가 있는 것입니다.
+
+      - id: owners
+        kind: do
+        view: terminal
+        lines: [2, 4]
+        let:
+          owned: { get: pods, jsonpath: '{.items[0].metadata.name}' }
+        do:
+          - run: kubectl describe pod ${{ owned }} | grep Controlled
+          - run: kubectl describe replicaset web | grep Controlled
+        until: { run: kubectl describe replicaset web, contains: Deployment/web }
+        text:
+          en: '**Follow the owners to the top.** `Controlled By` names the next one.'
+          ko: '**소유자를 따라 맨 위까지 올라갑니다.** `Controlled By`에 소유자가 적혀 있습니다.'
+        prose:
+          en: 'You don’t need a diagram to find an owner. Read the two `Controlled By` lines from `kubectl describe`: the Pod names the ReplicaSet, and the ReplicaSet names the Deployment. Nothing owns the Deployment, so a change that you make there will last.'
+          ko: 소유자는 그림 없이도 찾을 수 있습니다. `kubectl describe`가 출력한 `Controlled By` 두 줄을 보세요. Pod는 ReplicaSet을, ReplicaSet은 Deployment를 가리킵니다. Deployment 위에는 소유자가 없으니, 여기서 바꾼 것은 아무도 되돌리지 않습니다.
+
+      - id: scale
+        kind: scene
+        scene: reconcile
+        beat: remove
+        takes: 30s
+        do:
+          - run: kubectl scale deployment web --replicas=2
+          - wait: 5s
+        until: { get: pods, cel: items.size() == 2 }
+        text:
+          en: '**If you want two, change the number.** The controller deletes the extra Pod.'
+          ko: '**2개만 남기려면 개수를 고칩니다.** 남는 Pod는 컨트롤러가 지웁니다.'
+        prose:
+          en: 'Deleting Pods never makes an app smaller, but `replicas: 2` does. Now there is one Pod too many, and the controller itself deletes the one that is crossed out. To remove them all, ask for zero, or delete the Deployment.'
+          ko: 'Pod는 아무리 지워도 줄지 않지만, `replicas: 2`로 고치면 줄어듭니다. 이번에는 하나가 남으니 컨트롤러가 직접 지웁니다. 줄이 그어진 Pod입니다. 전부 없애려면 개수를 0으로 하거나 Deployment를 지우면 됩니다.'
+
+      - id: no-scheduler
+        kind: question
+        takes: 90s
+        parts: [kube-scheduler, kube-controller-manager]
+        do:
+          - fault: { kind: stop, target: cp-1/kube-scheduler }
+          - run: kubectl scale deployment web --replicas=3
+          - wait: 5s
+        observe:
+          get: pods
+          cel: "items.size() < 3 ? 'none' : items.exists_one(p, !has(p.spec.nodeName)) ? 'waits' : 'runs'"
+        text:
+          en: We stop the scheduler and ask for a third Pod. Is it created?
+          ko: 스케줄러를 중지하고 3개로 늘리면 Pod가 생길까요?
+        prose:
+          en: Two programs in the control plane are easy to confuse. The **controller manager** runs the controllers, and the **scheduler** picks a node for each Pod. Let’s see how far we get without the scheduler.
+          ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. **컨트롤러 매니저**는 컨트롤러들을 실행하고, **스케줄러**는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
+        options:
+          - { value: none, text: { en: 'No', ko: 생기지 않음 } }
+          - { value: waits, text: { en: 'Yes, but it waits', ko: 생기지만 대기 } }
+          - { value: runs, text: { en: 'Yes, and it runs', ko: 생겨서 실행됨 } }
+        after:
+          en: The controller creates the Pod, but nothing picks a node for it.
+          ko: Pod는 컨트롤러가 만듭니다. 노드를 배정받지 못할 뿐입니다.
+        explanation:
+          en: The third Pod exists, so creating Pods is not the scheduler’s job. But it sits outside the workers, Pending, because nothing has picked a node for it.
+          ko: 세 번째 Pod가 생겼습니다. Pod를 만드는 것은 스케줄러가 아니라는 뜻입니다. 다만 노드를 골라 줄 프로그램이 없어, 워커에 들어가지 못하고 Pending 상태로 기다립니다.
+
+      - id: placed
+        kind: do
+        takes: 30s
+        parts: [kube-scheduler, kube-controller-manager]
+        hops: []
+        do:
+          - fault: { kind: start, target: cp-1/kube-scheduler }
+        until: { ready: deployment/web }
+        text:
+          en: '**Each program does one job.** The controller decides how many, and the scheduler decides where.'
+          ko: '**저마다 한 가지 일만 합니다.** 개수는 컨트롤러가, 자리는 스케줄러가 정합니다.'
+        prose:
+          en: 'We start the scheduler again, and the third Pod lands on a worker. Nobody had to repeat the request. The scheduler runs a loop of its own: look for Pods without a node, and give them one.'
+          ko: 스케줄러를 다시 시작하자 세 번째 Pod가 워커에 자리를 잡았습니다. 다시 요청할 필요는 없었습니다. 스케줄러도 노드가 없는 Pod를 찾아 배정하는 일을 쉬지 않고 반복하기 때문입니다.
+
+      - id: rollout
+        kind: do
+        view: objects
+        light: [ReplicaSet]
+        do:
+          - run: kubectl set image deployment/web nginx=nginx:1.28
+        until:
+          get: replicasets
+          cel: items.size() == 2 && items.all(r, r.spec.replicas == 2)
+        text:
+          en: '**Each version gets its own ReplicaSet.** The Deployment grows one and shrinks the other.'
+          ko: '**버전마다 ReplicaSet이 따로 있습니다.** Deployment가 한쪽은 늘리고 한쪽은 줄입니다.'
+        prose:
+          en: Why have a Deployment at all, if the ReplicaSet does the counting? Change the image, and a second ReplicaSet appears. The Deployment’s controller raises the new one’s number and lowers the old one’s, a step at a time. You are looking at the middle of a rollout.
+          ko: 개수를 ReplicaSet이 맡는다면 Deployment는 왜 필요할까요? 이미지를 바꿔 보면 ReplicaSet이 하나 더 생깁니다. Deployment의 컨트롤러가 새 쪽의 개수는 조금씩 올리고 이전 쪽은 조금씩 내립니다. 그림은 이렇게 롤아웃이 진행되는 도중의 모습입니다.
+
+  - title: { en: Other rules, ko: 다른 규칙 }
+    parts: []
+    start:
+      steps:
+        - fault: { kind: stop, target: worker-3, how: power }
+        - wait: 60s
+        - run: kubectl create deployment logs --image=busybox:1.36 --replicas=2 -- sleep infinity
+        - wait: 10s
+    steps:
+      - id: wrong-kind
+        kind: question
+        show: workers
+        takes: 90s
+        do:
+          - fault: { kind: start, target: worker-3 }
+          - wait: 30s
+        until: { ready: node/worker-3 }
+        observe: { get: pods, cel: "items.exists(p, p.spec.nodeName == 'worker-3')" }
+        text:
+          en: Every worker needs a log collector. Will a new worker get one?
+          ko: 워커마다 필요한 로그 수집기, 새 워커에도 생길까요?
+        prose:
+          en: Should everything be a Deployment? These `logs` Pods collect the logs of the node that they run on. Two workers are in use, so we made a Deployment with two replicas. Now we power on the spare, `worker-3`.
+          ko: 무엇이든 Deployment로 만들면 될까요? 그림의 `logs` Pod는 자기 노드의 로그를 모으는 수집기입니다. 쓰고 있는 워커가 2대여서 레플리카가 2개인 Deployment로 만들었습니다. 이제 예비로 둔 `worker-3`의 전원을 켜 보겠습니다.
+        options:
+          - { value: 'true', text: { en: 'Yes', ko: 생김 } }
+          - { value: 'false', text: { en: 'No', ko: 생기지 않음 } }
+        after:
+          en: The Deployment wants two Pods and has two.
+          ko: Deployment는 2개를 원하고, 이미 2개가 있습니다.
+        explanation:
+          en: '`worker-3` stays empty. The controller wants two and has two, so it sees nothing wrong. We said “two” when we meant “one on each node.”'
+          ko: '`worker-3`은 비어 있습니다. 2개를 원하는데 2개가 있으니 컨트롤러가 보기에는 문제가 없습니다. “노드마다 1개”라고 해야 할 것을 “2개”라고 적은 탓입니다.'
+
+      - id: daemon-set
+        kind: do
+        show: workers
+        takes: 30s
+        hops: []
+        do:
+          - run: kubectl delete deployment logs
+          - apply: daemonset
+          - wait: 35s
+        until: { ready: daemonset/logs, jsonpath: '{.status.numberReady}', equals: 3 }
+        text:
+          en: '**A DaemonSet runs one Pod on each node.** The loop is the same, but the rule is different.'
+          ko: '**DaemonSet은 노드마다 Pod를 하나씩 둡니다.** 루프는 같고 규칙만 다릅니다.'
+        prose:
+          en: 'We swap the Deployment for a **DaemonSet**, and all three workers have a collector. There is no number to write down. This controller asks a different question: is any node missing its Pod?'
+          ko: Deployment를 **DaemonSet**(데몬셋)으로 바꾸자 워커 3대 모두에 수집기가 생겼습니다. 개수는 적지 않습니다. 이 컨트롤러는 Pod가 빠진 노드가 있는지를 확인하기 때문입니다.
+
+      - id: kinds
+        kind: do
+        view: objects
+        light: [StatefulSet]
+        do:
+          - apply: statefulset
+        until: { ready: pod/db-1 }
+        text:
+          en: '**A StatefulSet gives each Pod a lasting name.** Use it when Pods are not interchangeable.'
+          ko: '**StatefulSet은 Pod마다 고정된 이름을 줍니다.** Pod끼리 서로 대신할 수 없을 때 씁니다.'
+        prose:
+          en: 'Any web server can stand in for another, but each member of a database has its own data. Compare the names: the `logs` Pods end in random characters, while a **StatefulSet** numbers its Pods `db-0` and `db-1`. A replacement is still a new Pod, but it inherits the name, and any disk that goes with it.'
+          ko: 웹 서버는 서로 대신할 수 있지만, 데이터베이스는 저마다 자기 데이터가 있습니다. 이름을 비교해 보세요. `logs` Pod는 끝이 무작위인데, **StatefulSet**(스테이트풀셋)의 Pod는 `db-0`, `db-1`처럼 번호가 붙습니다. 교체된 새 Pod는 이 이름과 거기에 딸린 디스크를 물려받습니다.
+
+  - title: { en: Work that ends, ko: 끝이 있는 작업 }
+    steps:
+      - id: job
+        kind: do
+        view: objects
+        takes: 30s
+        do:
+          - run: kubectl create job backup --image=busybox:1.36 -- sleep 5
+          - wait: 20s
+        until: { get: pods, jsonpath: '{.items[*].status.phase}', equals: Succeeded }
+        text:
+          en: '**A Job counts successes.** Once its Pod has completed, there is nothing left to do.'
+          ko: '**Job은 성공한 횟수를 셉니다.** Pod가 일을 마치면 더 할 일이 없습니다.'
+        prose:
+          en: 'Some work, such as a backup, is meant to end. A program that ends leaves an **exit code**: 0 for success, anything else for failure. A **Job** wants one success. Its Pod says Completed, so the controller is satisfied, although nothing is running.'
+          ko: 백업처럼 끝나야 하는 일도 있습니다. 프로그램은 끝날 때 **종료 코드**를 남기는데, 0이면 성공이고 나머지는 실패입니다. **Job**(잡)이 원하는 것은 성공 1번입니다. Pod가 Completed가 되었으니, 실행 중인 것이 없어도 원하는 상태입니다.
+
+      - id: retries
+        kind: do
+        view: application
+        show: time
+        subject: Job/default/broken
+        do:
+          - apply: broken
+          - wait: 30s
+        until:
+          get: job/broken
+          cel: object.status.failed == 2 && object.status.conditions.exists(c, c.type == 'Failed')
+        text:
+          en: '**After a failure, a Job tries again.** `backoffLimit` sets the number of retries.'
+          ko: '**실패하면 Job은 다시 시도합니다.** 재시도 횟수는 `backoffLimit`으로 정합니다.'
+        prose:
+          en: 'This Job’s program always fails. Each row is a Pod, and time runs to the right. After the first failure, the controller waits, and then creates a second Pod. We allowed one retry with `backoffLimit: 1`, so there it gives up.'
+          ko: '이번 Job의 프로그램은 항상 실패합니다. 그림에서 한 줄이 Pod 하나이고, 시간은 오른쪽으로 흐릅니다. 첫 Pod가 실패하자 컨트롤러가 잠시 기다렸다가 두 번째 Pod를 만듭니다. `backoffLimit: 1`로 재시도를 1번만 허용했으므로 여기서 포기합니다.'
+
+      - id: cronjob
+        kind: do
+        view: application
+        show: time
+        subject: CronJob/default/report
+        do:
+          - run: kubectl create cronjob report --image=busybox:1.36 --schedule='* * * * *' -- sleep 20
+        within: 4m
+        until:
+          get: jobs
+          cel: items.filter(j, j.metadata.name.startsWith('report') && has(j.status.completionTime)).size() == 3
+        text:
+          en: '**A CronJob creates Jobs on a schedule.** Five stars mean every minute.'
+          ko: '**CronJob은 일정에 맞춰 Job을 만듭니다.** 별표 5개는 매분이라는 뜻입니다.'
+        prose:
+          en: 'These three runs started a minute apart. Each is a new Job, created by a **CronJob**. Its schedule has five fields: minute, hour, day, month, and weekday. A star means “every,” so ours runs every minute, and `0 3 * * *` would run daily at 3:00. The program to run comes after `--`.'
+          ko: 막대 3개가 1분 간격으로 시작됩니다. 하나하나가 **CronJob**(크론잡)이 만든 Job입니다. 일정은 분, 시, 일, 월, 요일의 다섯 칸으로 적고, 별표는 “매번”을 뜻합니다. 모두 별표면 매분, `0 3 * * *`이면 매일 3시입니다. 실행할 프로그램은 `--` 뒤에 적습니다.
+
+  - title: { en: Helpers in a Pod, ko: 보조 컨테이너 }
+    start:
+      steps:
+        - apply: two-containers
+        - wait: 5s
+    steps:
+      - id: init
+        kind: do
+        view: application
+        inside: Pod/default/site
+        do:
+          - apply: site
+        until:
+          get: pod/site
+          cel: has(object.status.initContainerStatuses[0].state.running) && has(object.status.containerStatuses[0].state.waiting)
+        text:
+          en: '**An init container goes first.** The app waits until it has finished.'
+          ko: '**초기화 컨테이너가 먼저 실행됩니다.** 앱은 그 일이 끝날 때까지 기다립니다.'
+        prose:
+          en: A Pod can hold helpers as well as your app. Here, `prepare` is running while `nginx` waits. We listed it under `initContainers` instead of `containers`, which makes it an **init container**. It must finish successfully before the app starts, so it is the place to download files or wait for a database.
+          ko: Pod에는 앱을 돕는 컨테이너도 넣을 수 있습니다. 그림에서는 `prepare`가 실행 중이고 `nginx`는 기다립니다. `containers` 대신 `initContainers`에 적은 **초기화 컨테이너**이기 때문입니다. 이것이 성공해야 앱이 시작되므로, 파일을 내려받거나 데이터베이스를 기다리는 일에 알맞습니다.
+
+      - id: never-ends
+        kind: question
+        view: application
+        inside: Pod/default/export
+        do:
+          - wait: 60s
+        observe: { get: job/export, cel: has(object.status.completionTime) }
+        until: { run: kubectl get pods -l job-name=export, contains: 1/2 }
+        text:
+          en: The work ends, but its helper keeps running. Is the Job complete?
+          ko: 작업은 끝났는데 보조 컨테이너가 실행 중이면 Job은 완료될까요?
+        prose:
+          en: Other helpers must run beside the app. This Job’s Pod has two ordinary containers. `work` ends after a few seconds, while `shipper`, which forwards its logs, never stops by itself.
+          ko: 앱과 나란히 실행해야 하는 보조 컨테이너도 있습니다. 이 Job의 Pod에는 일반 컨테이너가 2개 있습니다. `work`는 잠시 뒤에 끝나지만, 로그를 전송하는 `shipper`는 스스로 끝나지 않습니다.
+        options:
+          - { value: 'true', text: { en: 'Yes', ko: 완료됨 } }
+          - { value: 'false', text: { en: 'No', ko: 완료되지 않음 } }
+        after:
+          en: A Pod is finished only when all of its ordinary containers are.
+          ko: 일반 컨테이너가 모두 끝나야 Pod도 끝납니다.
+        explanation:
+          en: A minute later, `work` has completed, but `shipper` keeps the Pod running. Kubernetes cannot tell that it is only a helper, so the Job would wait forever.
+          ko: 1분 뒤에도 `work`만 끝나고 `shipper`는 실행 중입니다. 쿠버네티스는 어느 쪽이 보조인지 모르므로 Job은 끝없이 기다립니다.
+
+      - id: sidecar
+        kind: do
+        view: application
+        inside: Pod/default/export
+        yaml: true
+        do:
+          - run: kubectl delete job export
+          - wait: 5s
+          - apply: with-sidecar
+        until: { ready: job/export }
+        text:
+          en: '**A sidecar leaves with the app.** It is an init container with `restartPolicy: Always`.'
+          ko: '**사이드카는 앱과 함께 끝납니다.** `restartPolicy: Always`를 적은 초기화 컨테이너입니다.'
+        prose:
+          en: 'We move `shipper` to `initContainers`, add `restartPolicy: Always`, and create the Job again. That makes it a **sidecar**: it starts first, runs beside the app, and is stopped when the app is done. Now both containers have ended, and the Job is complete.'
+          ko: '`shipper`를 `initContainers`로 옮기고 `restartPolicy: Always`를 적어 Job을 다시 만듭니다. 이것이 **사이드카**입니다. 앱보다 먼저 시작해 나란히 실행되다가, 앱이 끝나면 중지됩니다. 이제 두 컨테이너가 모두 끝났고 Job도 완료되었습니다.'
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: A **controller** makes what exists match what you asked for.
+            ko: '**컨트롤러**는 지금 상태를 원하는 상태에 맞춥니다.'
+          - en: Pods are replaced. For a lasting change, go to the top **owner**.
+            ko: Pod는 교체됩니다. 바꾸려면 맨 위의 **소유자**를 고칩니다.
+          - en: A **Deployment** keeps a number, a **StatefulSet** keeps names, and a **DaemonSet** covers nodes.
+            ko: '**Deployment**는 개수를, **StatefulSet**은 이름을, **DaemonSet**은 노드마다 1개를 지킵니다.'
+          - en: A **Job** runs to completion, and a **CronJob** repeats it.
+            ko: '**Job**은 일을 끝내고, **CronJob**은 그 일을 반복합니다.'
+          - en: An **init container** runs before the app, and a **sidecar** beside it.
+            ko: '**초기화 컨테이너**는 앱보다 먼저, **사이드카**는 앱 옆에서 실행됩니다.'
+        prose:
+          en: One case is left. Nobody deletes a Deployment’s Pod, but the program inside it exits. What happens then? That is yours to predict.
+          ko: 아직 보지 않은 경우가 하나 있습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 어떻게 될까요? 직접 예측해 보세요.
+files:
+  daemonset: |
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: logs}
+    spec:
+      selector: {matchLabels: {app: logs}}
+      template:
+        metadata: {labels: {app: logs}}
+        spec:
+          containers:
+            - name: logs
+              image: busybox:1.36
+              command: [sleep, infinity]
+  statefulset: |
+    apiVersion: apps/v1
+    kind: StatefulSet
+    metadata: {name: db}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          containers:
+            - name: db
+              image: redis:7
+  broken: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata: {name: broken}
+    spec:
+      backoffLimit: 1
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: work
+              image: busybox:1.36
+              command: [sh, -c, 'sleep 5; exit 1']
+  site: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: site
+    spec:
+      initContainers:
+        - name: prepare
+          image: busybox:1.36
+          command: [sleep, '10']
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  two-containers: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: export
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          containers:
+            - name: shipper
+              image: busybox:1.36
+              command: [sh, -c, 'trap "exit 0" TERM; sleep infinity & wait']
+            - name: work
+              image: busybox:1.36
+              command: [sleep, '20']
+  with-sidecar: |
+    apiVersion: batch/v1
+    kind: Job
+    metadata:
+      name: export
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          initContainers:
+            - name: shipper
+              restartPolicy: Always
+              image: busybox:1.36
+              command: [sh, -c, 'trap "exit 0" TERM; sleep infinity & wait']
+          containers:
+            - name: work
+              image: busybox:1.36
+              command: [sleep, '20']
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .struck { text-decoration: line-through }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="lit" x="112" y="4" width="240" height="104" rx="14"/>
+      <text class="middle" x="232" y="38" font-size="18">“I want 3. I count 2.”</text>
+      <rect class="blue" x="171" y="58" width="34" height="34" rx="8"/><rect class="blue" x="215" y="58" width="34" height="34" rx="8"/><rect class="gone" x="259" y="58" width="34" height="34" rx="8"/>
+      <rect class="card" x="0" y="160" width="464" height="148" rx="12"/>
+      <path class="water" d="M8 190q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="226" cy="205" r="3.5"/><circle class="panel" cx="216" cy="198" r="2"/>
+      <rect class="gone" x="18" y="214" width="101" height="66" rx="10"/>
+      <text class="middle dim struck" x="68" y="240">web-a</text>
+      <text class="middle dim" x="68" y="265">deleted</text>
+      <rect class="running" x="127" y="222" width="101" height="66" rx="10"/>
+      <text class="middle" x="177" y="248">web-b</text>
+      <circle class="green" cx="177" cy="268" r="8"/><path class="tick" d="M173 268l3 3 5-6"/>
+      <rect class="running" x="236" y="216" width="101" height="66" rx="10"/>
+      <text class="middle" x="286" y="242">web-c</text>
+      <circle class="green" cx="286" cy="262" r="8"/><path class="tick" d="M282 262l3 3 5-6"/>
+      <rect class="lit" x="345" y="210" width="101" height="66" rx="10"/>
+      <text class="middle" x="395" y="236">web-d</text>
+      <text class="middle blue" x="395" y="261">new</text>
+      <path class="wire" d="M68 214V72q0-16 16-16h24m-7-6 7 6-7 6M352 56h28q16 0 16 16v134m-6-7 6 7 6-7"/>
+      <rect class="kernel" x="28" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="68" y="134">notice</text>
+      <rect class="kernel" x="356" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="396" y="134">create</text>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .struck { text-decoration: line-through }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="lit" x="112" y="4" width="240" height="104" rx="14"/>
+      <text class="middle" x="232" y="38" font-size="18">“3개여야 하는데 2개네.”</text>
+      <rect class="blue" x="171" y="58" width="34" height="34" rx="8"/><rect class="blue" x="215" y="58" width="34" height="34" rx="8"/><rect class="gone" x="259" y="58" width="34" height="34" rx="8"/>
+      <rect class="card" x="0" y="160" width="464" height="148" rx="12"/>
+      <path class="water" d="M8 190q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="226" cy="205" r="3.5"/><circle class="panel" cx="216" cy="198" r="2"/>
+      <rect class="gone" x="18" y="214" width="101" height="66" rx="10"/>
+      <text class="middle dim struck" x="68" y="240">web-a</text>
+      <text class="middle dim" x="68" y="265">삭제됨</text>
+      <rect class="running" x="127" y="222" width="101" height="66" rx="10"/>
+      <text class="middle" x="177" y="248">web-b</text>
+      <circle class="green" cx="177" cy="268" r="8"/><path class="tick" d="M173 268l3 3 5-6"/>
+      <rect class="running" x="236" y="216" width="101" height="66" rx="10"/>
+      <text class="middle" x="286" y="242">web-c</text>
+      <circle class="green" cx="286" cy="262" r="8"/><path class="tick" d="M282 262l3 3 5-6"/>
+      <rect class="lit" x="345" y="210" width="101" height="66" rx="10"/>
+      <text class="middle" x="395" y="236">web-d</text>
+      <text class="middle blue" x="395" y="261">새 Pod</text>
+      <path class="wire" d="M68 214V72q0-16 16-16h24m-7-6 7 6-7 6M352 56h28q16 0 16 16v134m-6-7 6 7 6-7"/>
+      <rect class="kernel" x="28" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="68" y="134">감지</text>
+      <rect class="kernel" x="356" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="396" y="134">생성</text>
+    </svg>
