@@ -63,3 +63,14 @@ describe('completion', () => {
     expect(at('files:\n  a: |\n    §')).toEqual([]);
   });
 });
+
+it('completes prose and figures', () => {
+  const figure = `${STEP}        kind: figure\n        figure:\n          `;
+  expect(labels(`${STEP}        kind: §`)).toContain('figure');
+  expect(labels(`${STEP}        kind: question\n        §`)).toEqual(
+    expect.arrayContaining(['prose', 'explanation']),
+  );
+  expect(labels(`${STEP}        prose:\n          §`)).toEqual(['en', 'ko']);
+  expect(labels(`${figure}§`)).toEqual(['file', 'alt']);
+  expect(labels(`${figure}file: §\nfiles:\n  ship: x`)).toEqual(['ship']);
+});

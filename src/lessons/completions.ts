@@ -115,10 +115,12 @@ function fieldCompletion(label: string, node: Node, isRequired: boolean): Comple
   return { label, text: `${label}:${rest}`, kind: isRequired ? 'required' : 'optional' };
 }
 
-function fileNames(lines: readonly Line[]): readonly string[] {
+/** Returns the files that a line can name. A template is no figure. */
+function fileNames(lines: readonly Line[], at: number): readonly string[] {
   const own = lines.flatMap(({ key, column }, i) =>
     key && column > 0 && lines[mapAround(lines, i).parent]?.key === 'files' ? key : [],
   );
+  if (lines[mapAround(lines, at).parent]?.key === 'figure') return own;
   return [...own, ...TEMPLATES.map((t) => t.id)];
 }
 
@@ -132,7 +134,9 @@ export function completionsAt(text: string, line: number, column: number): reado
   if (key !== undefined) {
     const nodes = valuesAt(root, lines, line);
     const isFile = nodes.length > 0 && FILE_FIELDS.has(key);
-    return value.includes('{') ? [] : asValues(isFile ? fileNames(lines) : nodes.flatMap(valuesOf));
+    return value.includes('{')
+      ? []
+      : asValues(isFile ? fileNames(lines, line) : nodes.flatMap(valuesOf));
   }
   if (!/^[\w/-]*$/.test(value)) return [];
   const maps = mapsAt(root, lines, line);

@@ -1,10 +1,13 @@
 import { decodeBytes } from '../engine/shell/text/decodeBytes.ts';
 import type { Problem, Read } from './readDocument.ts';
-import { FILE_MAX } from './readDocument.ts';
+import { FILE_MAX, FILE_WITH_IMAGES_MAX, withoutBitmaps } from './readDocument.ts';
 import type { Folder } from './readLesson.ts';
 
-/** A file above this many bytes certainly exceeds the character limit. Readers may stop after it. */
-export const BYTES_MAX = 3 * FILE_MAX + 3;
+/** A file above this many bytes certainly exceeds the limits, even with a byte order mark. Readers may stop after it. */
+export const BYTES_MAX = FILE_WITH_IMAGES_MAX + 3;
+
+/** A text that is somewhat too long still opens in the editor, where it can be shortened. */
+const TEXT_MAX = 3 * FILE_MAX;
 
 /** A file's name with its bytes, which are undefined when it could not be read. */
 export type RawFile = readonly [name: string, bytes: Uint8Array | undefined];
@@ -14,9 +17,11 @@ export function decodeFolder(files: readonly RawFile[]): Read<Folder> {
   const texts: [string, string][] = [];
   const problems = files.flatMap(([file, bytes]): readonly Problem[] => {
     if (!bytes) return [{ line: 0, code: 'absent', detail: file }];
-    if (bytes.length > BYTES_MAX) return [{ file, line: 0, code: 'tooLarge', detail: '' }];
+    const tooLarge = [{ file, line: 0, code: 'tooLarge', detail: '' }];
+    if (bytes.length > BYTES_MAX) return tooLarge;
     const decoded = decodeBytes(bytes);
     if ('refused' in decoded) return [{ file, line: decoded.line, code: 'encoding', detail: '' }];
+    if (withoutBitmaps(decoded.text).length > TEXT_MAX) return tooLarge;
     texts.push([file, decoded.text]);
     return [];
   });

@@ -3,8 +3,30 @@ import type { Document } from 'yaml';
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
 import { oddText } from '../kubectl/manifest/oddText.ts';
 
-/** Longest lesson or course file, in characters. */
+/** The length of the longest lesson, lecture or course file without its bitmaps, in characters. */
 export const FILE_MAX = 200_000;
+
+/** The size of the largest file with its bitmaps, in bytes. No larger file can be dropped on the page. */
+export const FILE_WITH_IMAGES_MAX = 10_000_000;
+
+const BITMAP_DATA = /(data:image\/(?:png|jpeg|webp);base64,)[A-Za-z\d+/=]+/g;
+
+/** Returns a file's text without the data of its bitmaps. Each is one word, which costs a parser little. */
+export function withoutBitmaps(text: string): string {
+  return text.replaceAll(BITMAP_DATA, '$1');
+}
+
+/** Returns how much text a file can still take within both limits. */
+export function roomLeft(text: string): number {
+  const rest = withoutBitmaps(text);
+  const bytes = text.length - rest.length + new TextEncoder().encode(rest).length;
+  return Math.min(FILE_MAX - rest.length, FILE_WITH_IMAGES_MAX - bytes);
+}
+
+/** Returns whether a file exceeds either limit. */
+export function isTooLarge(text: string): boolean {
+  return text.length > FILE_WITH_IMAGES_MAX || roomLeft(text) < 0;
+}
 
 /** A mistake in a file. The page has a text for each code (`problem.CODE`), which includes the detail. */
 export interface Problem {
@@ -92,8 +114,8 @@ function withQuoteAdvice(lines: readonly string[], problem: Problem): Problem {
 
 /** Adds the likely causes to the mistakes of a text that was copied from a web page or a slide. */
 export function withHints<T>(text: string, read: Read<T>): Read<T> {
-  if ('value' in read || text.length > FILE_MAX) return read;
-  const lines = text.split(/\r?\n/);
+  if ('value' in read || isTooLarge(text)) return read;
+  const lines = withoutBitmaps(text).split(/\r?\n/);
   const hints = oddText(lines)
     .filter(({ code }) => HINTS.has(code))
     .map(({ code, line }) => ({ line, code, detail: '' }));
@@ -107,7 +129,11 @@ export function normalized(source: string): string {
 
 /** Parses one YAML document. */
 export function readDocument(text: string): Read<Located> {
-  if (text.length > FILE_MAX) return refusal('tooLarge');
+  return isTooLarge(text) ? refusal('tooLarge') : parseLocated(text);
+}
+
+/** Parses one YAML document whose size the caller has checked. */
+export function parseLocated(text: string): Read<Located> {
   const lineCounter = new LineCounter();
   const lineAt = (offset = 0): number => Math.max(1, lineCounter.linePos(offset).line);
   try {

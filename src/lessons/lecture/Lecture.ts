@@ -10,8 +10,8 @@ import { MOMENT, TIMED_ACTION } from './timed/TimedAction.ts';
 
 const { id, words, scalar, language, text, seconds, step: untimed, check, start, list } = PARTS;
 
-/** The most chapters of a lecture, steps of a chapter, actions of a step, and options of a question. */
-export const LECTURE_LIMITS = { chapters: 200, steps: 200, actions: 2000, options: 4 };
+/** The most chapters of a lecture, steps of a chapter, actions of a step, options of a question, and points of a list. */
+export const LECTURE_LIMITS = { chapters: 200, steps: 200, actions: 2000, options: 4, points: 6 };
 
 const action = v.lazy((input) => (input && Object.hasOwn(input, 'at') ? TIMED_ACTION : untimed));
 
@@ -39,10 +39,20 @@ const hop = v.picklist([
   'failure',
 ]);
 
+const paragraphs = list(text, 1);
+const fileByLanguage = v.pipe(v.record(language, id), v.minEntries(1, 'empty'));
+
+const figure = v.strictObject({
+  file: v.lazy((input) => (typeof input === 'object' && input ? fileByLanguage : id)),
+  alt: text,
+});
+
 const common = {
   id,
   text,
   takes: v.optional(seconds, '1m'),
+  /** What a reader gets below the headline. Read it through `prose.ts`. */
+  prose: v.optional(v.lazy((input) => (Array.isArray(input) ? paragraphs : text))),
   notes: v.optional(text),
   ask: v.optional(text),
 };
@@ -73,7 +83,13 @@ const measure = v.pipe(
 const command = v.optional(words);
 
 const step = v.variant('kind', [
-  v.strictObject({ kind: v.literal('title'), ...common, about: v.optional(text) }),
+  v.strictObject({
+    kind: v.literal('title'),
+    ...common,
+    about: v.optional(text),
+    figure: v.optional(figure),
+  }),
+  v.strictObject({ kind: v.literal('figure'), ...common, figure }),
   v.strictObject({ kind: v.picklist(['tour', 'lab']), ...pictured, hop: v.optional(hop), command }),
   v.strictObject({ kind: v.literal('file'), ...pictured, file: words }),
   v.strictObject({
@@ -90,6 +106,8 @@ const step = v.variant('kind', [
     answer: v.optional(scalar),
     hop: v.optional(hop),
     after: v.optional(text),
+    /** The prose that follows the answer. */
+    explanation: v.optional(text),
   }),
   v.strictObject({
     kind: v.literal('do'),
@@ -112,11 +130,13 @@ const step = v.variant('kind', [
     experiment: id,
     /** The values with which its controls begin. */
     values: v.optional(v.record(v.string(), scalar)),
+    /** The class votes on the experiment's prediction before it sees the result. */
+    predict: v.optional(v.boolean()),
   }),
   v.strictObject({
     kind: v.literal('recap'),
     ...common,
-    points: between(text, 1, 6),
+    points: between(text, 1, LECTURE_LIMITS.points),
     link: v.optional(v.pipe(v.string(), v.regex(/^[?#]\S+$/, 'expected ?lesson=…'))),
   }),
 ]);
@@ -163,6 +183,8 @@ export type LectureStep = v.InferOutput<typeof step>;
 export type PicturedStep = Extract<LectureStep, { view: string }>;
 /** A step of one kind. */
 export type StepOf<K extends LectureStep['kind']> = Extract<LectureStep, { kind: K }>;
+/** A still image among a lecture's files, with its alternative text. */
+export type LectureFigure = v.InferOutput<typeof figure>;
 /** The name by which a step chooses a hop. */
 export type HopName = v.InferOutput<typeof hop>;
 /** A fact of the engine that answers a question. */

@@ -20,8 +20,8 @@ export interface OutlineEntry {
 }
 
 /** Returns the number of slides that a step lists. Only a run finds unlisted beats and hops. */
-function listedSlides(step: LectureStep): number {
-  if (step.kind === 'question') return 2;
+export function listedSlides(step: LectureStep): number {
+  if (step.kind === 'question' || (step.kind === 'experiment' && step.predict)) return 2;
   if (step.kind === 'scene') return step.beats?.length ?? 1;
   return step.kind === 'do' ? 1 + (step.hops?.length ?? 0) + (step.after ? 1 : 0) : 1;
 }

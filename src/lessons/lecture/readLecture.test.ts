@@ -179,3 +179,60 @@ it('slides that a step does not list share its last number', () => {
   expect([0, 1, 2].map((slide) => slideNumber(scene!, slide))).toEqual(['1', '1b', '1c']);
   expect(slideNumber(title!, 0)).toBe('2');
 });
+
+describe('prose', () => {
+  it('is one text, or one for each listed slide or hop', () => {
+    const scene = '- {id: s, kind: scene, scene: reconcile, text: T,';
+    const action = '- {id: s, kind: do, text: T, do: [wait: 1s], hops: [hop: bind], after: A,';
+    expect(problems(scene, '  beats: [a, b], prose: [A, {ko: B}]}')).toEqual([]);
+    expect(problems(scene, '  beats: [a, b], prose: [A]}')).toEqual(['7 proseCount 2']);
+    expect(problems(scene, '  prose: [A, B]}')).toEqual(['7 proseSingle 1']);
+    expect(problems(scene, '  explanation: A}')).toEqual(['7 unknown explanation']);
+    for (const prose of ['A', '[A]', '[A, B, C]'])
+      expect(problems(action, `  prose: ${prose}}`)).toEqual([]);
+    expect(problems(action, '  prose: [A, B]}')).toEqual(['7 proseCount 3']);
+  });
+});
+
+describe('a figure', () => {
+  const STEP = '- {id: s, kind: figure, text: T,';
+  const SVG = '<svg xmlns="http://www.w3.org/2000/svg"';
+  const bitmap = (bytes: number) => `data:image/png;base64,${'iVBOR'.padEnd(bytes / 0.75, 'A')}`;
+  const withImages = (...images: string[]) => {
+    const files = images.map((image, i) => `\n  f${i}: ${JSON.stringify(image)}`).join('');
+    return problems(`${STEP} figure: {file: f0, alt: A}}\nfiles:${files}`);
+  };
+
+  it('needs a file of the lecture, and alternative text', () => {
+    expect(problems(STEP, '  figure: {file: {ko: nginx}, alt: A}}')).toEqual([
+      '7 figureFile nginx',
+    ]);
+    expect(problems(STEP, '  figure: {file: a}}')).toEqual(['7 missing alt']);
+  });
+
+  it.each([
+    `${SVG} width="100%" viewBox="0,0,16,9"/>`,
+    `<?xml version="1.0"?>\n<!-- Saved by an editor -->\n${SVG}\n width='210mm' height='99mm'/>`,
+    'data:image/jpeg;base64,\n/9j/4AAQ\nSkZJRg==\n',
+  ])('can be %j', (image) => {
+    expect(withImages(image)).toEqual([]);
+  });
+
+  it.each([
+    'photo.png',
+    `${SVG}/>`,
+    '<svg viewBox="0 0 1 1"/>',
+    'data:text/html;base64,iVBOR',
+    `data:image/png;base64,${btoa(SVG)}`,
+  ])('cannot be %j', (image) => {
+    expect(withImages(image)).toEqual(['8 image f0']);
+  });
+
+  it('has limits of its own, which no text can use', () => {
+    const photos = (length: number) => Array.from({ length }, () => bitmap(200_000));
+    expect(withImages(...photos(35))).toEqual([]);
+    expect(withImages(...photos(38))).toEqual(['1 tooLarge ']);
+    expect(withImages(bitmap(500_010))).toEqual(['8 imageTooLarge f0']);
+    expect(problems(`- {id: s, kind: title, text: "${bitmap(200_000)}"}`)).toEqual(['1 tooLarge ']);
+  });
+});

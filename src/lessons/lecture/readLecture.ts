@@ -1,21 +1,23 @@
 import { TEMPLATES } from '../../scenarios/templates.ts';
 import { BUILT_IN_EXPERIMENTS } from '../experiment/builtInExperiments.ts';
 import type { Located, Path, Problem, Read } from '../readDocument.ts';
-import { isPayload, normalized, readDocument, validate, withHints } from '../readDocument.ts';
+import {
+  FILE_MAX,
+  isPayload,
+  normalized,
+  readDocument,
+  refusal,
+  validate,
+  withHints,
+} from '../readDocument.ts';
 import { stringsIn } from '../readLesson.ts';
 import { variablesIn } from '../variables.ts';
+import { imageProblem, isBitmap } from './figureImage.ts';
 import type { Chapter, Lecture } from './Lecture.ts';
 import { LECTURE } from './Lecture.ts';
 import { neverEnds } from './neverEnds.ts';
-import { lectureOutline } from './outline.ts';
+import { lectureOutline, listedSlides } from './outline.ts';
 import { LIT_NAMES } from './picture.ts';
-
-/** Returns whether a file is meant as a lecture, and not as a lesson. */
-export function isLecture(text: string): boolean {
-  const isMisspelt =
-    !/^\uFEFF?(?:tasks?|lessons?|start):/m.test(text) && /^ +(?:- )?steps:/m.test(text);
-  return /^\uFEFF?chapters?:/m.test(text) || isMisspelt;
-}
 
 /** Returns whether a name is a part or a key, or can be a node or zone of a chapter. Its run tells for sure. */
 function mayBeLit(name: string, { start, steps }: Chapter): boolean {
@@ -34,7 +36,7 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
       if (isPayload(path)) continue;
       const isFile =
         ['apply', 'file'].includes(String(path.at(-1))) &&
-        !['labels', 'values'].includes(String(path.at(-2)));
+        !['labels', 'values', 'figure'].includes(String(path.at(-2)));
       if ((isFile || path.at(-2) === 'files') && !files.has(text)) add(path, 'file', text);
       for (const name of variablesIn(text))
         if (!defined.includes(name)) add(path, 'chapterVariable', name);
@@ -78,6 +80,36 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
   return problems;
 }
 
+function stepsWithPaths({ chapters }: Lecture) {
+  return chapters.flatMap(({ steps }, c) =>
+    steps.map((step, s) => ({ step, path: ['chapters', c, 'steps', s] })),
+  );
+}
+
+/** Checks that each figure names a file, and that this file is an image. */
+function figureProblems(lecture: Lecture, { lineOf }: Located): readonly Problem[] {
+  const named = stepsWithPaths(lecture).flatMap(({ step, path }) =>
+    'figure' in step ? [...stringsIn(step.figure?.file, [...path, 'figure', 'file'])] : [],
+  );
+  return [...new Map(named)].flatMap(([detail, path]) => {
+    if (!Object.hasOwn(lecture.files, detail))
+      return { line: lineOf(path), code: 'figureFile', detail };
+    const code = imageProblem(lecture.files[detail]!);
+    return code ? { line: lineOf(['files', detail]), code, detail } : [];
+  });
+}
+
+/** Checks that a list of prose has an entry for each slide, or each hop, that its step lists. */
+function proseProblems(lecture: Lecture, { lineOf }: Located): readonly Problem[] {
+  return stepsWithPaths(lecture).flatMap(({ step, path }) => {
+    if (!Array.isArray(step.prose)) return [];
+    const slides = step.kind === 'question' ? 1 : listedSlides(step);
+    if ([slides, step.kind === 'do' && step.hops?.length].includes(step.prose.length)) return [];
+    const code = slides === 1 ? 'proseSingle' : 'proseCount';
+    return { line: lineOf([...path, 'prose']), code, detail: String(slides) };
+  });
+}
+
 /** Checks that `order` lists each step exactly once. */
 function orderProblems({ order, chapters }: Lecture, { lineOf }: Located): readonly Problem[] {
   if (!order) return [];
@@ -101,12 +133,17 @@ function orderProblems({ order, chapters }: Lecture, { lineOf }: Located): reado
   return problems;
 }
 
-function lectureOf(doc: Read<Located>): Read<Lecture> {
+function lectureOf(text: string): Read<Lecture> {
+  const doc = readDocument(text);
   if ('problems' in doc) return doc;
   const read = validate(LECTURE, doc.value);
   if ('problems' in read) return read;
-  const problems = [referenceProblems, orderProblems].flatMap((find) =>
-    find(read.value, doc.value),
+  // A data URL anywhere but in `files` counts as text.
+  const bitmaps = text.length > FILE_MAX ? Object.values(read.value.files).filter(isBitmap) : [];
+  if (bitmaps.reduce((rest, url) => rest - url.length, text.length) > FILE_MAX)
+    return refusal('tooLarge');
+  const problems = [referenceProblems, figureProblems, proseProblems, orderProblems].flatMap(
+    (find) => find(read.value, doc.value),
   );
   return problems.length > 0 ? { problems } : read;
 }
@@ -131,5 +168,5 @@ export function surveyLecture(lecture: Lecture, source: string) {
 /** Reads a lecture from YAML. */
 export function readLecture(source: string): Read<Lecture> {
   const text = normalized(source);
-  return withHints(text, lectureOf(readDocument(text)));
+  return withHints(text, lectureOf(text));
 }

@@ -14,6 +14,7 @@ import { closeHandout, photographLecture } from './lecturePlayer.ts';
 import type { Photo } from './photograph.tsx';
 import type { SlowCommand } from './Rehearsal.ts';
 import { SlowNote } from './SlowNote.tsx';
+import { StepProse } from './StepProse.tsx';
 import { tellingSlide } from './tellingSlide.ts';
 
 /** Paper is white, so the page is printed in the light theme. */
@@ -159,7 +160,15 @@ export function Handout({ lecture, outline }: Deck) {
         {printed.map((photo) => (
           <section key={`${photo.step}.${photo.slide}`}>
             {choice.everySlide ? (
-              <PrintedSlide photo={photo} />
+              <>
+                <PrintedSlide photo={photo} />
+                <StepProse
+                  step={outline[photo.step]!.step}
+                  slides={photo.slides}
+                  chosen={[photo.slide]}
+                  language={lecture.language}
+                />
+              </>
             ) : (
               <HandoutRow {...{ lecture, outline, photo }} />
             )}

@@ -9,9 +9,11 @@ import type { Deck } from './Deck.ts';
 import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
 import type { Photo, Print } from './photograph.tsx';
+import { Figure } from './pictures/Figure.tsx';
 import { printedCommands, printedFiles } from './printedActions.ts';
 import { Copy } from './SlideCopy.tsx';
 import { type SlideProps, SlideText } from './SlideText.tsx';
+import { StepProse } from './StepProse.tsx';
 import { isProse } from './textShape.ts';
 
 /** The characters of output that fit across a page. */
@@ -70,26 +72,52 @@ function Options({ step, slide, language }: SlideProps & { step: StepOf<'questio
 
 /** A step in the short handout: one picture, with its text beside it in a size for reading. */
 export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo }) {
-  const { language } = lecture;
+  const { language, files } = lecture;
   const entry = outline[photo.step]!;
   const slide = photo.slides[photo.slide]!;
   const { step = entry.step } = slide;
   const text = <LessonText text={step.text} vars={slide.vars} language={language} />;
-  if (step.kind === 'recap') return <PrintedSlide photo={photo} />;
-  if (step.kind === 'experiment') return <PrintedPicture print={photo.print!} />;
+  const proseOf = (chosen: readonly number[]) => (
+    <StepProse {...{ step, chosen, language }} slides={photo.slides} />
+  );
+  // A question's explanation is printed only with its answer.
+  const prose = proseOf(step.kind === 'question' ? [0] : [...photo.slides.keys()]);
+  const figure = 'figure' in step && step.figure && (
+    <Figure figure={step.figure} {...{ files, language }} />
+  );
+  if (step.kind === 'recap')
+    return (
+      <>
+        <PrintedSlide photo={photo} />
+        {prose}
+      </>
+    );
+  if (step.kind === 'experiment')
+    return (
+      <>
+        <PrintedPicture print={photo.print!} />
+        {prose}
+      </>
+    );
   if (step.kind === 'title')
     return (
-      <h2>
-        {text}{' '}
-        <small className="dim">
-          <LessonText text={step.about} language={language} />
-        </small>
-      </h2>
+      <>
+        <h2>
+          {text}{' '}
+          <small className="dim">
+            <LessonText text={step.about} language={language} />
+          </small>
+        </h2>
+        <div className="handout-row">
+          {figure}
+          <div>{prose}</div>
+        </div>
+      </>
     );
   const commands = printedCommands(step, slide);
   return (
     <div className="handout-row">
-      <PrintedPicture print={photo.print!} />
+      {figure || <PrintedPicture print={photo.print!} />}
       <div>
         <p className="dim">
           <LessonText text={lectureSections(lecture)[entry.section]!.title} language={language} /> ·{' '}
@@ -101,6 +129,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
         >
           {text}
         </p>
+        {prose}
         {step.kind === 'question' && <Options {...{ step, slide, language }} />}
         {commands.length > 0 && (
           <pre className="pre-wrap">
@@ -112,8 +141,9 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
             <SlideText slide={slide} language={language} />
           </p>
         )}
+        {slide.answer !== undefined && proseOf([photo.slide])}
       </div>
-      {printedFiles(step, lecture.files).map((file) => (
+      {printedFiles(step, files).map((file) => (
         <figure key={file.id} className="handout-file" translate="no">
           <figcaption>{file.name}</figcaption>
           <pre className="pre-wrap">{file.text.trimEnd()}</pre>

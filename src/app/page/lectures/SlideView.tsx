@@ -17,11 +17,13 @@ import { isOnCard } from './evidence/isOnCard.ts';
 import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
+import { Figure } from './pictures/Figure.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { type SlideProps, SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
-import { commandsOf } from './slideFacts.ts';
+import { commandsOf } from './commandsOf.ts';
+import './slideFigure.css';
 
 const ExperimentPicture = late(
   withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
@@ -93,6 +95,20 @@ function Choices({ step, slide, language }: SlideProps & { step: StepOf<'questio
   );
 }
 
+function FigureSlide({ step, lecture }: Pick<DrawnSlide, 'lecture'> & { step: StepOf<'figure'> }) {
+  const { files, language } = lecture;
+  return (
+    <div className="slide slide-figure flex-column fills">
+      <Figure figure={step.figure} {...{ files, language }} />
+      <Fitted>
+        <h1 data-id="caption" aria-live="polite" data-prose={isProse(step.text) || undefined}>
+          <LessonText text={step.text} language={language} />
+        </h1>
+      </Fitted>
+    </div>
+  );
+}
+
 /** The line of verbatim text below the sentence: a hop's message, or the commands of the step. */
 function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
   const message = String(slide.hop?.params['message'] ?? '');
@@ -121,6 +137,7 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   if (step.kind === 'title')
     return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
   if (step.kind === 'recap') return <RecapSlide step={step} language={language} />;
+  if (step.kind === 'figure') return <FigureSlide {...{ step, lecture }} />;
   if (step.kind === 'experiment')
     return (
       <div className="slide slide-experiment flex-column fills">
@@ -129,7 +146,14 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
             <SlideText slide={slide} language={language} />
           </h1>
         </Fitted>
-        {picture ?? <ExperimentPicture key={step.id} step={step} files={lecture.files} />}
+        {picture ?? (
+          <ExperimentPicture
+            key={step.id}
+            isAsked={slide.isBefore}
+            step={step}
+            files={lecture.files}
+          />
+        )}
       </div>
     );
   const cards = (!hidesCards && slide.evidence) || NO_CARDS;

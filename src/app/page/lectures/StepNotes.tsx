@@ -8,7 +8,9 @@ import { isRecorded } from './Deck.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { photographNext } from './lecturePlayer.ts';
 import { SlideCopy } from './SlideCopy.tsx';
+import { slideProse } from './slideProse.ts';
 import { SlideText } from './SlideText.tsx';
+import { StepProse } from './StepProse.tsx';
 import type { Place } from './Walk.ts';
 
 /** The picture of the next slide. */
@@ -22,7 +24,7 @@ function NextSlide({ step, slide }: Place) {
   return <SlideCopy of={photo} />;
 }
 
-/** The planned time of the current step, its notes, its question, and the next slide. */
+/** The planned time of the current step, its prose, its notes, its question, and the next slide. */
 export function StepNotes({ open }: { open: OpenLecture }) {
   const { t, i18n } = useTranslation('lecture');
   const { entry, outline, shown } = open;
@@ -34,9 +36,18 @@ export function StepNotes({ open }: { open: OpenLecture }) {
   const next =
     shown.slides[shown.slide + 1] ?? (following && { at: 0, vars, text: following.text });
   const times = [begins, begins + step.takes, secondsOf(chapters)].map(clockOf);
+  const spoken = slideProse(step, shown.slides).findLastIndex(
+    (text, i) => text && i <= shown.slide,
+  );
   return (
     <div className="step-notes" data-id="region/notes">
       <p className="plan">{t('plan', { from: times[0], to: times[1], all: times[2] })}</p>
+      {spoken >= 0 && (
+        <section>
+          <h2 className="subheading">{t('prose')}</h2>
+          <StepProse {...{ step, language }} slides={shown.slides} chosen={[spoken]} />
+        </section>
+      )}
       {(['notes', 'ask'] as const).map(
         (field) =>
           step[field] && (

@@ -7,6 +7,7 @@ import { late } from '../../base/kit/late.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { TOUCH } from '../presenter/screens.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
+import { Figure } from './pictures/Figure.tsx';
 
 const QrCode = late(async () => (await import('./QrCode.tsx')).QrCode);
 
@@ -36,7 +37,7 @@ function Instructions() {
 interface TitleProps {
   readonly step: StepOf<'title'>;
   readonly lecture: Lecture;
-  /** The lecture's first slide also has its plan and the keys. */
+  /** The lecture's first slide also has the keys, and its plan unless it has a figure. */
   readonly isFirst: boolean;
 }
 
@@ -61,7 +62,8 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
           <LessonText text={step.about} language={language} />
         </p>
       </div>
-      {isFirst && chapters.length > 1 && (
+      {step.figure && <Figure figure={step.figure} files={lecture.files} language={language} />}
+      {isFirst && !step.figure && chapters.length > 1 && (
         <ol className="surface" aria-label={t('chapters')}>
           {[...chapters.entries()].map(([i, chapter]) => (
             <li key={i}>

@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { tellingSlide } from './tellingSlide.ts';
-import { type Crop, fitOnPaper, measureCrop } from './printedPicture.ts';
+import { type Crop, legiblePrint, measureCrop } from './printedPicture.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { IsCopied } from '../../base/stores/motion.ts';
@@ -125,9 +125,6 @@ export interface Print extends Crop {
   readonly size: Size;
 }
 
-/** A picture that would be illegible on paper is drawn again on slides of these heights. The last holds two whole pictures. */
-const TALL_HEIGHTS = [1080, 1280];
-
 async function photographCropped(drawn: DrawnSlide, signal: AbortSignal): Promise<Print> {
   let crop: Crop | undefined;
   const element = await photograph(drawn, signal, (slide) => (crop = measureCrop(slide)));
@@ -144,18 +141,11 @@ async function photographForPaper(drawn: DrawnSlide, signal: AbortSignal) {
     return { element: await photograph(drawn, signal) };
   const print = await photographCropped(drawn, signal);
   const { element } = print;
-  const hasPicture = step.kind !== 'title' && step.kind !== 'recap';
+  if (['title', 'recap', 'figure'].includes(step.kind)) return { element, print };
   const hasCards = Boolean(shown.slides[shown.slide]!.evidence?.length);
-  const printedText = (one: Print): number => one.smallestText * fitOnPaper(one).scale;
-  let best = hasCards ? undefined : print;
-  for (const height of hasPicture ? TALL_HEIGHTS : []) {
-    if (best && !fitOnPaper(best).isCramped) break;
-    const size = { ...SLIDE, height };
-    const tall = await photographCropped({ ...drawn, hidesCards: true, size }, signal);
-    // With more room, a picture may choose a fuller layout with smaller labels.
-    if (!best || printedText(tall) > printedText(best)) best = tall;
-  }
-  return { element, print: best ?? print };
+  const redraw = (height: number) =>
+    photographCropped({ ...drawn, hidesCards: true, size: { ...SLIDE, height } }, signal);
+  return { element, print: await legiblePrint(hasCards ? undefined : print, redraw) };
 }
 
 /** A slide with its photograph. */

@@ -3,7 +3,7 @@ import { hasSecret } from '../../panels/share/secrets.ts';
 import { isRecorded } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';
 import type { Slide } from './Slide.ts';
-import { commandsOf } from './slideFacts.ts';
+import { commandsOf } from './commandsOf.ts';
 
 /** Handouts are passed around, and a teacher has not chosen what a recorded step prints. */
 function withoutSecret(line: string): string {
@@ -15,10 +15,9 @@ function withoutSecret(line: string): string {
 /** Returns the commands that the handout lists. A recorded step has all, so that students can repeat the class. */
 export function printedCommands(step: LectureStep, slide: Slide): readonly string[] {
   if (!('do' in step)) return [];
-  const isListed = isRecorded(step) || (step.kind === 'do' && step.view !== 'terminal');
-  const ran = isListed
-    ? commandsOf(step, slide).map((line) => (isRecorded(step) ? withoutSecret(line) : line))
-    : [];
+  const lines = commandsOf(step, slide);
+  const written = step.kind === 'do' && step.view !== 'terminal' ? lines : [];
+  const ran = isRecorded(step) ? lines.map(withoutSecret) : written;
   const shown = 'command' in step && step.command;
   const all =
     shown && !ran.includes(shown) && !ran.includes(withoutSecret(shown)) ? [...ran, shown] : ran;

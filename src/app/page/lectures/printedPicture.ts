@@ -64,3 +64,22 @@ export function fitOnPaper({ rect, smallestText }: Crop, width = PAPER_WIDTH) {
   const layout = { width: rect.w, height: rect.h, smallestText, scaleMax };
   return fitPicture({ width, height: Infinity }, PLACES.print, [layout]);
 }
+
+/** A picture that would be illegible on paper is drawn again on slides of these heights. The last holds two whole pictures. */
+const TALL_HEIGHTS = [1080, 1280];
+
+/** Redraws a picture ever higher until it is legible on paper, and returns the one with the largest labels. */
+export async function legiblePrint<Print extends Crop>(
+  first: Print | undefined,
+  redraw: (height: number) => Promise<Print>,
+): Promise<Print> {
+  const printedText = (one: Crop): number => one.smallestText * fitOnPaper(one).scale;
+  let best = first;
+  for (const height of TALL_HEIGHTS) {
+    if (best && !fitOnPaper(best).isCramped) break;
+    const tall = await redraw(height);
+    // With more room, a picture may choose a fuller layout with smaller labels.
+    if (!best || printedText(tall) > printedText(best)) best = tall;
+  }
+  return best!;
+}

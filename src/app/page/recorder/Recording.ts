@@ -37,6 +37,7 @@ const common = {
   title: v.string(),
   text: v.string(),
   notes: v.string(),
+  prose: v.optional(v.string()),
   /** The title of the chapter that begins with this slide. The first slide always has one. */
   chapter: v.optional(v.string()),
 };
@@ -80,9 +81,24 @@ const slide = v.variant('kind', [
     options: v.array(v.string()),
     /** The index of the option that the teacher has marked. */
     answer: v.number(),
+    /** The step's `after`, which is on the slide, and its `explanation`, which is not. */
     explanation: v.string(),
+    answerProse: v.optional(v.string()),
   }),
   v.object({ kind: v.literal('title'), ...common }),
+  v.object({
+    kind: v.literal('recap'),
+    ...common,
+    /** One point on each line. */
+    points: v.string(),
+  }),
+  v.object({
+    kind: v.literal('figure'),
+    ...common,
+    /** The content of its entry in the lecture's `files`. */
+    image: v.string(),
+    alt: v.string(),
+  }),
   v.object({
     kind: v.literal('experiment'),
     ...common,

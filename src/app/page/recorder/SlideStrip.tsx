@@ -5,7 +5,9 @@ import { CloseButton } from '../../base/kit/Button.tsx';
 import { keyIn } from '../../base/kit/keys.ts';
 import { MenuBody } from '../../base/kit/MenuBody.tsx';
 import { ExperimentPicker } from './dialog/ExperimentPicker.tsx';
+import { ImagePicker } from './dialog/ImagePicker.tsx';
 import { SlideDialog } from './dialog/SlideDialog.tsx';
+import { acceptImages } from './strip/imageActions.ts';
 import { indexOfSlide, insert, travel } from './strip/slideActions.ts';
 import { SlideList } from './strip/SlideList.tsx';
 import { insertEntries, slideEntries } from './strip/slideMenus.ts';
@@ -47,6 +49,7 @@ function Overlays() {
         onChoose={(chosen) => insert({ kind: 'experiment', text: '', ...chosen }, overlay.index)}
       />
     );
+  if (overlay.is === 'imagePicker') return <ImagePicker index={overlay.index} onClose={close} />;
   const inserts = overlay.is === 'insertMenu';
   return (
     <MenuBody
@@ -78,6 +81,7 @@ export function SlideStrip() {
     <>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys come from its buttons */}
       <section
+        ref={acceptImages}
         className="recorded-strip below-frame"
         aria-label={t('recording:strip')}
         data-id="recording"

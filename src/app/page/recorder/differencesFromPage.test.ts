@@ -39,6 +39,7 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
   ],
   enlarged: [{ panel: 'terminal', enlarged: true, named: 'terminal' }],
   section: [{ panel: 'lessons', section: 'lectures', named: 'lessons' }],
+  chapter: [{ panel: 'lessons', chapter: 'pods', named: 'lessons' }],
   why: [{ why: POD, named: 'why' }],
   namespace: [{ namespace: 'shop' }],
   system: [{ details: true, system: true }],

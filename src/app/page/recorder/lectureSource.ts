@@ -1,6 +1,7 @@
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import { formatInstants } from '../../../lessons/lecture/timed/instants.ts';
+import { plainText } from '../../../protocol/markup.ts';
 import type {
   MomentSlide,
   RecordedAction,
@@ -73,6 +74,14 @@ function optionFields({ options, answer }: Extract<RecordedSlide, { kind: 'quest
   };
 }
 
+/** Returns the points in the lines of a text, without the bullets of a pasted list. */
+export function pointsOf(lines: string): readonly string[] {
+  return lines
+    .split('\n')
+    .map((line) => line.replace(/^\s*(?:[-*•]|\d[.)])\s+(?=\S)/, '').trim())
+    .filter(Boolean);
+}
+
 function contentFields(slide: RecordedSlide): object {
   const { kind } = slide;
   const text = slideText(slide);
@@ -84,6 +93,13 @@ function contentFields(slide: RecordedSlide): object {
   }
   if (kind === 'experiment')
     return { kind, experiment: slide.experiment, values: slide.values, text };
+  if (kind === 'recap') return { kind, text: slide.title.trim(), points: pointsOf(slide.points) };
+  if (kind === 'figure')
+    return {
+      kind,
+      text,
+      figure: { file: slide.image, alt: slide.alt.trim() || plainText(text).trim() || text },
+    };
   if (kind === 'title')
     return slide.title.trim()
       ? { kind, text: slide.title.trim(), ...optional('about', slide.text) }
@@ -94,10 +110,11 @@ function contentFields(slide: RecordedSlide): object {
     text,
     ...optionFields(slide),
     ...optional('after', slide.explanation),
+    ...optional('explanation', slide.answerProse),
   };
 }
 
-/** Returns a slide's step as it is written in a file. */
+/** Returns a slide's step as it is written in a file. A figure's `image` must be the id of its file by now. */
 export function stepOf(slide: RecordedSlide, actions: readonly object[] = []) {
   // The picture hides the rules of earlier subjects, and the teacher hides callouts.
   const hide = hasMoment(slide)
@@ -108,6 +125,7 @@ export function stepOf(slide: RecordedSlide, actions: readonly object[] = []) {
     ...contentFields(slide),
     ...(hasMoment(slide) && slide.evidence?.fields),
     ...(hide.length > 0 && { hide }),
+    ...optional('prose', slide.prose),
     ...optional('notes', slide.notes),
     ...(actions.length > 0 && { do: actions }),
     ...(hasMoment(slide) && { at: formatInstants([{ at: slide.at }]) }),
@@ -132,6 +150,8 @@ function stepsOf(slides: readonly RecordedSlide[], run: RecordedRun | undefined,
   return slides.map((slide) => {
     if (slide.kind === 'experiment' && slide.source !== undefined)
       return stepOf({ ...slide, experiment: fileId(ids, slide.experiment, slide.source) });
+    if (slide.kind === 'figure')
+      return stepOf({ ...slide, image: fileId(ids, 'image', slide.image) });
     if (!run || !hasMoment(slide)) return stepOf(slide);
     const own = run.actions.filter(({ at }) => at > reached && at <= slide.at);
     reached = slide.at;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Problem } from '../../../lessons/readDocument.ts';
-import { FILE_MAX } from '../../../lessons/readDocument.ts';
+import { roomLeft } from '../../../lessons/readDocument.ts';
 import {
   deleteDocument,
   documentsOf,
@@ -52,6 +52,18 @@ function sourceOf(recording: Recording): string | undefined {
   return recording.slides.length > 0 ? lectureSource(recording) : undefined;
 }
 
+/** A file with images has megabytes, which must not be measured at each keystroke. */
+const rooms = new WeakMap<SavedDocument, number>();
+
+/** Returns how many characters of text a lecture's file can still take. */
+function roomIn(document: SavedDocument): number {
+  const source = contentOf(document);
+  if (source === undefined) return 0;
+  const room = rooms.get(document) ?? roomLeft(source);
+  rooms.set(document, room);
+  return room;
+}
+
 function endTyping(): void {
   typing?.cancel();
   typing = undefined;
@@ -93,8 +105,7 @@ export function storeTexts(recording: Recording, slides: readonly string[]): Pro
   const problem = textProblem(texts);
   if (problem) return problem;
   const json = JSON.stringify(texts);
-  const surelyFits =
-    (contentOf(document)?.length ?? Infinity) + GROWTH_MAX * json.length <= FILE_MAX;
+  const surelyFits = document && GROWTH_MAX * json.length <= roomIn(document);
   if (!surelyFits) return storeRecording(recording);
   const isKept = storage.write(TYPED_KEY, json);
   edited = ids;

@@ -301,3 +301,26 @@ it('keeps ten versions from edits in the trash, across reloads, and all other ve
   const names = (await tab.listTrash()).map(({ name }) => name);
   expect(names.join()).toBe('v12,v11,v10,v9,v8,v7,v6,v5,v4,v3,Week 2');
 });
+
+it('keeps points, images and prose through a reload, Undo, and the file alone', async () => {
+  const image = `data:image/webp;base64,${'UklGR'.padEnd(260_000, 'A')}`;
+  const tab = await openTab();
+  tab.insertSlide({ kind: 'recap', title: 'Remember', text: '', points: 'One' }, 0);
+  tab.insertSlide({ kind: 'figure', title: 'Our rack', text: '', image, alt: '' }, 1);
+  const [list = '', photo = ''] = tab.currentRecording().slides.map(({ id }) => id);
+  for (const points of [' ', 'a\n'.repeat(7)])
+    expect(tab.editSlide(list, { points })).toMatchObject({ code: 'points' });
+  tab.editSlide(photo, { image: `${image}BBBB` });
+  tab.undo();
+  tab.moveSlide(photo, 0);
+  tab.editSlide(list, { points: '• One\n\n2. Two' });
+  tab.editSlide(photo, { alt: 'Three servers' });
+  tab.editSlide('slide-1', { prose: 'Look at the nodes.' });
+  const [entry] = (await openTab()).lectures();
+  const { recoverRecording } = await import('./recoverRecording.ts');
+  expect(recoverRecording(entry!)!.slides.slice(0, 3)).toMatchObject([
+    { kind: 'figure', title: 'Our rack', image, alt: 'Three servers' },
+    { kind: 'recap', title: 'Remember', points: 'One\nTwo' },
+    { kind: 'moment', prose: 'Look at the nodes.' },
+  ]);
+});

@@ -4,7 +4,7 @@ import { deleteDocument } from '../../base/documents/documents.ts';
 import { restoreDocument } from '../../base/documents/importDocuments.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { LectureEntry } from '../lectures/lectureList.ts';
-import { isOwn } from '../lectures/lectureList.ts';
+import { isOwn } from '../lectures/NamedLecture.ts';
 import type { NewSlide, SlideChange } from './operations.ts';
 import { withChange, withCopy, withMove, withNewSlide, withoutSlide } from './operations.ts';
 import { readRecording } from './readRecording.ts';
@@ -128,7 +128,7 @@ export function renameLecture(title: string): Problem | undefined {
   return problem;
 }
 
-/** Adds a title or an experiment at an index, or at the end. */
+/** Adds a slide without a moment at an index, or at the end. */
 export function insertSlide(
   slide: Exclude<NewSlide, { run: number }>,
   index?: number,

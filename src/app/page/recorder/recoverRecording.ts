@@ -25,6 +25,7 @@ const common = {
   id: v.pipe(v.string(), v.regex(/^slide-\d{1,6}$/)),
   text: v.string(),
   notes: v.optional(v.string(), ''),
+  prose: optionalText,
 };
 
 const translations = v.record(v.string(), v.string());
@@ -42,8 +43,15 @@ const STEP = v.variant('kind', [
     options: v.array(v.object({ value: v.string(), text: v.optional(v.string(), '') })),
     answer: v.string(),
     after: v.optional(v.string(), ''),
+    explanation: optionalText,
   }),
   v.object({ kind: v.literal('title'), ...common, about: v.optional(v.string(), '') }),
+  v.object({ kind: v.literal('recap'), ...common, points: v.array(v.string()) }),
+  v.object({
+    kind: v.literal('figure'),
+    ...common,
+    figure: v.object({ file: v.string(), alt: v.string() }),
+  }),
   v.object({
     kind: v.literal('experiment'),
     ...common,
@@ -84,17 +92,21 @@ function slideOf(
   run: number,
   { files, language }: Lecture,
 ): object {
-  const { id, text: written, notes, ...rest } = step;
+  const { id, text: written, notes, prose, ...rest } = step;
   const whole = typeof written === 'string' ? written : (written[language] ?? '');
   const [, title = '', text = whole] = /^\*\*(\S|\S.*?\S)\*\*(?: (?=\S)|$)([^]*)/.exec(whole) ?? [];
-  const texts = { id, title, text, notes };
+  const texts = { id, title, text, notes, prose };
   switch (rest.kind) {
     case 'title':
       return { ...texts, kind: 'title', title: whole, text: rest.about };
+    case 'recap':
+      return { ...texts, kind: 'recap', title: whole, text: '', points: rest.points.join('\n') };
+    case 'figure':
+      return { ...texts, kind: 'figure', image: files[rest.figure.file], alt: rest.figure.alt };
     case 'experiment':
       return { ...texts, ...rest, source: files[rest.experiment] };
     case 'question': {
-      const { kind, options, answer, after, ...fields } = rest;
+      const { kind, options, answer, after, explanation, ...fields } = rest;
       return {
         ...texts,
         ...momentOf({ kind: 'tour', ...fields }, run),
@@ -102,6 +114,7 @@ function slideOf(
         options: options.map((option) => option.text),
         answer: options.findIndex(({ value }) => value === answer),
         explanation: after,
+        answerProse: explanation,
       };
     }
     default: {

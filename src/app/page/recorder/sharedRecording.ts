@@ -73,8 +73,10 @@ export function sharedRecording(recording: Recording, choice: Choice): Recording
           .actions.filter(({ at }) => at <= slide.at)
           .map(ofAction)
       : [ofSlide(slide)];
-    const { id, title, text, notes, chapter } = slide;
-    return needed.some(isBarred) ? { kind: 'title', id, title, text, notes, chapter } : slide;
+    const { id, title, text, notes, prose, chapter } = slide;
+    return needed.some(isBarred)
+      ? { kind: 'title', id, title, text, notes, prose, chapter }
+      : slide;
   });
   const runs = recording.runs.filter(({ id }) =>
     slides.some((one) => hasMoment(one) && one.run === id),

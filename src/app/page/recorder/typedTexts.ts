@@ -1,7 +1,8 @@
 import * as v from 'valibot';
+import { LECTURE_LIMITS } from '../../../lessons/lecture/Lecture.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { variablesIn } from '../../../lessons/variables.ts';
-import { slideText } from './lectureSource.ts';
+import { pointsOf, slideText } from './lectureSource.ts';
 import type { SlideChange } from './operations.ts';
 import { withChange } from './operations.ts';
 import type { RecordedSlide, Recording } from './Recording.ts';
@@ -10,6 +11,10 @@ const TEXTS = v.object({
   title: v.string(),
   text: v.string(),
   notes: v.string(),
+  prose: v.optional(v.string()),
+  answerProse: v.optional(v.string()),
+  points: v.exactOptional(v.string()),
+  alt: v.exactOptional(v.string()),
   chapter: v.optional(v.string()),
   command: v.optional(v.string()),
   explanation: v.exactOptional(v.string()),
@@ -62,6 +67,9 @@ export function textProblem({ title, slides }: TypedTexts): Problem | undefined 
   const all = Object.values(slides);
   const required = [title, ...all.flatMap((texts) => [slideText(texts), texts.chapter])];
   if (required.some((text) => text?.trim() === '')) return { line: 0, code: 'empty', detail: '' };
+  const counts = all.flatMap(({ points }) => (points === undefined ? [] : pointsOf(points).length));
+  if (counts.some((count) => count < 1 || count > LECTURE_LIMITS.points))
+    return { line: 0, code: 'points', detail: String(LECTURE_LIMITS.points) };
   const [detail] = all
     .flatMap(({ chapter: _, ...texts }) => Object.values(texts).flat())
     .flatMap((text) => variablesIn(text ?? ''));

@@ -15,11 +15,13 @@ import { previewImage } from '../preview/previewImage.ts';
 import { SlidePreview } from '../preview/SlidePreview.tsx';
 import type { RecordedSlide, Recording } from '../Recording.ts';
 import { hasMoment, runOf } from '../Recording.ts';
+import { replaceImage } from '../strip/imageActions.ts';
 import { change, setChapterStart } from '../strip/slideActions.ts';
 import { retakeEntries } from '../strip/slideMenus.ts';
 import { selectSlide } from '../strip/stripStore.ts';
 import { usePendingSlides } from '../addSlide.ts';
 import { useRecording } from '../useRecording.ts';
+import { ImageField } from './ImageField.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
 import { TextField } from './TextField.tsx';
 import './slideDialog.css';
@@ -69,13 +71,23 @@ function Form({ recording, index }: { recording: Recording; index: number }) {
           label={t(kind === 'question' ? 'question.title' : 'edit.title')}
           value={slide.title}
         />
-        <TextField
-          id={id}
-          name="text"
-          label={t(kind === 'title' ? 'edit.subtitle' : 'edit.text')}
-          value={slide.text}
-          rows={kind === 'moment' ? 3 : 2}
-        />
+        {kind === 'recap' ? (
+          <TextField id={id} name="points" label={t('edit.points')} value={slide.points} rows={7} />
+        ) : (
+          <TextField
+            id={id}
+            name="text"
+            label={t(kind === 'title' ? 'edit.subtitle' : 'edit.text')}
+            value={slide.text}
+            rows={kind === 'moment' ? 3 : 2}
+          />
+        )}
+        {kind === 'figure' && (
+          <>
+            <TextField id={id} name="alt" label={t('edit.alt')} value={slide.alt} rows={2} />
+            <ImageField replaces onFiles={([file]) => replaceImage(id, file!)} />
+          </>
+        )}
         {kind === 'moment' && (
           <TextField id={id} name="command" label={t('edit.command')} value={slide.command} />
         )}
@@ -88,6 +100,16 @@ function Form({ recording, index }: { recording: Recording; index: number }) {
             hasFocus={'focus' in slide.picture}
             evidence={slide.evidence}
             onChange={changeEvidence}
+          />
+        )}
+        <TextField id={id} name="prose" label={t('edit.prose')} value={slide.prose} rows={3} />
+        {kind === 'question' && (
+          <TextField
+            id={id}
+            name="answerProse"
+            label={t('edit.answerProse')}
+            value={slide.answerProse}
+            rows={2}
           />
         )}
         {index > 0 && (

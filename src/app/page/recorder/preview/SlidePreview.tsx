@@ -55,9 +55,13 @@ function Content(props: Props) {
   const language = useRecording((state) => state.recording?.language ?? 'en');
   const evidence = useEvidence(slide);
   const { experiment = '', source, values } = slide.kind === 'experiment' ? slide : {};
+  const image = slide.kind === 'figure' ? slide.image : undefined;
   // New files would run the experiment again for every letter of the title.
   const files = useMemo(() => (source ? { [experiment]: source } : {}), [experiment, source]);
-  const { lecture, outline } = deckOfStep(stepOf(slide), language);
+  const { lecture, outline } = deckOfStep(
+    stepOf({ ...slide, ...(image && { image: 'image' }) }),
+    language,
+  );
   const { step } = outline[0]!;
   const answered = isAnswered &&
     step.kind === 'question' && { answer: step.answer!, text: step.after ?? step.text };
@@ -71,7 +75,7 @@ function Content(props: Props) {
     <div className="lecture-slide" ref={box}>
       <SlideView
         key={JSON.stringify([experiment, values])}
-        lecture={{ ...lecture, files }}
+        lecture={{ ...lecture, files: image ? { image } : files }}
         outline={outline}
         shown={{ step: 0, slide: 0, slides, view: undefined }}
         picture={pictureOf(props)}
@@ -84,6 +88,8 @@ const visibleFields = ({ slide, ...rest }: Props) => ({
   ...slide,
   ...rest,
   notes: '',
+  prose: '',
+  answerProse: '',
   chapter: '',
 });
 

@@ -9,10 +9,35 @@ const HOLD_MS = 300;
 /** After a longer frame the list would jump, ms. */
 const FRAME_MAX_MS = 50;
 
+/** How a row and a column are measured. In a column, `left` is the top. */
+const AXES = {
+  row: {
+    pointer: 'clientX',
+    left: 'left',
+    right: 'right',
+    size: 'offsetWidth',
+    scroll: 'scrollLeft',
+  },
+  column: {
+    pointer: 'clientY',
+    left: 'top',
+    right: 'bottom',
+    size: 'offsetHeight',
+    scroll: 'scrollTop',
+  },
+} as const;
+
+function scrollerOf(element: HTMLElement): HTMLElement {
+  const scrolls = /auto|scroll/.test(getComputedStyle(element).overflow);
+  return scrolls || !element.parentElement ? element : scrollerOf(element.parentElement);
+}
+
 /** Follows one press on a card of the list. It styles the elements directly, so a drag renders nothing. */
 export class SlideDrag {
   readonly #item: HTMLElement;
   readonly #list: HTMLElement;
+  readonly #scroller: HTMLElement;
+  readonly #axis: (typeof AXES)[keyof typeof AXES];
   readonly #press: PointerEvent;
   readonly #onDrop: (index: number) => void;
   readonly #listening = new AbortController();
@@ -24,13 +49,20 @@ export class SlideDrag {
   /** Stops waiting for a resting finger or, once the card is lifted, for Escape. */
   #stopWaiting: (() => void) | undefined;
 
-  constructor(item: HTMLElement, press: PointerEvent, onDrop: (index: number) => void) {
+  constructor(
+    item: HTMLElement,
+    press: PointerEvent,
+    onDrop: (index: number) => void,
+    axis: keyof typeof AXES = 'row',
+  ) {
     this.#item = item;
     this.#list = item.parentElement!;
+    this.#scroller = scrollerOf(this.#list);
+    this.#axis = AXES[axis];
     this.#press = press;
     this.#onDrop = onDrop;
-    this.#x = press.clientX;
-    this.#grip = press.clientX - item.getBoundingClientRect().left;
+    this.#x = press[this.#axis.pointer];
+    this.#grip = this.#x - this.#spanOf(item).left;
   }
 
   /** Listens until the pointer is released. */
@@ -59,8 +91,14 @@ export class SlideDrag {
     this.#stopWaiting = pageClock.after(HOLD_MS, () => this.#lift());
   }
 
-  #move({ clientX, clientY }: PointerEvent): void {
-    this.#x = clientX;
+  #spanOf(element: Element) {
+    const box = element.getBoundingClientRect();
+    return { left: box[this.#axis.left], right: box[this.#axis.right] };
+  }
+
+  #move(event: PointerEvent): void {
+    const { clientX, clientY } = event;
+    this.#x = event[this.#axis.pointer];
     const distance = Math.hypot(clientX - this.#press.clientX, clientY - this.#press.clientY);
     if (this.#state !== 'pressed' || distance < SLACK) return;
     if (this.#press.pointerType === 'mouse') this.#lift();
@@ -77,20 +115,21 @@ export class SlideDrag {
   #places() {
     const items = [...this.#list.children];
     const from = items.indexOf(this.#item);
-    const boxes = items.map((item) => item.getBoundingClientRect());
+    const boxes = items.map((item) => this.#spanOf(item));
     return { items, boxes, from, to: dropIndex(boxes, from, this.#x) };
   }
 
   #draw(before: number): void {
     if (!this.#item.isConnected) return this.#end();
     const now = pageClock.now();
-    const speed = edgeSpeed(this.#list.getBoundingClientRect(), this.#x);
-    this.#list.scrollLeft += speed * Math.min(now - before, FRAME_MAX_MS);
+    const speed = edgeSpeed(this.#spanOf(this.#scroller), this.#x);
+    this.#scroller[this.#axis.scroll] += speed * Math.min(now - before, FRAME_MAX_MS);
     const { items, boxes, from, to } = this.#places();
-    const { left, width } = boxes[from]!;
+    const { left, right } = boxes[from]!;
+    const width = right - left;
     // A card beyond the last one would make the list longer, and scroll it forever.
     const held = Math.min(this.#x - this.#grip, boxes.at(-1)!.right - width);
-    const zoom = width / this.#item.offsetWidth;
+    const zoom = width / this.#item[this.#axis.size];
     this.#item.style.setProperty('--dragged', `${(held - left) / zoom}px`);
     this.#unmark();
     if (to !== from) items[to]!.setAttribute('data-drop', to < from ? 'before' : 'after');

@@ -91,6 +91,13 @@ export function insertTitle(index = currentRecording().slides.length): void {
   if (id) openOverlay({ is: 'dialog', field: 'title' }, id);
 }
 
+/** Adds a list of points, and opens it. */
+export function insertPoints(index?: number): void {
+  const [title, points] = [translate('strip:newList'), translate('strip:newPoint')];
+  const id = insert({ kind: 'recap', title, text: '', points }, index);
+  if (id) openOverlay({ is: 'dialog', field: 'title' }, id);
+}
+
 /** Starts a chapter at a slide, or joins its chapter to the previous one. */
 export function setChapterStart(id: string, starts: boolean): void {
   const recording = currentRecording();

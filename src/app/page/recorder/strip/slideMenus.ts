@@ -10,6 +10,7 @@ import { currentRecording } from '../recordingStore.ts';
 import {
   duplicate,
   indexOfSlide,
+  insertPoints,
   insertQuestion,
   insertTitle,
   moveTo,
@@ -43,10 +44,12 @@ export function insertEntries(index?: number): readonly MenuEntry[] {
   const actions = {
     moment: () => void addSlide(index),
     title: () => insertTitle(index),
+    recap: () => insertPoints(index),
+    figure: () => openOverlay({ is: 'imagePicker', index }),
     question: () => void insertQuestion(index),
     experiment: () => openOverlay({ is: 'picker', index }),
   };
-  return (['moment', 'title', 'question', 'experiment'] as const).map((kind) => ({
+  return (Object.keys(actions) as (keyof typeof actions)[]).map((kind) => ({
     id: `insert/${kind}`,
     label: translate(`strip:insert.${kind}`),
     act: actions[kind],

@@ -11,7 +11,8 @@ export type Overlay =
   | { readonly is: 'dialog'; readonly field?: 'title' | 'chapter' }
   | { readonly is: 'slideMenu'; readonly at: Corner }
   | { readonly is: 'insertMenu'; readonly at: Corner; readonly index: number }
-  | { readonly is: 'picker'; readonly index: number | undefined };
+  | { readonly is: 'picker'; readonly index: number | undefined }
+  | { readonly is: 'imagePicker'; readonly index: number | undefined };
 
 interface State {
   /** The id of the selected slide. */

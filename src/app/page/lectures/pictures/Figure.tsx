@@ -1,0 +1,30 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { imageUrl } from '../../../../lessons/lecture/figureImage.ts';
+import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
+import { versionIn } from '../../../base/i18n/versionIn.ts';
+import './figure.css';
+
+interface Props {
+  readonly figure: LectureFigure;
+  readonly files: Lecture['files'];
+  /** The lecture's own language. */
+  readonly language?: string | undefined;
+}
+
+/** A still image of a lecture, in the page's language and theme. It is as large as its parent allows. */
+export function Figure({ figure, files, language = '' }: Props) {
+  const { i18n } = useTranslation('lecture');
+  const content = files[versionIn(figure.file, i18n.language, language).words] ?? '';
+  const url = useMemo(() => imageUrl(content), [content]);
+  const { lang, words } = versionIn(figure.alt, i18n.language, language);
+  return (
+    <img
+      className="lecture-figure"
+      src={url}
+      alt={words}
+      lang={lang || undefined}
+      draggable={false}
+    />
+  );
+}

@@ -1,0 +1,61 @@
+// The images among a lecture's files. The course page loads this too, so it needs no schema or parser.
+
+/** The size of the largest image in a lecture, in bytes. */
+const IMAGE_BYTES_MAX = 500_000;
+
+const BITMAP_START = /^\s*data:image\/(?:png|jpeg|webp);base64,(?=\s*(?:iVBOR|\/9j\/|UklGR))/;
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+
+/** Returns whether a file is the data URL of a PNG, JPEG or WebP image. */
+export function isBitmap(content: string): boolean {
+  return (
+    BITMAP_START.test(content) && !/[^A-Za-z\d+/=\s]/.test(content.slice(content.indexOf(',') + 1))
+  );
+}
+
+/** Returns the width and height of an SVG, or undefined if the text is no SVG or does not state them. */
+function svgSize(content: string): readonly number[] | undefined {
+  const root = (/^\s*</.test(content) && /<svg\s[^<>]*>/.exec(content)?.[0]) || '';
+  const pairs = [...root.matchAll(/\s(\w+)\s*=\s*["']([^"'%]*)["']/g)];
+  const attribute = (name: string): string => pairs.find((p) => p[1] === name)?.[2]?.trim() ?? '';
+  if (attribute('xmlns') !== SVG_NAMESPACE) return undefined;
+  const viewBox = attribute('viewBox').split(/[\s,]+/);
+  const sides = viewBox.length === 4 ? viewBox.slice(2) : ['width', 'height'].map(attribute);
+  const size = sides.map(Number.parseFloat);
+  return size.every((side) => side > 0 && Number.isFinite(side)) ? size : undefined;
+}
+
+/** Returns the size of the image in a base64 data URL, in bytes. */
+function bitmapBytes(url: string): number {
+  return Math.floor(url.slice(url.indexOf(',') + 1).replaceAll(/[\s=]/g, '').length * 0.75);
+}
+
+/** Returns the code of the problem that keeps a file from being a figure, if it has one. */
+export function imageProblem(content: string): 'image' | 'imageTooLarge' | undefined {
+  if (!isBitmap(content)) return svgSize(content) ? undefined : 'image';
+  return bitmapBytes(content) > IMAGE_BYTES_MAX ? 'imageTooLarge' : undefined;
+}
+
+function svgUrl(svg: string): string {
+  const bytes = Array.from(new TextEncoder().encode(svg), (byte) => String.fromCodePoint(byte));
+  return `data:image/svg+xml;base64,${btoa(bytes.join(''))}`;
+}
+
+/**
+ * Returns the URL that shows a file as an image, or undefined if it is none.
+ *
+ * Browsers allow an SVG neither scripts nor requests while it is an image, but both once it is saved
+ * or opened in its own tab. Nested in an SVG of ours, it remains an image there too.
+ */
+export function imageUrl(content: string): string | undefined {
+  if (isBitmap(content)) return content.replaceAll(/\s/g, '');
+  const [width, height] = svgSize(content) ?? [];
+  if (!width) return undefined;
+  const size = `width="${width}" height="${height}"`;
+  // A drawing without a dark version was made for white paper.
+  const paper = /color-scheme/.test(content) ? '' : `<rect ${size} fill="white"/>`;
+  const image = `<image ${size} style="color-scheme:light dark" href="${svgUrl(content.trim())}"/>`;
+  return svgUrl(
+    `<svg xmlns="${SVG_NAMESPACE}" ${size} viewBox="0 0 ${width} ${height}">${paper}${image}</svg>`,
+  );
+}
