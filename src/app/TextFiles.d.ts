@@ -11,6 +11,7 @@ interface TextFiles {
   compose: typeof import('./panels/editor/compose/compose.en.json');
   controlplane: typeof import('./views/controlplane/controlplane.en.json');
   copies: typeof import('./panels/keep/copies/copies.en.json');
+  coursePage: typeof import('./page/course/layout/coursePage.en.json');
   diagram: typeof import('./views/application/diagram/diagram.en.json');
   download: typeof import('./base/download/download.en.json');
   editor: typeof import('./panels/editor/editor.en.json');
@@ -23,6 +24,7 @@ interface TextFiles {
   finder: typeof import('./base/session/finder.en.json');
   frame: typeof import('./page/frame/frame.en.json');
   gateway: typeof import('./views/application/gateway/gateway.en.json');
+  guess: typeof import('./page/curriculum/guess.en.json');
   help: typeof import('./page/frame/help/help.en.json');
   hints: typeof import('./panels/editor/monaco/hints.en.json');
   describe: typeof import('./panels/describe/describe.en.json');
@@ -39,7 +41,9 @@ interface TextFiles {
   strip: typeof import('./page/recorder/strip.en.json');
   recording: typeof import('./page/recorder/recording.en.json');
   ownExperiments: typeof import('./page/authoring/experiment/ownExperiments.en.json');
+  reader: typeof import('./page/reader/reader.en.json');
   lecture: typeof import('./page/lectures/lecture.en.json');
+  courseBar: typeof import('./page/curriculum/bar/courseBar.en.json');
   taskResult: typeof import('./page/lessons/result/taskResult.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');

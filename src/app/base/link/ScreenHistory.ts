@@ -7,7 +7,7 @@ import { decodeScreen, encodeScreen } from '../screen/screenCodec.ts';
 import { FIRST_SCREEN, isSamePlace, pickFields, shownFields } from '../screen/screenFields.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
-import { useLectureMode } from '../stores/lectureMode.ts';
+import { showsArticle, useLectureMode, useReading } from '../stores/lectureMode.ts';
 import { isComparing, stopComparing } from '../stores/panelPlaces.ts';
 import { withScreen } from './screenUrl.ts';
 import { pushUrl, replaceUrl, writtenUrl } from './writeUrl.ts';
@@ -24,9 +24,13 @@ interface Options {
   readonly fields?: readonly (keyof Screen)[] | undefined;
   /** Closes the slides of a lecture, which cover every screen. */
   readonly closeLecture: () => Promise<unknown>;
+  /** Closes what a reader has opened from an article. */
+  readonly returnToArticle: () => Promise<unknown>;
 }
 
 const showsSlides = (): boolean => useLectureMode.getState() === 'script';
+
+const isReading = (): boolean => useReading.getState() !== 'off';
 
 const serialize = (screen: Partial<Screen>): string =>
   String(new URLSearchParams(encodeScreen(screen)));
@@ -48,6 +52,7 @@ export class ScreenHistory {
   /** What the current entry has. */
   #recorded: Partial<Screen>;
   #hadSlides = false;
+  #hadArticle = false;
   /** Compose's comparison shows the user's files, so it has an entry but no URL of its own. */
   #wasComparing = false;
   /** The last input has not added an entry yet. */
@@ -76,6 +81,7 @@ export class ScreenHistory {
       window.addEventListener(type, (event) => this.#onInput(event), true);
     watchScreen(() => this.#recordSoon());
     useLectureMode.subscribe(() => this.#recordSoon());
+    useReading.subscribe(() => this.#recordSoon());
     this.#record();
   }
 
@@ -110,7 +116,10 @@ export class ScreenHistory {
 
   #hasUserMoved(screen: Partial<Screen>): boolean {
     if (!this.#hasInput) return false;
-    // A scene or comparison that the user has asked for can take long to load.
+    // All that is opened from an article shares one entry.
+    if (isReading()) return this.#hadArticle && !showsArticle();
+    // A lesson, scene or comparison that the user has asked for can take long to load.
+    if (this.#recorded.panel === 'lessons' && screen.panel !== 'lessons') return true;
     if (screen.scene && !this.#recorded.scene) return true;
     if (isComparing() && !this.#wasComparing) return true;
     const hasMoved = !isSamePlace(screen, this.#recorded) || showsSlides() !== this.#hadSlides;
@@ -120,7 +129,10 @@ export class ScreenHistory {
   #record(): void {
     const screen = this.#read();
     const text = serialize(screen);
-    const hasSameCover = showsSlides() === this.#hadSlides && isComparing() === this.#wasComparing;
+    const hasSameCover =
+      showsArticle() === this.#hadArticle &&
+      showsSlides() === this.#hadSlides &&
+      isComparing() === this.#wasComparing;
     if (text === serialize(this.#recorded) && hasSameCover) return;
     // The URL may name a selection that the cluster does not have yet.
     const { select, ...others } = screen;
@@ -129,11 +141,17 @@ export class ScreenHistory {
       select === this.#recorded.select ? others : screen,
     );
     const isNew = this.#options.addsEntries && this.#hasUserMoved(screen);
-    if (!(isNew ? pushUrl : replaceUrl)(url, { screen: text }))
+    if (
+      !(isNew ? pushUrl : replaceUrl)(url, {
+        screen: text,
+        ...(isReading() && { isReading: true }),
+      })
+    )
       return this.#retry.set(() => this.#record(), RETRY_MS);
     if (isNew) this.#hasInput = false;
     this.#recorded = screen;
     this.#hadSlides = showsSlides();
+    this.#hadArticle = showsArticle();
     this.#wasComparing = isComparing();
   }
 
@@ -144,6 +162,9 @@ export class ScreenHistory {
     if (!screen) return;
     // The entry may be older than the open cluster. It takes that cluster's URL, so that a reload keeps it.
     replaceUrl(writtenUrl());
+    if (isReading() && !showsArticle()) return void (await this.#options.returnToArticle());
+    // A button has led back to the article, which therefore has several entries.
+    if (isReading() && 'isReading' in window.history.state) return window.history.back();
     if (showsSlides()) await this.#options.closeLecture();
     stopComparing();
     // Details is a preference, not a place.

@@ -21,6 +21,10 @@ interface HandedIn {
     readonly openShared: (code: string, file: string) => Promise<boolean>;
     readonly openSnapshot: (bytes: Uint8Array, file: string) => Promise<void>;
   }>;
+  readonly loadCourseLessons: () => Promise<{
+    readonly openNamedLesson: (name: string) => Promise<void>;
+    readonly leaveFinishedLesson: () => Promise<void>;
+  }>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   readonly loadAddSlide: () => Promise<() => Promise<unknown>>;

@@ -37,6 +37,14 @@ export function setResultPlace(place: HTMLElement | null): void {
   useResultPlace.setState(place, true);
 }
 
+/** The element of the top bar in which the course page draws its own buttons. An embed has none. */
+export const useBarSlot = create<HTMLElement | null>(() => null);
+
+/** Is the `ref` of that element. */
+export function setBarSlot(slot: HTMLElement | null): void {
+  useBarSlot.setState(slot, true);
+}
+
 /** Whether the page shows symptoms only, as in troubleshooting lessons, the exam and puzzles. */
 export const useCausesHidden = createPinnable<boolean>(() => false);
 

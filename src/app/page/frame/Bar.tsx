@@ -1,11 +1,13 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { setLiveSlot, useLectureMode } from '../../base/stores/lectureMode.ts';
-import { useInExam, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setBarSlot, useInExam, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { LessonBar } from '../lessons/LessonSlot.tsx';
 import './bar.css';
 import { BackToMyCluster } from './BackToMyCluster.tsx';
 import { Brand } from './Brand.tsx';
@@ -26,7 +28,7 @@ const LiveBadge = late(
   withTexts(['live'], async () => (await import('../../panels/live/LiveBadge.tsx')).LiveBadge),
 );
 
-/** Names the cluster that is shown: a server's, a past one, or the open profile's. An exam has no way back. */
+/** Names the cluster that is shown, or a lesson's chapter, and leads to the course. An exam has no way back. */
 function WhichCluster() {
   const past = useLookingBack();
   const live = useLive((s) => s.connection !== 'off');
@@ -34,14 +36,20 @@ function WhichCluster() {
   const inLesson = useLessonOpen();
   const back = !useInExam() && <BackToMyCluster />;
   const namespace = useContextOf(namespaceOf);
-  if (isChoosing) return back;
-  if (live) return <LiveBadge />;
-  if (past) return <PastNote />;
-  if (!inLesson) return <ClusterMenu />;
+  const withLessons = (first: ReactNode) => (
+    <>
+      {first}
+      <LessonsButton />
+    </>
+  );
+  if (isChoosing) return withLessons(back);
+  if (live) return withLessons(<LiveBadge />);
+  if (past) return withLessons(<PastNote />);
+  if (!inLesson) return withLessons(<ClusterMenu />);
   // Apply goes to this namespace, so another one than the default must be visible.
   return (
     <>
-      {back}
+      <LessonBar fallback={withLessons(back)} />
       {namespace !== 'default' && (
         <span className="cut dim" title={`namespace ${namespace}`}>
           namespace {namespace}
@@ -82,7 +90,6 @@ export function Bar() {
       <div className="bar-start flex-row">
         <Brand name />
         {inLecture ? <div ref={setLiveSlot} /> : <WhichCluster />}
-        {!inLecture && <LessonsButton />}
         <span className="grow" />
         {!isChoosing && <PaceMenu />}
       </div>
@@ -92,6 +99,7 @@ export function Bar() {
         <span className="grow" />
         <div className="icons">
           <SearchButton />
+          {isChoosing && <div className="bar-slot" ref={setBarSlot} />}
           <PageButtons language={<LanguageMenu short={false} />} />
           <HelpButton />
         </div>

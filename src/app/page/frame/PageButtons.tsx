@@ -1,16 +1,19 @@
 import type { ReactNode } from 'react';
 import { ShareButton } from '../../panels/share/ShareButton.tsx';
+import { useView } from '../../base/stores/viewStore.ts';
 import { PresentButton } from './presenting.tsx';
+import { TeachButton } from './TeachButton.tsx';
 import { useBegun } from './useBegun.ts';
 import { ThemeButton } from './ThemeButton.tsx';
 
-/** Share, Present, the given menu of languages, and the theme. */
+/** Share, Present, the given menu of languages, and the theme. The course page has Teach for the first two. */
 export function PageButtons({ language }: { language: ReactNode }) {
   const begun = useBegun();
+  const isCourse = useView((s) => s.inPlace === 'lessons');
   return (
     <>
-      {begun && <ShareButton named />}
-      <PresentButton />
+      {begun && !isCourse && <ShareButton named />}
+      {isCourse ? <TeachButton /> : <PresentButton />}
       {language}
       <ThemeButton />
     </>

@@ -39,8 +39,14 @@ function PlayButton() {
   );
 }
 
-/** Play or pause, between Step back and Step unless `steps` is false. */
-export function Transport({ steps = true }: { steps?: boolean }) {
+/** Play or pause, between Step back and Step. A phone may show Play and the steps in different places. */
+export function Transport({
+  steps = true,
+  hasPlay = true,
+}: {
+  steps?: boolean;
+  hasPlay?: boolean;
+}) {
   const { t } = useTranslation('frame');
   const from = useCluster((s) => s.past?.from ?? Infinity);
   const canBack = useTime((s) => s.now > from);
@@ -55,7 +61,7 @@ export function Transport({ steps = true }: { steps?: boolean }) {
           onClick={() => director.stepBack()}
         />
       )}
-      <PlayButton />
+      {hasPlay && <PlayButton />}
       {steps && (
         <IconButton
           icon={StepForward}

@@ -28,6 +28,7 @@ export function handInParts(isBlock: boolean): void {
     ),
     loadOpenFiles: async () => (await import('../course/openFiles.ts')).openFiles,
     loadOpenShared: () => import('../../panels/share/openShared.ts'),
+    loadCourseLessons: () => import('../lessons/courseLessons.ts'),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
     loadAddSlide: withTexts(

@@ -8,13 +8,14 @@ import type { Settings } from '../../base/link/readSettings.ts';
 import { session } from '../../base/session/session.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useLessonAwaited } from '../lessons/followLessonLink.ts';
-import { TaskStrip } from '../lessons/LessonSlot.tsx';
+import { LessonBar, TaskStrip } from '../lessons/LessonSlot.tsx';
 
 /** The time in which a lesson or a slide requests its own panels and pictures, ms. */
 const SETTLE_MS = 1000;
 
 function prefetchLesson(): Promise<unknown> {
   TaskStrip.prefetch();
+  LessonBar.prefetch();
   const lesson = queryParameters(window.location.search).get('lesson') ?? '';
   return Promise.all([
     import('../lessons/openLink.ts'),

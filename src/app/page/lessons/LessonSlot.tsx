@@ -5,8 +5,16 @@ import { setResultPlace, useLessonOpen } from '../../base/stores/lessonStore.ts'
 
 /** The strip with the current task. */
 export const TaskStrip = late(
-  withTexts(['lessons'], async () => (await import('./strip/TaskStrip.tsx')).TaskStrip),
+  withTexts(
+    ['lessons', 'courseBar'],
+    async () => (await import('./strip/TaskStrip.tsx')).TaskStrip,
+  ),
   Blank,
+);
+
+/** The open lesson's part of the top bar. */
+export const LessonBar = late(
+  withTexts(['courseBar'], async () => (await import('./strip/LessonBar.tsx')).LessonBar),
 );
 
 /** The task strip while a lesson is open, otherwise nothing. */

@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { queryParameters } from '../../base/link/address.ts';
+import { namesArticle, queryParameters } from '../../base/link/address.ts';
 import { session } from '../../base/session/session.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
@@ -15,6 +15,16 @@ export const useLessonAwaited = create(isNamed);
 
 const endWait = (): void => useLessonAwaited.setState(false, true);
 
+/** Opens the course in the URL's fragment. Resolves to whether there is one. */
+async function followCourseCode(): Promise<boolean> {
+  const value = fragmentParameters(window.location.hash).get('course') ?? '';
+  const code = /^\d+\.[\w-]*/.exec(value)?.[0];
+  if (code === undefined) return false;
+  const links = await fetchClicked(() => import('../curriculum/openCourseLink.ts'));
+  await links?.openCourseCode(code);
+  return true;
+}
+
 /** Opens the lesson, course or exam of the address, or resumes a lesson after a reload. Called once. */
 export async function followLessonLink(): Promise<void> {
   const follow = async (search: string, hash: string): Promise<void> => {
@@ -28,7 +38,9 @@ export async function followLessonLink(): Promise<void> {
   const { search, hash } = window.location;
   const stop = useLessonOpen.subscribe(endWait);
   try {
-    if (inLesson() || isNamed() || useEditor.getState().aside) await follow(search, hash);
+    // Behind an article, a lesson waits in its profile until the reader comes back.
+    const isLeft = (inLesson() || useEditor.getState().aside) && !namesArticle(window.location);
+    if (isLeft || isNamed()) await follow(search, hash);
   } finally {
     stop();
     endWait();
@@ -38,5 +50,6 @@ export async function followLessonLink(): Promise<void> {
   });
   window.addEventListener('hashchange', () => {
     if (window.location.hash.startsWith('#lesson=')) void follow('', window.location.hash);
+    else void followCourseCode();
   });
 }

@@ -18,7 +18,7 @@ import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen, setWithoutEditor } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
-import { setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
+import { returnToMap, setDockOpen, setJob, useView } from '../../base/stores/viewStore.ts';
 import {
   arrangePage,
   chooseJob,
@@ -27,15 +27,11 @@ import {
   visitAfter,
 } from './arrangePage.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
-import {
-  addressWith,
-  DRAFT,
-  listCourseOf,
-  parametersOf,
-  taskKeys,
-} from '../curriculum/catalogue.ts';
+import { addressWith } from '../curriculum/coursePage.ts';
+import { DRAFT, listCourseOf, parametersOf, taskKeys } from '../curriculum/catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
+import { lessonKey } from './lessonKey.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
 import {
@@ -88,12 +84,16 @@ function setAddress(parameters: Readonly<Record<string, string>>): void {
   if (visitId()) followLink();
 }
 
-function recordDone(entry: Entry, index: number): void {
-  const { exam, helped } = usePlayer.getState();
+function recordDone(entry: Entry, { index, observed }: TaskStatus): void {
+  const { exam, helped, firstGuesses } = usePlayer.getState();
+  const chosen = firstGuesses[index];
+  const question = `${lessonKey(entry)}.${entry.lesson.tasks[index]!.id}`;
+  const guesses =
+    chosen === undefined ? {} : { [question]: { chosen, result: observed || undefined } };
   const done = [taskKeys(entry)[index]!];
   if (exam) passExamTask(exam, entry.lesson.id);
   else if (entry.course !== DRAFT)
-    addProgress({ done, helped: helped.includes(index) ? done : [] });
+    addProgress({ done, helped: helped.includes(index) ? done : [], guesses });
 }
 
 /**
@@ -110,7 +110,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
     return status;
   const moved = status.index !== was?.index;
   showStatus(status);
-  if (status.phase === 'done') recordDone(entry, status.index);
+  if (status.phase === 'done') recordDone(entry, status);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
@@ -206,15 +206,24 @@ export function resumeLesson(): boolean {
   beginAttempt(entry, saved.lasting);
   setLessonOpen(true);
   void act(async (attempt) => {
-    // The course names the next lesson.
+    // Only a listed lesson has a URL.
     await fetchClicked(() => listCourseOf(entry.lesson.id));
     const { index } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
-    chooseJob(entry.lesson, index);
+    if (useView.getState().inPlace !== 'lessons') chooseJob(entry.lesson, index);
     unfoldSubject(entry.lesson, index);
     void watch(attempt);
   });
   return true;
+}
+
+/** Shows the lesson that is under way in place of the course page. */
+export function returnToLesson(): void {
+  const { entry, status } = usePlayer.getState();
+  if (!entry) return;
+  returnToMap();
+  setAddress(parametersOf(entry));
+  if (status) chooseJob(entry.lesson, status.index);
 }
 
 function close(): void {

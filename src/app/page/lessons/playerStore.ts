@@ -24,6 +24,8 @@ interface Lasting {
   }[];
   /** The chosen option of each task's question, by the task's index. */
   readonly guesses: Readonly<Record<number, string>>;
+  /** The options that were chosen first. A later choice may already have seen the result. */
+  readonly firstGuesses: Readonly<Record<number, string>>;
   /** Indexes of the tasks whose solution was shown or run. */
   readonly helped: readonly number[];
   /** Indexes of the tasks whose causes the visitor has asked to see. */
@@ -67,6 +69,7 @@ export const usePlayer = create<Player>(() => ({
   home: { profile: 'lab', pace: 'story', playing: true, file: 0 },
   opened: [],
   guesses: {},
+  firstGuesses: {},
   helped: [],
   revealed: [],
   exam: undefined,
@@ -153,8 +156,9 @@ function saveAgain(): void {
 export function save(records: TaskRecord[]): void {
   const visit = visitId();
   if (!visit) return;
-  const { entry, home, opened, guesses, helped, revealed, exam } = usePlayer.getState();
-  const lasting = { home, opened, guesses, helped, revealed, exam };
+  const { entry, home, opened, guesses, firstGuesses, helped, revealed, exam } =
+    usePlayer.getState();
+  const lasting = { home, opened, guesses, firstGuesses, helped, revealed, exam };
   lastSaved = entry && {
     visit,
     course: entry.course,
@@ -177,7 +181,15 @@ export function renameOpenCourse(from: string, course: string): void {
 
 /** Takes a lesson without the answers to the one before. */
 export function chooseLesson(entry: Entry, exam: ExamResult | undefined): void {
-  usePlayer.setState({ entry, status: undefined, guesses: {}, helped: [], revealed: [], exam });
+  usePlayer.setState({
+    entry,
+    status: undefined,
+    guesses: {},
+    firstGuesses: {},
+    helped: [],
+    revealed: [],
+    exam,
+  });
 }
 
 /** Begins an attempt, after a reload with what was stored of it. */
@@ -227,7 +239,10 @@ export function passExamTask(exam: ExamResult, lesson: string): void {
 
 /** Records the chosen option of a task's question. */
 export function recordGuess(index: number, value: string): void {
-  usePlayer.setState((p) => ({ guesses: { ...p.guesses, [index]: value } }));
+  usePlayer.setState((p) => ({
+    guesses: { ...p.guesses, [index]: value },
+    firstGuesses: { [index]: value, ...p.firstGuesses },
+  }));
 }
 
 /** Records that a task's solution was shown or run. */

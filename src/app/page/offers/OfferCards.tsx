@@ -5,7 +5,7 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { lookOf } from '../../base/draw/things.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
-import { startFirstSteps } from '../lessons/startFirstSteps.ts';
+import { startCourse } from '../curriculum/bar/startCourse.ts';
 import { Bubble } from './Bubble.tsx';
 import type { Offer } from './offers.ts';
 
@@ -42,7 +42,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** Renders the offers that are left, each with a picture of what it does, and a link to the first course. */
+/** Renders the offers that are left, each with a picture of what it does, and a link to the course. */
 export function OfferCards({ pods, left, onTake, onClose }: Props) {
   const { t } = useTranslation('offers');
   return (
@@ -64,8 +64,8 @@ export function OfferCards({ pods, left, onTake, onClose }: Props) {
       <Button
         look="link"
         className="offer-course"
-        data-id="button/first-steps"
-        onClick={() => void startFirstSteps()}
+        data-id="button/start-course"
+        onClick={() => void startCourse()}
       >
         {t('course.invite')}
       </Button>

@@ -2,7 +2,7 @@ import { computedKey } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { openBreaking } from '../../panels/breaking/openBreaking.tsx';
-import { startFirstSteps } from '../lessons/startFirstSteps.ts';
+import { startCourse } from '../curriculum/bar/startCourse.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
@@ -19,7 +19,7 @@ import { isOffered, OFFERS } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
 /** The caption's link after the last offer. */
-const COURSE = { text: 'offers:course', act: () => void startFirstSteps() } as const;
+const COURSE = { text: 'offers:course', act: () => void startCourse() } as const;
 
 function ownPods({ pods }: ClusterView): readonly PodRow[] {
   const namespace = namespaceOf(useContextOf.getState());

@@ -38,7 +38,7 @@ import { OpenVisit, summaryOf } from './OpenVisit.ts';
 import type { FilesRow, VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import type * as SavedWork from './savedWork.ts';
-import { linkOf, readTab, writeTab } from './tab.ts';
+import { linkOf, readTab, trailOf, writeTab } from './tab.ts';
 import {
   ALL_PROFILES,
   isFromFailedReloads,
@@ -210,7 +210,8 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     restorePage(row, files);
     restoreWork(row, from !== id, tab?.isChosen === true);
   }
-  writeTab({ visit: id, link, unread });
+  const trail = tab?.trail && from === tab.visit ? trailOf(tab) : undefined;
+  writeTab({ visit: id, link, unread, trail });
   keepScripts(row !== undefined && row.id === tab?.visit && !tab.isChosen);
   const isLinked = row ? row.isLinked === true : shared || link !== '';
   const visit = new OpenVisit(store, id, isLinked, writeFailed);

@@ -31,7 +31,7 @@ function isEmptyReplacement(row: VisitRow | undefined, rows: readonly VisitRow[]
 
 /** Returns whether a tab goes on with the visit that it had before this page. */
 function continues(tab: Tab, { rows, link }: Arrival): boolean {
-  if (tab.link !== link) return false;
+  if (tab.link !== link) return tab.trail?.includes(link) === true && isReload();
   if (tab.isChosen) return true;
   const row = rows.find(({ id }) => id === tab.visit);
   if (link === '' && isEmptyReplacement(row, rows)) return false;

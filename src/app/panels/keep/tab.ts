@@ -1,5 +1,10 @@
 import type { Address } from '../../base/link/address.ts';
-import { encodeParameters, queryParameters, linkSteps } from '../../base/link/address.ts';
+import {
+  encodeParameters,
+  queryParameters,
+  linkSteps,
+  namesExperiment,
+} from '../../base/link/address.ts';
 
 const KEY = 'kubarium.visit';
 
@@ -9,6 +14,8 @@ export interface Tab {
   readonly visit: string;
   /** The cluster that its URL named; a different one begins a new visit. */
   readonly link: string;
+  /** The links of a course's other pages, at which Back and Forward continue the visit. */
+  readonly trail?: readonly string[] | undefined;
   /** A visit that it left and can go back to. */
   readonly other?: string;
   /** The visit that could not be read in full, of which its own is a copy. */
@@ -52,6 +59,19 @@ export function writeTab(tab: Tab): void {
 export function followLink(): void {
   const tab = readTab();
   if (tab) writeTab({ ...tab, link: linkOf(window.location) });
+}
+
+/** Continues the visit on the page that is about to load, and again when the user comes back. */
+export function carryVisitTo(address: Address): void {
+  const tab = readTab();
+  // An experiment's page has no visit, and leaves the tab's as it is.
+  if (!tab || namesExperiment(address)) return;
+  writeTab({ ...tab, link: linkOf(address), trail: trailOf(tab), isChosen: true });
+}
+
+/** Returns a tab's trail with its present link. */
+export function trailOf({ trail = [], link }: Tab): readonly string[] {
+  return [...new Set([...trail, link])];
 }
 
 /** Returns whether the page was reloaded, rather than opened by a link or a typed URL. */

@@ -5,7 +5,7 @@ import { DownloadAnswers } from '../../../base/download/DownloadAnswers.tsx';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { startFirstSteps } from '../../lessons/startFirstSteps.ts';
+import { startCourse } from '../../curriculum/bar/startCourse.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { openTab } from '../../../base/stores/viewStore.ts';
 import { setKeysOpen } from '../useShortcuts.ts';
@@ -89,10 +89,10 @@ export function HelpDialog({ onClose }: { onClose: () => void }) {
         {!inLesson && (
           <Button
             look="primary"
-            data-id="help/first-steps"
-            onClick={leaveFor(() => void startFirstSteps())}
+            data-id="help/start-course"
+            onClick={leaveFor(() => void startCourse())}
           >
-            {t('firstSteps')}
+            {t('startCourse')}
           </Button>
         )}
       </footer>

@@ -1,15 +1,20 @@
 import { Menu, X } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { setBarSlot, useInExam, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { panelNamed } from '../../../base/stores/panels.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import { LessonBar } from '../../lessons/LessonSlot.tsx';
+import { BackToMyCluster } from '../BackToMyCluster.tsx';
 import { Brand } from '../Brand.tsx';
 import { Clock } from '../clock/Clock.tsx';
 import { ClusterMenu } from '../ClusterMenu.tsx';
 import { HelpButton } from '../help/HelpButton.tsx';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
+import { LessonsButton } from '../LessonsButton.tsx';
 import { PaceMenu } from '../PaceMenu.tsx';
 import { PageButtons } from '../PageButtons.tsx';
 import { panelName } from '../panels.ts';
@@ -48,9 +53,51 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
 }
 
 /** Renders what a wide window has in its bar and its dock. `hasTime` means that the bar has Play. */
-function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
-  const { t } = useTranslation('frame');
+function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
   const details = useView((s) => s.details);
+  const inLesson = useLessonOpen();
+  return (
+    <>
+      {' '}
+      <PanelButtons onOpened={onClose} />
+      <ClusterMenu />
+      <PaceMenu />
+      {hasTime ? <UndoButton /> : <Transport steps={false} />}
+      {inLesson && <Transport hasPlay={false} />}
+      {details && <Clock short />}
+      <div className="icons">
+        {hasTime && <SearchButton />}
+        <SaveViewButton />
+        <ViewManualLink />
+        <PageButtons language={hasTime && <LanguageMenu short={false} />} />
+        {hasTime && <HelpButton />}
+      </div>
+    </>
+  );
+}
+
+/** The course page shows no cluster, so its menu only leads back to one. */
+function CourseSettings({ onClose }: { onClose: () => void }) {
+  const inExam = useInExam();
+  useEffect(() => {
+    return useView.subscribe((now, was) => {
+      if (now.section !== was.section || now.inPlace !== was.inPlace) onClose();
+    });
+  }, [onClose]);
+  return (
+    <>
+      {inExam ? <LessonsButton /> : <BackToMyCluster />}
+      <div className="icons">
+        <SearchButton />
+        <PageButtons language={<LanguageMenu short={false} />} />
+        <HelpButton />
+      </div>
+    </>
+  );
+}
+
+function Settings({ children, onClose }: { children: ReactNode; onClose: () => void }) {
+  const { t } = useTranslation('frame');
   useEscape(onClose);
   useEffect(() => {
     // Only the page below counts: the menus and dialogs that open from here need this to stay.
@@ -62,18 +109,7 @@ function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void 
   }, [onClose]);
   return (
     <section className="settings" id="settings" aria-label={t('settings')}>
-      <PanelButtons onOpened={onClose} />
-      <ClusterMenu />
-      <PaceMenu />
-      {hasTime ? <UndoButton /> : <Transport steps={false} />}
-      {details && <Clock short />}
-      <div className="icons">
-        {hasTime && <SearchButton />}
-        <SaveViewButton />
-        <ViewManualLink />
-        <PageButtons language={hasTime && <LanguageMenu short={false} />} />
-        {hasTime && <HelpButton />}
-      </div>
+      {children}
     </section>
   );
 }
@@ -82,14 +118,19 @@ function Settings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void 
 export function Head() {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
-  const begun = useBegun();
+  const inLesson = useLessonOpen();
+  const hasTime = useBegun() || inLesson;
+  const isCourse = useView((s) => s.inPlace === 'lessons');
+  const onClose = (): void => setOpen(false);
   return (
     <div className="narrow-head">
       <header className="bar">
-        <Brand name />
+        {inLesson && !isCourse ? <LessonBar fallback={<Brand name />} /> : <Brand name />}
         <span className="grow" />
-        {begun ? (
-          <Transport />
+        {isCourse ? (
+          <div className="bar-slot" ref={setBarSlot} />
+        ) : hasTime ? (
+          <Transport steps={!inLesson} />
         ) : (
           <>
             <SearchButton />
@@ -110,8 +151,16 @@ export function Head() {
           {open ? <X {...ICON} /> : <Menu {...ICON} />}
         </button>
       </header>
-      {open && <Settings hasTime={begun} onClose={() => setOpen(false)} />}
-      <PastNote />
+      {open && (
+        <Settings onClose={onClose}>
+          {isCourse ? (
+            <CourseSettings onClose={onClose} />
+          ) : (
+            <ClusterSettings hasTime={hasTime} onClose={onClose} />
+          )}
+        </Settings>
+      )}
+      {!isCourse && <PastNote />}
     </div>
   );
 }

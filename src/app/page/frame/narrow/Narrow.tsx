@@ -1,8 +1,11 @@
+import { useEffect } from 'react';
 import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LateCompare } from '../../../panels/editor/compose/lateCompose.ts';
 import { Headline } from '../../../panels/editor/Headline.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { editorShown } from '../../../base/stores/editorStore.ts';
+import { returnToMap, useView } from '../../../base/stores/viewStore.ts';
+import { ChooseRoom } from '../ChooseRoom.tsx';
 import { ClusterNotes } from '../ClusterNotes.tsx';
 import { ViewBar } from '../ViewBar.tsx';
 import { Head } from './Head.tsx';
@@ -14,11 +17,13 @@ import { useHeightAboveKeys } from './useHeightAboveKeys.ts';
 export function Narrow({ machines }: { machines: ExpectedMachines }) {
   const height = useHeightAboveKeys();
   const compares = useView((s) => s.job === 'compare' && !s.inPlace);
-  if (compares)
+  const isCourse = useView((s) => s.inPlace === 'lessons');
+  useEffect(() => (isCourse ? editorShown.subscribe(returnToMap) : undefined), [isCourse]);
+  if (compares || isCourse)
     return (
       <main className="narrow">
         <Head />
-        <LateCompare />
+        {isCourse ? <ChooseRoom /> : <LateCompare />}
       </main>
     );
   return (

@@ -3,15 +3,20 @@ import { useTranslation } from 'react-i18next';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
+import { NextLabel } from '../../curriculum/bar/NextButton.tsx';
+import type { Next } from '../../curriculum/bar/useNext.ts';
+import { useNext } from '../../curriculum/bar/useNext.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
-import { DRAFT, lessonAfter, showIndex } from '../../curriculum/catalogue.ts';
+import { DRAFT } from '../../curriculum/catalogue.ts';
+import { showIndex } from '../../curriculum/coursePage.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
 import { finishExam, openExamTask } from '../exam.ts';
-import { fastForward, nextTask, openLesson, resetTask, solveTask } from '../player.ts';
+import { lessonKey } from '../lessonKey.ts';
+import { fastForward, nextTask, resetTask, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 
-type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint', run: () => unknown];
+type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint' | 'next', run: () => unknown];
 
 function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
   const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
@@ -21,15 +26,14 @@ function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus):
   return [phase === 'done' ? 'continue' : 'skip', () => openExamTask(exam, next)];
 }
 
-function lessonAction(entry: Entry, { phase, index }: TaskStatus): Action {
+function lessonAction(entry: Entry, { phase, index }: TaskStatus, next: Next | undefined): Action {
   const { tasks } = entry.lesson;
   if (phase === 'stuck') return ['reset', resetTask];
   if (phase === 'open') return ['help', solveTask];
   if (phase !== 'done') return ['forward', fastForward];
   if (tasks[index + 1]) return ['continue', nextTask];
   if (entry.course === DRAFT) return ['back', () => editLesson()];
-  const next = lessonAfter(entry);
-  return next ? ['next', () => openLesson(next)] : ['all', () => showIndex(entry.course)];
+  return next ? ['next', next.open] : ['all', () => showIndex('')];
 }
 
 interface Props {
@@ -43,13 +47,15 @@ interface Props {
 export function MainButton({ entry, status, hint }: Props) {
   const { t } = useTranslation('lessons');
   const { exam, solving, forwarding } = usePlayer();
-  const action = exam ? examAction(exam, entry, status) : lessonAction(entry, status);
+  const next = useNext(lessonKey(entry));
+  const action = exam ? examAction(exam, entry, status) : lessonAction(entry, status, next);
   const [id, run]: Action = hint ? ['hint', hint.show] : action;
   const busy = (id === 'help' && solving) || (id === 'forward' && forwarding);
   const primary = status.phase === 'done' || status.phase === 'stuck';
   return (
     <Button
       look={primary ? 'primary' : 'outlined'}
+      className={id === 'next' ? 'next-button' : undefined}
       data-id={`lesson/${id}`}
       aria-disabled={busy}
       onClick={(e) => {
@@ -58,7 +64,7 @@ export function MainButton({ entry, status, hint }: Props) {
       }}
     >
       {id === 'hint' && <Lightbulb size={14} aria-hidden />}
-      {id === 'hint' ? hint?.label : t(`do.${id}`)}
+      {id === 'next' ? <NextLabel next={next!} /> : id === 'hint' ? hint?.label : t(`do.${id}`)}
     </Button>
   );
 }

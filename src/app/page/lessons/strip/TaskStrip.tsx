@@ -1,12 +1,14 @@
 import { Check, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { OWN } from '../../../../lessons/course/Syllabus.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
-import { DRAFT, showIndex } from '../../curriculum/catalogue.ts';
+import { DRAFT } from '../../curriculum/catalogue.ts';
+import { showIndex } from '../../curriculum/coursePage.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
 import { finishExam } from '../exam.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
@@ -59,7 +61,7 @@ function StripMenu({ entry }: { entry: Entry }) {
       : [
           item('rebuild', resetTask),
           item('restart', () => openLesson(entry)),
-          item('index', () => showIndex(entry.course)),
+          item('index', () => showIndex(entry.course.startsWith(OWN) ? entry.course : '')),
           item('edit', () => editLesson(entry.course === DRAFT ? undefined : entry.source)),
         ];
   return (

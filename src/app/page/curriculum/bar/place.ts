@@ -1,0 +1,25 @@
+import { setProgress, useProgress } from '../progress.ts';
+import type { Position } from './findPosition.ts';
+
+/** Returns whether an item is the one that was last opened from a course. */
+export function isPlace(itemKey: string): boolean {
+  return useProgress.getState().place?.item === itemKey;
+}
+
+/** Returns the step at which the learner left an unfinished lecture. */
+export function leftStep(itemKey: string): string | undefined {
+  const { place, seen } = useProgress.getState();
+  return isPlace(itemKey) && !seen.includes(itemKey) ? place?.step : undefined;
+}
+
+/** Makes an item the one that Continue resumes. */
+export function movePlace({ course, chapter, item }: Position): void {
+  const step = leftStep(item.key);
+  setProgress({ place: { course: course.id, chapter: chapter.id, item: item.key, step } });
+}
+
+/** Records the step that is being read, if its lecture is the one that Continue resumes. */
+export function noteStep(itemKey: string, step: string): void {
+  const { place } = useProgress.getState();
+  if (place?.item === itemKey && place.step !== step) setProgress({ place: { ...place, step } });
+}

@@ -1,0 +1,58 @@
+import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { refusal } from '../../../lessons/readDocument.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
+import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
+import { isPlace } from '../curriculum/bar/place.ts';
+import type { Entry } from '../curriculum/catalogue.ts';
+import { findLesson, listCourseOf, taskKeys } from '../curriculum/catalogue.ts';
+import { showIndex, showProblems } from '../curriculum/coursePage.ts';
+import { useProgress } from '../curriculum/progress.ts';
+import { lessonKey } from './lessonKey.ts';
+import { leaveLesson, openLesson, returnToLesson } from './player.ts';
+import { usePlayer } from './playerStore.ts';
+
+function isFinished(): boolean {
+  const { entry, status, exam } = usePlayer.getState();
+  return !exam && status?.phase === 'done' && !entry?.lesson.tasks[status.index + 1];
+}
+
+/** Only the lesson that was opened from a course resumes. Any other link shows a lesson from its start. */
+function firstTaskOf(entry: Entry): number {
+  if (handedIn().isBlock || !isPlace(lessonKey(entry))) return 0;
+  const { done } = useProgress.getState();
+  return Math.max(
+    0,
+    taskKeys(entry).findIndex((key) => !done.includes(key)),
+  );
+}
+
+/** Returns whether a query names another lesson than the open one, as it does after Next on another page. */
+export function namesOtherLesson(query: URLSearchParams): boolean {
+  const { entry, exam } = usePlayer.getState();
+  const name = query.get('lesson');
+  if (!entry || !name || query.has('course')) return false;
+  return exam !== undefined || lessonKey(entry) !== itemKeyOf('lesson', name);
+}
+
+/** Opens the lesson `ID` or `COURSE/ID`. If it is under way, it goes on with the learner's cluster and files. */
+export async function openNamedLesson(name: string, inCourse?: string): Promise<void> {
+  const [, owner, id = name] = /^([^/]+)\/(.+)$/.exec(name) ?? [];
+  const course = owner ? OWN + owner : inCourse;
+  // A failed download has its own notice, and says nothing about whether the lesson exists.
+  if (!course && !(await fetchClicked(() => listCourseOf(id).then(() => true)))) return;
+  const entry = findLesson(id, course);
+  if (!entry) {
+    showProblems(refusal('noLesson', name, 0));
+    return showIndex(inCourse ?? '');
+  }
+  const { entry: open, exam, error } = usePlayer.getState();
+  const isOpen = open?.course === entry.course && open.source === entry.source;
+  if (isOpen && !exam && !error && !isFinished()) returnToLesson();
+  else await openLesson(entry, firstTaskOf(entry));
+}
+
+/** Returns to the user's own cluster if the open lesson has nothing left to do. */
+export async function leaveFinishedLesson(): Promise<void> {
+  if (isFinished()) await leaveLesson();
+}
