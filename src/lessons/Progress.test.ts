@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Progress } from './Progress.ts';
 import { mergeProgress } from './Progress.ts';
 
-const NONE: Progress = { name: '', done: [], helped: [], exams: [] };
+const NONE: Progress = { name: '', done: [], helped: [], exams: [], seen: [], guesses: {} };
 
 describe('imported progress', () => {
   it('gives its name only to a learner who has none', () => {
@@ -27,6 +27,21 @@ describe('imported progress', () => {
     expect(mergeProgress(own, added)).toMatchObject({
       done: ['l.a', 'l.b', 'l.c', 'l.d'],
       helped: ['l.a', 'l.d'],
+    });
+  });
+
+  it('adds what was seen, and keeps the first guess and the place', () => {
+    const place = { course: 'kubernetes', chapter: 'why', item: 'lecture/a' };
+    const own = { ...NONE, seen: ['lecture/a'], place, guesses: { a: { chosen: 'first' } } };
+    const merged = mergeProgress(own, {
+      seen: ['lecture/a', 'experiment/a'],
+      place: { ...place, chapter: 'pods' },
+      guesses: { a: { chosen: 'second' }, b: { chosen: 'only' } },
+    });
+    expect(merged).toEqual({
+      ...own,
+      seen: ['lecture/a', 'experiment/a'],
+      guesses: { a: { chosen: 'first' }, b: { chosen: 'only' } },
     });
   });
 

@@ -88,9 +88,9 @@ export function mergeProgress(own: Progress, added: Partial<Progress>): Progress
 
 /** Returns the text of a progress file. */
 export function writeProgress(progress: Progress, own: readonly Outline[] = []): string {
-  const courses = own.filter((c) =>
-    c.lessons.some((l) => l.tasks.some((key) => progress.done.includes(key))),
-  );
+  const isBegun = (task: string): boolean =>
+    progress.done.includes(task) || `lesson/${task}` in progress.guesses;
+  const courses = own.filter(({ lessons }) => lessons.some(({ tasks }) => tasks.some(isBegun)));
   const content = { format: PROGRESS_FORMAT, ...progress, ...(courses.length > 0 && { courses }) };
   return `${JSON.stringify(content, undefined, 1)}\n`;
 }

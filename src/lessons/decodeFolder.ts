@@ -1,4 +1,5 @@
 import { decodeBytes } from '../engine/shell/text/decodeBytes.ts';
+import { isCourse } from './course/isCourse.ts';
 import type { Problem, Read } from './readDocument.ts';
 import { FILE_MAX, FILE_WITH_IMAGES_MAX, withoutBitmaps } from './readDocument.ts';
 import type { Folder } from './readLesson.ts';
@@ -21,7 +22,8 @@ export function decodeFolder(files: readonly RawFile[]): Read<Folder> {
     if (bytes.length > BYTES_MAX) return tooLarge;
     const decoded = decodeBytes(bytes);
     if ('refused' in decoded) return [{ file, line: decoded.line, code: 'encoding', detail: '' }];
-    if (withoutBitmaps(decoded.text).length > TEXT_MAX) return tooLarge;
+    // A course contains other files, so its reader has a limit of its own.
+    if (withoutBitmaps(decoded.text).length > TEXT_MAX && !isCourse(decoded.text)) return tooLarge;
     texts.push([file, decoded.text]);
     return [];
   });

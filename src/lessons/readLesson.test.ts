@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import en from '../app/page/lessons/lessons.en.json';
 import { cp949, savedForms } from '../testing/savedForms.ts';
 import { decodeFolder } from './decodeFolder.ts';
-import { mergeProgress, readProgress, writeProgress } from './Progress.ts';
+import { mergeProgress, writeProgress } from './Progress.ts';
+import { readProgress } from './readProgress.ts';
 import type { Read } from './readDocument.ts';
 import { readCourse, readIndex, readLesson } from './readLesson.ts';
 
@@ -100,7 +101,14 @@ describe('a course', () => {
 
 describe('progress', () => {
   const exam = { seed: 1, begun: 5, seconds: 9, tasks: [{ lesson: 'a', task: 'b', passed: true }] };
-  const own = { name: '학생', done: ['a', 'b', 'c'], helped: ['a', 'b'], exams: [exam] };
+  const own = {
+    name: '학생',
+    done: ['a', 'b', 'c'],
+    helped: ['a', 'b'],
+    exams: [exam],
+    seen: ['lecture/a'],
+    guesses: { 'lecture/a.b': { chosen: '1.0', result: '2' } },
+  };
 
   it('is read as it was written, and other files are refused', () => {
     expect(readProgress(writeProgress(own))).toEqual({ value: { ...own, courses: [] } });
@@ -119,7 +127,14 @@ describe('progress', () => {
 describe('a file as people save it', () => {
   const INDEX = 'id: c\ntitle: 한\nlessons: [a.md]\n';
   const MARKDOWN = `---\n${GOOD}---\n한\n\n## a\n한\n한\n`;
-  const PROGRESS = writeProgress({ name: '한', done: ['a.b'], helped: [], exams: [] });
+  const PROGRESS = writeProgress({
+    name: '한',
+    done: ['a.b'],
+    helped: [],
+    exams: [],
+    seen: [],
+    guesses: {},
+  });
 
   it.each([
     [MARKDOWN, readLesson, 10],

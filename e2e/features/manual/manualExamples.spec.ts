@@ -24,6 +24,7 @@ const NOT_RUN = [
   ['problems', 'await cluster', "shows the result for the reader's application"],
   ['real-cluster', 'kubarium view [', 'a synopsis'],
   ['serve', '', 'needs a running server and real clients'],
+  ['writing-courses', '', 'read by checkCourse.test.ts'],
   ['writing-experiments', '', 'run by example.slow.test.ts'],
   ['writing-lectures', '', 'played by builtInLectures.slow.test.ts'],
   ['writing-lessons', '', 'solved by Attempt.slow.test.ts'],

@@ -77,6 +77,7 @@ manual:
   terminal#the-kubeconfig: change context default namespace
   terminal#use-the-shell: exec command connect inside container completion alias copy paste
   tls: HTTPS certificate site Ingress
+  writing-courses: own course syllabus chapters YAML format
   writing-experiments: create own experiment controls YAML format
   writing-lectures: own slides YAML format
   writing-lessons: create own exercise task quiz course grade

@@ -15,7 +15,7 @@ import { CHAPTER_COURSE, OWN_FILE } from './CourseFile.ts';
 import { PHASES } from './Syllabus.ts';
 
 /** The most characters of a course with its own files, without their bitmaps. */
-export const COURSE_MAX = 2_000_000;
+const COURSE_MAX = 2_000_000;
 
 const OWN_FILES_MAX = 100;
 

@@ -56,7 +56,8 @@ function contains(whole: NewDocument, part: NewDocument): boolean {
   return part.files.every(({ content }) => whole.files.some((file) => file.content === content));
 }
 
-function freeKey({ kind, key }: NewDocument): string {
+/** Returns a key with the lowest number that no document of its kind has. */
+export function freeKey({ kind, key }: Pick<NewDocument, 'kind' | 'key'>): string {
   for (let number = 2; ; number++) {
     const numbered = numberedKey(key, number);
     if (!findDocument(kind, numbered)) return numbered;

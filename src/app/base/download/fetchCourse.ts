@@ -1,11 +1,13 @@
 import { fileNameIn, pathOnHost } from '../../../download/addresses.ts';
 import type { DownloadError } from '../../../download/DownloadError.ts';
 import { fetchFile } from '../../../download/fetchFile.ts';
+import { isCourse } from '../../../lessons/course/isCourse.ts';
+import { filesBeside } from '../../../lessons/course/readCourseFile.ts';
 import { BYTES_MAX, decodeFolder } from '../../../lessons/decodeFolder.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
 import { refusal } from '../../../lessons/readDocument.ts';
 import type { Folder } from '../../../lessons/readLesson.ts';
-import { COURSE_FILE, readIndex } from '../../../lessons/readLesson.ts';
+import { COURSE_FILE } from '../../../lessons/readLesson.ts';
 import { downloadInPage, explainDownload, PAGE_BASE } from './pageDownloads.ts';
 
 /** Resolves to a file's bytes, cut soon after the limit, or to undefined when it cannot be fetched. */
@@ -47,10 +49,12 @@ function urlOf(address: string, page: string): URL | undefined {
 /** Downloads a course from the host. The consent for its first file covers the lessons beside it. */
 async function downloadCourse(path: string): Promise<Read<Folder>> {
   const beside = (file: string) =>
-    fetchFile(PAGE_BASE, path.replace(/[^/]*$/, file)).catch((error: DownloadError) => {
-      if (error.failure.reason === 'missing') return undefined;
-      throw error;
-    });
+    fetchFile(PAGE_BASE, path.replace(/[^/]*$/, encodeURIComponent(file))).catch(
+      (error: DownloadError) => {
+        if (error.failure.reason === 'missing') return undefined;
+        throw error;
+      },
+    );
   try {
     return await readFolder(fileNameIn(path), await downloadInPage(path, 'course'), beside);
   } catch (error) {
@@ -70,18 +74,19 @@ export async function fetchCourse(address: string, page: string): Promise<Read<F
   return readFolder(fileNameIn(url.pathname), bytes, (file) => fetchBytes(new URL(file, url)));
 }
 
-/** Returns a lesson file, or an index with its lessons. */
+/** Returns a single file, or a course with the files that it names. */
 async function readFolder(
   name: string,
   bytes: Uint8Array,
   beside: (file: string) => Promise<Uint8Array | undefined>,
 ): Promise<Read<Folder>> {
   const first = decodeFolder([[name, bytes]]);
-  const index = name === COURSE_FILE && 'value' in first && readIndex(first.value[name]!);
-  if (!index || 'problems' in index) return first;
-  const lessons = await Promise.all(
-    index.value.lessons.map(async (file) => [file, await beside(file)] as const),
+  if ('problems' in first) return first;
+  const text = first.value[name]!;
+  if (name !== COURSE_FILE && !isCourse(text)) return first;
+  const items = await Promise.all(
+    filesBeside(text).map(async (file) => [file, await beside(file)] as const),
   );
-  // `readCourse` reports a missing lesson at its line of the index.
-  return decodeFolder([[name, bytes], ...lessons.filter(([, found]) => found)]);
+  // `readOwnCourse` reports a missing file at the line that names it.
+  return decodeFolder([[name, bytes], ...items.filter(([, found]) => found)]);
 }

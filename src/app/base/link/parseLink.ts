@@ -47,7 +47,10 @@ const FRAGMENT_NAMES = [
   'lesson',
   'lecture',
   'step',
+  'read',
   'experiment',
+  'course',
+  'chapter',
 ];
 const NAMES = [
   ...new Set([

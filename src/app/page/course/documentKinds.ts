@@ -1,5 +1,6 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import { readProgress } from '../../../lessons/Progress.ts';
+import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { readProgress } from '../../../lessons/readProgress.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type {
@@ -15,7 +16,7 @@ import { moveProgress, withCourseKeys } from '../curriculum/courseProgress.ts';
 import { addProgress, progressDocument, trashProgress } from '../curriculum/progress.ts';
 import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
 
-const loadCatalogue = () => fetchLate(() => import('../curriculum/catalogue.ts'));
+const loadCoursePage = () => fetchLate(() => import('../curriculum/coursePage.ts'));
 
 async function openLecture(document: SavedDocument): Promise<void> {
   const source = contentOf(document);
@@ -30,8 +31,7 @@ async function openExperiment(document: SavedDocument): Promise<void> {
 }
 
 async function openCourse({ key }: SavedDocument): Promise<void> {
-  const { OWN, showIndex } = await loadCatalogue();
-  showIndex(OWN + key);
+  (await loadCoursePage()).showIndex(OWN + key);
 }
 
 async function openDraft(document: SavedDocument): Promise<void> {
@@ -103,7 +103,7 @@ export const DOCUMENT_ACTIONS: DocumentKinds = {
   notes: { open: openNotes, isOpen: ({ key }) => key === NOTES_KEY },
   file: { putBack: putFilesBack },
   progress: {
-    open: async () => (await loadCatalogue()).showIndex('progress'),
+    open: async () => (await loadCoursePage()).showIndex('progress'),
     current: progressDocument,
     remove: trashProgress,
     putBack: putProgressBack,

@@ -1,13 +1,16 @@
+import { isCourse } from '../../../lessons/course/isCourse.ts';
+import { filesBeside, hasChapters } from '../../../lessons/course/readCourseFile.ts';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
 import { decodeFolder } from '../../../lessons/decodeFolder.ts';
 import { isExperiment } from '../../../lessons/experiment/isExperiment.ts';
-import { isLecture } from '../../../lessons/lecture/readLecture.ts';
+import { isLecture } from '../../../lessons/lecture/isLecture.ts';
 import { isProgressFile } from '../../../lessons/Progress.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { askForPersistence } from '../../base/kit/storage.ts';
-import { addCourse, showIndex, showProblems, useCatalogue } from '../curriculum/catalogue.ts';
+import { addCourse } from '../curriculum/addCourse.ts';
+import { showIndex, showProblems, useProblems } from '../curriculum/coursePage.ts';
 import { openProgress } from './class/openProgress.ts';
 
 /** A file's name with its text. Progress files from different folders may have one name. */
@@ -25,7 +28,30 @@ function openOthers(
   return hasNone;
 }
 
+/** Adds courses with chapters, each with the files that it names. Items that none of them lists stay out. */
+function openCourses(
+  courses: readonly TextFile[],
+  files: readonly TextFile[],
+  unread: readonly Problem[],
+): void {
+  const problems = courses.flatMap((course) => {
+    const beside = filesBeside(course[1]).flatMap((name): readonly TextFile[] => {
+      // macOS may report a Korean file name with its syllables decomposed.
+      const file = files.find(([other]) => other.normalize() === name.normalize());
+      return file ? [[name, file[1]]] : [];
+    });
+    return addCourse({ value: Object.fromEntries([course, ...beside]) })
+      ? []
+      : useProblems.getState();
+  });
+  const progress = files.filter((file) => isProgressFile(...file));
+  if (progress.length > 0) openProgress(progress, [...unread, ...problems]);
+  else showProblems({ problems: [...unread, ...problems] });
+}
+
 function open(files: readonly TextFile[], unread: readonly Problem[]): void {
+  const courses = files.filter(([, text]) => isCourse(text) && hasChapters(text));
+  if (courses.length > 0) return openCourses(courses, files, unread);
   const experiments = files.filter(([, text]) => isExperiment(text));
   if (experiments.length > 0) {
     const cameAlone = openOthers(files, experiments, unread);
@@ -45,7 +71,7 @@ function open(files: readonly TextFile[], unread: readonly Problem[]): void {
   if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
   const isRefused = lessons.length > 0 && !addCourse({ value: Object.fromEntries(lessons) });
   if (progress.length === 0) return showIndex();
-  openProgress(progress, [...unread, ...(isRefused ? useCatalogue.getState().problems : [])]);
+  openProgress(progress, [...unread, ...(isRefused ? useProblems.getState() : [])]);
 }
 
 /** Adds lesson files to the index as a course, and shows progress files. `unread`: files without a text. */

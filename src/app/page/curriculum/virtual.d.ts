@@ -16,3 +16,15 @@ declare module 'virtual:experiment-list' {
   }[];
   export default experiments;
 }
+
+declare module 'virtual:syllabus' {
+  type CourseFile = import('../../../lessons/course/CourseFile.ts').CourseFile;
+  type Cover = import('../../../lessons/course/describeItem.ts').Cover;
+
+  export const course: CourseFile;
+  /** The lists of lessons that earlier releases showed. */
+  export const formerCourses: readonly CourseFile[];
+  export const items: readonly import('../../../lessons/course/Syllabus.ts').CourseItem[];
+  /** The downloads of the lectures' covers, by item key. */
+  export const covers: Readonly<Record<string, () => Promise<{ default: Cover }>>>;
+}

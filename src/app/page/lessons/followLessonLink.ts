@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { namesArticle, queryParameters } from '../../base/link/address.ts';
+import { fragmentParameters, namesArticle, queryParameters } from '../../base/link/address.ts';
 import { session } from '../../base/session/session.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
@@ -40,7 +40,9 @@ export async function followLessonLink(): Promise<void> {
   try {
     // Behind an article, a lesson waits in its profile until the reader comes back.
     const isLeft = (inLesson() || useEditor.getState().aside) && !namesArticle(window.location);
-    if (isLeft || isNamed()) await follow(search, hash);
+    if (await followCourseCode()) {
+      if (isLeft) await follow('', '');
+    } else if (isLeft || isNamed()) await follow(search, hash);
   } finally {
     stop();
     endWait();

@@ -26,7 +26,7 @@ export async function openLink(query: URLSearchParams, hash: string): Promise<vo
     const course = await (code ? links?.addLinkedLesson(code) : links?.addHostedCourse(url!));
     if (!course) return;
     const lesson = (!code && id) || course.onlyLesson;
-    if (lesson) await openNamed(lesson, course.id);
+    if (lesson) await openNamedLesson(lesson, course.id);
     else showIndex(course.id);
   } else if (id) await openNamedLesson(id);
   else if (/^\d{1,9}$/.test(seed ?? '')) await startExam(Number(seed));

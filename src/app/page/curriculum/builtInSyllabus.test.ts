@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
+import type { Destination } from '../../../lessons/course/itinerary.ts';
+import { isItemDone, nextAfter, startOf } from '../../../lessons/course/itinerary.ts';
+import type { Phase } from '../../../lessons/course/Syllabus.ts';
+import { MAIN_PHASES, PHASES } from '../../../lessons/course/Syllabus.ts';
+import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { BUILT_IN_COURSE, BUILT_IN_ITEMS, UNLISTED_COURSES } from './builtInSyllabus.ts';
+import { itemSource } from './itemSource.ts';
+
+const { chapters } = BUILT_IN_COURSE;
+
+const keysIn = (phases: readonly Phase[]): string[] =>
+  chapters.flatMap((chapter) => phases.flatMap((phase) => chapter[phase].map(({ key }) => key)));
+
+it('visits every main item once with Next, and ends at the test', () => {
+  const visited: string[] = [];
+  let at: Destination = { kind: 'chapter', chapter: chapters[0]! };
+  while (at.kind !== 'test' && visited.length <= BUILT_IN_ITEMS.size) {
+    if (at.kind === 'item') visited.push(at.item.key);
+    at =
+      at.kind === 'item'
+        ? nextAfter(BUILT_IN_COURSE, at.chapter, at.item)
+        : startOf(at.chapter, { done: [], seen: [] })!;
+  }
+  expect(visited).toEqual(keysIn(MAIN_PHASES));
+});
+
+it('has exactly one place for each lesson, experiment and lecture of a chapter', () => {
+  const all = [...BUILT_IN_ITEMS.values()].filter(
+    ({ kind, id }) => kind !== 'lecture' || id.startsWith('chapter-'),
+  );
+  expect(keysIn(PHASES).sort()).toEqual(all.map(({ key }) => key).sort());
+});
+
+it('needs only earlier chapters, and has its texts in both languages', () => {
+  for (const [index, { id, needs, title, question, about, misconceptions }] of chapters.entries()) {
+    const earlier = chapters.slice(0, index).map((chapter) => chapter.id);
+    expect(earlier).toEqual(expect.arrayContaining([...needs]));
+    expect(earlier).not.toContain(id);
+    for (const text of [title, question, about, ...misconceptions])
+      expect(Object.keys(text ?? {}), id).toEqual(['en', 'ko']);
+  }
+});
+
+it('names only existing steps as background', async () => {
+  const items = [...BUILT_IN_ITEMS.values()];
+  const steps: string[] = [];
+  for (const lecture of items.filter(({ kind }) => kind === 'lecture')) {
+    const read = readLecture(await itemSource(BUILT_IN_COURSE, lecture));
+    if ('value' in read)
+      steps.push(...lectureOutline(read.value).map(({ step }) => `${lecture.id}/${step.id}`));
+  }
+  const named = items.flatMap(({ background }) => background ?? []);
+  expect(named).not.toEqual([]);
+  expect(named.filter((step) => !steps.includes(step))).toEqual([]);
+});
+
+it('keeps the nine released courses as one chapter each, with their finished lessons', () => {
+  expect(UNLISTED_COURSES).toHaveLength(9);
+  for (const course of UNLISTED_COURSES) {
+    const { lessons } = BUILT_IN_COURSES.find(({ id }) => id === course.id)!;
+    const done = lessons.flatMap(({ id, tasks }) => tasks.map((task) => `${id}.${task.id}`));
+    const finished = course.chapters.map(({ practice }) =>
+      practice.filter((item) => isItemDone(item, { done, seen: [] })).map(({ id }) => id),
+    );
+    expect(finished).toEqual([lessons.map(({ id }) => id)]);
+  }
+});

@@ -1,0 +1,16 @@
+import { course, formerCourses, items } from 'virtual:syllabus';
+import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
+import type { CourseItem } from '../../../lessons/course/Syllabus.ts';
+
+/** Every built-in lecture, experiment and lesson, by key. */
+export const BUILT_IN_ITEMS: ReadonlyMap<string, CourseItem> = new Map(
+  items.map((item) => [item.key, item]),
+);
+
+const library = { items: BUILT_IN_ITEMS, chapters: [] };
+
+/** The course that comes with the page. */
+export const BUILT_IN_COURSE = resolveCourse(course, library);
+
+/** The built-in courses of earlier releases. Only their links lead to them. */
+export const UNLISTED_COURSES = formerCourses.map((file) => resolveCourse(file, library));

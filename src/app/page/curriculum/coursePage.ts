@@ -1,0 +1,35 @@
+import { create } from 'zustand';
+import type { Problem, Read } from '../../../lessons/readDocument.ts';
+import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
+import { navigate } from '../../base/screen/navigate.ts';
+import { chooseSection, useView } from '../../base/stores/viewStore.ts';
+
+/** Why the last file or link could not be opened. */
+export const useProblems = create<readonly Problem[]>(() => []);
+
+/** Opens the page Lessons. */
+export function showIndex(section = useView.getState().section): void {
+  navigate({ panel: 'lessons', section });
+}
+
+/** Shows the mistakes of a file or link in the panel. */
+export function showProblems(read: Read<unknown>): void {
+  useProblems.setState('problems' in read ? read.problems : [], true);
+  showIndex();
+}
+
+/** Turns to a page of the index, without the mistakes of the last file. */
+export function turnToPage(page: string): void {
+  useProblems.setState([], true);
+  chooseSection(page);
+}
+
+/** Returns the page's address with other parameters for lesson, course and exam. */
+export function addressWith(parameters: Readonly<Record<string, string>>): string {
+  const url = new URL(window.location.href);
+  url.search = String(queryParameters(url.search));
+  for (const name of ['course', 'lesson', 'exam', ...STEP_NAMES]) url.searchParams.delete(name);
+  for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, value);
+  url.hash = '';
+  return url.href;
+}
