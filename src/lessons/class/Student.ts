@@ -36,7 +36,8 @@ export function repeatedNames(students: readonly Student[]): readonly string[] {
 }
 
 /** Progress only grows under one id, so this orders a student's files by age. */
-const amountOf = ({ done, exams }: Student): number => done.length + exams.length;
+const amountOf = ({ done, exams, seen, guesses }: Student): number =>
+  done.length + exams.length + seen.length + Object.keys(guesses).length;
 
 /** All files without a name are called alike, so only a student's own subfolder identifies one. */
 function seemsLater(old: Student, file: Student): boolean {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Outline } from '../Progress.ts';
-import { readProgress, writeProgress } from '../Progress.ts';
+import { readProgress } from '../readProgress.ts';
+import { writeProgress } from '../Progress.ts';
 import { classTable, hardestTasks, TASKS_MAX } from './classTable.ts';
 import type { Added, Student } from './Student.ts';
 import { repeatedNames, studentName, withStudents } from './Student.ts';

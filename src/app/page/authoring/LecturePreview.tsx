@@ -15,6 +15,10 @@ function laterTexts(step: LectureStep): readonly Text[] {
   return last ? [...hops, last] : hops;
 }
 
+function proseOf(step: LectureStep): readonly Text[] {
+  return [step.prose ?? [], (step.kind === 'question' && step.explanation) || []].flat();
+}
+
 interface Props {
   readonly lecture: Lecture;
   readonly onTry: (step: number) => void;
@@ -52,7 +56,7 @@ export function LecturePreview({ lecture, onTry }: Props) {
                   </span>
                 ))}
             </p>
-            {[...laterTexts(step).entries()].map(([n, text]) => (
+            {[...[...laterTexts(step), ...proseOf(step)].entries()].map(([n, text]) => (
               <p key={n}>{say(text)}</p>
             ))}
             {(['notes', 'ask'] as const).map(

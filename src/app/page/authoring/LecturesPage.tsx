@@ -14,7 +14,8 @@ import { isRevisable, removeLecture, reviseLecture } from '../recorder/recording
 import { useRecording } from '../recorder/useRecording.ts';
 import { setStripOpen } from '../recorder/stripOpen.ts';
 import type { LectureEntry } from '../lectures/lectureList.ts';
-import { isOwn, useLectures } from '../lectures/lectureList.ts';
+import { useLectures } from '../lectures/lectureList.ts';
+import { isOwn } from '../lectures/NamedLecture.ts';
 import { lectureAddress } from '../lectures/lectureLink.ts';
 import {
   leaveLecture,
@@ -60,6 +61,13 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
+        <a
+          className="link"
+          href={lectureAddress({ lecture: name, read: '1' })}
+          data-id={`read/${name}`}
+        >
+          {t('index.read')}
+        </a>
         {wasRecorded && (
           <Button look="link" data-id="lecture/revise" onClick={revise}>
             {t('recording:revise')}
@@ -114,7 +122,7 @@ export function LecturesPage() {
   };
   return (
     <>
-      <header className="flex-wrap">
+      <header>
         <h3>{t('index.title')}</h3>
         <p className="dim">{t('index.about')}</p>
       </header>

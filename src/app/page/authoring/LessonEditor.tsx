@@ -5,6 +5,8 @@ import type { RawFile } from '../../../lessons/decodeFolder.ts';
 import { decodeFolder } from '../../../lessons/decodeFolder.ts';
 import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
 import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
+import { isCourse } from '../../../lessons/course/isCourse.ts';
+import { refusal } from '../../../lessons/readDocument.ts';
 import { fileKindOf } from '../../../lessons/fileKindOf.ts';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
 import { ownExperimentProblems } from '../../../lessons/lecture/ownExperimentProblems.ts';
@@ -27,11 +29,12 @@ import { encodeText } from '../../base/link/shareCode.ts';
 import { DRAFT } from '../curriculum/catalogue.ts';
 import { IncludeExperiment } from './experiment/IncludeExperiment.tsx';
 import { FileButton } from '../curriculum/FileButton.tsx';
-import { LECTURE_LINK_MAX } from '../lectures/lectureLink.ts';
-import { DRAFT_LECTURE } from '../lectures/lectureList.ts';
+import { LECTURE_LINK_MAX, PACKED_MAX } from '../lectures/lectureLink.ts';
+import { DRAFT_LECTURE } from '../lectures/NamedLecture.ts';
 import { openLesson } from '../lessons/player.ts';
 import { Problems } from '../curriculum/Problems.tsx';
 import { editLesson, setDraft, useDraft } from '../curriculum/draft/draft.ts';
+import { useDraftTarget } from './draftTarget.ts';
 import { LecturePreview } from './LecturePreview.tsx';
 import { LessonPreview } from './LessonPreview.tsx';
 import './lessonEditor.css';
@@ -101,6 +104,7 @@ function Preview({ file, source, onClose }: PreviewProps) {
 function useLink(text: string, valid: boolean, kind: string) {
   const [made, setMade] = useState({ text: '', link: '' });
   useEffect(() => {
+    if (text.length > PACKED_MAX) return undefined;
     let wanted = valid;
     void encodeText(text).then(
       (code) => wanted && setMade({ text, link: `${pageAddress()}#${kind}=${code}` }),
@@ -108,7 +112,10 @@ function useLink(text: string, valid: boolean, kind: string) {
     return () => void (wanted = false);
   }, [text, valid, kind]);
   const longest = kind === 'lesson' ? LINK_MAX : LECTURE_LINK_MAX;
-  return { link: made.text === text ? made.link : '', isTooLong: made.link.length > longest };
+  return {
+    link: made.text === text ? made.link : '',
+    isTooLong: text.length > PACKED_MAX || made.link.length > longest,
+  };
 }
 
 /** Returns the last lecture that was valid with its step at a line, and the warnings of the present one. */
@@ -143,12 +150,31 @@ function LinkButton({ link }: { link: string }) {
   );
 }
 
+/** Saves the draft in the course for which it is written, if there is one. */
+function CourseButton({ isValid, onClose }: { isValid: boolean; onClose: () => void }) {
+  const target = useDraftTarget();
+  const { key, text } = useDraft();
+  if (target?.key !== key) return null;
+  const save = (): void => {
+    onClose();
+    target.take(text);
+  };
+  return (
+    <Button look="primary" data-id="editor/to-course" disabled={!isValid} onClick={save}>
+      {target.label}
+    </Button>
+  );
+}
+
 /** The text of a lesson, lecture or experiment beside its preview or its mistakes, with the ways to share it. */
 export function LessonEditor({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('lessons');
   const { key, text, replaced } = useDraft();
   const kind = fileKindOf(text);
-  const read = useMemo(() => READERS[kind](text), [kind, text]);
+  const read = useMemo(
+    () => (isCourse(text) ? refusal('courseInEditor') : READERS[kind](text)),
+    [kind, text],
+  );
   const [refused, setRefused] = useState(NONE);
   const [reveal, setReveal] = useState<{ line: number }>();
   const file = 'value' in read ? read.value : undefined;
@@ -225,6 +251,7 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
         >
           {t('editor.save')}
         </Button>
+        <CourseButton isValid={file !== undefined} onClose={onClose} />
         <Button onClick={onClose}>{t('close')}</Button>
       </footer>
     </Dialog>

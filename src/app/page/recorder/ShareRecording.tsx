@@ -1,10 +1,6 @@
-import { Check, Download, Link } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
-import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
-import { download } from '../../base/kit/download.ts';
 import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
 import { pageAddress } from '../../panels/share/makeShare.ts';
 import { hasSecret } from '../../panels/share/secrets.ts';
@@ -16,6 +12,7 @@ import { lectureSource } from './lectureSource.ts';
 import type { Recording } from './Recording.ts';
 import { playedActions, withoutNotes } from './Recording.ts';
 import { recordedFiles, sharedRecording } from './sharedRecording.ts';
+import { ShareFooter } from './ShareFooter.tsx';
 
 interface Props {
   readonly recording: Recording;
@@ -50,7 +47,6 @@ export function ShareRecording({ recording, onClose }: Props) {
   const writesSecret = shared?.runs.some((run) =>
     playedActions(shared, run).some((action) => action.writesSecret),
   );
-  const name = recording.title.match(/[\p{L}\p{N}]+/gu)?.join('-') ?? recording.id;
   return (
     <Dialog
       className="recorded-share fields"
@@ -87,26 +83,13 @@ export function ShareRecording({ recording, onClose }: Props) {
       {(writesSecret === true || hasSecret(source)) && (
         <p className="warning-note">{t('share.secret')}</p>
       )}
-      <footer>
-        <CopyButton text={link ?? ''} className={isLong ? 'btn' : 'btn primary'}>
-          {(copied) => (
-            <>
-              {copied ? <Check size={16} aria-hidden /> : <Link size={16} aria-hidden />}
-              {t(copied ? 'share.copied' : 'share.copy')}
-            </>
-          )}
-        </CopyButton>
-        <Button
-          look={isLong ? 'primary' : 'outlined'}
-          icon={Download}
-          data-id="recording/download"
-          disabled={isIncomplete || !shared}
-          onClick={() => download(`${name.toLowerCase()}.yaml`, source)}
-        >
-          {t('share.download')}
-        </Button>
-        <Button onClick={onClose}>{t('done')}</Button>
-      </footer>
+      <ShareFooter
+        link={link}
+        source={isIncomplete ? '' : source}
+        title={recording.title}
+        id={recording.id}
+        onClose={onClose}
+      />
     </Dialog>
   );
 }

@@ -1,13 +1,16 @@
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
-import { loadExperiment } from '../../../base/experimentFiles/loadLinkedExperiment.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import { showProblems, turnToPage } from '../../curriculum/catalogue.ts';
+import { showProblems, turnToPage } from '../../curriculum/coursePage.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
+import { loadNamedExperiment } from '../../experiments/loadNamedExperiment.ts';
 
 /** Opens an experiment's text in the editor, above the list of the user's own. */
 export async function editCopy(name: string): Promise<void> {
-  const [read] = await Promise.all([fetchClicked(() => loadExperiment(name)), loadDocuments()]);
+  const [read] = await Promise.all([
+    fetchClicked(() => loadNamedExperiment(name)),
+    loadDocuments(),
+  ]);
   turnToPage(OWN_SECTION);
   if (read && 'value' in read) editLesson(read.value.source);
   else if (read) showProblems(read);

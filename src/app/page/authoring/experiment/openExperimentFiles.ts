@@ -4,7 +4,7 @@ import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
 import { addExperiment } from '../../../base/experimentFiles/ownExperiments.ts';
 import { storeUnsaved } from '../../../base/kit/unsaved.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { showIndex, showProblems, useCatalogue } from '../../curriculum/catalogue.ts';
+import { showIndex, showProblems, useProblems } from '../../curriculum/coursePage.ts';
 
 /** Adds experiment files to the list and shows their mistakes. A file that came alone opens. */
 export async function openExperimentFiles(
@@ -19,7 +19,7 @@ export async function openExperimentFiles(
     return [];
   });
   if (problems.length === 0 && !cameAlone) return;
-  showProblems({ problems: [...(cameAlone ? [] : useCatalogue.getState().problems), ...problems] });
+  showProblems({ problems: [...(cameAlone ? [] : useProblems.getState()), ...problems] });
   showIndex(OWN_SECTION);
   const only = files.length === 1 && !handedIn().isBlock && added[0];
   // An experiment has its own page, so this one is left only if nothing would be lost.

@@ -1,9 +1,12 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
+import { chapterOutlines, followsChapters } from '../../../../lessons/class/chapterOutlines.ts';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/classTable.ts';
-import { findLesson, courseOutline, useCatalogue } from '../../curriculum/catalogue.ts';
+import { courseOutline, listBuiltInCourses, useCatalogue } from '../../curriculum/catalogue.ts';
+import { findCourse, useCurrentCourse } from '../../curriculum/courses.ts';
 import { FileButton } from '../../curriculum/FileButton.tsx';
 import { LessonLink } from '../LessonLink.tsx';
 import { openChosen } from '../openFiles.ts';
@@ -13,13 +16,17 @@ import { setClass, useClass } from './classStore.ts';
 import { ClassTable, STATES } from './ClassTable.tsx';
 import { downloadClass } from './downloadClass.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
-import { taskName } from './taskName.ts';
+import { entryOf, taskName } from './taskName.ts';
+import { WrongGuesses } from './WrongGuesses.tsx';
 import './class.css';
 
+// The table names the tasks of every lesson.
+listBuiltInCourses(BUILT_IN_COURSES);
+
 function HardTask({ column }: { column: TaskColumn }) {
-  const { course, lesson, n, counts } = column;
+  const { lesson, n, counts } = column;
   const { t } = useTranslation('class');
-  const entry = findLesson(lesson.id, course.id);
+  const entry = entryOf(column);
   const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
   return (
     <li className="error-note">
@@ -56,14 +63,23 @@ export function ClassPage() {
   const { t } = useTranslation('class');
   const students = useClass((c) => c.students);
   const courses = useCatalogue((c) => c.courses);
-  const all = useMemo(() => classTable(students, courses.map(courseOutline)), [students, courses]);
+  const current = useCurrentCourse();
+  const all = useMemo(() => {
+    const listed = courses.map(courseOutline);
+    const taken = students.flatMap(({ place }) => findCourse(place?.course ?? '') ?? []);
+    const course = taken.includes(current) ? current : (taken[0] ?? current);
+    return classTable(
+      students,
+      followsChapters(students) ? chapterOutlines(course, listed) : listed,
+    );
+  }, [students, courses, current]);
   const columns = all.slice(0, TASKS_MAX);
   const hardest = hardestTasks(columns);
   const hasStudents = students.length > 0;
   return (
-    <div className="class-page flex-column">
+    <article className="class-page course-section">
+      <h2>{t('title')}</h2>
       <header className="flex-wrap">
-        <h3>{t('title')}</h3>
         <p className="dim">{t('about')}</p>
         <FileButton dataId="class/add" accept=".json" multiple onFiles={openChosen}>
           {t('add')}
@@ -85,9 +101,10 @@ export function ClassPage() {
       </header>
       {!hasStudents && <p className="class-empty empty-state">{t('empty')}</p>}
       <ClassNotes />
+      <WrongGuesses />
       {hardest.length > 0 && (
         <section className="class-hardest" aria-label={t('hardest')}>
-          <h4>{t('hardest')}</h4>
+          <h3>{t('hardest')}</h3>
           <ol className="spaced">
             {hardest.map((column) => (
               <HardTask key={column.key} column={column} />
@@ -98,6 +115,6 @@ export function ClassPage() {
       {hasStudents && <ClassTable students={students} columns={columns} hardest={hardest} />}
       {hasStudents && (columns.length > 0 ? <Legend /> : <p className="dim">{t('nothing')}</p>)}
       {all.length > TASKS_MAX && <p role="alert">{t('cut', { n: TASKS_MAX })}</p>}
-    </div>
+    </article>
   );
 }

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
 import type { Student } from '../../../../lessons/class/Student.ts';
 import { studentName } from '../../../../lessons/class/Student.ts';
-import { showIndex } from '../../curriculum/catalogue.ts';
+import { showIndex } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { removeStudent } from './classStore.ts';

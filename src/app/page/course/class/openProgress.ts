@@ -1,8 +1,8 @@
 import type { Student } from '../../../../lessons/class/Student.ts';
 import { STUDENTS_MAX, withStudents } from '../../../../lessons/class/Student.ts';
-import { readProgress } from '../../../../lessons/Progress.ts';
+import { readProgress } from '../../../../lessons/readProgress.ts';
 import type { Problem } from '../../../../lessons/readDocument.ts';
-import { showIndex, showProblems } from '../../curriculum/catalogue.ts';
+import { showIndex, showProblems } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
 import { setClass, useClass } from './classStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';

@@ -1,0 +1,48 @@
+import { sharedCourse } from '../../../../lessons/class/sharedCourse.ts';
+import { mainItems } from '../../../../lessons/course/itinerary.ts';
+import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
+import { OWN, PHASES } from '../../../../lessons/course/Syllabus.ts';
+import { courseFileOf, writeCourse } from '../../curriculum/courseFiles.ts';
+import { lectureFragment } from '../lectureLink.ts';
+import { QR_LINK_MAX } from '../qrLimit.ts';
+
+/** Returns the items of all chapters of a course. */
+export function itemsOf({ chapters }: Syllabus): readonly CourseItem[] {
+  return chapters.flatMap((chapter) => PHASES.flatMap((phase) => chapter[phase]));
+}
+
+/** Returns the file that students get. */
+export function sharedSource(course: Syllabus, includesNotes = false): string {
+  const lectures = itemsOf(course).flatMap(({ kind, file }) =>
+    kind === 'lecture' && file ? file : [],
+  );
+  return writeCourse(sharedCourse(courseFileOf(course.id), includesNotes ? [] : lectures));
+}
+
+/** Returns what follows the page's URL in a link to a course, or undefined if its `source` is too large. */
+export async function courseLink(
+  id: string,
+  source: string,
+  chapter?: string,
+): Promise<string | undefined> {
+  const query = chapter ? `?panel=lessons&chapter=${chapter}` : '';
+  if (!id.startsWith(OWN)) return `${query || '?panel=lessons'}&section=${id}`;
+  return (await lectureFragment(source))?.replace('#lecture=', `${query}#course=`);
+}
+
+/** Returns a link to a chapter's lab that fits into a QR code, if there is one. */
+export async function labLink(
+  course: Syllabus,
+  chapter: CourseChapter,
+): Promise<string | undefined> {
+  const lab = mainItems(chapter).find(({ kind }) => kind === 'lesson');
+  if (!lab) return undefined;
+  // For a student who has opened the course before, this link continues in it.
+  const bare = lab.file === undefined ? `?lesson=${lab.id}` : undefined;
+  if (!course.id.startsWith(OWN)) return bare;
+  // Parsing and compressing own items takes long, and they never fit.
+  if (itemsOf(course).some(({ file }) => file)) return bare;
+  const link = await courseLink(course.id, sharedSource(course), chapter.id);
+  const { origin, pathname } = window.location;
+  return link && (origin + pathname + link).length <= QR_LINK_MAX ? link : bare;
+}

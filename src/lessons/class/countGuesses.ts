@@ -1,0 +1,49 @@
+import type { Progress } from '../Progress.ts';
+
+/** How a class has answered one question. */
+export interface GuessCount {
+  /** The key of the question in the progress. */
+  readonly key: string;
+  /** The key of its lecture, experiment or lesson. */
+  readonly item: string;
+  /** The number of students who chose each option. */
+  readonly votes: ReadonlyMap<string, number>;
+  /** The option that held in most of the students' runs. */
+  readonly result: string | undefined;
+  /** The number of students who made the most common wrong guess. */
+  readonly wrong: number;
+}
+
+type Guess = Progress['guesses'][string];
+
+function byFrequency(options: readonly string[]): readonly (readonly [string, number])[] {
+  const counts = new Map<string, number>();
+  for (const option of options) counts.set(option, (counts.get(option) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]);
+}
+
+function countOf(key: string, guesses: readonly Guess[]): GuessCount {
+  // In a lesson, the result depends on what each student did.
+  const wrong = guesses.filter(({ chosen, result = chosen }) => chosen !== result);
+  return {
+    key,
+    item: key.split('.')[0]!,
+    votes: new Map(byFrequency(guesses.map(({ chosen }) => chosen))),
+    result: byFrequency(guesses.flatMap(({ result }) => result ?? []))[0]?.[0],
+    wrong: byFrequency(wrong.map(({ chosen }) => chosen))[0]?.[1] ?? 0,
+  };
+}
+
+/** Returns the questions that a class has answered, the one with the most common wrong guess first. */
+export function countGuesses(
+  students: readonly Pick<Progress, 'guesses'>[],
+): readonly GuessCount[] {
+  const questions = new Map<string, Guess[]>();
+  for (const [key, guess] of students.flatMap(({ guesses }) => Object.entries(guesses))) {
+    if (!questions.has(key)) questions.set(key, []);
+    questions.get(key)!.push(guess);
+  }
+  return [...questions]
+    .map(([key, guesses]) => countOf(key, guesses))
+    .sort((a, b) => b.wrong - a.wrong);
+}
