@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { background } from '../fields.ts';
 import { drawing, scenic } from '../lecture/picture.ts';
 import { between } from '../lecture/ranges.ts';
 import { PARTS } from '../Lesson.ts';
@@ -9,8 +10,8 @@ import { EXPERIMENT_TOPICS } from './topics.ts';
 
 const { id, words, scalar, language, text, seconds, step, check, start, list } = PARTS;
 
-/** The most controls, values of a control and files, and the most seconds of a run with all its waits. */
-export const EXPERIMENT_LIMITS = { controls: 3, values: 4, files: 20, seconds: 1800 };
+/** The most controls, values of a control, options and files, and the most seconds of a run with all its waits. */
+export const EXPERIMENT_LIMITS = { controls: 3, values: 4, options: 4, files: 20, seconds: 1800 };
 
 const isObject = (input: unknown): input is object => typeof input === 'object' && input !== null;
 
@@ -172,6 +173,15 @@ const sentence = v.strictObject({
 });
 
 const choices = v.pipe(v.record(v.string(), scalar), v.minEntries(1, 'empty'));
+const prediction = v.strictObject({
+  /** The values of After. Before has the defaults. */
+  values: choices,
+  /** Says what is changed. */
+  lead: v.optional(text),
+  text,
+  /** The answer is the first whose condition holds in the run. */
+  options: between(v.strictObject({ id, text, when: condition }), 2, EXPERIMENT_LIMITS.options),
+});
 const phrases = v.optional(v.record(language, list(words)), {});
 const relatedCase = v.strictObject({
   question: text,
@@ -221,6 +231,10 @@ export const EXPERIMENT = v.strictObject({
   goal: v.optional(v.strictObject({ text, when: condition, solution: choices })),
   /** The values of After with which a question about a difference opens. */
   compare: v.optional(choices),
+  /** The question that a course asks before it shows After. */
+  predict: v.optional(prediction),
+  /** The step of a lecture that explains the experiment, as `LECTURE/STEP`. */
+  background: v.optional(background),
   picture: v.lazy((input) => (isObject(input) && 'scene' in input ? scenePicture : viewPicture)),
   /** The first whose condition holds is shown. */
   sentences: v.optional(list(sentence), []),
@@ -247,7 +261,7 @@ export type Control = v.InferOutput<typeof control>;
 export type ControlValue = v.InferOutput<typeof namedValue>;
 /** What is reported about each run. */
 type ExperimentMeasure = v.InferOutput<typeof fullMeasure>;
-/** What a run must show for a goal to be met, or a sentence to appear. */
+/** What a run must show for a goal to be met, a sentence to appear, or an option to be the answer. */
 export type Condition = v.InferOutput<typeof condition>;
 /** The fields of a lecture's view, or of its scene (`'scene' in picture`). */
 export type ExperimentPicture = Experiment['picture'];

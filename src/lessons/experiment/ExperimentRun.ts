@@ -53,6 +53,8 @@ interface RunContent<Facts> {
   readonly picture?: Facts | undefined;
   /** Is undefined if the experiment has no goal. */
   readonly meetsGoal?: boolean | undefined;
+  /** The ID of the prediction's first option whose condition holds. */
+  readonly answer?: string | undefined;
   /** The file's first sentence whose conditions hold, with its variables filled in. */
   readonly sentence?: Text | undefined;
 }

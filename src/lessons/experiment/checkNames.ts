@@ -1,6 +1,7 @@
 import { suggestions } from '../../kubectl/cli/suggestions.ts';
 import { variablesIn } from '../variables.ts';
-import type { Condition, Experiment } from './Experiment.ts';
+import { conditionsOf } from './conditionsOf.ts';
+import type { Experiment } from './Experiment.ts';
 import { RunError } from './RunError.ts';
 
 /** Results that a picture leaves out of a run without a request, a response or a scene. */
@@ -10,10 +11,6 @@ const OCCASIONAL = new Set(
   ),
 );
 
-function conditionsOf({ goal, sentences }: Experiment): readonly Condition[] {
-  return [goal, ...sentences].flatMap((each) => each?.when ?? []);
-}
-
 function unknownName(name: string, offered: readonly string[]): RunError {
   return new RunError('name', offered.length > 0 ? `${name} → ${offered.join(' | ')}` : name);
 }
@@ -21,7 +18,7 @@ function unknownName(name: string, offered: readonly string[]): RunError {
 /** Throws if a condition names a kind of note that does not exist. */
 export function checkNoteNames(experiment: Experiment, kinds: readonly string[]): void {
   const name = conditionsOf(experiment)
-    .flatMap(({ note = [], noNote = [] }) => note.concat(noNote))
+    .flatMap(({ when: { note = [], noNote = [] } }) => note.concat(noNote))
     .find((each) => !kinds.includes(each));
   if (name) throw unknownName(name, suggestions(name, kinds));
 }
@@ -40,7 +37,9 @@ export function checkResultNames(experiment: Experiment, results: readonly strin
   const isConnection = (name: string): boolean =>
     name.includes('>') && name.split('>').every((end) => written.includes(end));
   const name = [
-    ...[measure, ...conditionsOf(experiment)].flatMap(({ picture }) => picture ?? []),
+    ...[measure, ...conditionsOf(experiment).map(({ when }) => when)].flatMap(
+      ({ picture }) => picture ?? [],
+    ),
     ...variablesIn(JSON.stringify(texts)).filter((each) => !variables.has(each)),
   ].find((each) => !results.includes(each) && !OCCASIONAL.has(each) && !isConnection(each));
   if (name) throw unknownName(name, results);

@@ -99,7 +99,7 @@ function compared<Facts>(side: Side<Facts>, read: Read): ComparedRun<Facts> {
   const [run] = runs;
   if (!run && failure) return { choices, status: 'failed', progress: 1, error: failure };
   if (!run) return { choices, status: 'running', progress: 0, ...partial };
-  const { time, picture, meetsGoal, sentence } = run;
+  const { time, picture, meetsGoal, answer, sentence } = run;
   const met = runs.filter((each) => each.meetsGoal).length;
   const goalRuns =
     meetsGoal === undefined || lacksSeeds(side, read) ? undefined : { met, of: runs.length };
@@ -111,6 +111,7 @@ function compared<Facts>(side: Side<Facts>, read: Read): ComparedRun<Facts> {
     time,
     picture,
     meetsGoal,
+    answer,
     sentence,
     outcome: read(run).outcome,
     range: rangeText(side, read),

@@ -74,9 +74,13 @@ async function holds(
   return true;
 }
 
-async function firstSentence({ sentences }: Experiment, results: Results, ending: Ending) {
-  for (const sentence of sentences)
-    if (await holds(sentence.when, results, ending)) return sentence;
+async function firstThatHolds<Candidate extends { readonly when: Condition }>(
+  candidates: readonly Candidate[],
+  results: Results,
+  ending: Ending,
+) {
+  for (const candidate of candidates)
+    if (await holds(candidate.when, results, ending)) return candidate;
   return undefined;
 }
 
@@ -87,7 +91,7 @@ function toneOf(own: NoteTone, meetsGoal: boolean | undefined): NoteTone {
   return own === 'good' || own === 'warning' ? 'warning' : 'bad';
 }
 
-/** Reads the measure of a run that has ended, and decides on its goal, its sentence and its heading. */
+/** Reads the measure of a run that has ended, and decides on its goal, its answer, its sentence and its heading. */
 export async function judgeRun(
   experiment: Experiment,
   ending: Ending,
@@ -102,7 +106,7 @@ export async function judgeRun(
   const measure = await readMeasure(experiment, ending);
   const meetsGoal =
     experiment.goal && (await holds(experiment.goal.when, { values, measure }, ending));
-  const sentence = await firstSentence(experiment, { values, measure }, ending);
+  const sentence = await firstThatHolds(experiment.sentences, { values, measure }, ending);
   const vars = {
     ...Object.fromEntries(Object.entries(values).map(([name, value]) => [name, valueText(value)])),
     ...ending.vars,
@@ -119,6 +123,11 @@ export async function judgeRun(
       meetsGoal: experiment.goal && false,
       sentence: filledText(warning.text, vars),
     };
+  const answer = await firstThatHolds(
+    experiment.predict?.options ?? [],
+    { values, measure },
+    ending,
+  );
   const heading = sentence?.outcome ?? experiment.measure.text;
   const says = heading ? filledText(heading, vars) : measure.outcome?.says;
   const tone = sentence?.tone ?? toneOf(measure.outcome?.tone ?? 'neutral', meetsGoal);
@@ -128,6 +137,7 @@ export async function judgeRun(
     measure: { ...measure, outcome: says ? { tone, says } : undefined },
     heading,
     meetsGoal,
+    answer: answer?.id,
     sentence: sentence && filledText(sentence.text, vars),
   };
 }

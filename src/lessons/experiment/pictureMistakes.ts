@@ -1,3 +1,4 @@
+import { conditionsOf } from './conditionsOf.ts';
 import type { Experiment } from './Experiment.ts';
 import { MEASURE_NAMES } from './Experiment.ts';
 import type { Mistake } from './Mistake.ts';
@@ -11,13 +12,10 @@ export function knownResults({ picture }: Experiment): readonly string[] | undef
 
 /** Finds measures and conditions that have nothing to read. */
 export function* pictureMistakes(experiment: Experiment): Generator<Mistake> {
-  const { picture, measure, goal, sentences } = experiment;
+  const { picture, measure } = experiment;
   const results = knownResults(experiment);
   const subject = ('subject' in picture ? picture.subject : undefined) ?? picture.select;
-  const conditions = [
-    ...(goal ? [{ when: goal.when, path: ['goal', 'when'] }] : []),
-    ...sentences.map(({ when }, index) => ({ when, path: ['sentences', index, 'when'] })),
-  ];
+  const conditions = conditionsOf(experiment);
   const readsNotes = conditions.some(({ when }) => when.note ?? when.noNote);
   if (results ?? (readsNotes || (measure.of && measure.of !== 'outcome'))) {
     if (!subject) yield [['picture'], 'missing', 'scene' in picture ? 'select' : 'subject'];

@@ -62,6 +62,24 @@ describe('an experiment file', () => {
   });
 
   it.each([
+    ['n: 2', 'n: 1', 'unchanged'],
+    ['n: 2', 'n: 9', 'expected'],
+    ['How many?', 'Is it ${{ value }}?', 'unknownVariable'],
+    ['id: some', 'id: none', 'twice'],
+    ['atLeast: 1', 'chosen: { n: 2 }', 'result'],
+    ['atLeast: 1', 'atLeast: 1, picture: restart', 'expected'],
+  ])('refuses a prediction in which %s is %s', (right, wrong, code) => {
+    const prediction = `predict:
+  values: { n: 2 }
+  text: How many?
+  options:
+    - { id: none, text: None, when: { atMost: 0 } }
+    - { id: some, text: Some, when: { atLeast: 1 } }`;
+    expectMistake(`${VALID}\n${prediction.replace(right, wrong)}`, code, wrong);
+  });
+
+  it.each([
+    ['background: shutdown', 'expected'],
     ['duration: 16m', 'duration'],
     ['duration: -1s', 'duration'],
     ['start: { steps: [wait: 15m, wait: 15m] }', 'longRun'],

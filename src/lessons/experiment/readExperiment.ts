@@ -1,5 +1,12 @@
 import type { Located, Read } from '../readDocument.ts';
-import { normalized, readDocument, validate, withHints } from '../readDocument.ts';
+import {
+  FILE_MAX,
+  normalized,
+  readDocument,
+  refusal,
+  validate,
+  withHints,
+} from '../readDocument.ts';
 import { controlMistakes } from './controlMistakes.ts';
 import type { Experiment } from './Experiment.ts';
 import { EXPERIMENT } from './Experiment.ts';
@@ -30,6 +37,7 @@ function experimentOf(doc: Located): Read<Experiment> {
 
 /** Reads an experiment from YAML. */
 export function readExperiment(source: string): Read<Experiment> {
+  if (source.length > FILE_MAX) return refusal('tooLarge');
   const text = normalized(source);
   const doc = readDocument(text);
   return withHints(text, 'problems' in doc ? doc : experimentOf(doc.value));

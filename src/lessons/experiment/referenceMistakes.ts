@@ -6,6 +6,7 @@ import { FILE_MAX, isPayload } from '../readDocument.ts';
 import { stringsIn } from '../readLesson.ts';
 import { variablesIn } from '../variables.ts';
 import { allChoices, settingText } from './choices.ts';
+import { conditionsOf } from './conditionsOf.ts';
 import { descriptionMistakes } from './controlMistakes.ts';
 import type { Experiment } from './Experiment.ts';
 import { EXPERIMENT_LIMITS } from './Experiment.ts';
@@ -62,11 +63,13 @@ function* durationMistakes({ start, action, controls, duration }: Experiment): G
     }
 }
 
-/** Returns the variables that have a value by the time that a top-level field is used. */
-function variablesFor(field: unknown, experiment: Experiment): readonly string[] {
+/** Returns the variables that have a value by the time that a field is used. */
+function variablesFor(path: Path, experiment: Experiment): readonly string[] {
+  const [field] = path;
   const chosen = experiment.controls.map(({ id }) => id);
   if (field === 'question') return [];
   if (field === 'start' || field === 'lead' || field === 'real') return chosen;
+  if (field === 'predict' && !path.includes('when')) return chosen;
   const early = [...chosen, ...Object.keys(experiment.action.let)];
   if (field === 'action' || field === 'controls') return early;
   return [...early, ...Object.keys(experiment.let), 'value'];
@@ -90,7 +93,7 @@ function* variableMistakes(experiment: Experiment): Generator<Mistake> {
       used.add(name);
       inserted += longest.get(name) ?? 0;
       const isResult = mayCiteResults && (knownResults(experiment)?.includes(name) ?? true);
-      if (!isData && !isResult && !variablesFor(path[0], experiment).includes(name))
+      if (!isData && !isResult && !variablesFor(path, experiment).includes(name))
         yield [path, 'unknownVariable', name];
     }
     if (inserted <= FILE_MAX) continue;
@@ -123,21 +126,24 @@ function* choiceMistakes(
 
 /** Finds names of files, controls, values and variables that do not exist, and runs that would not end in time. */
 export function* referenceMistakes(experiment: Experiment): Generator<Mistake> {
-  const { goal, compare, sentences } = experiment;
+  const { goal, compare, predict } = experiment;
   for (const [index, { values }] of (experiment.cases ?? []).entries())
     yield* choiceMistakes(experiment, ['cases', index, 'values'], values);
   const defaults = allChoices(experiment);
   for (const [path, choices] of [
     [['goal', 'solution'], goal?.solution],
     [['compare'], compare],
+    [['predict', 'values'], predict?.values],
   ] as const) {
     yield* choiceMistakes(experiment, path, choices);
     if (choices && Object.entries(choices).every(([id, name]) => defaults[id] === name))
       yield [path, 'unchanged'];
   }
-  yield* choiceMistakes(experiment, ['goal', 'when', 'chosen'], goal?.when.chosen);
-  for (const [index, { when }] of sentences.entries())
-    yield* choiceMistakes(experiment, ['sentences', index, 'when', 'chosen'], when.chosen);
+  for (const { when, path } of conditionsOf(experiment))
+    yield* choiceMistakes(experiment, [...path, 'chosen'], when.chosen);
+  const options = predict?.options.map(({ id }) => id) ?? [];
+  for (const [index, id] of options.entries())
+    if (options.indexOf(id) < index) yield [['predict', 'options', index, 'id'], 'twice', id];
   yield* stepMistakes(experiment);
   yield* durationMistakes(experiment);
   yield* variableMistakes(experiment);

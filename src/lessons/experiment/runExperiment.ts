@@ -6,6 +6,7 @@ import { WORKLOADS } from '../isReady.ts';
 import type { Step } from '../Lesson.ts';
 import { runsCommands } from '../runCommand.ts';
 import { fill } from '../variables.ts';
+import { conditionsOf } from './conditionsOf.ts';
 import type { Choices, Experiment, ExperimentPicture } from './Experiment.ts';
 import type { ExperimentRun, PictureReader, PictureValues } from './ExperimentRun.ts';
 import { judgeRun } from './judgeRun.ts';
@@ -125,9 +126,7 @@ async function runOn<Facts extends PictureValues>(
   if (isRecorded) await order({ ask: 'recordTrial', key, zero });
   await trial.take([{ wait: lead }]);
   if (onProgress) reportProgress(port, { from: zero, us: seconds * 1e6, isOverTime }, onProgress);
-  await trial.beginAction(
-    [experiment.goal, ...experiment.sentences].flatMap((each) => each?.when.check ?? []),
-  );
+  await trial.beginAction(conditionsOf(experiment).flatMap(({ when }) => when.check ?? []));
   const finishPicture = isOverTime ? undefined : await readPicture?.(picture, order, trial.vars);
   const output = await trial.take(action);
 

@@ -98,6 +98,21 @@ goal:
   text: { en: ci can list the Pods in prod, ko: ci가 prod의 Pod 목록 조회 }
   when: { equals: 1 }
   solution: { binding: prod }
+predict:
+  values: { verbs: all }
+  lead:
+    en: The ClusterRole now allows every verb on Pods. Its RoleBinding is in `dev`.
+    ko: ClusterRole이 Pod에 대한 모든 동작을 허용하게 합니다. RoleBinding은 `dev`에 있습니다.
+  text:
+    en: Can `ci` list the Pods in `prod` now?
+    ko: 이제 `ci`가 `prod`의 Pod 목록을 볼 수 있을까요?
+  options:
+    - id: allowed
+      text: { en: 'Yes, it is allowed', ko: 볼 수 있음 }
+      when: { equals: 1 }
+    - id: forbidden
+      text: { en: 'No, it is still forbidden', ko: 여전히 거부됨 }
+      when: { equals: 0 }
 picture:
   show: access
   subject: ServiceAccount/dev/ci

@@ -95,6 +95,24 @@ goal:
   text: { en: the HPA scales to 3 Pods, ko: Pod가 3개로 늘어남 }
   when: { atLeast: 3 }
   solution: { cpu: 200m }
+predict:
+  values: { cpu: 1000m }
+  lead:
+    en: The Pod had no CPU request. Now it requests 1000m.
+    ko: CPU 요청량이 없던 Pod가 이제 1000m을 요청합니다.
+  text:
+    en: How many Pods run under the same load?
+    ko: 같은 부하에서 Pod는 몇 개가 될까요?
+  options:
+    - id: one
+      text: { en: Still one, ko: 그대로 1개 }
+      when: { equals: 1 }
+    - id: some
+      text: { en: Two or three, ko: 2~3개 }
+      when: { atLeast: 2, atMost: 3 }
+    - id: most
+      text: { en: 'Four, the maximum', ko: 최대치인 4개 }
+      when: { equals: 4 }
 picture:
   show: time
   subject: Deployment/default/web

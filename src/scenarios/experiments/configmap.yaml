@@ -105,6 +105,24 @@ goal:
   text: { en: the Pod reads “debug”, ko: Pod가 debug를 읽음 }
   when: { equals: debug }
   solution: { next: restart }
+predict:
+  values: { use: volume }
+  lead:
+    en: The Pod now mounts the ConfigMap as a directory, instead of reading a variable.
+    ko: 이번에는 ConfigMap을 환경 변수 대신 디렉터리로 마운트합니다.
+  text:
+    en: Does the new value reach the Pod?
+    ko: 새 값이 Pod에 전달될까요?
+  options:
+    - id: never
+      text: { en: 'No', ko: 전달되지 않음 }
+      when: { equals: info }
+    - id: restart
+      text: { en: 'Yes, with a restart', ko: 재시작되면서 전달됨 }
+      when: { equals: debug, note: freshConfig }
+    - id: live
+      text: { en: 'Yes, without a restart', ko: 재시작 없이 전달됨 }
+      when: { equals: debug, note: fileUpdated }
 picture:
   show: time
   subject: Deployment/default/web

@@ -69,6 +69,7 @@ cases:
 lead:
   en: Each runs the same container. They differ in what happens when it goes away.
   ko: 모두 같은 컨테이너를 실행합니다. 차이는 그 컨테이너가 사라질 때 드러납니다.
+background: chapter-controllers/kinds
 start:
   steps:
     - control: creation
@@ -119,6 +120,24 @@ action:
     - control: event
 duration: 8s
 compare: { kind: StatefulSet }
+predict:
+  values: { event: exit }
+  lead:
+    en: This time nobody deletes the Deployment’s Pod. Its process exits without an error.
+    ko: 이번에는 Deployment의 Pod를 지우지 않습니다. 그 안의 프로세스가 오류 없이 끝납니다.
+  text:
+    en: What happens next?
+    ko: 그다음에는 어떻게 될까요?
+  options:
+    - id: replaced
+      text: { en: A new Pod replaces it, ko: 새 Pod로 대체됨 }
+      when: { note: replaced }
+    - id: restarted
+      text: { en: It restarts in the same Pod, ko: 같은 Pod에서 재시작 }
+      when: { picture: restarts, atLeast: 1 }
+    - id: stopped
+      text: { en: It stays stopped, ko: 끝난 채로 남음 }
+      when: { picture: readyPods, atMost: 1 }
 picture:
   show: time
   subject: ${{ owner }}/default/web

@@ -48,6 +48,7 @@ cases:
 lead:
   en: A report is scheduled every minute, but it can take longer than that.
   ko: 1분마다 보고서를 만드는데, 작업이 1분 넘게 걸리기도 합니다.
+background: chapter-controllers/cronjob
 controls:
   - id: policy
     path: spec.concurrencyPolicy

@@ -128,6 +128,24 @@ goal:
   text: { en: ready in 2 minutes, ko: 2분 안에 새 Pod 준비 }
   when: { atMost: 120 }
   solution: { toleration: 30 }
+predict:
+  values: { kind: StatefulSet }
+  lead:
+    en: The Pod now belongs to a StatefulSet instead of a Deployment.
+    ko: 이번에는 Deployment 대신 StatefulSet으로 Pod를 실행합니다.
+  text:
+    en: When is a replacement ready?
+    ko: 새 Pod는 언제 준비될까요?
+  options:
+    - id: sooner
+      text: { en: Much sooner, ko: 훨씬 빨리 }
+      when: { atMost: 240 }
+    - id: same
+      text: { en: At about the same time, ko: 비슷한 때에 }
+      when: { atMost: 380 }
+    - id: never
+      text: { en: None is created, ko: 만들어지지 않음 }
+      when: { note: notReplaced }
 picture:
   show: time
   subject: ${{ kind }}/default/web

@@ -84,6 +84,24 @@ goal:
   text: { en: no request fails, ko: 실패하는 요청 없음 }
   when: { atMost: 0 }
   solution: { sleep: 5 }
+predict:
+  values: { grace: 120 }
+  lead:
+    en: We give the old Pods 120 seconds to shut down, instead of 30.
+    ko: 이전 Pod가 종료할 시간을 30초에서 120초로 늘립니다.
+  text:
+    en: How many requests fail now?
+    ko: 이제 요청이 얼마나 실패할까요?
+  options:
+    - id: none
+      text: { en: None, ko: 하나도 없음 }
+      when: { atMost: 0 }
+    - id: fewer
+      text: { en: Far fewer, ko: 훨씬 적게 }
+      when: { atMost: 4 }
+    - id: same
+      text: { en: About as many, ko: 비슷하게 }
+      when: { atMost: 20 }
 picture:
   show: time
   subject: Deployment/default/web

@@ -76,6 +76,24 @@ goal:
   text: { en: drain without downtime, ko: 중단 없이 노드 비우기 }
   when: { note: drained, picture: fewestReady, atLeast: 1 }
   solution: { replicas: 2 }
+predict:
+  values: { replicas: 2 }
+  lead:
+    en: 'We run two replicas instead of one. The budget still says `minAvailable: 1`.'
+    ko: '레플리카를 2개로 늘립니다. PodDisruptionBudget은 `minAvailable: 1` 그대로입니다.'
+  text:
+    en: Does the drain finish now?
+    ko: 이제 drain이 끝날까요?
+  options:
+    - id: smooth
+      text: { en: 'Yes, without downtime', ko: 서비스 중단 없이 끝남 }
+      when: { note: drained, picture: fewestReady, atLeast: 1 }
+    - id: downtime
+      text: { en: 'Yes, with downtime', ko: 끝나지만 서비스가 중단됨 }
+      when: { note: drained }
+    - id: stuck
+      text: { en: 'No, it is still stuck', ko: 여전히 끝나지 않음 }
+      when: { atLeast: 1 }
 picture:
   show: time
   subject: Deployment/default/web

@@ -93,6 +93,21 @@ compare: { members: 4 }
 measure:
   check:
     run: kubectl create configmap test >/dev/null 2>&1 && echo stored || echo failed
+predict:
+  values: { members: 4 }
+  lead:
+    en: We add a fourth member. Two machines lose power, as before.
+    ko: 멤버를 4개로 늘립니다. 이번에도 머신 2대의 전원이 꺼집니다.
+  text:
+    en: Can kubectl create the ConfigMap now?
+    ko: 이제 ConfigMap을 만들 수 있을까요?
+  options:
+    - id: stored
+      text: { en: 'Yes, writes work', ko: 만들 수 있음 }
+      when: { equals: stored }
+    - id: failed
+      text: { en: 'No, writes still stop', ko: 여전히 만들 수 없음 }
+      when: { equals: failed }
 picture:
   view: controlplane
 sentences:

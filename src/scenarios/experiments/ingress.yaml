@@ -99,6 +99,24 @@ goal:
   text: { en: the app responds, ko: 앱이 응답함 }
   when: { equals: 200 }
   solution: { match: Prefix }
+predict:
+  values: { match: Prefix }
+  lead:
+    en: The rule’s path stays `/api`, but its type becomes `Prefix`.
+    ko: 규칙의 경로는 `/api` 그대로 두고 타입만 `Prefix`로 바꿉니다.
+  text:
+    en: What does the visitor get for `/api/items`?
+    ko: '`/api/items`를 열면 어떤 응답이 올까요?'
+  options:
+    - id: ok
+      text: 200 OK
+      when: { equals: 200 }
+    - id: not-found
+      text: 404 Not Found
+      when: { equals: 404 }
+    - id: unavailable
+      text: 503 Unavailable
+      when: { equals: 503 }
 picture:
   view: application
   stop: 99

@@ -92,6 +92,24 @@ action:
 duration: 10s
 measure: outcome
 compare: { bound: limits }
+predict:
+  values: { bound: limits }
+  lead:
+    en: We turn the requests, 200m of CPU and 128Mi of memory, into limits.
+    ko: CPU 200m과 메모리 128Mi를 `requests` 대신 `limits`에 적습니다.
+  text:
+    en: What happens to the container?
+    ko: 컨테이너는 어떻게 될까요?
+  options:
+    - id: slowed
+      text: { en: It only slows down, ko: 느려지기만 함 }
+      when: { note: throttled, noNote: overLimit }
+    - id: killed
+      text: { en: It is killed without slowing down, ko: 느려지지 않고 강제 종료됨 }
+      when: { note: overLimit, noNote: throttled }
+    - id: both
+      text: { en: 'It slows down, and is killed later', ko: 느려졌다가 나중에 강제 종료됨 }
+      when: { note: [overLimit, throttled] }
 picture:
   show: time
   subject: Deployment/default/web

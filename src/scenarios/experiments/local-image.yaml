@@ -67,6 +67,24 @@ goal:
   text: { en: both Pods run, ko: Pod 2개 모두 실행 }
   when: { atLeast: 2 }
   solution: { copy: load }
+predict:
+  values: { copy: push }
+  lead:
+    en: We run `docker push` before we deploy, and copy nothing to the nodes.
+    ko: 배포하기 전에 `docker push`를 실행합니다. 노드에는 아무것도 복사하지 않습니다.
+  text:
+    en: How many of the two Pods run?
+    ko: Pod 2개 중 몇 개가 실행될까요?
+  options:
+    - id: none
+      text: { en: Neither, ko: 0개 }
+      when: { equals: 0 }
+    - id: one
+      text: { en: One, ko: 1개 }
+      when: { equals: 1 }
+    - id: both
+      text: { en: Both, ko: 2개 }
+      when: { equals: 2 }
 picture:
   show: image
   subject: Deployment/default/hello

@@ -101,6 +101,24 @@ goal:
     }
   when: { picture: web>db, equals: dropped, chosen: { target: db, source: api } }
   solution: { source: api }
+predict:
+  values: { source: none }
+  lead:
+    en: The policy still selects `db`, but we empty its list of ingress rules.
+    ko: 정책은 여전히 `db`를 선택하지만, `ingress` 규칙 목록을 비웁니다.
+  text:
+    en: Who can reach `db` now?
+    ko: 이제 누가 `db`에 접속할 수 있을까요?
+  options:
+    - id: both
+      text: { en: Both web and api, ko: web과 api 모두 }
+      when: { picture: web>db, equals: allowed }
+    - id: api
+      text: { en: Only api, ko: api만 }
+      when: { picture: api>db, equals: allowed }
+    - id: neither
+      text: { en: Neither, ko: 둘 다 접속 불가 }
+      when: { picture: api>db, equals: dropped }
 picture:
   show: matrix
   namespace: default

@@ -87,6 +87,24 @@ measure:
   text:
     en: Assigned to ${{ value }}
     ko: ${{ value }}에 배정
+predict:
+  values: { toleration: gpu }
+  lead:
+    en: We give the Pod a toleration for `gpu`, although it requests no GPU.
+    ko: GPU를 요청하지 않는 이 Pod에 `gpu` 톨러레이션을 추가합니다.
+  text:
+    en: Where does the Pod go?
+    ko: Pod는 어디에 배정될까요?
+  options:
+    - id: worker-1
+      text: worker-1
+      when: { equals: worker-1 }
+    - id: worker-2
+      text: worker-2
+      when: { equals: worker-2 }
+    - id: pending
+      text: { en: It stays Pending, ko: 계속 Pending }
+      when: { equals: none }
 picture:
   scene: schedule
   select: Pod/default/web

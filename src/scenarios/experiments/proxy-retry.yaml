@@ -82,6 +82,24 @@ measure:
   text:
     en: ${{ value }} of 12 failed
     ko: 12개 중 ${{ value }}개 실패
+predict:
+  values: { mode: ipvs }
+  lead:
+    en: We switch kube-proxy from iptables to ipvs.
+    ko: kube-proxy 모드를 iptables에서 ipvs로 바꿉니다.
+  text:
+    en: How many of the 12 requests fail now?
+    ko: 이제 요청 12개 중 몇 개가 실패할까요?
+  options:
+    - id: none
+      text: { en: None, ko: 하나도 없음 }
+      when: { equals: 0 }
+    - id: one
+      text: { en: Only one, ko: 1개만 }
+      when: { equals: 1 }
+    - id: third
+      text: { en: About a third, ko: 3분의 1쯤 }
+      when: { atMost: 6 }
 picture:
   scene: request
 sentences:

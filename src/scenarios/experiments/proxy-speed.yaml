@@ -91,6 +91,24 @@ compare: { services: 30000 }
 measure:
   picture: latency
   text: '${{ mode }}: ${{ value }} µs'
+predict:
+  values: { services: 30000 }
+  lead:
+    en: The cluster grows from 10 Services to 30,000.
+    ko: Service가 10개에서 30,000개로 늘어납니다.
+  text:
+    en: How long does iptables take, compared with the fastest mode?
+    ko: iptables는 가장 빠른 모드보다 얼마나 오래 걸릴까요?
+  options:
+    - id: same
+      text: { en: About as long, ko: 거의 같음 }
+      when: { picture: ratio, atMost: 1.2 }
+    - id: longer
+      text: { en: Up to 10 times as long, ko: 더 걸리지만 10배 이내 }
+      when: { picture: ratio, atMost: 10 }
+    - id: far-longer
+      text: { en: Over 10 times as long, ko: 10배 넘게 }
+      when: { picture: ratio, atLeast: 10 }
 picture:
   view: race
   select: Service/default/web

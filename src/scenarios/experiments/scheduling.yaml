@@ -89,6 +89,24 @@ measure:
   text:
     en: Assigned to ${{ value }}
     ko: ${{ value }}에 배정
+predict:
+  values: { neighbor: 5 }
+  lead:
+    en: The database on worker-3 now requests 5 CPUs, but it is still idle.
+    ko: worker-3의 데이터베이스가 CPU 5개를 요청합니다. 실제로는 여전히 거의 쓰지 않습니다.
+  text:
+    en: Which node gets the Pod now?
+    ko: 이제 Pod는 어느 노드에 배정될까요?
+  options:
+    - id: worker-1
+      text: worker-1
+      when: { equals: worker-1 }
+    - id: worker-2
+      text: worker-2
+      when: { equals: worker-2 }
+    - id: worker-3
+      text: worker-3
+      when: { equals: worker-3 }
 picture:
   scene: schedule
   select: Pod/default/web

@@ -84,6 +84,24 @@ measure:
   picture: reached
   text: { en: '${{ value }} of 3 can connect', ko: '3곳 중 ${{ value }}곳에서 접속' }
 compare: { type: LoadBalancer }
+predict:
+  values: { type: NodePort }
+  lead:
+    en: We change the type to NodePort. The nodes have only private IP addresses.
+    ko: 타입을 NodePort로 바꿉니다. 노드에는 사설 IP 주소만 있습니다.
+  text:
+    en: How many of the three clients can connect?
+    ko: 클라이언트 3곳 중 몇 곳에서 접속할 수 있을까요?
+  options:
+    - id: one
+      text: { en: One, ko: 1곳 }
+      when: { equals: 1 }
+    - id: two
+      text: { en: Two, ko: 2곳 }
+      when: { equals: 2 }
+    - id: three
+      text: { en: All three, ko: 3곳 모두 }
+      when: { equals: 3 }
 picture:
   show: service
   subject: Service/default/web

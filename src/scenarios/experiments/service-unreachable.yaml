@@ -111,6 +111,24 @@ goal:
   text: { en: the Pod responds, ko: Pod가 응답함 }
   when: { equals: 200 }
   solution: { target: 8080 }
+predict:
+  values: { host: port }
+  lead:
+    en: 'The Service has `port: 80` and the app listens on 8080. The client now calls `api:8080`.'
+    ko: 'Service는 `port: 80`이고 앱은 8080 포트에서 리슨합니다. 이번에는 `api:8080`을 호출합니다.'
+  text:
+    en: How far does the request get?
+    ko: 요청은 어디까지 갈까요?
+  options:
+    - id: responds
+      text: { en: The app responds, ko: 앱이 응답함 }
+      when: { equals: 200 }
+    - id: refused
+      text: { en: The Pod refuses it, ko: Pod가 거부함 }
+      when: { picture: lastStop, equals: pod.refuses }
+    - id: lost
+      text: { en: It never reaches the Pod, ko: Pod에 닿지 못함 }
+      when: { picture: lastStop, equals: service.noPort }
 picture:
   view: application
   namespace: shop

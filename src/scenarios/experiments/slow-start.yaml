@@ -93,6 +93,24 @@ goal:
   text: { en: ready without a restart, ko: 재시작 없이 준비됨 }
   when: { atMost: 0, check: { ready: deployment/web } }
   solution: { startup: long }
+predict:
+  values: { readiness: 60 }
+  lead:
+    en: We make the readiness probe wait 60 seconds before its first check.
+    ko: readiness 프로브가 60초를 기다린 뒤에 검사를 시작하게 합니다.
+  text:
+    en: What happens to the app now?
+    ko: 이제 앱은 어떻게 될까요?
+  options:
+    - id: killed
+      text: { en: It is still killed, ko: 여전히 강제 종료됨 }
+      when: { note: probeKills }
+    - id: ready
+      text: { en: It becomes ready, ko: 준비 상태가 됨 }
+      when: { check: { ready: deployment/web } }
+    - id: waits
+      text: { en: 'It runs, but is never ready', ko: 실행되지만 준비되지 않음 }
+      when: { atMost: 0 }
 picture:
   show: time
   subject: Deployment/default/web

@@ -78,6 +78,24 @@ goal:
   text: { en: the container keeps running, ko: 컨테이너가 계속 실행됨 }
   when: { atMost: 0, check: { ready: pod/ubuntu } }
   solution: { command: sleep }
+predict:
+  values: { policy: Never }
+  lead:
+    en: We tell Kubernetes never to restart the container.
+    ko: 컨테이너를 재시작하지 않도록 설정합니다.
+  text:
+    en: What does the container do now?
+    ko: 이제 컨테이너는 어떻게 될까요?
+  options:
+    - id: runs
+      text: { en: It keeps running, ko: 계속 실행됨 }
+      when: { note: keepsRunning }
+    - id: stops
+      text: { en: It exits and stays stopped, ko: 끝난 채로 남음 }
+      when: { note: staysStopped }
+    - id: restarts
+      text: { en: It still restarts, ko: 여전히 재시작됨 }
+      when: { atLeast: 1 }
 picture:
   show: time
   subject: Pod/default/ubuntu

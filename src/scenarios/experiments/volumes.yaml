@@ -107,6 +107,24 @@ measure:
   picture: keptFiles
   text: { en: '${{ value }} of 2 files kept', ko: '파일 2개 중 ${{ value }}개 유지' }
 compare: { volume: PVC }
+predict:
+  values: { event: restart }
+  lead:
+    en: This time the Pod stays, and only its container restarts. `/data` is an emptyDir.
+    ko: 이번에는 Pod는 그대로 두고 컨테이너만 재시작합니다. `/data`는 emptyDir입니다.
+  text:
+    en: How many of the two files survive?
+    ko: 파일 2개 중 몇 개가 남을까요?
+  options:
+    - id: none
+      text: { en: Neither, ko: 0개 }
+      when: { equals: 0 }
+    - id: one
+      text: { en: One, ko: 1개 }
+      when: { equals: 1 }
+    - id: both
+      text: { en: Both, ko: 2개 }
+      when: { equals: 2 }
 picture:
   inside: Pod/default/shop
 sentences:

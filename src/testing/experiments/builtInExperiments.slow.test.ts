@@ -6,11 +6,38 @@ import { SEEDS } from '../../lessons/experiment/compareRuns.ts';
 import { Comparison } from '../../lessons/experiment/Comparison.ts';
 import type { ComparedRun } from '../../lessons/experiment/ExperimentRun.ts';
 import { runExperiment } from '../../lessons/experiment/runExperiment.ts';
+import { sweep } from '../sweep.ts';
 import { experimentNamed, stateWhen, SUPPLIES } from './experimentLab.ts';
 import { HostWorker } from './HostWorker.ts';
 
 /** Their answer is that the two runs with which they open do not differ. */
 const OPEN_WITH_EQUALS = ['etcd-members'];
+
+/** The option of each prediction that holds. */
+const ANSWERS: Readonly<Record<string, string>> = {
+  access: 'forbidden',
+  autoscaler: 'one',
+  configmap: 'live',
+  controllers: 'restarted',
+  'dead-node': 'never',
+  deploy: 'same',
+  drain: 'smooth',
+  'etcd-members': 'failed',
+  ingress: 'ok',
+  limits: 'both',
+  'local-image': 'both',
+  'network-policy': 'neither',
+  'one-machine': 'three',
+  pending: 'worker-2',
+  'proxy-retry': 'third',
+  'proxy-speed': 'longer',
+  scheduling: 'worker-2',
+  'service-types': 'two',
+  'service-unreachable': 'lost',
+  'slow-start': 'killed',
+  ubuntu: 'stops',
+  volumes: 'one',
+};
 
 function expectComplete({
   error,
@@ -29,10 +56,10 @@ function expectComplete({
 }
 
 test.each(BUILT_IN_EXPERIMENTS)(
-  '%s has a picture, and its solution or comparison makes a clear difference',
+  '%s has a picture, its solution or comparison makes a clear difference, and its prediction has an answer',
   async (id) => {
     const experiment = experimentNamed(id);
-    const { goal, compare } = experiment;
+    const { goal, compare, predict } = experiment;
     const comparison = new Comparison(experiment, {
       ...SUPPLIES,
       readPicture: readRunPicture,
@@ -54,6 +81,27 @@ test.each(BUILT_IN_EXPERIMENTS)(
       if (choices !== goal?.solution) continue;
       expect(before.goalRuns).toEqual({ met: 0, of: SEEDS });
       expect(after!.goalRuns).toEqual({ met: SEEDS, of: SEEDS });
+    }
+    if (!predict) return;
+    // This needs no run if the values are those that were shown last.
+    comparison.show({}, predict.values);
+    const { after } = await stateWhen(comparison, (state) => state.after!.status !== 'running');
+    expectComplete(after!);
+    expect(after!.answer ?? 'no option').toBe(ANSWERS[id]);
+  },
+);
+
+test.each(sweep(Object.keys(ANSWERS), ['deploy']))(
+  'the prediction of %s has the same answer on every seed',
+  async (id) => {
+    const experiment = experimentNamed(id);
+    const supplies = { ...SUPPLIES, worker: new HostWorker(), readPicture: readRunPicture };
+    for (let variation = 0; variation < SEEDS; variation++) {
+      const run = await runExperiment(experiment, experiment.predict!.values, {
+        ...supplies,
+        variation,
+      });
+      expect(run.answer, `seed ${variation} measures ${run.measure.value}`).toBe(ANSWERS[id]);
     }
   },
 );

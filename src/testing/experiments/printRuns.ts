@@ -1,6 +1,7 @@
 // `npm run experiments`: runs experiments and prints their results. See `docs/contributing.md`.
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { isPredicted } from '../../app/page/experiments/linkedChoices.ts';
 import { readRunPicture } from '../../app/page/pictures/readRunPicture.ts';
 import { allChoices } from '../../lessons/experiment/choices.ts';
 import { SEEDS } from '../../lessons/experiment/compareRuns.ts';
@@ -53,7 +54,13 @@ function parseChoices(experiment: Experiment, text: string): Choices {
 
 function variantsOf(experiment: Experiment, written: string | undefined): readonly Choices[] {
   if (written) return [parseChoices(experiment, written)];
-  if (flags.main) return [{}, experiment.goal?.solution ?? [], experiment.compare ?? []].flat();
+  if (flags.main)
+    return [
+      {},
+      experiment.goal?.solution ?? [],
+      experiment.compare ?? [],
+      experiment.predict?.values ?? [],
+    ].flat();
   return flags.all ? combinationsOf(experiment) : pairsOf(experiment);
 }
 
@@ -81,9 +88,11 @@ async function printVariant(experiment: Experiment, choices: Choices): Promise<v
     });
     const { outcome, value } = run.measure;
     const goal = run.meetsGoal === undefined ? '' : `goal ${run.meetsGoal ? 'met' : 'missed'}`;
+    const isAsked = isPredicted(experiment, allChoices(experiment, choices));
+    const answer = isAsked && `answer ${run.answer ?? 'missing'}`;
     const cpu = `${Math.round(process.cpuUsage(began).user / 1000)} ms of CPU`;
     print(
-      `  => ${inLanguage(outcome?.says)} (${[String(value), outcome?.tone, goal, cpu].filter(Boolean).join(', ')})`,
+      `  => ${inLanguage(outcome?.says)} (${[String(value), outcome?.tone, goal, answer, cpu].filter(Boolean).join(', ')})`,
     );
     if (variation > 0) continue;
     printDetails(run);

@@ -6,9 +6,7 @@ import { fragmentParameters, queryParameters } from '../link/address.ts';
 import { decodeText } from '../link/shareCode.ts';
 import type { ExperimentEntry } from './ExperimentEntry.ts';
 import { readExperimentEntry } from './ExperimentEntry.ts';
-import { DRAFT_EXPERIMENT, isPrivateExperiment } from './experimentNames.ts';
-
-const isFileUrl = (name: string): boolean => /\.ya?ml$/.test(name);
+import { DRAFT_EXPERIMENT, isFileUrl, isPrivateExperiment } from './experimentNames.ts';
 
 /** Loads a built-in experiment, one of the user's, or the file at a URL. Rejects if code fails to download. */
 export async function loadExperiment(name: string): Promise<Read<ExperimentEntry>> {

@@ -93,6 +93,8 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   read(source: PictureSource<Fields, Before>): Promise<Facts>;
   /** Returns the named results that an experiment's measure and conditions can cite. */
   values?(facts: Facts, picture: Fields): PictureFacts['values'];
+  /** Returns the facts without the rules, marks and problems that would give away a prediction. */
+  unexplained?(facts: Facts): Facts;
   /** Says what the picture shows, in the page's language and with markup. */
   sentence(facts: Facts, picture: Fields): string;
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */

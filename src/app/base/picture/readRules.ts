@@ -8,6 +8,9 @@ export interface StillRules extends RuleFacts {
   readonly isFresh: boolean;
 }
 
+/** What a picture has while a question is open. */
+export const WITHHELD_RULES: StillRules = { ...NO_RULES, isFresh: false };
+
 type Source = Pick<PictureSource, 'order' | 'action' | 'beganAt' | 'now'>;
 
 /** The rule of an earlier action stays open, with its victims, but an earlier picture has marked its changes. */
@@ -18,7 +21,7 @@ function withoutChanges({ release: _, deleted, ...effects }: Effects): Effects {
 
 /** Reads a picture's rules, with the effects of its action or else of the last one. An open question has none. */
 export async function readRules({ order, action, beganAt, now }: Source): Promise<StillRules> {
-  if (action.isAsked) return { ...NO_RULES, isFresh: false };
+  if (action.isAsked) return WITHHELD_RULES;
   const inForce = await order({ ask: 'rulesInForce' });
   const last = await order({ ask: 'effects' });
   const since = action.previousAt ?? beganAt;

@@ -12,9 +12,22 @@ interface Props {
 
 const isTranslated = ({ label }: ControlValue): boolean => typeof label === 'object';
 
+/** A control's value, after its default if that differs. */
+function FixedValue({ control, setup: { variant } }: Props) {
+  const [was, now] = [{}, variant.choices].map((each) => valueText(chosenValue(control, each)));
+  if (!isChanged(control, variant.choices)) return <div>{now}</div>;
+  return (
+    <div className="predict-change">
+      <del>{was}</del> → <ins>{now}</ins>
+    </div>
+  );
+}
+
 /** The values of a control, as a radio group that is named by its field. */
-export function ControlButtons({ control, setup: { experiment, variant, onChoose } }: Props) {
+export function ControlButtons({ control, setup }: Props) {
+  const { experiment, variant, onChoose } = setup;
   const { i18n } = useTranslation('experiment');
+  if (setup.isAsking) return <FixedValue control={control} setup={setup} />;
   const { id, values } = control;
   const isWorded = values.every(isTranslated) || (!variant.places[id] && values.some(isTranslated));
   return (

@@ -36,8 +36,12 @@ export function ControlPanel({ setup, marks }: Props) {
   const { t } = useTranslation('experiment');
   const [isWhole, setWhole] = useState(false);
   const { controls } = setup.experiment;
-  const { listings } = setup.variant;
-  const places = Object.values(setup.variant.places);
+  const { listings, choices } = setup.variant;
+  // The other controls would hint at the answer to a prediction.
+  const shown = controls.filter((control) => !setup.isAsking || isChanged(control, choices));
+  const places = Object.entries(setup.variant.places).flatMap(([id, place]) =>
+    shown.some((control) => control.id === id) ? place : [],
+  );
   const controlled = new Set(places.map(({ file }) => file));
   const files = [...new Set([...controlled, ...Object.keys(listings)])];
   const excerpt = (file: string) =>
@@ -70,7 +74,7 @@ export function ControlPanel({ setup, marks }: Props) {
           />
         </div>
       ))}
-      {controls
+      {shown
         .filter(({ id }) => !Object.hasOwn(setup.variant.places, id))
         .map((control) => (
           <NamedControl key={control.id} control={control} setup={setup} />

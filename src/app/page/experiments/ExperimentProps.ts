@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
 import type { Variant } from '../../../lessons/experiment/variantOf.ts';
 import type { Results } from '../../../protocol/orders.ts';
@@ -11,6 +12,17 @@ export interface FinishedRun {
   readonly since: number;
 }
 
+/** How far a prediction has got. Options are named by their IDs. */
+export interface Guessing {
+  /** The result is still withheld. */
+  readonly isOpen: boolean;
+  readonly chosen?: string | undefined;
+  /** Gets no option if the guess is skipped. */
+  readonly onGuess: (chosen: string | undefined) => void;
+  /** Is called when the revealed run has ended, with the option that held in it. */
+  readonly onResult?: (answer: string | undefined) => void;
+}
+
 /** The props of `ExperimentView`. */
 export interface ExperimentProps {
   readonly experiment: Experiment;
@@ -19,6 +31,11 @@ export interface ExperimentProps {
   /** The values with which it opens, if they are not the experiment's own. */
   readonly choices?: Choices | undefined;
   readonly onChoose?: ((choices: Choices) => void) | undefined;
+  /** Asks the experiment's prediction, if it has one. */
+  readonly guessing?: Guessing | undefined;
+  /** The ways to a course's next item and to its lecture, in the layout `page`. */
+  readonly renderNext?: (isGoalUnmet: boolean) => ReactNode;
+  readonly background?: ReactNode;
   /** Is false where the question is already the title. */
   readonly hasQuestion?: boolean;
   /** Where the action's button goes on a wide slide, instead of among the controls. */

@@ -1,4 +1,5 @@
 import { Play, Square } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -8,12 +9,16 @@ import { useRoom } from '../../base/draw/useRoom.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { markedLines } from '../../views/application/time/markedLines.ts';
+import type { Medium } from '../../views/comparison/RunHead.ts';
 import { runHeads } from '../../views/comparison/runHeads.ts';
 import { Beside, WithStrip, WithTray } from './arrangements.tsx';
 import { ContinueButton } from './ContinueButton.tsx';
 import { plainWords } from './controlTexts.ts';
 import type { ExperimentProps } from './ExperimentProps.ts';
 import { Goal } from './Goal.tsx';
+import { goalState, isGoalMet } from './goalState.ts';
+import { OpenPrediction } from './OpenPrediction.tsx';
+import { PredictionResult } from './PredictionResult.tsx';
 import { pictureName } from '../pictures/pictureTable.ts';
 import { Question, useForm } from './Question.tsx';
 import { RealNote } from './RealNote.tsx';
@@ -23,6 +28,7 @@ import { useAfterInView } from './useAfterInView.ts';
 import { useExperiment } from './useExperiment.ts';
 import './experiment.css';
 import './experimentForms.css';
+import './prediction.css';
 
 const ARRANGEMENTS = { wide: Beside, phone: WithTray, embed: WithStrip, slide: WithStrip };
 
@@ -36,21 +42,23 @@ function marksOf({ listings }: Variant, notes: readonly TimeNote[]) {
   );
 }
 
-/** An experiment: its question, its controls, and the picture of one run or of Before and After. */
-export function ExperimentView(props: ExperimentProps) {
-  const { experiment, layout, hasQuestion = true, actionSlot, onContinue } = props;
+interface ResultsProps extends ExperimentProps {
+  readonly running: ReturnType<typeof useExperiment>;
+  readonly medium: Medium;
+  readonly question: ReactNode;
+  readonly retryButton: ReactNode;
+}
+
+function Results({ running, medium, question, retryButton, ...props }: ResultsProps) {
+  const { experiment, layout, actionSlot, guessing, background, renderNext, onContinue } = props;
   const { t, i18n } = useTranslation('experiment');
-  const { setup, state, isBusy, titles, plays, setPlays, retry, finished } = useExperiment(props);
+  const { setup, state, isBusy, isRevealed, titles, plays, setPlays, finished } = running;
   const { variant } = setup;
-  const [{ width }, setRoot, root] = useRoom();
   const [isTable, setTable] = useState(false);
   const [event, setEvent] = useState('');
   const [notes, setNotes] = useState<readonly TimeNote[]>([]);
   const marks = useMemo(() => marksOf(variant, notes), [variant, notes]);
   const form = useForm(layout);
-  const isNarrow = form === 'phone' || (width || Infinity) < WIDE_PICTURE_MIN;
-  const medium = isNarrow ? 'phone' : form === 'slide' ? 'slide' : 'laptop';
-  useAfterInView(root, variant.choices, isBusy);
   const last = state.after ?? state.before;
   const canPlay = !isBusy && last.status === 'done';
   const Arrangement = ARRANGEMENTS[form];
@@ -78,10 +86,14 @@ export function ExperimentView(props: ExperimentProps) {
             onNotes={setNotes}
           />
         </Guard>
-        {[state.before, last].some(({ error }) => error?.canRetry) && (
-          <Button data-id="experiment/retry" onClick={retry}>
-            {t('retry')}
-          </Button>
+        {retryButton}
+        {isRevealed && (
+          <PredictionResult
+            setup={setup}
+            chosen={guessing?.chosen}
+            answer={last.answer}
+            isVote={form === 'slide'}
+          />
         )}
       </div>
       <RunCaption run={last} language={experiment.language} event={event}>
@@ -110,6 +122,35 @@ export function ExperimentView(props: ExperimentProps) {
     </Button>
   );
   return (
+    <Arrangement
+      {...{ setup, marks, result, onward, question, background }}
+      action={actionSlot && medium !== 'phone' ? createPortal(action, actionSlot) : action}
+      goal={medium !== 'slide' && goal}
+      next={renderNext?.(experiment.goal !== undefined && !isGoalMet(goalState(last, true)))}
+    />
+  );
+}
+
+/** An experiment: its question, its controls, and the picture of one run or of Before and After. */
+export function ExperimentView(props: ExperimentProps) {
+  const { layout, hasQuestion = true, guessing, background } = props;
+  const { t } = useTranslation('experiment');
+  const running = useExperiment(props);
+  const { setup, state, isBusy, titles, retry } = running;
+  const { choices } = setup.variant;
+  const [{ width }, setRoot, root] = useRoom();
+  const form = useForm(layout);
+  const isNarrow = form === 'phone' || (width || Infinity) < WIDE_PICTURE_MIN;
+  const medium: Medium = isNarrow ? 'phone' : form === 'slide' ? 'slide' : 'laptop';
+  useAfterInView(root, choices, isBusy);
+  const question = hasQuestion && <Question {...props} choices={choices} />;
+  const shown = setup.isAsking ? [state.before] : [state.before, state.after];
+  const retryButton = shown.some((run) => run?.error?.canRetry) && (
+    <Button data-id="experiment/retry" onClick={retry}>
+      {t('retry')}
+    </Button>
+  );
+  return (
     <div
       ref={setRoot}
       className="experiment"
@@ -118,12 +159,15 @@ export function ExperimentView(props: ExperimentProps) {
       data-checked={!isBusy && state.difference !== 'checking'}
       aria-busy={isBusy}
     >
-      <Arrangement
-        {...{ setup, marks, result, onward }}
-        action={actionSlot && !isNarrow ? createPortal(action, actionSlot) : action}
-        question={hasQuestion && <Question {...props} choices={variant.choices} />}
-        goal={medium !== 'slide' && goal}
-      />
+      {setup.isAsking ? (
+        <OpenPrediction
+          {...{ setup, state, titles, medium, question, background, retryButton }}
+          hasSide={form === 'wide'}
+          onGuess={guessing!.onGuess}
+        />
+      ) : (
+        <Results {...props} {...{ running, medium, question, retryButton }} />
+      )}
       {form === 'embed' && <RealNote setup={setup} />}
     </div>
   );

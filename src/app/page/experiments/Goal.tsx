@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ComparisonState } from '../../../lessons/experiment/ExperimentRun.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { plainWords } from './controlTexts.ts';
-import { goalState } from './goalState.ts';
+import { goalState, isGoalMet } from './goalState.ts';
 import type { Setup } from './Setup.ts';
 
 interface Props {
@@ -19,7 +19,7 @@ export function Goal({ setup: { experiment, variant }, runs: { before, after }, 
   if (!experiment.goal) return null;
   const run = after ?? before;
   const state = goalState(run, after !== undefined);
-  const isMet = state === 'held' || state === 'checking';
+  const isMet = isGoalMet(state);
   const isSingleRun = state === 'held' && run.goalRuns?.of === 1;
   return (
     <div className="experiment-goal" data-state={isMet ? 'met' : state}>

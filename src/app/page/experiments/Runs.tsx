@@ -18,6 +18,8 @@ import { PlayedCommands } from './PlayedCommands.tsx';
 interface Props extends Omit<TimeRunsProps, 'runs'> {
   readonly picture: ExperimentPicture;
   readonly state: ComparisonState<PictureFacts>;
+  /** Leaves out what explains the result. */
+  readonly isWithheld?: boolean;
 }
 
 function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
@@ -48,7 +50,7 @@ function RunText({ facts }: { facts: PictureFacts }) {
 }
 
 /** The picture of one run, or those of Before and After. */
-export function Runs({ picture, state: { before, after }, ...shown }: Props) {
+export function Runs({ picture, state: { before, after }, isWithheld, ...shown }: Props) {
   const { heads, medium, table, plays, onPlayEnd } = shown;
   const runs = after ? [before, after] : [before];
   if ('show' in picture && picture.show === 'time') {
@@ -75,7 +77,7 @@ export function Runs({ picture, state: { before, after }, ...shown }: Props) {
             other={isEnlarged ? undefined : runs[1 - index]?.picture}
             side={index}
             size={medium === 'laptop' ? 'page' : medium}
-            {...{ plays, onPlayEnd }}
+            {...{ plays, onPlayEnd, isWithheld }}
           />
         );
       }}

@@ -5,6 +5,8 @@ import type { Variant } from '../../../lessons/experiment/variantOf.ts';
 export interface Setup {
   readonly experiment: Experiment;
   readonly variant: Variant;
+  /** A prediction is open, so the controls only show its change. */
+  readonly isAsking?: boolean;
   /** Changes the controls that `choices` names. */
   readonly onChoose: (choices: Choices) => void;
 }

@@ -15,7 +15,9 @@ import type { Setup } from './Setup.ts';
 const COMMANDS_MAX = 3;
 
 type Parts = ComponentProps<typeof ControlPanel> &
-  Readonly<Record<'question' | 'result' | 'action' | 'goal' | 'onward', ReactNode>>;
+  Readonly<
+    Record<'question' | 'result' | 'action' | 'goal' | 'onward' | 'next' | 'background', ReactNode>
+  >;
 
 function ResetButton({ setup: { experiment, variant, onChoose } }: { setup: Setup }) {
   const { t } = useTranslation('experiment');
@@ -51,7 +53,7 @@ function Commands({ setup }: { setup: Setup }) {
 }
 
 /** The question and the controls in a column beside the picture. */
-export function Beside({ setup, marks, question, result, action, goal }: Parts) {
+export function Beside({ setup, marks, question, result, action, goal, next, background }: Parts) {
   const { t } = useTranslation('experiment');
   return (
     <>
@@ -66,7 +68,9 @@ export function Beside({ setup, marks, question, result, action, goal }: Parts) 
           <Commands setup={setup} />
         </div>
         {goal}
+        {next}
         <RealNote setup={setup} />
+        {background}
       </section>
       {result}
     </>
@@ -74,13 +78,15 @@ export function Beside({ setup, marks, question, result, action, goal }: Parts) 
 }
 
 /** The controls in a tray, above which everything else scrolls. */
-export function WithTray({ setup, marks, question, result, action, goal, onward }: Parts) {
+export function WithTray(parts: Parts) {
+  const { setup, marks, question, result, action, goal, onward, next, background } = parts;
   return (
     <>
       <div className="experiment-scroller">
         {question}
         {result}
         <RealNote setup={setup} />
+        {background}
         <div className="flex-spread">
           {onward}
           <ResetButton setup={setup} />
@@ -92,6 +98,7 @@ export function WithTray({ setup, marks, question, result, action, goal, onward 
           {goal}
           {action}
         </footer>
+        {next}
       </div>
     </>
   );

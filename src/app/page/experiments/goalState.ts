@@ -2,6 +2,9 @@ import type { ComparedRun } from '../../../lessons/experiment/ExperimentRun.ts';
 
 type GoalState = 'untried' | 'running' | 'missed' | 'checking' | 'sometimes' | 'held';
 
+/** Returns whether the goal counts as met. */
+export const isGoalMet = (state: GoalState): boolean => state === 'held' || state === 'checking';
+
 /** Returns how far a run is from the goal. One lucky seed does not meet it. */
 export function goalState(
   { status, meetsGoal, goalRuns }: Pick<ComparedRun, 'status' | 'meetsGoal' | 'goalRuns'>,

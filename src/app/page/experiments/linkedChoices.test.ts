@@ -38,4 +38,6 @@ it('applies the other controls to both of two compared runs, and otherwise keeps
   expect(beforeChoices(experiment, both)).toEqual({ verbs: 'get', image: 'web:1' });
   expect(beforeChoices(experiment, { ...defaults, verbs: 'get' })).toEqual(defaults);
   expect(beforeChoices({ ...experiment, compare: undefined }, both)).toEqual(defaults);
+  const predict = { values: both, text: 'And now?', options: [] };
+  expect(beforeChoices({ ...experiment, predict }, both)).toEqual(defaults);
 });

@@ -7,12 +7,20 @@ export function openingChoices(experiment: Experiment): Choices {
   return allChoices(experiment, experiment.compare);
 }
 
+/** Returns whether these are the values that the experiment's prediction asks about. */
+export function isPredicted(experiment: Experiment, choices: Choices): boolean {
+  const { predict, controls } = experiment;
+  const asked = allChoices(experiment, predict?.values);
+  return predict !== undefined && controls.every(({ id }) => choices[id] === asked[id]);
+}
+
 /**
  * Returns the values of Before, which are usually the defaults. While two things are compared, the other
  * controls apply to both runs, so that the runs differ only in what the question is about.
  */
 export function beforeChoices(experiment: Experiment, choices: Choices): Choices {
   const defaults = allChoices(experiment);
+  if (isPredicted(experiment, choices)) return defaults;
   const compared = Object.keys(experiment.compare ?? {});
   if (compared.every((id) => choices[id] === defaults[id])) return defaults;
   return { ...choices, ...Object.fromEntries(compared.map((id) => [id, defaults[id]!])) };

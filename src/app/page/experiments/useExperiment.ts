@@ -7,14 +7,27 @@ import { useComparison } from '../../base/experiment/useComparison.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { isChanged, mainControl, runSetting } from './controlTexts.ts';
 import type { ExperimentProps, FinishedRun } from './ExperimentProps.ts';
-import { beforeChoices, openingChoices } from './linkedChoices.ts';
+import { beforeChoices, isPredicted, openingChoices } from './linkedChoices.ts';
 import { readRunPicture } from '../pictures/readRunPicture.ts';
 import { preloadPicture } from '../pictures/loadPicture.ts';
 import type { Setup } from './Setup.ts';
 
+/** The chosen values. An open prediction sets them to its own. */
+function useChoices({ experiment, choices: given, guessing }: ExperimentProps) {
+  const asked = guessing && experiment.predict && allChoices(experiment, experiment.predict.values);
+  const [choices, setChoices] = useState(
+    () => asked ?? { ...openingChoices(experiment), ...given },
+  );
+  const isAsking = asked !== undefined && guessing!.isOpen;
+  const fitsQuestion = asked !== undefined && isPredicted(experiment, choices);
+  if (isAsking && !fitsQuestion) setChoices(asked);
+  return { choices, setChoices, isAsking, isRevealed: fitsQuestion && !isAsking };
+}
+
 /** Keeps the chosen values of an experiment, and runs them against those of Before. */
-export function useExperiment({ experiment, choices: given, onChoose, onDrawn }: ExperimentProps) {
-  const [choices, setChoices] = useState(() => ({ ...openingChoices(experiment), ...given }));
+export function useExperiment(props: ExperimentProps) {
+  const { experiment, guessing, onChoose, onDrawn } = props;
+  const { choices, setChoices, isAsking, isRevealed } = useChoices(props);
   const [plays, setPlays] = useState(0);
   const baseline = useMemo(
     () => variantOf(experiment, beforeChoices(experiment, choices)),
@@ -35,6 +48,11 @@ export function useExperiment({ experiment, choices: given, onChoose, onDrawn }:
   useEffect(() => {
     if (!isBusy) reportDrawn();
   }, [isBusy]);
+  const hasResult = isRevealed && last.status === 'done';
+  const reportResult = useEffectEvent(() => guessing?.onResult?.(last.answer));
+  useEffect(() => {
+    if (hasResult) reportResult();
+  }, [hasResult]);
   useEffect(() => {
     preloadPicture(experiment.picture);
   }, [experiment]);
@@ -52,9 +70,10 @@ export function useExperiment({ experiment, choices: given, onChoose, onDrawn }:
       : translate('experiment:result');
   const described = changed.length > 0 ? changed : [mainControl(experiment)];
   return {
-    setup: { experiment, variant, onChoose: choose } satisfies Setup,
+    setup: { experiment, variant, isAsking, onChoose: choose } satisfies Setup,
     state,
     isBusy,
+    isRevealed,
     titles: [baseline, variant].map((each) => ({ name, setting: runSetting(described, each) })),
     plays,
     setPlays,

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { builtInSource } from '../../../lessons/experiment/builtInExperiments.ts';
 import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
 import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
@@ -11,6 +11,8 @@ import { Loading } from '../../base/kit/Loading.tsx';
 import { openingChoices } from '../experiments/linkedChoices.ts';
 import { loadExperimentView } from '../experiments/loadExperimentView.ts';
 import { Problems } from '../curriculum/Problems.tsx';
+import type { Guessing } from '../experiments/ExperimentProps.ts';
+import { OnVote } from './OnVote.ts';
 import './experimentSlide.css';
 
 const ExperimentView = late(loadExperimentView, Loading);
@@ -18,6 +20,26 @@ const ExperimentView = late(loadExperimentView, Loading);
 interface Props {
   readonly step: StepOf<'experiment'>;
   readonly files: Lecture['files'];
+  /** It is the first of a vote's two slides. */
+  readonly isAsked?: boolean | undefined;
+}
+
+function useVote(isAsked: boolean): Guessing {
+  const onVote = use(OnVote);
+  const [vote, setVote] = useState<{ chosen: string | undefined }>();
+  const [wasAsked, setWasAsked] = useState(isAsked);
+  if (wasAsked !== isAsked) {
+    setWasAsked(isAsked);
+    if (isAsked) setVote(undefined);
+  }
+  return {
+    isOpen: isAsked && !vote,
+    chosen: vote?.chosen,
+    onGuess(chosen) {
+      setVote({ chosen });
+      onVote?.();
+    },
+  };
 }
 
 async function readNamed(name: string, files: Props['files']): Promise<Read<Experiment>> {
@@ -25,7 +47,9 @@ async function readNamed(name: string, files: Props['files']): Promise<Read<Expe
 }
 
 /** Runs the experiment of a step, apart from the chapter's cluster. */
-export function ExperimentPicture({ step: { experiment: name, values }, files }: Props) {
+export function ExperimentPicture({ step, files, isAsked = false }: Props) {
+  const { experiment: name, values, predict } = step;
+  const vote = useVote(isAsked);
   const [read, setRead] = useState<Read<Experiment>>();
   const [error, setError] = useState<unknown>();
   const [hasKeyboard, setHasKeyboard] = useState(false);
@@ -55,6 +79,7 @@ export function ExperimentPicture({ step: { experiment: name, values }, files }:
         layout="slide"
         experiment={read.value}
         choices={{ ...openingChoices(read.value), ...values }}
+        guessing={predict ? vote : undefined}
         hasQuestion={false}
         actionSlot={actionSlot}
       />

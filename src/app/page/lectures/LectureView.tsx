@@ -5,7 +5,7 @@ import { useRoom } from '../../base/draw/useRoom.ts';
 import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
 import { NotesWindow } from '../presenter/NotesWindow.tsx';
 import { keepFocusOffButtons } from '../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
@@ -27,9 +27,11 @@ import {
 } from './lecturePlayer.ts';
 import { LectureTools } from './LectureTools.tsx';
 import { isUpright, slideSize } from './slideSize.ts';
+import { OnVote } from './OnVote.ts';
 import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import { StepNotes } from './StepNotes.tsx';
+import { showAsArticle } from './switchReading.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
 import './lecture.css';
@@ -108,12 +110,14 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
           {error === '' && !shown && <output className="slide-preparing">{t('preparing')}</output>}
           {error === '' && shown && (
             <Guard what="panel" about={String(shown.step)}>
-              <SlideView
-                {...open}
-                shown={shown}
-                size={size}
-                away={busy ? { photo: photoOf(shown) } : undefined}
-              />
+              <OnVote value={LECTURE_MOVES.step}>
+                <SlideView
+                  {...open}
+                  shown={shown}
+                  size={size}
+                  away={busy ? { photo: photoOf(shown) } : undefined}
+                />
+              </OnVote>
             </Guard>
           )}
           {busy && shown && !slow && open.awaitedSince !== undefined && (
@@ -132,7 +136,8 @@ export function LectureView({ liveBar }: { liveBar: ReactNode }) {
   const isLive = useLectureMode() === 'live';
   const view = useRef<HTMLDivElement>(null);
   const { presenter, actions, list } = useLecturer();
-  useEscape(!isLive && actions.live, 'presentation');
+  const isFromArticle = useReading() === 'slides';
+  useEscape(!isLive && (isFromArticle ? showAsArticle : actions.live), 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
   const { t, i18n } = useTranslation('lecture');

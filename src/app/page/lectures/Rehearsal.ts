@@ -28,9 +28,11 @@ import type { Hop, Story } from '../../base/story/Hop.ts';
 import { objectRef } from '../../base/story/objectKey.ts';
 import { Stories } from '../../base/story/Stories.ts';
 import type { Performed } from './evidence/withEvidence.ts';
+import { applyLine } from './commandsOf.ts';
 import { HOP_NAMES } from './hopNames.ts';
 import { readMeasure } from './measures.ts';
 import { sceneSlides } from './sceneSlides.ts';
+import { plainSlides } from './plainSlides.ts';
 import type { Slide } from './Slide.ts';
 import { ChapterNames } from './ChapterNames.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
@@ -159,7 +161,7 @@ export class Rehearsal {
   }
 
   async #picturesOf(written: LectureStep): Promise<readonly Slide[]> {
-    if (!('do' in written)) return [{ at: this.#shownAt, vars: {}, text: written.text }];
+    if (!('do' in written)) return plainSlides(written, this.#shownAt);
     for (const [name, check] of Object.entries(written.let))
       this.#vars = { ...this.#vars, [name]: await this.#read(check) };
     const readAction = await this.#follow(written);
@@ -457,11 +459,6 @@ export class Rehearsal {
     this.#signal.throwIfAborted();
     return this.#port.order(order);
   };
-}
-
-/** Returns the command that a step's `apply` represents. */
-export function applyLine(name: string): string {
-  return `kubectl apply -f ${name}.yaml`;
 }
 
 function nextHop(hops: readonly Hop[], name: HopName): Hop {

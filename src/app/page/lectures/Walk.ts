@@ -1,4 +1,5 @@
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import { plainSlides } from './plainSlides.ts';
 import type { Slide } from './Slide.ts';
 
 /** A step's index in the outline, and one of its slides. */
@@ -100,12 +101,17 @@ export class Walk<View> {
     return this.#place;
   }
 
+  /** Returns whether a slide has been read, so that a move shows it at once. */
+  hasView({ step, slide }: Place): boolean {
+    return this.#views.has(`${this.#outline[step]!.step.id} ${this.slidesOf(step)?.[slide]?.at}`);
+  }
+
   /** Returns a step's slides, if they are known. */
   slidesOf(index: number): readonly Slide[] | undefined {
     const entry = this.#outline[index]!;
     const { step } = entry;
     const own = this.#port.slidesOf(entry);
-    return 'do' in step ? own : [{ at: own?.[0]!.at ?? 0, vars: {}, text: step.text }];
+    return 'do' in step ? own : plainSlides(step, own?.[0]!.at ?? 0);
   }
 
   /** Takes the waiting moves as far as the slides are known, and shows the result if it can. */

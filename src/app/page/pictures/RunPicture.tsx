@@ -37,11 +37,17 @@ interface Props extends Pick<
   readonly facts: PictureFacts;
   /** The picture that it is compared with. It is ignored if it is of another kind. */
   readonly other?: PictureFacts | undefined;
+  /** A prediction is open, so it shows what happened but not why. */
+  readonly isWithheld?: boolean | undefined;
   /** A slide has the page's rows of its moment and remarks with markup, and its own sentence. */
   readonly slide?: { readonly cluster: ClusterView | undefined; readonly remarks: Remarks };
 }
 
-function pinsOf({ picture, now, answers }: PictureFacts, own: ClusterView | undefined) {
+function pinsOf(
+  { picture, now, answers }: PictureFacts,
+  own: ClusterView | undefined,
+  isWithheld = false,
+) {
   const rows = answers[questionKey({ ask: 'rows' })] as Answers['rows'] | undefined;
   const cluster = own ?? clusterOfRows(rows ?? NO_ROWS);
   const selected = picture.select ? findSelection(picture.select, cluster) : '';
@@ -60,7 +66,7 @@ function pinsOf({ picture, now, answers }: PictureFacts, own: ClusterView | unde
     pinFields(useApplication),
     pinFields(useScene),
     pin(useProblems, []),
-    pin(useCausesHidden, false),
+    pin(useCausesHidden, isWithheld),
     pin(useTypeScale, 1),
   ];
 }
@@ -71,11 +77,15 @@ function plainRemarks(picture: Picture): Remarks {
 }
 
 /** Draws any picture from its facts, with the page's own components, which see only those facts. */
-export function RunPicture({ facts: run, other, slide, box, size, ...playing }: Props) {
-  const { picture, facts, answers, isBefore } = run;
+export function RunPicture({ facts: run, other, slide, box, size, isWithheld, ...playing }: Props) {
+  const { picture, answers, isBefore } = run;
   const found = useLoadedPicture(picture);
-  const { cluster, remarks = plainRemarks(picture) } = slide ?? {};
-  const pins = useMemo(() => pinsOf(run, cluster), [run, cluster]);
+  const facts = useMemo(
+    () => (isWithheld ? found?.entry.unexplained?.(run.facts) : undefined) ?? run.facts,
+    [run, found, isWithheld],
+  );
+  const { cluster, remarks = isWithheld ? new Map() : plainRemarks(picture) } = slide ?? {};
+  const pins = useMemo(() => pinsOf(run, cluster, isWithheld), [run, cluster, isWithheld]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
   const [shown, show] = useState({ run, key: 0 });
   if (shown.run !== run) show({ run, key: shown.key + 1 });
@@ -86,7 +96,7 @@ export function RunPicture({ facts: run, other, slide, box, size, ...playing }: 
     <figure className="run-picture flex-column" data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
         <Guard key={shown.key} what="panel">
-          {(!slide || facts === undefined) && (
+          {!isWithheld && (!slide || facts === undefined) && (
             <figcaption className="sr">
               <RichText text={found.entry.sentence(facts, picture)} />
             </figcaption>

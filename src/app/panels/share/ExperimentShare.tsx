@@ -32,6 +32,7 @@ interface Props {
 export function ExperimentShare({ url, files, onClose }: Props) {
   const { t } = useTranslation('share');
   const draft = draftOf(new URL(url));
+  const predict = new URL(url).searchParams.get('predict') ?? '';
   const contents = useMemo(() => new Map(Object.entries(files)), [files]);
   return (
     <Dialog
@@ -49,7 +50,7 @@ export function ExperimentShare({ url, files, onClose }: Props) {
           </Tabs.Trigger>
         </Tabs.List>
         <Tabs.Content value="link">
-          <LinkResult draft={draft} panels={undefined} />
+          <LinkResult draft={{ ...draft, query: { ...draft.query, predict } }} panels={undefined} />
         </Tabs.Content>
         <Tabs.Content value="embed">
           <LinkResult draft={draft} panels="experiment" />

@@ -3,7 +3,7 @@ import { isSystem } from '../../base/stores/isSystem.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import { narrowedRules } from '../../base/picture/narrowedRules.ts';
-import { readRules } from '../../base/picture/readRules.ts';
+import { readRules, WITHHELD_RULES } from '../../base/picture/readRules.ts';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { readNamespaces } from '../objects/readNamespaces.ts';
 import { checkLit } from './checkLit.ts';
@@ -47,6 +47,7 @@ export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined
     return { ...action, ...coming, profiles, listed, counts, rules };
   },
   values: ({ counts }) => counts,
+  unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES }),
   sentence({ counts: { pods, ready, unscheduled } }) {
     if (pods === 0) return translate('runPicture:noPods');
     const waiting =

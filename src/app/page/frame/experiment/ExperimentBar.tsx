@@ -1,4 +1,4 @@
-import { ArrowLeft, Link, Menu, Pencil, X } from 'lucide-react';
+import { Link, Menu, Pencil, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { editCopyUrl } from '../../../base/experimentFiles/editCopyUrl.ts';
@@ -7,11 +7,13 @@ import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
+import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
 import { Brand } from '../Brand.tsx';
 import { panelName } from '../panels.ts';
 import { PresentButton } from '../presenting.tsx';
 import { SearchButton } from '../search/SearchButton.tsx';
 import { ThemeButton } from '../ThemeButton.tsx';
+import { CourseBar } from './lateCourse.ts';
 import { PageLink } from './PageLink.tsx';
 
 interface Props {
@@ -20,19 +22,28 @@ interface Props {
   readonly onShare: () => void;
 }
 
-function WaysOut() {
-  const { t, i18n } = useTranslation('frame');
+function ClusterLink() {
+  const { t } = useTranslation('frame');
   return (
-    <>
-      <PageLink className="btn bare" data-id="button/my-cluster" to={{}}>
-        <ArrowLeft size={16} strokeWidth={1.75} />
-        {t('myCluster')}
-      </PageLink>
-      <PageLink className="btn" data-id="button/lessons-page" to={{ panel: 'lessons' }}>
-        {panelName('lessons', i18n.language)}
-      </PageLink>
-    </>
+    <PageLink className="btn bare" data-id="button/my-cluster" to={{}}>
+      {t('myCluster')}
+    </PageLink>
   );
+}
+
+function LessonsLink() {
+  const { i18n } = useTranslation('frame');
+  return (
+    <PageLink className="btn" data-id="button/lessons-page" to={{ panel: 'lessons' }}>
+      {panelName('lessons', i18n.language)}
+    </PageLink>
+  );
+}
+
+/** The way back to the experiment's chapter, or else to the Lessons page. */
+function WayBack({ name }: Pick<Props, 'name'>) {
+  if (!name) return <LessonsLink />;
+  return <CourseBar itemKey={itemKeyOf('experiment', name)} fallback={<LessonsLink />} />;
 }
 
 function EditLink({ name }: { name: string }) {
@@ -76,7 +87,7 @@ function NarrowBar(props: Props) {
   return (
     <header className="narrow-head">
       <div className="bar">
-        <Brand name />
+        <WayBack name={props.name} />
         <span className="grow" />
         <SearchButton />
         <IconButton
@@ -90,7 +101,8 @@ function NarrowBar(props: Props) {
       {isOpen && (
         <nav className="experiment-menu" aria-label={t('settings')}>
           <div className="flex-spread">
-            <WaysOut />
+            <Brand name />
+            <ClusterLink />
           </div>
           <div className="flex-spread">
             <Tools {...props} />
@@ -107,9 +119,10 @@ export function ExperimentBar(props: Props) {
   return (
     <header className="bar experiment-bar">
       <Brand name />
-      <WaysOut />
+      <WayBack name={props.name} />
       <span className="grow" />
       <SearchButton />
+      <ClusterLink />
       <Tools {...props} />
     </header>
   );

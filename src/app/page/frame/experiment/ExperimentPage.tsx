@@ -21,6 +21,7 @@ import { SearchOverlay } from '../search/SearchButton.tsx';
 import { setSearchOpen, useSearch } from '../search/searchStore.ts';
 import { ExperimentBar } from './ExperimentBar.tsx';
 import { LinkedExperiment } from './LinkedExperiment.tsx';
+import { useCourseItem } from './useCourseItem.tsx';
 import './experimentPage.css';
 
 /** The presentation is enlarged as far as it keeps this much room, px. */
@@ -63,6 +64,7 @@ export function ExperimentPage() {
   const isPresenting = useView((s) => s.presenting);
   const { width, height } = useSize(isPresenting ? document.body : null);
   const zoom = Math.max(1, Math.min(width / STAGE.width, height / STAGE.height));
+  const courseItem = useCourseItem(entry, isPresenting);
   const title = entry && plainTitle(entry.experiment.question);
   useEscape(isPresenting && leavePresent, 'presentation');
   useEffect(() => {
@@ -87,6 +89,7 @@ export function ExperimentPage() {
         <main style={isPresenting ? { zoom } : undefined}>
           <LinkedExperiment
             key={moves}
+            {...courseItem}
             layout={isPresenting ? 'slide' : 'page'}
             onOpen={setEntry}
             onContinue={goOn}

@@ -1,21 +1,21 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import listed from 'virtual:experiment-list';
-import type { Choices, Experiment } from '../../../../lessons/experiment/Experiment.ts';
 import type { Read } from '../../../../lessons/readDocument.ts';
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
+import { isCourseExperiment } from '../../../base/experimentFiles/experimentNames.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Fault } from '../../../base/kit/Fault.tsx';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { encodeParameters, queryParameters } from '../../../base/link/address.ts';
+import { queryParameters } from '../../../base/link/address.ts';
 import { linkedSeed } from '../../../base/link/readSettings.ts';
-import { replaceUrl } from '../../../base/link/writeUrl.ts';
 import type { ExperimentProps } from '../../experiments/ExperimentProps.ts';
-import { formatChoices, parseChoices } from '../../experiments/linkedChoices.ts';
+import { parseChoices } from '../../experiments/linkedChoices.ts';
 import { loadExperimentView } from '../../experiments/loadExperimentView.ts';
 import { EarlyQuestion } from '../../experiments/Question.tsx';
 import { startExperimentWorker } from '../../../base/experiment/experimentWorker.ts';
+import { writeChoices } from './writeChoices.ts';
 
 const Unopened = late(
   withTexts(['experiment', 'lessons'], async () => (await import('./Unopened.tsx')).Unopened),
@@ -29,6 +29,9 @@ interface Props extends Omit<ExperimentProps, 'experiment' | 'choices'> {
 }
 
 async function readLinked(id: string | undefined) {
+  const name = id ?? queryParameters(window.location.search).get('experiment') ?? '';
+  if (isCourseExperiment(name))
+    return (await import('../../experiments/loadNamedExperiment.ts')).loadNamedExperiment(name);
   const files = await import('../../../base/experimentFiles/loadLinkedExperiment.ts');
   const linked = id === undefined ? await files.loadLinkedExperiment(window.location) : undefined;
   return linked ?? files.loadExperiment(id ?? '');
@@ -50,17 +53,6 @@ async function download(id: string | undefined) {
   // Most actions are commands, so the shell arrives while the worker sets the cluster up.
   fetchLate(() => import('../../../../terminal/Shell.ts')).catch(() => undefined);
   return { read: withLinkedSeed(read), View };
-}
-
-/** A choice adds no history entry, so Back leaves the experiment in one step. */
-function writeChoices(experiment: Experiment, choices: Choices): void {
-  const url = new URL(window.location.href);
-  const query = queryParameters(url.search);
-  const values = formatChoices(experiment, choices);
-  if (values) query.set('values', values);
-  else query.delete('values');
-  url.search = encodeParameters([...query].map(([name, value]) => ({ name, value })));
-  replaceUrl(url);
 }
 
 /** The experiment that the URL names, with the URL's values. Its question appears before the rest has loaded. */

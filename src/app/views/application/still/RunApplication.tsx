@@ -7,6 +7,7 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
 import { flowsOf, sharesOf } from '../load/flows.ts';
@@ -58,6 +59,7 @@ const stillOfSlide = ({ own, other }: NeighborSlide) =>
 export function RunApplication(props: DrawingProps<ApplicationFacts>) {
   const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
+  const hidesCauses = useCausesHidden();
   const neighbors = use(NeighborSlides);
   const { slides, index } = useMemo(() => {
     const own = neighbors?.findIndex((one) => one.own.facts === facts) ?? -1;
@@ -80,7 +82,9 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
           </OrOwners>
         </Pinned>
       </div>
-      {facts.journey && <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />}
+      {facts.journey && !hidesCauses && (
+        <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />
+      )}
       <p className="sr">
         <RichText text={state.findings.map(({ says }) => worded(says)).join(' ')} />
       </p>

@@ -7,7 +7,7 @@ import { statusSentence } from '../statusSentence.ts';
 import { applicationQuestion, readRollouts } from './applicationQuestions.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
-import { readRules } from '../../../base/picture/readRules.ts';
+import { readRules, WITHHELD_RULES } from '../../../base/picture/readRules.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { writableKeys } from '../diagram/changes/changesBetween.ts';
@@ -90,6 +90,7 @@ export const entry: PictureEntry<ApplicationFacts> = {
       lastStop: journey.stops.at(-1)!.code,
     }),
   }),
+  unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES, problems: [] }),
   sentence({ journey, problems: [problem], application }, picture) {
     const stops = journey?.stops.slice(0, picture.stop);
     const stop = stops?.find(({ last }) => last) ?? stops?.at(-1);

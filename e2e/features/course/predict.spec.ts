@@ -1,0 +1,55 @@
+import { deflateRawSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { stringify } from 'yaml';
+import { test } from '../../fixtures/guardedTest.ts';
+
+test.use({ reducedMotion: 'reduce', serviceWorkers: 'block' });
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+const progressOf = (page: Page): Promise<unknown> =>
+  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.1') ?? '{}') as unknown);
+
+test('a prediction withholds the answer until a guess, and records that guess', async ({
+  page,
+}) => {
+  await page.goto('/?lang=en&experiment=deploy&predict=1');
+  const experiment = page.locator('.experiment[aria-busy=false]');
+  await experiment.locator('.time-runs-picture').waitFor();
+  const givenAway = /SIGQUIT|preStop|Goal|does not help|close-up|run\/after|type="radio"/;
+  expect(await experiment.innerHTML()).not.toMatch(givenAway);
+  await byId(page, 'experiment/table').click();
+  expect(await experiment.innerHTML()).not.toMatch(/so nothing responds|run\/after/);
+
+  await byId(page, 'guess/option/none').press('Enter');
+  await expect(byId(page, 'guess/result')).toHaveText('You predicted: None Result: About as many');
+  await expect(byId(page, 'guess/result')).toBeFocused();
+  await expect(byId(page, 'experiment/caption')).toContainText('does not help');
+  await expect(page).toHaveURL(/experiment=deploy&values=grace:120$/);
+  await expect
+    .poll(() => progressOf(page))
+    .toMatchObject({
+      seen: ['experiment/deploy'],
+      guesses: { 'experiment/deploy': { chosen: 'none', result: 'same' } },
+    });
+  await byId(page, 'control/sleep/5').click();
+  await expect(byId(page, 'guess/result')).toHaveCount(0);
+});
+
+test('a vote is revealed by a key or a click, and records nothing @release', async ({ page }) => {
+  const steps = [
+    { id: 'vote', kind: 'experiment', text: 'Vote', experiment: 'controllers', predict: true },
+    { id: 'end', kind: 'title', text: 'The end' },
+  ];
+  const source = stringify({ id: 'votes', title: 'Votes', chapters: [{ title: 'One', steps }] });
+  await page.goto(`/?lang=en#lecture=1.${deflateRawSync(source).toString('base64url')}`);
+  await byId(page, 'run/before/outcome').waitFor();
+  await page.keyboard.press('ArrowRight');
+  await expect(byId(page, 'guess/result')).toHaveText('Result: It restarts in the same Pod');
+  await page.keyboard.press('ArrowLeft');
+  await byId(page, 'guess/option/stopped').click();
+  await expect(byId(page, 'guess/result')).toContainText('You predicted: It stays stopped');
+  await page.keyboard.press('ArrowRight');
+  await expect(page.getByRole('heading', { name: 'The end' })).toBeVisible();
+  expect(JSON.stringify(await progressOf(page))).not.toContain('experiment/');
+});

@@ -1,0 +1,49 @@
+import { useState } from 'react';
+import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
+import { canBeInCourse } from '../../../base/experimentFiles/experimentNames.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { queryParameters } from '../../../base/link/address.ts';
+import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
+import type { ExperimentProps, Guessing } from '../../experiments/ExperimentProps.ts';
+import { BackgroundLink, loadInCourse, NextWhenDone } from './lateCourse.ts';
+import { writeChoices } from './writeChoices.ts';
+
+type CourseProps = Pick<ExperimentProps, 'guessing' | 'onChoose' | 'renderNext' | 'background'>;
+
+/** Asks the prediction of `&predict=1`, records progress, and leads on. A presenter's clicks are a class's, and are not recorded. */
+export function useCourseItem(
+  entry: ExperimentEntry | undefined,
+  isPresenting: boolean,
+): CourseProps {
+  const [isAsked] = useState(() => queryParameters(window.location.search).get('predict') === '1');
+  const [guess, setGuess] = useState<{ chosen: string | undefined; counts: boolean }>();
+  if (!entry) return {};
+  const { name, experiment } = entry;
+  const itemKey = itemKeyOf('experiment', name);
+  const counts = !isPresenting && canBeInCourse(name);
+  const finish = (): void => {
+    if (counts) void fetchClicked(loadInCourse).then((course) => course?.recordSeen(itemKey));
+  };
+  const guessing: Guessing = {
+    isOpen: !guess,
+    chosen: guess?.chosen,
+    onGuess(chosen) {
+      setGuess({ chosen, counts });
+      writeChoices(experiment, experiment.predict!.values);
+      finish();
+    },
+    onResult(answer) {
+      const chosen = guess?.counts && guess.chosen;
+      if (chosen)
+        void fetchClicked(loadInCourse).then((course) =>
+          course?.recordGuess(itemKey, chosen, answer),
+        );
+    },
+  };
+  return {
+    guessing: isAsked ? guessing : undefined,
+    onChoose: experiment.predict ? undefined : finish,
+    renderNext: (isQuiet) => <NextWhenDone itemKey={itemKey} isQuiet={isQuiet} />,
+    background: counts && <BackgroundLink itemKey={itemKey} />,
+  };
+}
