@@ -7,10 +7,12 @@ import { BASE_VARIABLE, downloadBase } from './src/download/addresses.ts';
 import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
 import { classLinkPlugin } from './src/build/classLinkPlugin.ts';
 import { coursesPlugin } from './src/build/coursesPlugin.ts';
+import { syllabusPlugin } from './src/build/syllabusPlugin.ts';
 import { bundleWorkerPlugin } from './src/build/dev/bundleWorkerPlugin.ts';
 import { hotTextsPlugin } from './src/build/dev/hotTextsPlugin.ts';
 import { experimentListPlugin } from './src/build/experimentListPlugin.ts';
 import { layersPlugin } from './src/build/layersPlugin.ts';
+import { lecturesPlugin } from './src/build/lecturesPlugin.ts';
 import { libraryPlugin } from './src/build/libraryPlugin.ts';
 import { licensePlugins } from './src/build/licensePlugins.ts';
 import { manualPlugin } from './src/build/manual/manualPlugin.ts';
@@ -119,6 +121,8 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     schemaPlugin(),
     searchPlugin(),
     coursesPlugin(),
+    syllabusPlugin(),
+    lecturesPlugin(),
     experimentListPlugin(),
     revisionPlugin(),
     isTest(mode) ? bindImportsPlugin() : [hotTextsPlugin(), bundleWorkerPlugin()],

@@ -25,6 +25,7 @@ import { handInParts } from './app/page/frame/handInParts.ts';
 import { installAutomation } from './app/page/frame/installAutomation.ts';
 import { startCluster } from './app/page/frame/startCluster.ts';
 import { startScreen } from './app/page/frame/startScreen.ts';
+import { hasTextFirst, prepareText } from './app/page/frame/textFirst.ts';
 import { isStartingOver } from './app/panels/keep/tab.ts';
 import { session } from './app/base/session/session.ts';
 import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
@@ -86,8 +87,14 @@ async function renderExperiment(): Promise<void> {
 
 /** Errors before the first render are shown by the plain words of index.html. */
 async function render(): Promise<void> {
-  // A block starts its cluster when it is seen.
-  await Promise.all([settings.embed === '' && headStart(), startI18n(settings.lang)]);
+  if (settings.embed === '' && hasTextFirst()) {
+    await startI18n(settings.lang);
+    await prepareText();
+    void startCluster(settings);
+  } else {
+    // A block starts its cluster when it is seen.
+    await Promise.all([settings.embed === '' && headStart(), startI18n(settings.lang)]);
+  }
   const root = createRoot(document.getElementById('root')!);
   const block =
     settings.embed === '' ? undefined : await import('./app/page/frame/block/prepareBlock.tsx');

@@ -1,5 +1,7 @@
 import type { Plugin, Rolldown } from 'vite';
-import { chunkOf, isShared } from './lateFilesPlugin.ts';
+import { FIRST_TEXTS } from '../app/base/i18n/firstTexts.ts';
+import { LANGUAGES } from '../app/base/i18n/languages.ts';
+import { chunkOf, isShared, withImports } from './lateFilesPlugin.ts';
 import { compileStandalone } from './standalonePlugin.ts';
 
 const SCRIPT = 'preloadLink.js';
@@ -10,6 +12,15 @@ const ENTRIES = {
   lecture: ['lectures/openLectureLink.ts', 'recorder/RecordableLectureView.tsx'],
   question: ['experiment/ExperimentPage.tsx'],
   experiment: ['experimentFiles/loadLinkedExperiment.ts', 'experiments/ExperimentView.tsx'],
+};
+
+/** What a page needs for the text that it shows before its cluster starts: source files, and texts. */
+const TEXT_FIRST = {
+  article: {
+    sources: ['reader/ReaderPage.tsx', 'lectures/findLecture.ts', 'lectures/articleStore.ts'],
+    texts: ['reader', 'guess', 'courseBar'],
+  },
+  course: { sources: ['course/panel.ts', 'course/Lessons.tsx'], texts: ['lessons', 'coursePage'] },
 };
 
 /** About this many small files arrive over HTTP/1.1 while the page's own script downloads. */
@@ -32,6 +43,43 @@ function scriptsOf(sources: readonly string[], bundle: Rolldown.OutputBundle): r
   return own.map((chunk) => chunk.fileName).toSpliced(FILES_BEFORE_SHARED, 0, ...shared);
 }
 
+/** Returns the files of the pages that show their text first, so that none has to wait for its importer. */
+function textFiles(bundle: Rolldown.OutputBundle) {
+  const chunks = Object.values(bundle).filter((output) => output.type === 'chunk');
+  const first = withImports([chunkOf('src/main.tsx', chunks)], bundle);
+  const filesOf = (sources: readonly string[]): readonly string[] => {
+    const own = sources.map((source) => chunkOf(source, chunks));
+    // A dynamic import can name a file that only passes on the exports of another.
+    const facades = chunks.filter(({ facadeModuleId: id }) =>
+      sources.some((source) => id?.endsWith(`/${source}`)),
+    );
+    return [...withImports([...own, ...facades], bundle)].filter(
+      (name) => name in bundle && !first.has(name),
+    );
+  };
+  const pageOf = ({ sources, texts }: typeof TEXT_FIRST.article) => ({
+    code: filesOf([...sources, 'i18n/textFiles.ts']),
+    texts: Object.fromEntries(
+      LANGUAGES.map(({ id }) => [
+        id,
+        filesOf([...FIRST_TEXTS, ...texts].map((name) => `${name}.${id}.json`)),
+      ]),
+    ),
+  });
+  const lectures = chunks.flatMap(({ moduleIds, fileName }) =>
+    moduleIds
+      .flatMap((id) => /([\w-]+)\.yaml\?lecture$/.exec(id)?.[1] ?? [])
+      .map((id) => [id, fileName]),
+  );
+  return {
+    article: pageOf(TEXT_FIRST.article),
+    course: pageOf(TEXT_FIRST.course),
+    lectures,
+    main: chunkOf('src/main.tsx', chunks).fileName,
+    shared: Object.keys(bundle).filter(isShared),
+  };
+}
+
 /** Adds `standalone/preloadLink.ts` to the built page. */
 export function classLinkPlugin(): Plugin {
   return {
@@ -49,7 +97,7 @@ export function classLinkPlugin(): Plugin {
           // The large shared files would delay the question.
           experiment: [...new Set(experiment)].filter((name) => !isShared(name)),
         };
-        const prelude = `const LINK_FILES = ${JSON.stringify(files)};`;
+        const prelude = `const LINK_FILES = ${JSON.stringify(files)}, TEXT_FILES = ${JSON.stringify(textFiles(bundle))};`;
         const source = await compileStandalone('preloadLink.ts', prelude);
         const file = this.getFileName(this.emitFile({ type: 'asset', name: SCRIPT, source }));
         const index = bundle['index.html'] as Rolldown.OutputAsset;

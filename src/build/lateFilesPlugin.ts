@@ -32,7 +32,7 @@ const TERMINAL = ['terminal/Terminal.tsx', 'terminal/ScreenTerminal.tsx', 'termi
 type Bundle = Readonly<Record<string, Output>>;
 
 /** Returns the names of some files, and of the scripts and styles that they import. */
-function withImports(files: readonly Output[], bundle: Bundle): ReadonlySet<string> {
+export function withImports(files: readonly Output[], bundle: Bundle): ReadonlySet<string> {
   const names = new Set(files.map((o) => o.fileName));
   for (const name of names) {
     const { imports = [], viteMetadata } = bundle[name] ?? {};

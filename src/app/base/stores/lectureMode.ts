@@ -29,3 +29,18 @@ export const useLiveSlot = create<HTMLElement | null>(() => null);
 export function setLiveSlot(slot: HTMLElement | null): void {
   useLiveSlot.setState(slot, true);
 }
+
+type Reading = 'off' | 'article' | 'slides';
+
+/** Whether the lecture is read as an `article`, or its reader has opened the `slides` for a while. */
+export const useReading = create<Reading>(() => 'off');
+
+/** Chooses what the script of a lecture looks like. */
+export function setReading(reading: Reading): void {
+  useReading.setState(reading, true);
+}
+
+/** Returns whether an article fills the window. */
+export function showsArticle(): boolean {
+  return useReading.getState() === 'article' && useLectureMode.getState() === 'script';
+}

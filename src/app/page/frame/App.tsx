@@ -21,7 +21,7 @@ import { ShareDialog } from '../../panels/share/ShareButton.tsx';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
 import { DownloadConsent } from '../../base/download/DownloadConsent.tsx';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
@@ -33,6 +33,7 @@ import { linkSelection } from './startScreen.ts';
 import { Narrow } from './narrow/Narrow.tsx';
 import { SearchOverlay } from './search/SearchButton.tsx';
 import { startCluster } from './startCluster.ts';
+import { loadReaderPage } from './textFirst.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
@@ -87,6 +88,8 @@ const LectureView = late(
   ),
   Blank,
 );
+
+const ReaderPage = late(loadReaderPage, Blank);
 
 function stopPresenting(): void {
   setPresenting(false);
@@ -178,6 +181,7 @@ export function App({ settings }: { settings: Settings }) {
   const shared = useShare((s) => s.state.is !== 'none');
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const lecture = useLectureMode();
+  const isArticle = useReading() === 'article' && lecture === 'script';
   const isWorking = useView((s) => !s.presenting && s.inPlace !== 'lessons');
   const hasAudience = useView((s) => s.presenting) || lecture !== 'off';
   const hasStrip = useStripOpen() && !embed && isWorking && lecture === 'off';
@@ -190,7 +194,7 @@ export function App({ settings }: { settings: Settings }) {
       <Sprite />
       <Guard what="page">
         {lecture !== 'script' && <Frame machines={machines} embed={embed} />}
-        {lecture !== 'off' && <LectureView />}
+        {isArticle ? <ReaderPage /> : lecture !== 'off' && <LectureView />}
         {hasStrip && <SlideStrip />}
       </Guard>
       {settings.live === '' ? kept && !hasAudience && <KeepNote /> : <LiveNote />}

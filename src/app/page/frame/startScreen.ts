@@ -47,6 +47,7 @@ export function startScreen({ embed, real }: Settings): void {
     addsEntries: isPage && window.top === window,
     fields: real ? REAL_FIELDS : isPage ? undefined : EMBED_FIELDS,
     closeLecture: async () => (await import('../lectures/lecturePlayer.ts')).leaveLecture(),
+    returnToArticle: async () => (await import('../lectures/switchReading.ts')).showAsArticle(),
   });
   if (real) history.start();
   else void linkOpened.then(() => history.start());

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import { isInEditor } from '../../base/kit/escapeStack.ts';
 import { keyIn } from '../../base/kit/keys.ts';
 import { director } from '../../base/stores/Director.ts';
+import { showsArticle } from '../../base/stores/lectureMode.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { setSearchOpen, useSearch } from './search/searchStore.ts';
 import { undo } from './undo.ts';
@@ -39,6 +40,8 @@ export function useShortcuts(hasSearch: boolean): void {
         e.preventDefault();
         return setSearchOpen(!useSearch.getState().isOpen);
       }
+      // In an article, the keys scroll.
+      if (showsArticle()) return;
       // The editor handles Apply.
       if (!meant || meant === 'apply' || e.defaultPrevented || on.closest?.(WRITES)) return;
       if (meant !== 'keys' && on.closest?.(MOVES)) return;

@@ -27,6 +27,11 @@ export function needsCluster(step: LectureStep): boolean {
   return 'view' in step;
 }
 
+/** Returns whether a picture goes on asking the page's cluster while it is shown. */
+export function readsPageCluster(step: LectureStep): boolean {
+  return 'view' in step && step.show === 'time';
+}
+
 /** Returns whether a step was recorded. Its line breaks were typed on purpose, unlike those that wrap a file. */
 export function isRecorded(step: LectureStep): boolean {
   return 'at' in step && step.at !== undefined;

@@ -1,7 +1,8 @@
 import { Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
-import { isOwn, useLectures } from './lectureList.ts';
+import { useLectures } from './lectureList.ts';
+import { isOwn } from './NamedLecture.ts';
 import { openLecture } from './lecturePlayer.ts';
 import { LectureTitle } from './LectureTitle.tsx';
 import './lecturesPage.css';

@@ -1,4 +1,4 @@
-import { Link, List, Printer, SquareTerminal, Unlink, X } from 'lucide-react';
+import { BookOpen, Link, List, Printer, SquareTerminal, Unlink, X } from 'lucide-react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -7,7 +7,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { keyName } from '../../base/kit/keyName.ts';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
 import { KEYS } from '../../base/kit/keys.ts';
-import { useLiveSlot } from '../../base/stores/lectureMode.ts';
+import { useLiveSlot, useReading } from '../../base/stores/lectureMode.ts';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import type { Tool } from '../presenter/PresenterBar.tsx';
@@ -18,6 +18,7 @@ import type { LectureActions } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { leaveLecture, returnToScript } from './lecturePlayer.ts';
 import { SlideLinkDialog } from './SlideLinkDialog.tsx';
+import { showAsArticle } from './switchReading.ts';
 import '../../base/kit/noteBar.css';
 
 const ICONS = { chapters: List, live: SquareTerminal, handout: Printer };
@@ -46,6 +47,11 @@ export function LectureTools({ open, presenter, actions }: Props) {
     shortcut: KEYS.lecture[name][0],
     act: actions[name],
   });
+  const read = { id: 'lecture/read', label: t('read'), icon: BookOpen, act: showAsArticle };
+  const leave =
+    useReading() === 'off'
+      ? { label: t('leave'), act: () => void leaveLecture() }
+      : { label: t('returnToArticle'), act: showAsArticle };
   const share = {
     id: 'lecture/share',
     label: t(isTooLarge ? 'share.asFile' : 'share.title'),
@@ -58,14 +64,14 @@ export function LectureTools({ open, presenter, actions }: Props) {
         presenter={presenter}
         prefix="lecture"
         names={{ stepBack: { disabled: isFirst }, step: { disabled: isLast && !open.error } }}
-        tools={[share, tool('handout'), tool('live')]}
-        leave={{ label: t('leave'), act: () => void leaveLecture() }}
+        tools={[read, share, tool('handout'), tool('live')]}
+        leave={leave}
       >
         <ToolButton {...tool('chapters')} />
         <LanguageMenu short />
         <SavePictureButton of={shownSlide} name={`slide-${number}`} />
       </PresenterBar>
-      {isSharing && <SlideLinkDialog open={open} onClose={() => setSharing(false)} />}
+      {isSharing && <SlideLinkDialog onClose={() => setSharing(false)} />}
     </>
   );
 }
@@ -74,15 +80,19 @@ export function LectureTools({ open, presenter, actions }: Props) {
 export function LiveBar() {
   const { t } = useTranslation('lecture');
   const isCompact = useMedia(COMPACT);
+  const isReading = useReading() === 'article';
   const slot = useLiveSlot();
   const bar = (
     <aside className="lecture-live below-frame flex-row" aria-label={t('live')}>
       <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
-        {t('return')} {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
+        {t(isReading ? 'returnToArticle' : 'return')}{' '}
+        {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
       </Button>
-      <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
-        {t('leave')}
-      </Button>
+      {!isReading && (
+        <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
+          {t('leave')}
+        </Button>
+      )}
     </aside>
   );
   return slot ? createPortal(bar, slot) : bar;

@@ -31,6 +31,8 @@ function manifestsIn({ start, steps }: Pick<Chapter, 'start' | 'steps'>): readon
 /** The runs of a lecture's chapters. Each goes only as far as it is asked to, and continues from there. */
 export class Rehearsals {
   readonly lecture: Lecture;
+  /** Gets the ID and the slides of each step that has run. */
+  onStep: (id: string, slides: RehearsedStep['slides']) => void = () => undefined;
   readonly #onSlow: Rehearsal['onSlow'];
   /** By chapter. The most recently used one is last. */
   readonly #runs = new Map<number, ChapterRun>();
@@ -65,7 +67,7 @@ export class Rehearsals {
   async approach(entry: OutlineEntry, isAwaited: boolean): Promise<void> {
     await this.#fetchCode(entry, isAwaited);
     const turn = this.#turns.then(() =>
-      this.stepOf(entry) ? undefined : this.runOf(entry.chapter).takeTurn(),
+      this.stepOf(entry) ? undefined : this.#takeTurn(entry.chapter),
     );
     this.#turns = turn.catch(() => this.#drop(entry.chapter));
     await turn;
@@ -84,6 +86,15 @@ export class Rehearsals {
   close(): void {
     this.#isClosed = true;
     this.clear();
+  }
+
+  async #takeTurn(chapter: number): Promise<void> {
+    const run = this.runOf(chapter);
+    const index = run.steps.length;
+    await run.takeTurn();
+    const ended = run.steps[index];
+    if (ended && !this.#isClosed)
+      this.onStep(this.lecture.chapters[chapter]!.steps[index]!.id, ended.slides);
   }
 
   #drop(chapter: number): void {

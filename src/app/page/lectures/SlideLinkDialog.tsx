@@ -5,18 +5,28 @@ import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { download } from '../../base/kit/download.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { late } from '../../base/kit/late.tsx';
 import { pageAddress } from '../../panels/share/makeShare.ts';
+import { builtInLectureSource } from './builtInLecture.ts';
+import type { NamedLecture } from './NamedLecture.ts';
 import { isPrivate } from './lectureLink.ts';
-import type { OpenLecture } from './lecturePlayer.ts';
+import { useOpenLecture } from './lecturePlayer.ts';
 
 const Contents = late(
   withTexts(['fileChoice'], async () => (await import('./LectureContents.tsx')).LectureContents),
 );
 
+async function save({ name, lecture, source }: NamedLecture): Promise<void> {
+  const text = source ?? (await fetchClicked(() => builtInLectureSource(name)));
+  if (text !== undefined) download(`${lecture.id}.yaml`, text);
+}
+
 /** Shares the open slide as a link, or its lecture as a file. */
-export function SlideLinkDialog({ open, onClose }: { open: OpenLecture; onClose: () => void }) {
+export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('lecture');
+  const open = useOpenLecture();
+  if (!open) return null;
   const { entry, isTooLarge } = open;
   const { search, hash } = window.location;
   const about = isPrivate(entry) ? 'share.contains' : 'share.opens';
@@ -31,7 +41,7 @@ export function SlideLinkDialog({ open, onClose }: { open: OpenLecture; onClose:
         <Button
           look={isTooLarge ? 'primary' : 'outlined'}
           icon={Download}
-          onClick={() => download(`${entry.lecture.id}.yaml`, entry.source)}
+          onClick={() => void save(entry)}
         >
           {t('share.save')}
         </Button>

@@ -1,7 +1,6 @@
 import { lectureOutline } from '../../../lessons/lecture/outline.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
-import { refusal } from '../../../lessons/readDocument.ts';
-import type { LectureEntry } from './lectureList.ts';
+import type { NamedLecture } from './NamedLecture.ts';
 import type { Place } from './Walk.ts';
 
 /** The steps of core-concepts as it was first released. Links number them in this order. */
@@ -17,12 +16,13 @@ const RELEASED =
  * Reads a step's id or its number from 1, with the number of a slide after a dot. A released step that
  * was dropped leads to the next one that is left.
  */
-export function findPlace({ name: lectureName, lecture }: LectureEntry, text: string): Read<Place> {
+export function findPlace({ name: lectureName, lecture }: NamedLecture, text: string): Read<Place> {
   const [, name = '.', slide = '1'] = /^([^.]*)(?:\.([1-9]\d*))?$/.exec(text) ?? [];
   const ids = lectureOutline(lecture).map(({ step }) => step.id);
   const numbered = lectureName === 'core-concepts' ? RELEASED : ids;
   const id = ids.includes(name) || numbered.includes(name) ? name : numbered[Number(name || 1) - 1];
-  if (id === undefined) return refusal('noStep', text, 0);
+  // `refusal` would bring the YAML parser into an article's first download.
+  if (id === undefined) return { problems: [{ line: 0, code: 'noStep', detail: text }] };
   if (ids.includes(id)) return { value: { step: ids.indexOf(id), slide: Number(slide) - 1 } };
   const next = numbered.slice(numbered.indexOf(id)).find((later) => ids.includes(later))!;
   return { value: { step: ids.indexOf(next), slide: 0 } };

@@ -1,5 +1,6 @@
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
-import { ownName, useLectures } from './lectureList.ts';
+import { useLectures } from './lectureList.ts';
+import { ownName } from './NamedLecture.ts';
 import { openLecture, useOpenLecture } from './lecturePlayer.ts';
 
 /** Opens the lecture on screen again if it now has another ID, so that its URL goes on leading to it. */

@@ -1,16 +1,23 @@
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { queryParameters } from '../../base/link/address.ts';
+import { fetchClicked, useRetries } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
-import { LECTURE_PROFILE, setLectureMode } from '../../base/stores/lectureMode.ts';
+import { LECTURE_PROFILE, setLectureMode, showsArticle } from '../../base/stores/lectureMode.ts';
 
 const isNamed = (): boolean => /[?&#;]lecture=/.test(window.location.href);
 
+/** An article stays readable without its player. */
+function followOnRetry(): void {
+  const stop = useRetries.subscribe(() => {
+    stop();
+    void follow();
+  });
+}
+
 async function follow(): Promise<void> {
   const code = await fetchClicked(() => import('./openLectureLink.ts'));
-  if (!code) return setLectureMode('off');
+  if (!code) return showsArticle() ? followOnRetry() : setLectureMode('off');
   await session.started;
-  await code.openLectureLink(queryParameters(window.location.search), window.location.hash);
+  await code.openLectureLink();
 }
 
 /** Keeps the page's panels from showing before the lecture of the address. */

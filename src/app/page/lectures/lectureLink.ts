@@ -1,19 +1,30 @@
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
-import { encodeText } from '../../base/link/shareCode.ts';
-import type { LectureEntry } from './lectureList.ts';
-import { DRAFT_LECTURE, isOwn } from './lectureList.ts';
+import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
+import { useReading } from '../../base/stores/lectureMode.ts';
+import { followLink } from '../../panels/keep/tab.ts';
+import { readClassName } from './class/className.ts';
+import type { NamedLecture } from './NamedLecture.ts';
+import { DRAFT_LECTURE, isOwn } from './NamedLecture.ts';
 import { withoutScreen } from '../../base/link/screenUrl.ts';
 
 /** The longest code of a lecture in a link. It is in the fragment, so no server's limit applies. */
 export const LECTURE_LINK_MAX = 16_384;
 
+/** Only images make a file longer, and compressing them would take seconds. */
+export const PACKED_MAX = 1_000_000;
+
 /** Returns whether a lecture exists only in this browser, so that a link must contain it. */
-export function isPrivate(entry: Pick<LectureEntry, 'name'>): boolean {
-  return isOwn(entry) || entry.name === DRAFT_LECTURE;
+export function isPrivate(entry: Pick<NamedLecture, 'name'>): boolean {
+  return (
+    isOwn({ name: readClassName(entry.name)?.course ?? entry.name }) || entry.name === DRAFT_LECTURE
+  );
 }
 
 /** Returns the fragment that contains a lecture, or undefined if the lecture is too large for a link. */
 export async function lectureFragment(source: string): Promise<string | undefined> {
+  if (source.length > PACKED_MAX) return undefined;
+  const { encodeText } = await import('../../base/link/shareCode.ts');
   const code = await encodeText(source);
   return code.length > LECTURE_LINK_MAX ? undefined : `#lecture=${code}`;
 }
@@ -21,7 +32,7 @@ export async function lectureFragment(source: string): Promise<string | undefine
 /** Returns the page's URL with a lecture and its step, or with none. */
 export function lectureAddress(parameters: Readonly<Record<string, string>>): string {
   const query = queryParameters(withoutScreen(window.location.href).search);
-  for (const name of ['lecture', 'step', 'lesson', 'course', 'exam', ...STEP_NAMES])
+  for (const name of ['lecture', 'read', 'step', 'lesson', 'course', 'exam', ...STEP_NAMES])
     query.delete(name);
   for (const [name, value] of Object.entries(parameters)) query.set(name, value);
   const url = new URL(window.location.pathname, window.location.href);
@@ -30,8 +41,39 @@ export function lectureAddress(parameters: Readonly<Record<string, string>>): st
 }
 
 /** Returns the URL of a slide. With the lecture's fragment, it opens in any browser. */
-export function slideUrl(name: string, step: string, fragment: string | undefined): string {
-  if (fragment === undefined) return lectureAddress({ lecture: name, step });
-  // After a reload, a draft must still lead back to its editor.
-  return `${lectureAddress(name === DRAFT_LECTURE ? { lecture: name } : {})}${fragment}&step=${step}`;
+function slideUrl(name: string, step: string, fragment: string | undefined): string {
+  const read = useReading.getState() === 'article' && { read: '1' };
+  if (fragment === undefined) return lectureAddress({ lecture: name, ...read, step });
+  // After a reload, a draft must still lead back to its editor, and a class to its chapter.
+  const keepsName = name === DRAFT_LECTURE || readClassName(name);
+  return `${lectureAddress({ ...(keepsName && { lecture: name }), ...read })}${fragment}&step=${step}`;
+}
+
+const fragments = new WeakMap<NamedLecture, Promise<string | undefined>>();
+
+/** Returns the fragment of a private lecture, if it fits into a link. It is compressed once. */
+export async function fragmentOf(entry: NamedLecture): Promise<string | undefined> {
+  if (isPrivate(entry) && !fragments.has(entry))
+    fragments.set(
+      entry,
+      lectureFragment(entry.source!).catch((error) => void reportFailure(error)),
+    );
+  return fragments.get(entry);
+}
+
+/** Changes the page's URL within its visit. If the browser refuses, the next slide writes it again. */
+export function setAddress(address: string): void {
+  if (address === window.location.href || replaceUrl(address)) followLink();
+}
+
+/** Makes the page's URL that of a slide of the step with an ID, unless the signal aborts first. */
+export async function writeSlideUrl(
+  entry: NamedLecture,
+  id: string,
+  slide: number,
+  signal: AbortSignal,
+): Promise<void> {
+  const fragment = await fragmentOf(entry);
+  if (!signal.aborted)
+    setAddress(slideUrl(entry.name, slide > 0 ? `${id}.${slide + 1}` : id, fragment));
 }

@@ -8,24 +8,11 @@ import { importDocument } from '../../base/documents/importDocuments.ts';
 import { contentOf, lectureDocument } from '../../base/documents/kinds.ts';
 import { followDocuments } from '../../base/documents/loadDocuments.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
+import type { NamedLecture } from './NamedLecture.ts';
+import { isOwn, ownName } from './NamedLecture.ts';
 
-/** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
-const OWN = 'own:';
-
-/** The name of the lecture in the lesson editor. */
-export const DRAFT_LECTURE = 'draft';
-
-/** A lecture with its text. `name` is its value of `?lecture=`. */
-export interface LectureEntry {
-  readonly name: string;
-  readonly lecture: Lecture;
-  readonly source: string;
-}
-
-/** Returns the name of the visitor's lecture with an id. */
-export function ownName(id: string): string {
-  return OWN + id;
-}
+/** A lecture with its text. */
+export type LectureEntry = Required<NamedLecture>;
 
 /** A lecture is checked just before it is saved, and listing it must not parse it again. */
 let lastRead: { readonly source: string; readonly read: Read<Lecture> } | undefined;
@@ -43,7 +30,7 @@ function validEntry(source: string, name?: string): readonly LectureEntry[] {
   return 'value' in read ? [read.value] : [];
 }
 
-/** The lectures of the index. */
+/** The lectures that belong to no course. */
 export const useLectures = create<readonly LectureEntry[]>(() => [
   ...validEntry(CORE_CONCEPTS, 'core-concepts'),
   ...validEntry(RUNNING_APPS, 'running-apps'),
@@ -56,11 +43,6 @@ followDocuments('lecture', (documents) => {
     .flatMap((text) => listed.find((e) => isOwn(e) && e.source === text) ?? validEntry(text));
   useLectures.setState([...listed.filter((entry) => !isOwn(entry)), ...own], true);
 });
-
-/** Returns whether a lecture came from the visitor's file or link. */
-export function isOwn({ name }: Pick<LectureEntry, 'name'>): boolean {
-  return name.startsWith(OWN);
-}
 
 /** Imports a lecture from a file or a link, and returns it as it is listed. */
 export function addLecture(source: string): Read<LectureEntry> {

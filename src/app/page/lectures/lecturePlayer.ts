@@ -7,39 +7,45 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { followLink } from '../../panels/keep/tab.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { director } from '../../base/stores/Director.ts';
 import { discardFile, openFile, useEditor } from '../../base/stores/editorStore.ts';
-import { beginLiveUse, setLectureMode, useLectureMode } from '../../base/stores/lectureMode.ts';
+import {
+  beginLiveUse,
+  setLectureMode,
+  showsArticle,
+  useLectureMode,
+} from '../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { select, setDockOpen, setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
+import { closeArticle, setRehearsed, useArticle, useRehearsed } from './articleStore.ts';
+import { readClassName } from './class/className.ts';
 import type { Deck } from './Deck.ts';
 import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { branchAt, leaveLectureCluster, showMoment } from './lectureCluster.ts';
-import { isPrivate, lectureAddress, lectureFragment, slideUrl } from './lectureLink.ts';
-import type { LectureEntry } from './lectureList.ts';
-import { DRAFT_LECTURE } from './lectureList.ts';
+import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from './lectureLink.ts';
+import type { NamedLecture } from './NamedLecture.ts';
+import { DRAFT_LECTURE } from './NamedLecture.ts';
 import { fileAt, rememberView, screenOfStep, showRequestOf } from './liveView.ts';
 import type { Photo } from './photograph.tsx';
 import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
+import { readAhead } from './readAhead.ts';
 import { isDrawn } from './pictures/isDrawn.ts';
 import type { SlowCommand } from './Rehearsal.ts';
 import { Rehearsals } from './Rehearsals.ts';
 import type { Move, Place, Shown } from './Walk.ts';
 import { Walk } from './Walk.ts';
-import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { loadDrawing, showSlides } from './showSlides.ts';
 
 /** The lecture that is open. */
 export interface OpenLecture extends Deck {
-  readonly entry: LectureEntry;
+  readonly entry: NamedLecture;
   /** When it was opened, by the page's clock. */
   readonly began: number;
   /** Is undefined until the first slide is known. */
@@ -106,11 +112,6 @@ function inTurn(work: () => Promise<unknown>): Promise<unknown> {
   return (switching = switching.then(work).catch(reportFailure));
 }
 
-function setAddress(address: string): void {
-  // If the browser refuses, the next slide writes the URL again.
-  if (address === window.location.href || replaceUrl(address)) followLink();
-}
-
 /** Takes back what the page was given for live use. */
 function takeBack(): void {
   const { files } = useEditor.getState();
@@ -136,9 +137,8 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   const { entry, outline } = open;
   const change = (next: Partial<OpenLecture>): void => void (signal.aborted || update(next));
   const earlier = switching;
-  const packing = Promise.resolve(isPrivate(entry) ? lectureFragment(entry.source) : undefined);
   if (isPrivate(entry))
-    packing.then((fragment) => change({ isTooLarge: !fragment }), reportFailure);
+    void fragmentOf(entry).then((fragment) => change({ isTooLarge: !fragment }));
   const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
     void loadDrawing(step.step);
     await Promise.all([earlier, branching]);
@@ -158,11 +158,9 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
     show(shown) {
       if (signal.aborted) return;
       update({ shown, error: '', awaitedSince: undefined });
-      const { id } = outline[shown.step]!.step;
-      const step = shown.slide > 0 ? `${id}.${shown.slide + 1}` : id;
-      void packing.then(
-        (fragment) => signal.aborted || setAddress(slideUrl(entry.name, step, fragment)),
-      );
+      // An article's URL names its passage, whose picture can be that of another step.
+      if (!showsArticle())
+        void writeSlideUrl(entry, outline[shown.step]!.step.id, shown.slide, signal);
     },
     setBusy: (busy) => change({ busy }),
   });
@@ -179,9 +177,12 @@ function endWalk(): void {
 }
 
 /** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
-export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide: 0 }): void {
+export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide: 0 }): void {
   endWalk();
   photos.clear();
+  if (useArticle.getState()?.entry !== entry) closeArticle();
+  // An article keeps its captions while it is tried again.
+  setRehearsed(new Map(useOpenLecture.getState()?.entry === entry ? useRehearsed.getState() : []));
   const { lecture } = entry;
   const outline = lectureOutline(lecture);
   const state = { shown: undefined, busy: true, slow: undefined, handout: false, error: '' };
@@ -189,6 +190,8 @@ export function openLecture(entry: LectureEntry, place: Place = { step: 0, slide
   const abort = new AbortController();
   useOpenLecture.setState(open, true);
   const rehearsals = new Rehearsals(lecture, (slow) => abort.signal.aborted || update({ slow }));
+  rehearsals.onStep = (id, slides) =>
+    setRehearsed(new Map(useRehearsed.getState()).set(id, slides));
   current = { walk: createWalk(open, rehearsals, abort.signal), rehearsals, abort };
   enterScript();
   moveLecture(place);
@@ -222,7 +225,7 @@ async function follow(
 /** Resolves when the slide on screen is completely drawn. */
 async function slideDrawn(signal: AbortSignal): Promise<void> {
   await slideReached();
-  if (stage.element && !signal.aborted) await settle(stage.element, signal);
+  if (stage.element?.isConnected && !signal.aborted) await settle(stage.element, signal);
 }
 
 /** Shows another slide, and then prepares the others. */
@@ -237,6 +240,7 @@ export function moveLecture(move: Move): void {
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
     void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
+    if (hasArrived && showsArticle()) await readAhead(playing, open.outline, signal);
     if (hasArrived)
       await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
   });
@@ -355,7 +359,7 @@ export function openHandout(): void {
 }
 
 /** Opens the handout of a lecture. */
-export function printLecture(entry: LectureEntry): void {
+export function printLecture(entry: NamedLecture): void {
   openLecture(entry);
   openHandout();
 }
@@ -424,7 +428,10 @@ export function photographDraft(deck: Deck, chapter: number, listener: Listener)
 /** Ends the lecture and returns to the visitor's own cluster. */
 export function leaveLecture(): Promise<unknown> {
   const isDraft = useOpenLecture.getState()?.entry.name === DRAFT_LECTURE;
+  const taught = readClassName(useOpenLecture.getState()?.entry.name ?? '');
   endWalk();
+  closeArticle();
+  setRehearsed(undefined);
   setAddress(lectureAddress({}));
   setFullScreen(false);
   return inTurn(async () => {
@@ -439,6 +446,8 @@ export function leaveLecture(): Promise<unknown> {
       setLectureMode('off');
       useOpenLecture.setState(undefined, true);
     });
+    if (taught && !current)
+      navigate({ panel: 'lessons', section: 'teach', chapter: taught.chapter });
     if (isDraft && !current) (await import('../curriculum/draft/draft.ts')).editLesson();
   });
 }

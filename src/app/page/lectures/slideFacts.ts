@@ -1,11 +1,10 @@
-import type { Chapter, LectureStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
-import { fill } from '../../../lessons/variables.ts';
+import type { Chapter, LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readMoment } from '../pictures/readRunPicture.ts';
-import { applyLine } from './Rehearsal.ts';
+import { commandsOf } from './commandsOf.ts';
 import type { Slide } from './Slide.ts';
 
 /** What has been read for each slide. A slide is read once, when the page's cluster first is at its moment. */
@@ -14,16 +13,6 @@ const read = new WeakMap<Slide, PictureFacts | Error>();
 /** Returns the facts of a slide's picture, or why they could not be read. */
 export function factsOf(slide: Slide): PictureFacts | Error | undefined {
   return slide.scene?.facts ?? read.get(slide);
-}
-
-/** Returns the command lines among the actions of a step. */
-export function commandsOf(
-  { do: actions }: Pick<PicturedStep, 'do'>,
-  { vars }: Slide,
-): readonly string[] {
-  return actions.flatMap(({ run, apply }) =>
-    run ? fill(run, vars) : apply ? applyLine(apply) : [],
-  );
 }
 
 /** The page already has the rows, and of a large cluster it must not ask for all. */

@@ -1,0 +1,112 @@
+import { ArrowLeft, Link, Menu, Presentation, X } from 'lucide-react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
+import { CourseBar } from '../../curriculum/bar/CourseBar.tsx';
+import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
+import { useArticle, useRehearsed } from '../../lectures/articleStore.ts';
+import { Reader } from '../../reader/Reader.tsx';
+import { openSlides } from '../../reader/readerActions.ts';
+import { Brand } from '../Brand.tsx';
+import { PageLink } from '../experiment/PageLink.tsx';
+import { panelName } from '../panels.ts';
+import { SearchButton } from '../search/SearchButton.tsx';
+import { ThemeButton } from '../ThemeButton.tsx';
+import './readerPage.css';
+
+const LinkDialog = late(
+  withTexts(
+    ['lecture'],
+    async () => (await import('../../lectures/SlideLinkDialog.tsx')).SlideLinkDialog,
+  ),
+);
+
+function Tools() {
+  const { t } = useTranslation('frame');
+  const [isSharing, setSharing] = useState(false);
+  const isOpen = useRehearsed((rehearsed) => rehearsed !== undefined);
+  return (
+    <>
+      <SearchButton />
+      <Button
+        look="bare"
+        icon={Link}
+        data-id="button/share"
+        aria-haspopup="dialog"
+        disabled={!isOpen}
+        onClick={() => setSharing(true)}
+      >
+        {t('share')}
+      </Button>
+      <Button
+        look="bare"
+        icon={Presentation}
+        data-id="button/present"
+        disabled={!isOpen}
+        onClick={() => void openSlides()}
+      >
+        {t('present')}
+      </Button>
+      <LanguageMenu short={false} />
+      <ThemeButton />
+      {isSharing && <LinkDialog onClose={() => setSharing(false)} />}
+    </>
+  );
+}
+
+function ReaderBar({ itemKey }: { itemKey: string }) {
+  const { t, i18n } = useTranslation('frame');
+  const isNarrow = useMedia(NARROW);
+  const [hasMenu, setMenu] = useState(false);
+  useEscape(hasMenu && (() => setMenu(false)));
+  const wayOut = (
+    <PageLink className="btn bare" data-id="button/lessons-page" to={{ panel: 'lessons' }}>
+      <ArrowLeft size={16} strokeWidth={1.75} />
+      {panelName('lessons', i18n.language)}
+    </PageLink>
+  );
+  return (
+    <header className={isNarrow ? 'narrow-head' : undefined}>
+      <div className="bar reader-bar">
+        {!isNarrow && <Brand name />}
+        <div className="grow flex-row">
+          <CourseBar itemKey={itemKey} fallback={wayOut} />
+        </div>
+        {isNarrow ? (
+          <IconButton
+            icon={hasMenu ? X : Menu}
+            label={t('settings')}
+            data-id="button/settings"
+            aria-expanded={hasMenu}
+            onClick={() => setMenu(!hasMenu)}
+          />
+        ) : (
+          <Tools />
+        )}
+      </div>
+      {isNarrow && hasMenu && (
+        <nav className="reader-menu flex-spread" aria-label={t('settings')}>
+          <Tools />
+        </nav>
+      )}
+    </header>
+  );
+}
+
+/** The page of a lecture that is read as an article. */
+export function ReaderPage() {
+  const article = useArticle();
+  if (!article) return null;
+  const itemKey = itemKeyOf('lecture', article.entry.name);
+  return (
+    <div className="reader-page flex-column" data-id="reader">
+      <ReaderBar itemKey={itemKey} />
+      <Reader key={itemKey} {...{ article, itemKey }} />
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+
+/** Prefix of the names of lectures that the visitor opened, so that they replace no built-in one. */
+const OWN = 'own:';
+
+/** The name of the lecture in the lesson editor. */
+export const DRAFT_LECTURE = 'draft';
+
+/** A lecture that can be opened. `name` is its value of `?lecture=`. */
+export interface NamedLecture {
+  readonly name: string;
+  readonly lecture: Lecture;
+  /** A built-in lecture opens without its file. */
+  readonly source?: string;
+}
+
+/** Returns the name of the visitor's lecture with an id. */
+export function ownName(id: string): string {
+  return OWN + id;
+}
+
+/** Returns whether a lecture came from the visitor's file or link. */
+export function isOwn({ name }: Pick<NamedLecture, 'name'>): boolean {
+  return name.startsWith(OWN);
+}

@@ -1,0 +1,78 @@
+import { memo, useMemo } from 'react';
+import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import { PLACES } from '../../base/draw/fitPicture.ts';
+import { PicturePlace } from '../../base/draw/useFit.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import type { Size } from '../../base/kit/geometry.ts';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
+import { IsCopied } from '../../base/stores/motion.ts';
+import type { Moment } from '../lectures/lectureCluster.ts';
+import { StepPicture } from '../lectures/pictures/StepPicture.tsx';
+import type { Slide } from '../lectures/Slide.ts';
+import { pictureWidth } from '../lectures/slideSize.ts';
+
+const ExperimentPicture = late(
+  withTexts(
+    ['lessons'],
+    async () => (await import('../lectures/ExperimentPicture.tsx')).ExperimentPicture,
+  ),
+  Loading,
+);
+
+/** Pictures have their narrow arrangement up to this width, px. */
+const NARROW_MAX = 698;
+/** In a higher room, the parts of a wide picture would drift apart. In the units of a slide. */
+const WIDE_HEIGHT_MAX = 760;
+
+/** What a live picture is drawn from. An experiment has no slide. */
+export interface Drawing {
+  readonly step: LectureStep;
+  readonly slide?: Slide;
+  readonly moment?: Moment | undefined;
+  readonly moves: boolean;
+}
+
+/** Draws a step's picture as on a wide slide if its labels stay legible, and else as on an upright one. */
+export const FittedPicture = memo(function FittedPicture(
+  props: Drawing & { readonly lecture: Lecture; readonly room: Size },
+) {
+  const { step, slide, moment, moves, lecture, room } = props;
+  const shrunk = room.width / pictureWidth();
+  const isUpright = shrunk * PLACES.slide.leastText < PLACES.page.leastText;
+  const scale = isUpright ? 1 : shrunk;
+  const box = isUpright
+    ? { ...room, width: Math.min(room.width, NARROW_MAX) }
+    : { width: pictureWidth(), height: Math.min(WIDE_HEIGHT_MAX, Math.floor(room.height / scale)) };
+  const place = useMemo(
+    () => ({ ...PLACES.page, leastText: PLACES.page.leastText / scale }),
+    [scale],
+  );
+  // The map's remarks are in the text. Others point at a line or an object.
+  const isMap = 'view' in step && step.view === 'cluster' && !step.file;
+  // A copy of the race would lack its slider.
+  const isStill = !moves && !('view' in step && step.view === 'race');
+  return (
+    <div
+      className="reader-drawing"
+      data-upright={isUpright || undefined}
+      data-still={isStill || undefined}
+      style={{ ...box, scale: String(scale) }}
+    >
+      <PicturePlace value={place}>
+        <IsCopied value={isStill}>
+          {step.kind === 'experiment' && (
+            <ExperimentPicture step={step} files={lecture.files} isAsked={step.predict} />
+          )}
+          {'do' in step && slide && (
+            <StepPicture
+              {...{ slide, moment, box, isUpright }}
+              step={isMap ? { ...step, remarks: {} } : step}
+              language={lecture.language}
+            />
+          )}
+        </IsCopied>
+      </PicturePlace>
+    </div>
+  );
+});

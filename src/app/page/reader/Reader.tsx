@@ -1,0 +1,112 @@
+import { Fragment, useEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { noteStep } from '../curriculum/bar/place.ts';
+import { NextButton } from '../curriculum/bar/NextButton.tsx';
+import { LessonText } from '../curriculum/LessonText.tsx';
+import { addProgress, useProgress } from '../curriculum/progress.ts';
+import type { Article } from '../lectures/articleStore.ts';
+import { useRehearsed } from '../lectures/articleStore.ts';
+import { writeSlideUrl } from '../lectures/lectureLink.ts';
+import { minutesLeft } from './minutesLeft.ts';
+import { passagesOf } from './passages.ts';
+import { PassageView } from './PassageView.tsx';
+import { PicturePane } from './PicturePane.tsx';
+import { useReadingLine } from './useReadingLine.ts';
+import '../../base/kit/progressBar.css';
+import './reader.css';
+
+/** Browsers limit how often a URL may change, so a passage that only scrolls by is not recorded, ms. */
+const REST_MS = 150;
+
+interface Props {
+  readonly article: Article;
+  /** The lecture's key in the progress. */
+  readonly itemKey: string;
+}
+
+/** A lecture as an article, beside the picture of its selected passage. */
+export function Reader({ article: { entry, place, passed }, itemKey }: Props) {
+  const { t, i18n } = useTranslation('reader');
+  const { lecture } = entry;
+  const { language, title } = lecture;
+  const outline = useMemo(() => lectureOutline(lecture), [lecture]);
+  const sections = useMemo(() => lectureSections(lecture), [lecture]);
+  const rehearsed = useRehearsed();
+  const all = useMemo(() => passagesOf(outline, rehearsed), [outline, rehearsed]);
+  const guesses = useProgress((progress) => progress.guesses);
+  const pause = all.findIndex(
+    ({ step, written }) =>
+      written.kind === 'question' && step >= passed && !guesses[`${itemKey}.${written.id}`],
+  );
+  const passages = pause < 0 ? all : all.slice(0, pause + 1);
+  const index = passages.findLastIndex(
+    ({ step, slide }) => step === place.step && slide <= place.slide,
+  );
+  const scroller = useReadingLine(passages, index);
+  const { id } = outline[place.step]!.step;
+  useEffect(() => {
+    const leaving = new AbortController();
+    const stop = pageClock.after(REST_MS, () => {
+      void writeSlideUrl(entry, id, place.slide, leaving.signal);
+      noteStep(itemKey, id);
+    });
+    return () => {
+      leaving.abort();
+      stop();
+    };
+  }, [entry, itemKey, id, place.slide]);
+  const isAtEnd = pause < 0 && place.step === outline.length - 1;
+  useEffect(() => {
+    if (isAtEnd) addProgress({ seen: [itemKey] });
+  }, [isAtEnd, itemKey]);
+  return (
+    <main className="reader-columns" ref={scroller} tabIndex={-1}>
+      <PicturePane {...{ lecture, passages, index }}>
+        <b className="grow cut">
+          <LessonText text={title} language={language} />
+        </b>
+        {!isAtEnd && t('left', { minutes: minutesLeft(all.slice(index), i18n.language) })}
+        <progress
+          className="progress-bar"
+          aria-label={t('progress')}
+          value={place.step + 1}
+          max={outline.length}
+        />
+      </PicturePane>
+      <article>
+        {outline[0]!.step.kind !== 'title' && (
+          <h1>
+            <LessonText text={title} language={language} />
+          </h1>
+        )}
+        {passages.map((passage, at) => {
+          const { section } = outline[passage.step]!;
+          return (
+            <Fragment key={passage.id}>
+              {at > 0 && outline[passages[at - 1]!.step]!.section !== section && (
+                <p className="reader-section">
+                  <LessonText text={sections[section]!.title} language={language} />
+                </p>
+              )}
+              <PassageView
+                {...{ passage, language, itemKey }}
+                isSelected={at === index}
+                isAsking={at === pause}
+              />
+            </Fragment>
+          );
+        })}
+        {/* In a tall window, Next can be pressed before the last step has reached the line. */}
+        <footer
+          onClickCapture={({ target, currentTarget }) =>
+            target !== currentTarget && addProgress({ seen: [itemKey] })
+          }
+        >
+          {pause < 0 && <NextButton itemKey={itemKey} />}
+        </footer>
+      </article>
+    </main>
+  );
+}

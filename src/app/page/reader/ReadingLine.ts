@@ -1,0 +1,70 @@
+import { prefersLessMotion } from '../../base/stores/motion.ts';
+
+/** How far down the column the line is. */
+const SHARE = 0.4;
+/** The least room above a passage that is scrolled to, px. */
+const MARGIN = 20;
+
+/**
+ * Selects the passage at a line across the column, and holds that passage still while text arrives above
+ * it. Safari has no scroll anchoring, and other browsers would anchor the topmost text instead.
+ */
+export class ReadingLine {
+  readonly #scroller: HTMLElement;
+  readonly #passages: HTMLCollectionOf<HTMLElement>;
+  #held: { readonly passage: HTMLElement; readonly top: number } | undefined;
+  /** The end of a scroll that is not the user's, and how far it still was. It selects nothing on its way. */
+  #aim: { readonly top: number; distance: number } | undefined;
+
+  constructor(scroller: HTMLElement) {
+    this.#scroller = scroller;
+    this.#passages = scroller.getElementsByClassName('passage') as HTMLCollectionOf<HTMLElement>;
+  }
+
+  /** Returns the index of the passage that the user has scrolled to. */
+  scrolled(): number | undefined {
+    const { scrollTop } = this.#scroller;
+    const aim = this.#aim;
+    if (aim && Math.abs(aim.top - scrollTop) <= aim.distance) {
+      aim.distance = Math.max(1, Math.abs(aim.top - scrollTop));
+      return undefined;
+    }
+    this.#aim = undefined;
+    // The line starts at the top, or the first passages could never be selected.
+    const line = scrollTop + Math.min(scrollTop, this.#depth);
+    return Math.max(
+      0,
+      [...this.#passages].findLastIndex(({ offsetTop }) => offsetTop <= line),
+    );
+  }
+
+  /** Undoes any shift of the passage that is held, and then holds the one at an index. */
+  hold(index?: number): void {
+    const held = this.#held;
+    const shift = held?.passage.isConnected ? held.passage.offsetTop - held.top : 0;
+    if (shift !== 0 && this.#scroller.scrollTop > 0)
+      this.#scrollTo((this.#aim?.top ?? this.#scroller.scrollTop) + shift, false);
+    const passage = index === undefined ? held?.passage : this.#passages[index];
+    this.#held = passage && { passage, top: passage.offsetTop };
+  }
+
+  /** Brings a passage to the line. */
+  reveal(index: number, isSmooth: boolean): void {
+    const { offsetTop, offsetHeight } = this.#passages[index]!;
+    const line = offsetTop + Math.min(offsetHeight * 0.7, this.#depth - MARGIN);
+    this.#scrollTo(index === 0 ? 0 : Math.max(line / 2, line - this.#depth), isSmooth);
+  }
+
+  /** On a phone, the column begins below the picture. */
+  get #depth(): number {
+    const covered = Number.parseFloat(getComputedStyle(this.#scroller).scrollPaddingTop) || 0;
+    return (this.#scroller.clientHeight - covered) * SHARE;
+  }
+
+  #scrollTo(wanted: number, isSmooth: boolean): void {
+    const scroller = this.#scroller;
+    const top = Math.max(0, Math.min(wanted, scroller.scrollHeight - scroller.clientHeight));
+    scroller.scrollTo({ top, behavior: isSmooth && !prefersLessMotion() ? 'smooth' : 'instant' });
+    this.#aim = { top, distance: Math.max(1, Math.abs(top - scroller.scrollTop)) };
+  }
+}

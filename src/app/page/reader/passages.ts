@@ -1,0 +1,94 @@
+import type { Text } from '../../../lessons/Lesson.ts';
+import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import { listedSlides } from '../../../lessons/lecture/outline.ts';
+import { proseAt } from '../../../lessons/lecture/prose.ts';
+import { fill } from '../../../lessons/variables.ts';
+import { commandsOf } from '../lectures/commandsOf.ts';
+import type { Slide } from '../lectures/Slide.ts';
+import { slideProse } from '../lectures/slideProse.ts';
+import type { Place } from '../lectures/Walk.ts';
+
+/** The part of an article that belongs to one slide. */
+export interface Passage extends Place {
+  /** `STEP.SLIDE`, as in a link. */
+  readonly id: string;
+  readonly written: LectureStep;
+  /** Its slide, once the step has run. */
+  readonly run: Slide | undefined;
+  /** The slide's sentence, unless that is the caption of a beat or a hop. */
+  readonly text: Text | undefined;
+  readonly prose: Text | undefined;
+  readonly isLastOfStep: boolean;
+}
+
+/** A longer sentence without a bold beginning is a paragraph. */
+const HEADLINE_MAX = 90;
+/** More commands than these only prepare a picture. */
+const COMMANDS_MAX = 2;
+
+function sentenceAt(step: LectureStep, slide: number, isLast: boolean): Text | undefined {
+  if (slide === 0) return step.text;
+  if (isLast && 'after' in step && step.after) return step.after;
+  return step.kind === 'do' ? step.hops?.[slide - 1]?.text : undefined;
+}
+
+/** Returns all passages of a lecture. A run adds those of the beats and hops that a step does not list. */
+export function passagesOf(
+  outline: readonly OutlineEntry[],
+  rehearsed: ReadonlyMap<string, readonly Slide[]> | undefined,
+): readonly Passage[] {
+  return outline.flatMap((entry, step) => {
+    const slides = rehearsed?.get(entry.step.id) ?? [];
+    const written = slides[0]?.step ?? entry.step;
+    const hasRun = slides.length > 0 && slides[0]!.error === undefined;
+    // A prediction is revealed inside its picture.
+    const length =
+      written.kind === 'experiment' ? 1 : hasRun ? slides.length : listedSlides(written);
+    const prose = hasRun && slideProse(written, slides);
+    return Array.from({ length }, (_, slide) => ({
+      id: `${written.id}.${slide + 1}`,
+      step,
+      slide,
+      written,
+      run: slides[slide] ?? slides.at(-1),
+      text: sentenceAt(written, slide, slide === length - 1),
+      prose: prose ? prose[slide] : proseAt(written, slide),
+      isLastOfStep: slide === length - 1,
+    }));
+  });
+}
+
+/** Splits a slide's sentence into its headline and the rest. Either can be empty. */
+export function splitHeadline(words: string, hasProse: boolean): readonly [string, string] {
+  const [, bold, rest = ''] = /^\*\*((?:(?!\*\*).)+)\*\*(?:\s+(.*))?$/s.exec(words) ?? [];
+  if (bold) return [bold, hasProse ? '' : rest];
+  return hasProse || words.length <= HEADLINE_MAX ? [words, ''] : ['', words];
+}
+
+/** Returns the commands that a passage quotes. Those of a question come with its answer. */
+export function quotedCommands({ written, slide, run }: Passage): readonly string[] {
+  const vars = run?.vars ?? {};
+  if (!('do' in written) || slide !== (written.kind === 'question' ? 1 : 0)) return [];
+  if ('command' in written && written.command) return [fill(written.command, vars)];
+  const commands = commandsOf(written, { vars });
+  if (written.kind === 'do') return commands;
+  const isAboutThem = written.kind === 'scene' || written.kind === 'question';
+  return isAboutThem && written.at === undefined && commands.length <= COMMANDS_MAX ? commands : [];
+}
+
+/** Returns the still image of a passage. */
+export function figureOf({ written }: Passage) {
+  return 'figure' in written ? written.figure : undefined;
+}
+
+function hasPicture(passage: Passage): boolean {
+  return figureOf(passage) !== undefined || !['title', 'recap'].includes(passage.written.kind);
+}
+
+/** Returns the passage whose picture is shown. A plain title borrows the next one, and a list the last one. */
+export function picturedBy(passages: readonly Passage[], index: number): Passage | undefined {
+  const earlier = passages.slice(0, index + 1).findLast(hasPicture);
+  const later = passages.slice(index).find(hasPicture);
+  return passages[index]!.written.kind === 'title' ? (later ?? earlier) : (earlier ?? later);
+}

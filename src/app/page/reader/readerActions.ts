@@ -1,0 +1,11 @@
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+
+/** Opens the slide of the selected passage. */
+export async function openSlides(): Promise<void> {
+  (await fetchClicked(() => import('../lectures/switchReading.ts')))?.showAsSlides();
+}
+
+/** Opens the whole page with the cluster of the picture. */
+export async function openLiveCluster(): Promise<void> {
+  await (await fetchClicked(() => import('../lectures/lecturePlayer.ts')))?.goLive();
+}
