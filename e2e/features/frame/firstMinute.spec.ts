@@ -79,7 +79,7 @@ test('each offer works after the others, in Korean and at another pace @release'
   await page.goto('/?lang=ko&pace=10&details=0');
   await takeOffers(page, ['request', 'break', 'three']);
   const pods = 'get pods -l app=nginx --no-headers';
-  await expect(byId(page, 'button/scene-link')).toHaveText('첫걸음 시작하기');
+  await expect(byId(page, 'button/scene-link')).toHaveText('코스 시작하기');
   expect(await kubectl(page, pods)).toMatch(/^(nginx-\S+ +1\/1 +Running.*\n){3}$/);
   await byId(page, 'button/undo').click();
   await expect(byId(page, 'button/redo')).toBeVisible();

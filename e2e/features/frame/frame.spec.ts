@@ -129,34 +129,24 @@ test('every panel opens at its place, by a press and by its address', async ({ p
 
   await button('Present').click();
   await button('Lectures').click();
-  for (const id of [
-    'exam',
-    'puzzle',
-    'lectures',
-    'write',
-    'class',
-    'export',
-    'progress',
-    'incidents',
-  ])
-    await expect(byId(page, `lessons/${id}`)).toBeInViewport({ ratio: 0.99 });
-  await byId(page, 'lessons/fix').click();
-  await expect(page.locator('.lesson-cards > li').last()).toBeInViewport({ ratio: 0.99 });
+  await expect(byId(page, 'lecture/core-concepts')).toBeVisible();
+  await button('Teach').click();
+  await byId(page, 'chapter/pods').click();
+  for (const id of ['lessons/index', 'lessons/test', 'lessons/progress', 'lesson/bad-image'])
+    await expect(byId(page, id)).toBeInViewport({ ratio: 0.99 });
   expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
   await byId(page, 'lesson/bad-image').click();
   await expect(region('Terminal')).toBeVisible();
-  await button('Lessons').click();
+  await byId(page, 'button/lessons-page').click();
   await button('Lessons').click();
   await expect(button('Editor')).toBeVisible();
-  await button('My cluster').click();
+  await byId(page, 'lesson/leave').click();
   await tab(page, 'Cluster').click();
   await expect(cluster.node('cp-3')).toBeVisible();
   await expect(region('Task')).toHaveCount(0);
   await page.evaluate(() => (Math.random = () => 0.99));
   await button('Lessons').click();
-  const exercises = page.getByRole('heading', { name: 'Troubleshooting' }).locator('~ button');
-  await expect(exercises).toHaveText([/^Break and fix/, /^Incidents/, /^Puzzle/]);
-  await exercises.last().click();
+  await button('Test yourself').click();
   await button('Start a puzzle').click();
   await expect(byId(page, 'cluster-note/puzzle')).toBeVisible();
   await expect(button('Editor')).toBeVisible();
@@ -275,9 +265,11 @@ test('a phone folds the control plane for a file, and the map for the keyboard @
   await byId(page, 'tab/lessons').click();
   for (const address of ['', '/?lang=en&theme=dark&embed=lessons']) {
     if (address) await page.goto(address);
-    await expect(byId(page, 'lessons/export')).toBeInViewport({ ratio: 1 });
-    await byId(page, 'lessons/fix').click();
-    await expect(byId(page, 'lesson/bad-image')).toBeInViewport();
+    await byId(page, 'course/chapters').click();
+    await expect(byId(page, 'lessons/progress')).toBeInViewport({ ratio: 1 });
+    await byId(page, 'chapter/pods').click();
+    await expect(byId(page, 'course/start')).toBeInViewport();
+    await expect(byId(page, 'lesson/bad-image')).toBeVisible();
     expect((await (await axeFor(page, '.lessons')).analyze()).violations).toEqual([]);
   }
 });

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
-import { openPlace } from '../../fixtures/places.ts';
+import { choosePace, openPlace, openTeaching } from '../../fixtures/places.ts';
 
 const OWN = `id: raft
 title: <b>Mine</b>
@@ -24,7 +24,7 @@ async function kubectl(page: Page, line: string): Promise<string> {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-test('the offers and Help lead into First steps, whose first lesson is done by its texts', async ({
+test('the offers and Help lead into the course, whose first lesson is done by its texts', async ({
   page,
   editor,
   terminal,
@@ -32,9 +32,12 @@ test('the offers and Help lead into First steps, whose first lesson is done by i
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&pace=10&details=0');
   await editor.apply.click();
-  await expect(byId(page, 'button/first-steps')).toBeInViewport({ ratio: 1 });
-  await byId(page, 'button/first-steps').click();
+  await expect(byId(page, 'button/start-course')).toBeInViewport({ ratio: 1 });
+  await byId(page, 'button/start-course').click();
+  await expect(page).toHaveURL(/lecture=chapter-why&read=1/);
+  await byId(page, 'course/bar').locator('[href*="lesson=first-pod"]').click();
   await strip.expectPhase('open');
+  await choosePace(page, 10);
   expect(page.url()).toContain('lesson=first-pod');
   await editor.apply.click();
   await strip.expectPhase('done');
@@ -51,8 +54,9 @@ test('the offers and Help lead into First steps, whose first lesson is done by i
   }
   await strip.press('leave');
   await byId(page, 'button/help').click();
-  await byId(page, 'help/first-steps').click();
-  await expect(byId(page, 'task/first-pod.run')).toHaveAttribute('aria-current', 'true');
+  await byId(page, 'help/start-course').click();
+  await expect(page).toHaveURL(/lesson=first-deployment/);
+  await strip.expectPhase('open');
 });
 
 test('a task hides the causes until it is done, and the whole shop is in view @release', async ({
@@ -80,12 +84,12 @@ test('a task hides the causes until it is done, and the whole shop is in view @r
 });
 
 test(
-  'Core concepts begins and ends in Korean at Story pace by its own buttons @release',
+  'lessons lead to the next lesson and the next chapter in Korean at Story pace by its own buttons @release',
   { tag: '@background' },
   async ({ page }) => {
     test.slow();
     const strip = new TaskStrip(page);
-    const play = async (id: string, then: string): Promise<void> => {
+    const play = async (id: string): Promise<void> => {
       await strip.play(id, async () => {
         await expect(byId(page, 'button/pace')).toContainText('스토리');
         // In the page, because the button is gone as soon as the task is done.
@@ -94,17 +98,15 @@ test(
         );
       });
       await expect(strip.region).toContainText('수업 완료');
-      await strip.press(then);
+      await strip.press('next');
     };
     await page.goto('/?lang=ko&lesson=template');
-    await play('template', 'next');
-    await play('leaders', 'next');
-    await expect(
-      byId(page, 'region/task').locator('[data-id^="task/raft."]').first(),
-    ).toBeVisible();
-    await page.goto('/?lang=ko&lesson=namespaces');
-    await play('namespaces', 'all');
-    await expect(byId(page, 'lessons/concepts')).toContainText('10개 중 3개');
+    await play('template');
+    await expect(page).toHaveURL(/lesson=bad-image/);
+    await choosePace(page, 'story');
+    await play('bad-image');
+    await expect(page).toHaveURL(/chapter=controllers/);
+    await expect(byId(page, 'course/start')).toBeVisible();
   },
 );
 
@@ -116,12 +118,15 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await page.goto('/?lang=en&pace=10');
   await kubectl(page, 'create configmap mine');
   await openPlace(page, 'lessons');
-  await byId(page, 'lessons/concepts').click();
+  await byId(page, 'chapter/scheduling').click();
   await strip.press('scheduler');
   await strip.region.getByRole('button', { name: 'Failed' }).click();
   expect(await kubectl(page, 'get configmaps')).not.toContain('mine');
   await editor.apply.click();
   await expect(strip.part('result')).toContainText(/Result: Pending.*You predicted: Failed/);
+  expect(await page.evaluate(() => Object.values(localStorage).join())).toContain(
+    '"lesson/scheduler.pending":{"chosen":"Failed","result":"Pending"}',
+  );
   await strip.press('continue');
   await expect(byId(page, 'region/terminal')).toBeVisible();
   await kubectl(page, 'delete pod picky');
@@ -149,6 +154,7 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/?lang=en&lesson=none');
   await expect(byId(page, 'region/lessons')).toContainText('There is no lesson named “none”');
+  await openTeaching(page);
   await byId(page, 'lessons/write').click();
   const text = page.getByRole('textbox', { name: 'Lesson file' });
   await text.fill(`${OWN}    hint: x`);
@@ -164,8 +170,8 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   await page.goto(link);
   await expect(strip.region).toContainText('<b>Mine</b>');
   await strip.solve();
-  await strip.press('all');
-  await expect(byId(page, 'lessons/own:raft')).toContainText('1 of 1');
+  await strip.press('next');
+  await expect(byId(page, 'course/summary')).toContainText('1 of 1');
 
   await context.route('**/week1/*', (route) => {
     const isIndex = route.request().url().endsWith('course.yaml');
@@ -182,7 +188,8 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
     OWN.replace('raft', 'dropped'),
   );
   await expect(strip.part('dropped')).toBeVisible();
-  await expect(byId(page, 'lessons/own:w')).toContainText('Week 0 of 1');
+  await byId(page, 'course/menu').click();
+  await expect(byId(page, 'lessons/own:w')).toHaveText('Week');
 });
 
 test('an exam ends with its time, and is exported with the progress of the first release', async ({
@@ -221,7 +228,7 @@ test('an exam ends with its time, and is exported with the progress of the first
   ]);
   await byId(page, 'progress/clear').click();
   await byId(page, 'region/lessons').getByRole('button', { name: 'Close' }).click();
-  await expect(byId(page, 'lessons/concepts')).toContainText('0 of 10');
+  await expect(byId(page, 'progress/chapter/proxy')).toContainText('0 of');
   const buffer = readFileSync(await download.path());
   await byId(page, 'progress/import').setInputFiles({
     name: 'a.json',
@@ -229,7 +236,7 @@ test('an exam ends with its time, and is exported with the progress of the first
     buffer,
   });
   await byId(page, 'progress/add').click();
-  await expect(byId(page, 'lessons/concepts')).toContainText('1 of 10');
+  await expect(byId(page, 'progress/chapter/proxy')).toContainText('1 of');
   await expect(result).toContainText('1 of 10 solved');
 });
 
@@ -283,8 +290,8 @@ test("a lesson's end hands in the progress, and a student's two files are one ro
     ]);
     files.push({ name, mimeType: 'application/json', buffer: readFileSync(await saved.path()) });
   }
-  await strip.press('all');
-  await byId(page, 'lessons/class').click();
+  await strip.press('next');
+  await openTeaching(page, 'class');
   await byId(page, 'class/add').setInputFiles(files);
   await expect(byId(page, 'class/table').getByRole('rowheader')).toHaveText([/^민수\s*1\/1$/]);
   const [csv] = await Promise.all([page.waitForEvent('download'), byId(page, 'class/csv').click()]);

@@ -22,8 +22,8 @@ test('a lesson has only its own files, and the visitor’s return after a reload
   const strip = new TaskStrip(page);
   const tabs = page.locator('.file-tab');
   await page.goto('/?lang=en&pace=10&details=0');
-  await byId(page, 'button/help').click();
-  await byId(page, 'help/first-steps').click();
+  await byId(page, 'button/lessons-page').click();
+  await strip.press('first-pod');
   await strip.expectPhase('open');
   await expect(tabs).toHaveCount(1);
   await expect(tabs).not.toHaveText(/nginx|new/);

@@ -7,7 +7,7 @@ import { dropFiles } from '../../fixtures/dropFiles.ts';
 import { SavedWork } from '../../fixtures/SavedWork.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/diskTest.ts';
-import { startNewCluster } from '../../fixtures/places.ts';
+import { startNewCluster, openTeaching } from '../../fixtures/places.ts';
 
 const { link: RUN } = JSON.parse(
   readFileSync(new URL('../../released/14ba4a1.json', import.meta.url), 'utf8'),
@@ -68,7 +68,9 @@ class Visitor {
   }
 
   async leaveLesson(): Promise<void> {
-    const back = this.page.locator('[data-id="button/my-cluster"]');
+    const back = this.page
+      .locator('[data-id="button/my-cluster"], [data-id="lesson/leave"]')
+      .first();
     if (!(await back.isVisible())) return;
     await back.click();
     await expect
@@ -130,8 +132,8 @@ const STEPS = {
       ['lesson.yaml', lessonFile(lesson)],
       ['lecture.yaml', lectureFile(lecture)],
     ]);
-    await visitor.page.getByRole('heading', { name: lesson }).waitFor();
-    await visitor.page.getByRole('button', { name: /^Lectures/ }).click();
+    await visitor.page.getByRole('heading', { name: lesson }).first().waitFor();
+    await openTeaching(visitor.page);
     await visitor.page.getByRole('link', { name: lecture }).waitFor();
     await keep(visitor.page);
     await visitor.go(PLAIN);
@@ -140,7 +142,7 @@ const STEPS = {
     await visitor.leaveLesson();
     const { page } = visitor;
     await page.locator('[data-id="button/lessons-page"]').click();
-    await page.getByRole('button', { name: /^Lectures/ }).click();
+    await openTeaching(page);
     await page.locator('[data-id="lecture/write"]').click();
     await page.getByRole('textbox', { name: 'Lesson file' }).press('ControlOrMeta+a');
     await page.keyboard.insertText(`title: ${visitor.name()}`);

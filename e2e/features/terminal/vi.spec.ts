@@ -160,11 +160,10 @@ test('vi writes ranges and other files, and neither Present nor a lesson loses i
   await terminal.expectLines('not saved', 'two');
 
   await press('button/lessons-page');
-  await press('lessons/courses');
   await press('lesson/first-pod');
   await expect(page.locator('[data-id="region/task"]')).toHaveAttribute('data-phase', 'open');
   await expect(editor.region).not.toContainText('b-2.txt');
-  await press('button/my-cluster');
+  await press('lesson/leave');
   await press('button/files');
   await press('file/b-2.txt');
   await expect(editor.region).toContainText('not saved');

@@ -42,9 +42,11 @@ export async function openNamedLesson(name: string, inCourse?: string): Promise<
   // A failed download has its own notice, and says nothing about whether the lesson exists.
   if (!course && !(await fetchClicked(() => listCourseOf(id).then(() => true)))) return;
   const entry = findLesson(id, course);
+  // A course can also list built-in lessons.
+  if (!entry && inCourse) return openNamedLesson(name);
   if (!entry) {
     showProblems(refusal('noLesson', name, 0));
-    return showIndex(inCourse ?? '');
+    return showIndex('');
   }
   const { entry: open, exam, error } = usePlayer.getState();
   const isOpen = open?.course === entry.course && open.source === entry.source;

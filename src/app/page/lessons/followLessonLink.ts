@@ -15,13 +15,19 @@ export const useLessonAwaited = create(isNamed);
 
 const endWait = (): void => useLessonAwaited.setState(false, true);
 
-/** Opens the course in the URL's fragment. Resolves to whether there is one. */
-async function followCourseCode(): Promise<boolean> {
+/** Returns the code of `#course=CODE`, if the URL has one. */
+export function courseCode(): string | undefined {
   const value = fragmentParameters(window.location.hash).get('course') ?? '';
-  const code = /^\d+\.[\w-]*/.exec(value)?.[0];
+  return /^\d+\.[\w-]*/.exec(value)?.[0];
+}
+
+/** Opens the course in the URL's fragment. Resolves to whether there is one. */
+export async function followCourseCode(): Promise<boolean> {
+  const code = courseCode();
   if (code === undefined) return false;
   const links = await fetchClicked(() => import('../curriculum/openCourseLink.ts'));
   await links?.openCourseCode(code);
+  endWait();
   return true;
 }
 

@@ -169,6 +169,21 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+it('carries a visit to the next page of a course and back, but not to a new link', async () => {
+  const first = await load({
+    rows: ROWS,
+    search: '?lesson=dns',
+    tab: { visit: 'old', link: 'lesson=dns' },
+    type: 'reload',
+  });
+  first.carryVisitTo({ search: '?lesson=raft', hash: '' });
+  const next = await load({ search: '?lesson=raft', tab: first.readTab()! });
+  const tab = next.readTab()!;
+  expect(next.from).toBe('old');
+  expect((await load({ search: '?lesson=dns', tab, type: 'reload' })).from).toBe('old');
+  expect((await load({ search: '?lesson=dns', tab })).from).toBeUndefined();
+});
+
 describe('the visit of a page', () => {
   const own = { visit: 'old', link: '' };
   const linked = { search: '?seed=5', tab: { visit: 'old', link: 'seed=5' } };

@@ -25,10 +25,12 @@ interface Props {
   readonly itemKey: string;
   /** Until then, an item under Fix has no link, because that would give its fault away. */
   readonly isSolved?: boolean;
+  /** Leaves the lecture's title to the tooltip. */
+  readonly isShort?: boolean;
 }
 
 /** Leads to the step of a lecture that explains an item. The place in the course stays. */
-export function BackgroundLink({ itemKey, isSolved = true }: Props) {
+export function BackgroundLink({ itemKey, isSolved = true, isShort = false }: Props) {
   const { t } = useTranslation('courseBar');
   const position = usePosition(itemKey);
   if (!position?.item.background || handedIn().isBlock) return null;
@@ -36,19 +38,24 @@ export function BackgroundLink({ itemKey, isSolved = true }: Props) {
   const [id = '', step] = position.item.background.split('/');
   const lecture = findLecture(position, id);
   if (!lecture) return null;
+  const title = plainTitle(lecture.title);
+  const link = (
+    <CourseLink
+      className="background-link"
+      data-id="course/background"
+      title={isShort ? title : undefined}
+      href={itemUrl(lecture, step)}
+      onOpen={() => loadPage(itemUrl(lecture, step))}
+    >
+      {isShort ? t('background') : title}
+    </CourseLink>
+  );
+  if (isShort) return link;
   return (
-    <p className="background-link">
+    <p className="background-line">
       <BookOpen size={15} strokeWidth={1.75} aria-hidden />
       <span>
-        {t('background')}{' '}
-        <CourseLink
-          className="link"
-          data-id="course/background"
-          href={itemUrl(lecture, step)}
-          onOpen={() => loadPage(itemUrl(lecture, step))}
-        >
-          {plainTitle(lecture.title)}
-        </CourseLink>
+        {t('background')}: {link}
       </span>
     </p>
   );

@@ -17,9 +17,11 @@ export interface Next {
   readonly open: () => Promise<void>;
 }
 
-/** An embedded lesson can be followed only by another lesson. */
 function destinationAfter({ course, chapter, item }: Position): Destination {
   const to = nextAfter(course, chapter, item);
+  // The exam covers far more than a single lesson or chapter.
+  if (to.kind === 'test' && course.chapters.length === 1) return { kind: 'chapter', chapter };
+  // An embedded lesson can be followed only by another lesson.
   const isPassed = handedIn().isBlock && to.kind === 'item' && to.item.kind !== 'lesson';
   return isPassed ? destinationAfter({ course, ...to }) : to;
 }

@@ -9,11 +9,9 @@ import { late } from '../../../base/kit/late.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
-import { lessonKey } from '../lessonKey.ts';
 import { currentAttempt, fastForward, markHelped, revealCauses, solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { ChangeLink } from './ChangeLink.tsx';
@@ -73,16 +71,6 @@ function TaskResult({ status }: Pick<Props, 'status'>) {
   const isSolving = usePlayer((p) => p.solving);
   if (useCausesHidden() || isSolving || !attempt) return null;
   return <ResultSwitch key={status.index} attempt={attempt} status={status} />;
-}
-
-/** The explanation would give a fault away, so a lesson that hides one links to it only at its end. */
-function Background({ entry, status }: Props) {
-  const { tasks, causes } = entry.lesson;
-  const isSolved = status.phase === 'done' && !tasks[status.index + 1];
-  const hasFault = tasks.some((task) => (task.causes ?? causes) === 'hidden');
-  return (
-    (isSolved || !hasFault) && <BackgroundLink itemKey={lessonKey(entry)} isSolved={isSolved} />
-  );
 }
 
 function RevealButton({ index }: { index: number }) {
@@ -159,7 +147,6 @@ export function TaskBody({ entry, status }: Props) {
                 {say(done && !exam ? task.after : task.text)}
               </p>
               {!exam && <Prediction lesson={lesson} status={status} />}
-              {!exam && <Background entry={entry} status={status} />}
             </div>
             {!done && <Conditions lesson={lesson} status={status} />}
           </div>

@@ -6,12 +6,14 @@ import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
 import { finishExam } from '../exam.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
+import { lessonKey } from '../lessonKey.ts';
 import { leaveLesson, openLesson, resetTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { ExamHead } from './ExamHead.tsx';
@@ -19,30 +21,39 @@ import { TaskBody } from './TaskBody.tsx';
 import '../lessons.css';
 import './strip.css';
 
-function LessonHead({ entry: { lesson } }: { entry: Entry }) {
+function LessonHead({ entry }: { entry: Entry }) {
+  const { lesson } = entry;
   const { t } = useTranslation('lessons');
   const status = usePlayer((p) => p.status);
   const done = (status?.index ?? 0) + Number(status?.phase === 'done');
+  const isSolved = done === lesson.tasks.length;
+  // The explanation would give a hidden fault away.
+  const hasFault = lesson.tasks.some((task) => (task.causes ?? lesson.causes) === 'hidden');
   return (
     <header>
       <h2>
         <LessonText text={lesson.title} language={lesson.language} />
       </h2>
-      <ol
-        className="task-marks flex-wrap"
-        aria-label={t('progress', { done, all: lesson.tasks.length })}
-      >
-        {lesson.tasks.map(({ id }, i) => (
-          <li
-            key={id}
-            data-id={`task/${lesson.id}.${id}`}
-            className={i < done ? 'done' : ''}
-            aria-current={i === status?.index}
-          >
-            {i < done ? <Check size={12} strokeWidth={3} aria-label={t('isDone')} /> : i + 1}
-          </li>
-        ))}
-      </ol>
+      <div className="task-progress flex-wrap">
+        <ol
+          className="task-marks flex-wrap"
+          aria-label={t('progress', { done, all: lesson.tasks.length })}
+        >
+          {lesson.tasks.map(({ id }, i) => (
+            <li
+              key={id}
+              data-id={`task/${lesson.id}.${id}`}
+              className={i < done ? 'done' : ''}
+              aria-current={i === status?.index}
+            >
+              {i < done ? <Check size={12} strokeWidth={3} aria-label={t('isDone')} /> : i + 1}
+            </li>
+          ))}
+        </ol>
+        {status && (isSolved || !hasFault) && (
+          <BackgroundLink itemKey={lessonKey(entry)} isSolved={isSolved} isShort />
+        )}
+      </div>
     </header>
   );
 }

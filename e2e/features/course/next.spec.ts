@@ -1,0 +1,71 @@
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { choosePace, openPlace } from '../../fixtures/places.ts';
+import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+import { test } from '../../fixtures/test.ts';
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+
+async function kubectl(page: Page, line: string): Promise<string> {
+  return (await page.evaluate((l) => window.kubarium.kubectl(l), line)).stdout;
+}
+
+test('Start, Next and Continue lead through a chapter, and keep the user’s cluster', async ({
+  page,
+}) => {
+  test.slow();
+  const strip = new TaskStrip(page);
+  const next = byId(page, 'course/next');
+  const secondTask = strip.region.locator('[data-id^="task/first-pod."]').nth(1);
+  await page.goto('/?lang=ko&theme=dark&scenario=small&pace=10');
+  await kubectl(page, 'create configmap mine');
+  await openPlace(page, 'lessons');
+  await byId(page, 'course/start').click();
+  for (let question = 0; question < 2; question++) await byId(page, 'guess/skip').click();
+  await expect(next).toContainText('다음 · 예측');
+  await next.click();
+
+  await expect(page).toHaveURL(/experiment=one-machine&predict=1&lang=ko&theme=dark/);
+  await page.locator('[data-id^="guess/option/"]').first().click();
+  await next.click();
+
+  await strip.expectPhase('open');
+  await expect(byId(page, 'course/bar').getByRole('link', { name: /완료/ })).toHaveCount(2);
+  await choosePace(page, 10);
+  await strip.solve();
+  await strip.press('continue');
+  await strip.press('leave');
+  await expect.poll(() => kubectl(page, 'get configmaps')).toContain('mine');
+  await page.evaluate(() => window.kubarium.keep());
+  await page.reload();
+  await openPlace(page, 'lessons');
+  await byId(page, 'course/start').click();
+  await expect(secondTask).toHaveAttribute('aria-current', 'true');
+});
+
+test('Back returns from the background to the work in a lesson, and a link does not move the place @release', async ({
+  page,
+  editor,
+}) => {
+  test.slow();
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&lesson=first-deployment&pace=10');
+  await strip.expectPhase('open');
+  await kubectl(page, 'create configmap work');
+  await editor.paste('# my notes');
+  await byId(page, 'course/background').click();
+  await expect(page).toHaveURL(/lecture=chapter-why&read=1/);
+  await expect(byId(page, 'reader/live')).toBeEnabled();
+  await page.evaluate(() => window.kubarium.keep());
+  await page.goBack();
+  await strip.expectPhase('open');
+  expect(await kubectl(page, 'get configmaps')).toContain('work');
+  await expect(editor.region).toContainText('my notes');
+  await byId(page, 'button/lessons-page').click();
+  await expect(byId(page, 'course/start')).toHaveText('Start');
+  await strip.press('first-repair');
+  await expect(strip.part('causes')).toBeVisible();
+  await expect(byId(page, 'course/background')).toHaveCount(0);
+  await byId(page, 'course/skip').click();
+  await expect(page).toHaveURL(/chapter=pods/);
+});
