@@ -16,6 +16,11 @@ describe('an exam', () => {
     expect(EXAMS[8]).not.toEqual(EXAMS[7]);
   });
 
+  it('draws no lesson that was added after 1.2.0, so that shared seeds keep their tasks', () => {
+    const released = BUILT_IN_COURSES.filter(({ id }) => id !== 'chapters');
+    expect(EXAMS.map((_, seed) => drawExam(released, seed))).toEqual(EXAMS);
+  });
+
   it.each(Object.entries(DOMAINS).filter(([id]) => id.startsWith('cka/')))(
     'gives %s its %i percent, rounded in each exam and exact on average',
     (domain, weight) => {

@@ -1,3 +1,4 @@
+import { course } from 'virtual:syllabus';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import type { Lesson, Task, Text } from './Lesson.ts';
@@ -98,5 +99,43 @@ describe('First steps', () => {
     const before = lessons.slice(0, Object.keys(TERMS).indexOf('first-rollout'));
     const checks = before.flatMap((l) => l.tasks.flatMap((t) => t.check));
     expect(checks.filter((c) => c.ready?.startsWith('deployment'))).toEqual([]);
+  });
+});
+
+/** The terms that First steps leaves out, in both languages, under the chapter that teaches them. */
+const LATER_TERMS: Readonly<Record<string, RegExp>> = {
+  pods: /registry|imagePullPolicy|restartPolicy|레지스트리/,
+  controllers: /(Replica|Daemon|Stateful)Set|Job|init container|sidecar|초기화 컨테이너|사이드카/,
+  services: /endpoint|DNS|엔드포인트/i,
+  updates: /liveness|startupProbe|maxSurge|maxUnavailable|preStop/i,
+  config: /Secret|Helm|Kustomiz/i,
+  ingress: /Ingress|NodePort|(?<!Bad )Gateway|HTTPRoute/,
+  scheduling: /taint|toleration|affinity|nodeSelector|cordon|drain|테인트|톨러레이션|어피니티/i,
+  resources: /OOMKilled|quota|LimitRange|autoscal|HPA|쿼터|오토스케일/i,
+  storage: /StorageClass|PersistentVolume\b|ReadWrite|volumeClaimTemplates/,
+  security: /RBAC|Role|ServiceAccount|NetworkPolic|securityContext|runAs/,
+  proxy: /kube-proxy|iptables|ipvs|nftables|conntrack/i,
+  'control-plane': /etcd|Raft|Lease|quorum|과반수/,
+  nodes: /kubeadm|DisruptionBudget|static Pod|스태틱 Pod/,
+};
+
+describe('the chapters after First steps', () => {
+  const ids = course.chapters.map(({ id }) => id);
+
+  it('all have their terms listed', () => {
+    expect(Object.keys(LATER_TERMS)).toEqual(ids.slice(1));
+  });
+
+  it.each(Object.entries(LATER_TERMS))('have no task that needs %s too early', (id, terms) => {
+    const earlier = course.chapters
+      .slice(0, ids.indexOf(id))
+      .flatMap(({ practice, fix, optional }) => [practice, fix, optional].flat());
+    const texts = BUILT_IN_COURSES.flatMap((folder) => folder.lessons)
+      .filter((lesson) => earlier.includes(`lesson/${lesson.id}`))
+      .flatMap((lesson) => lesson.tasks)
+      // The text after a task may look ahead, because the task is solved by then.
+      .flatMap((task) => textsOf({ ...task, after: undefined }));
+    expect(texts).not.toEqual([]);
+    expect(texts.filter((text) => text && terms.test(JSON.stringify(text)))).toEqual([]);
   });
 });

@@ -46,8 +46,8 @@ chapters:
           en: '**A controller counts.** It wants three Pods and finds none, so it creates three.'
           ko: '**개수는 컨트롤러가 셉니다.** 3개가 있어야 하는데 하나도 없으니 3개를 만듭니다.'
         prose:
-          en: 'A **controller** is a small program that keeps asking one question: does what exists match what you asked for? A thermostat does the same with the temperature of a room. The controller at the bottom wants three Pods and finds none, so it creates three. Now the numbers match, and it waits.'
-          ko: '**컨트롤러**는 “지금 상태가 원하는 상태와 같은가”만 계속 확인하는 작은 프로그램입니다. 설정 온도에 맞춰 보일러를 켜고 끄는 온도 조절기와 비슷합니다. 그림 아래쪽의 컨트롤러는 3개가 있어야 하는데 하나도 없으니 Pod 3개를 만듭니다. 개수가 맞으면 다음 변화를 기다립니다.'
+          en: 'A **controller** is a small program that keeps asking one question: does what exists match what you asked for? A thermostat does the same with the temperature of a room. The ReplicaSet controller wants three Pods and finds none, so it creates three. Now the numbers match, and it waits.'
+          ko: '**컨트롤러**는 “지금 상태가 원하는 상태와 같은가”만 계속 확인하는 작은 프로그램입니다. 설정 온도에 맞춰 보일러를 켜고 끄는 온도 조절기와 비슷합니다. 아래쪽의 ReplicaSet 컨트롤러는 3개가 있어야 하는데 하나도 없으니 Pod 3개를 만듭니다. 개수가 맞으면 다음 변화를 기다립니다.'
 
       - id: delete
         kind: scene
@@ -84,12 +84,14 @@ chapters:
 
       - id: delete-owner
         kind: question
-        view: objects
+        view: application
+        select: ReplicaSet/default/${{ owner }}
         takes: 90s
         let:
           old: { get: pods }
+          owner: { get: replicasets }
         do:
-          - run: kubectl delete replicaset -l app=web
+          - run: kubectl delete replicaset ${{ owner }}
           - wait: 10s
         until: { ready: deployment/web }
         observe:
@@ -109,8 +111,8 @@ chapters:
           en: The Deployment gets a new ReplicaSet, which gets new Pods.
           ko: ReplicaSet이 다시 만들어지고, Pod도 새로 생깁니다.
         explanation:
-          en: All three names have changed. The old Pods were deleted along with their owner. Then the Deployment’s controller found its ReplicaSet missing, and made another. It is the same loop, one level up.
-          ko: 이름 3개가 모두 바뀌었습니다. 기존 Pod는 소유자와 함께 삭제되었습니다. 그러자 Deployment의 컨트롤러가 ReplicaSet이 없어진 것을 보고 다시 만들었습니다. 한 단계 위에도 같은 루프가 있는 것입니다.
+          en: All three Pod names have changed. The old Pods were deleted along with their owner. Then the Deployment’s controller found its ReplicaSet missing, and made another under the same name. It is the same loop, one level up.
+          ko: Pod 3개의 이름이 모두 바뀌었습니다. 기존 Pod는 소유자와 함께 삭제되었습니다. 그러자 Deployment의 컨트롤러가 ReplicaSet이 없어진 것을 보고 같은 이름으로 다시 만들었습니다. 한 단계 위에도 같은 루프가 있는 것입니다.
 
       - id: owners
         kind: do
@@ -232,8 +234,8 @@ chapters:
           - { value: 'true', text: { en: 'Yes', ko: 생김 } }
           - { value: 'false', text: { en: 'No', ko: 생기지 않음 } }
         after:
-          en: The Deployment wants two Pods and has two.
-          ko: Deployment는 2개를 원하고, 이미 2개가 있습니다.
+          en: A Deployment counts Pods, not nodes.
+          ko: Deployment는 Pod만 세고 노드는 세지 않습니다.
         explanation:
           en: '`worker-3` stays empty. The controller wants two and has two, so it sees nothing wrong. We said “two” when we meant “one on each node.”'
           ko: '`worker-3`은 비어 있습니다. 2개를 원하는데 2개가 있으니 컨트롤러가 보기에는 문제가 없습니다. “노드마다 1개”라고 해야 할 것을 “2개”라고 적은 탓입니다.'
@@ -270,21 +272,35 @@ chapters:
           ko: 웹 서버는 서로 대신할 수 있지만, 데이터베이스는 저마다 자기 데이터가 있습니다. 이름을 비교해 보세요. `logs` Pod는 끝이 무작위인데, **StatefulSet**(스테이트풀셋)의 Pod는 `db-0`, `db-1`처럼 번호가 붙습니다. 교체된 새 Pod는 이 이름과 거기에 딸린 디스크를 물려받습니다.
 
   - title: { en: Work that ends, ko: 끝이 있는 작업 }
+    start:
+      steps:
+        - run: kubectl create job backup --image=busybox:1.36 -- sleep 10
+        - wait: 8s
     steps:
       - id: job
-        kind: do
-        view: objects
-        takes: 30s
+        kind: question
+        view: application
+        show: time
+        subject: Job/default/backup
         do:
-          - run: kubectl create job backup --image=busybox:1.36 -- sleep 5
-          - wait: 20s
-        until: { get: pods, jsonpath: '{.items[*].status.phase}', equals: Succeeded }
+          - wait: 15s
+        until: { ready: job/backup }
+        observe: { get: pods, cel: items.size() > 1 }
         text:
-          en: '**A Job counts successes.** Once its Pod has completed, there is nothing left to do.'
-          ko: '**Job은 성공한 횟수를 셉니다.** Pod가 일을 마치면 더 할 일이 없습니다.'
+          en: When this backup finishes, is its Pod replaced?
+          ko: 백업이 끝나면 Pod가 또 만들어질까요?
         prose:
-          en: 'Some work, such as a backup, is meant to end. A program that ends leaves an **exit code**: 0 for success, anything else for failure. A **Job** wants one success. Its Pod says Completed, so the controller is satisfied, although nothing is running.'
-          ko: 백업처럼 끝나야 하는 일도 있습니다. 프로그램은 끝날 때 **종료 코드**를 남기는데, 0이면 성공이고 나머지는 실패입니다. **Job**(잡)이 원하는 것은 성공 1번입니다. Pod가 Completed가 되었으니, 실행 중인 것이 없어도 원하는 상태입니다.
+          en: Some work, such as a backup, runs as a **Job**. The bar is this Job’s Pod, and time runs to the right. In a moment the backup will succeed, and no Pod will be running.
+          ko: 백업 같은 작업은 **Job**(잡)으로 실행합니다. 그림의 막대가 이 Job의 Pod이고, 시간은 오른쪽으로 흐릅니다. 잠시 뒤 백업이 성공하면 실행 중인 Pod는 하나도 없게 됩니다.
+        options:
+          - { value: 'true', text: { en: 'Yes', ko: 만들어짐 } }
+          - { value: 'false', text: { en: 'No', ko: 만들어지지 않음 } }
+        after:
+          en: A Job counts successes, and one is enough.
+          ko: Job은 성공한 횟수를 셉니다. 1번이면 충분합니다.
+        explanation:
+          en: 'The bar ends, and no other follows. A program that ends leaves an **exit code**: 0 for success, anything else for failure. This one left 0, so the Job is complete.'
+          ko: 막대가 끝난 뒤로 새 막대가 없습니다. 프로그램은 끝날 때 **종료 코드**를 남기는데, 0이면 성공이고 나머지는 실패입니다. 이번에는 0이었으므로 Job이 완료되었습니다.
 
       - id: retries
         kind: do
@@ -301,8 +317,8 @@ chapters:
           en: '**After a failure, a Job tries again.** `backoffLimit` sets the number of retries.'
           ko: '**실패하면 Job은 다시 시도합니다.** 재시도 횟수는 `backoffLimit`으로 정합니다.'
         prose:
-          en: 'This Job’s program always fails. Each row is a Pod, and time runs to the right. After the first failure, the controller waits, and then creates a second Pod. We allowed one retry with `backoffLimit: 1`, so there it gives up.'
-          ko: '이번 Job의 프로그램은 항상 실패합니다. 그림에서 한 줄이 Pod 하나이고, 시간은 오른쪽으로 흐릅니다. 첫 Pod가 실패하자 컨트롤러가 잠시 기다렸다가 두 번째 Pod를 만듭니다. `backoffLimit: 1`로 재시도를 1번만 허용했으므로 여기서 포기합니다.'
+          en: 'This Job’s program always fails. See the gap between the two bars: after the first failure, the controller waits before it creates a second Pod. We allowed one retry with `backoffLimit: 1`, so there it gives up.'
+          ko: '이번 Job의 프로그램은 항상 실패합니다. 두 막대 사이의 간격을 보세요. 첫 Pod가 실패하자 컨트롤러가 잠시 기다렸다가 두 번째 Pod를 만듭니다. `backoffLimit: 1`로 재시도를 1번만 허용했으므로 여기서 포기합니다.'
 
       - id: cronjob
         kind: do
@@ -332,6 +348,7 @@ chapters:
         kind: do
         view: application
         inside: Pod/default/site
+        yaml: true
         do:
           - apply: site
         until:
@@ -353,17 +370,17 @@ chapters:
         observe: { get: job/export, cel: has(object.status.completionTime) }
         until: { run: kubectl get pods -l job-name=export, contains: 1/2 }
         text:
-          en: The work ends, but its helper keeps running. Is the Job complete?
+          en: Does a Job complete if a helper outlasts the work?
           ko: 작업은 끝났는데 보조 컨테이너가 실행 중이면 Job은 완료될까요?
         prose:
-          en: Other helpers must run beside the app. This Job’s Pod has two ordinary containers. `work` ends after a few seconds, while `shipper`, which forwards its logs, never stops by itself.
-          ko: 앱과 나란히 실행해야 하는 보조 컨테이너도 있습니다. 이 Job의 Pod에는 일반 컨테이너가 2개 있습니다. `work`는 잠시 뒤에 끝나지만, 로그를 전송하는 `shipper`는 스스로 끝나지 않습니다.
+          en: Other helpers must run beside the app. This Job’s Pod has two main containers. `work` will end soon, while `shipper`, which forwards its logs, never stops by itself.
+          ko: 앱과 나란히 실행해야 하는 보조 컨테이너도 있습니다. 이 Job의 Pod에는 메인 컨테이너가 2개 있습니다. `work`는 잠시 뒤에 끝나지만, 로그를 전송하는 `shipper`는 스스로 끝나지 않습니다.
         options:
           - { value: 'true', text: { en: 'Yes', ko: 완료됨 } }
           - { value: 'false', text: { en: 'No', ko: 완료되지 않음 } }
         after:
-          en: A Pod is finished only when all of its ordinary containers are.
-          ko: 일반 컨테이너가 모두 끝나야 Pod도 끝납니다.
+          en: A Pod is finished only when all of its main containers are.
+          ko: 메인 컨테이너가 모두 끝나야 Pod도 끝납니다.
         explanation:
           en: A minute later, `work` has completed, but `shipper` keeps the Pod running. Kubernetes cannot tell that it is only a helper, so the Job would wait forever.
           ko: 1분 뒤에도 `work`만 끝나고 `shipper`는 실행 중입니다. 쿠버네티스는 어느 쪽이 보조인지 모르므로 Job은 끝없이 기다립니다.
@@ -393,8 +410,8 @@ chapters:
         points:
           - en: A **controller** makes what exists match what you asked for.
             ko: '**컨트롤러**는 지금 상태를 원하는 상태에 맞춥니다.'
-          - en: Pods are replaced. For a lasting change, go to the top **owner**.
-            ko: Pod는 교체됩니다. 바꾸려면 맨 위의 **소유자**를 고칩니다.
+          - en: Deleted Pods are replaced. For a lasting change, edit the top **owner**.
+            ko: 지운 Pod는 새로 생깁니다. 없애려면 맨 위의 **소유자**를 고칩니다.
           - en: A **Deployment** keeps a number, a **StatefulSet** keeps names, and a **DaemonSet** covers nodes.
             ko: '**Deployment**는 개수를, **StatefulSet**은 이름을, **DaemonSet**은 노드마다 1개를 지킵니다.'
           - en: A **Job** runs to completion, and a **CronJob** repeats it.
@@ -402,8 +419,8 @@ chapters:
           - en: An **init container** runs before the app, and a **sidecar** beside it.
             ko: '**초기화 컨테이너**는 앱보다 먼저, **사이드카**는 앱 옆에서 실행됩니다.'
         prose:
-          en: One case is left. Nobody deletes a Deployment’s Pod, but the program inside it exits. What happens then? That is yours to predict.
-          ko: 아직 보지 않은 경우가 하나 있습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 어떻게 될까요? 직접 예측해 보세요.
+          en: One case is left for you to predict. Nobody deletes a Deployment’s Pod, but the program inside it exits. Take these ideas with you.
+          ko: 아직 보지 않은 경우가 하나 있습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
 files:
   daemonset: |
     apiVersion: apps/v1
@@ -492,7 +509,7 @@ files:
               image: busybox:1.36
               command: [sleep, '20']
   cover-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
@@ -535,7 +552,7 @@ files:
       <rect class="kernel" x="356" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="396" y="134">create</text>
     </svg>
   cover-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }

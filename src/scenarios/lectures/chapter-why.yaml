@@ -44,6 +44,7 @@ chapters:
       - id: run
         kind: do
         view: terminal
+        lines: [2]
         do:
           - run: docker run busybox echo Hello
         until: { run: docker ps -a, contains: Exited (0) }
@@ -58,6 +59,7 @@ chapters:
         kind: question
         view: terminal
         takes: 2m
+        lines: [3]
         do:
           - run: docker run busybox ps
         observe: { run: docker run busybox ps | grep -vc PID }
@@ -97,6 +99,7 @@ chapters:
         kind: do
         view: terminal
         takes: 2m
+        lines: [4]
         do:
           - run: docker run -d --name shop -p 8080:80 nginx:1.27
           - wait: 2s
@@ -106,12 +109,13 @@ chapters:
           en: '**Visitors come in through a port.** Port 8080 of the machine leads to port 80 of the container.'
           ko: '**손님은 포트로 들어옵니다.** 서버의 8080번 포트를 컨테이너의 80번 포트에 연결합니다.'
         prose:
-          en: Now for the shop. A **port** is a numbered door on the network, and nginx waits behind port 80 of its container. In the first line, `-p 8080:80` connects the machine’s port 8080 to it. Then `curl` requests the page, as a browser would. The welcome in the last line means that we are open.
-          ko: 이제 쇼핑몰을 엽니다. **포트**는 번호가 붙은 네트워크 출입문이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 이 문에 이어 줍니다. 브라우저 대신 `curl`로 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다.
+          en: Now for the shop. A **port** is a numbered door on the network, and nginx waits behind port 80 of its container. In the first line, `-p 8080:80` connects the machine’s port 8080 to it. Docker prints the container’s ID. Then `curl` requests the page, as a browser would. The welcome in the last line means that we are open.
+          ko: 이제 쇼핑몰을 엽니다. **포트**는 번호가 붙은 네트워크 출입문이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 이 문에 이어 줍니다. 그 아래의 긴 문자열은 컨테이너의 ID입니다. 브라우저 대신 `curl`로 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다.
 
       - id: by-hand
         kind: do
         view: terminal
+        lines: [4]
         do:
           - run: docker rm -f shop
           - wait: 60s
@@ -131,14 +135,13 @@ chapters:
       - id: cluster
         kind: tour
         takes: 2m
-        light: [control-plane, workers]
         until: { ready: nodes, cel: items.size() == 4 }
         text:
           en: '**Kubernetes runs many machines as one.** The control plane decides, and the workers run containers.'
           ko: '**쿠버네티스는 여러 서버를 하나처럼 다룹니다.** 컨트롤 플레인이 결정하고, 워커가 실행합니다.'
         prose:
-          en: Here are four machines. Each is a **node**, and together they form a **cluster**. The three workers will run our containers. The node at the top runs the **control plane**, which decides what goes where. You talk only to it, with a tool called **kubectl**. The other names can wait.
-          ko: 서버 4대가 보입니다. 하나하나를 **노드**, 전체를 **클러스터**라고 합니다. 컨테이너는 아래쪽의 워커 3대에서 실행됩니다. 무엇을 어디서 실행할지는 위쪽의 **컨트롤 플레인**이 정합니다. 우리는 **kubectl**이라는 도구로 컨트롤 플레인에만 말하면 됩니다. 나머지 이름은 아직 몰라도 됩니다.
+          en: Here are four machines. Each is a **node**, and together they form a **cluster**. The three workers will run our containers. The node at the top runs the **control plane**, which decides what goes where. You send it your requests with a tool called **kubectl**. The other names can wait.
+          ko: 서버(머신) 4대가 보입니다. 하나하나를 **노드**, 전체를 **클러스터**라고 합니다. 컨테이너는 아래쪽의 워커 3대에서 실행됩니다. 무엇을 어디서 실행할지는 위쪽의 **컨트롤 플레인**이 정합니다. 우리는 **kubectl**이라는 도구로 컨트롤 플레인에만 말하면 됩니다. 나머지 이름은 아직 몰라도 됩니다.
 
       - id: desired-state
         kind: do
@@ -179,11 +182,11 @@ chapters:
           - { value: 1, text: { en: 1 Pod, ko: 1개 } }
           - { value: 3, text: { en: 3 Pods, ko: 3개 } }
         after:
-          en: The desired state is still three, so Kubernetes creates three new Pods.
-          ko: 원하는 상태는 여전히 3개이므로 쿠버네티스가 3개를 새로 만듭니다.
+          en: The desired state is still three.
+          ko: 원하는 상태는 여전히 3개입니다.
         explanation:
           en: Three Pods are running, with new names. Kubernetes did not run our command once and forget it. It keeps comparing the desired state with what exists, and fixes the difference, even while you sleep.
-          ko: 이름이 바뀐 Pod 3개가 실행 중입니다. 쿠버네티스는 요청을 한 번 처리하고 잊어버리지 않습니다. 원하는 상태와 지금 상태를 계속 비교해서 차이를 메웁니다. 내가 자는 동안에도 마찬가지입니다.
+          ko: 새로 만든 Pod 3개가 실행 중입니다. 쿠버네티스는 요청을 한 번 처리하고 잊어버리지 않습니다. 원하는 상태와 지금 상태를 계속 비교해서 차이를 메웁니다. 내가 자는 동안에도 마찬가지입니다.
 
       - id: recap
         kind: recap
@@ -200,11 +203,11 @@ chapters:
           - en: You give the **desired state**, and Kubernetes maintains it.
             ko: '**원하는 상태**를 적어 두면 쿠버네티스가 유지합니다.'
         prose:
-          en: So far, we have lost only containers. What if a whole machine fails? That is yours to predict.
-          ko: 지금까지는 컨테이너만 사라졌습니다. 서버가 통째로 고장 나면 어떻게 될까요? 이번에는 직접 예측해 보세요.
+          en: So far, we have lost only containers. Next, you will predict what happens when a whole machine fails. Take these four ideas with you.
+          ko: 지금까지는 컨테이너만 사라졌습니다. 머신이 통째로 고장 나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
 files:
   cover-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
@@ -243,7 +246,7 @@ files:
       <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   cover-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
@@ -282,7 +285,7 @@ files:
       <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   image-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
@@ -313,7 +316,7 @@ files:
       <circle class="green" cx="358" cy="285" r="8"/><path class="tick" d="M354 285l3 3 5-6"/><text class="green" x="373" y="290">running</text>
     </svg>
   image-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
@@ -344,7 +347,7 @@ files:
       <circle class="green" cx="358" cy="285" r="8"/><path class="tick" d="M354 285l3 3 5-6"/><text class="green" x="373" y="290">실행 중</text>
     </svg>
   container-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }
@@ -385,7 +388,7 @@ files:
       <rect class="gray" x="250" y="258" width="204" height="40" rx="8"/><text class="middle dim" x="352" y="284">machine</text>
     </svg>
   container-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="Inter, -apple-system, Segoe UI, Roboto, Arial, sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }

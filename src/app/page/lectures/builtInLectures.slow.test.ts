@@ -72,8 +72,8 @@ function runOf({ lecture }: LectureEntry, id: string, choices: Choices = {}) {
 function itIsComplete(entry: LectureEntry, slides: () => Slides): void {
   const outline = lectureOutline(entry.lecture);
 
-  it('has notes and both languages everywhere', () => {
-    expect(outline.filter((e) => !e.step.notes)).toEqual([]);
+  it('has a script and both languages everywhere', () => {
+    expect(outline.filter((e) => !(e.step.notes ?? e.step.prose))).toEqual([]);
     const paths = [...stringsIn(entry.lecture, [])].map(([, path]) => path.join('.'));
     const inLanguage = (id: string): string[] =>
       paths.filter((p) => p.endsWith(id)).map((p) => p.slice(0, -id.length));
@@ -404,6 +404,36 @@ describe('the lecture running-apps', () => {
     expect(Object.values(beatOf('service').params)).toContain(backend.node.name);
     expect(backend.node.name).not.toBe(setting.node.name);
     expect(Object.values(beatOf('network').params)).toContain(setting.client.ip);
+  });
+});
+
+const CHAPTERS = import.meta.glob<string>('../../../scenarios/lectures/chapter-*.yaml', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** The answers that the explanations of each chapter's questions assume. */
+const ANSWERS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'chapter-why': { processes: '1', again: '3' },
+  'chapter-controllers': {
+    'delete-owner': 'new',
+    'no-scheduler': 'waits',
+    'wrong-kind': 'false',
+    job: 'false',
+    'never-ends': 'false',
+  },
+};
+
+describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (entry) => {
+  let slides: Slides;
+  beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
+
+  itIsComplete(entry, () => slides);
+
+  it('gets the answers from the engine that its texts explain', () => {
+    const answers = Object.entries(slides).map(([id, own]) => [id, own[1]?.answer]);
+    expect(Object.fromEntries(answers)).toEqual(ANSWERS[entry.lecture.id]);
   });
 });
 

@@ -30,7 +30,7 @@ tasks:
       - get: pod/${{ pod }}
         fails: true
         label:
-          en: The Pod `${{ pod }}` is gone
+          en: You have deleted the sale’s Pod
           ko: 행사용 Pod를 지웠습니다
     solution:
       - run: kubectl delete pod ${{ pod }} --wait=false
