@@ -133,9 +133,9 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     act: (page) => byId(page, 'button/edit-node/worker-2').click(),
   },
   lessons: {
-    link: 'panel=lessons&section=first',
+    link: 'panel=lessons',
     hasKorean: true,
-    parts: ['.lessons-page'],
+    parts: ['.course-layout'],
     viewport: SMALL,
   },
   slides: {

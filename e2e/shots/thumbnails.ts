@@ -1,4 +1,4 @@
-// The thumbnails on the Lessons page: `npm run build && npm run shots -- -g thumbnail`.
+// The thumbnails in the recorder's list of experiments: `npm run build && npm run shots -- -g thumbnail`.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { listedExperiments } from '../../src/build/listedExperiments.ts';

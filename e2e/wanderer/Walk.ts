@@ -47,8 +47,12 @@ const MOVES: readonly Move[] = [
   move(2, ids('button/look-inside', 'button/job', 'button/editor', 'button/show-map', 'history/')),
   move(2, ids('switch/details')),
   move(3, ids('button/settings'), '.settings nav button, .settings [data-id="button/present"]'),
-  move(2, LESSONS, `nav ${ids('lessons/')}`, '.lesson-cards a'),
-  move(1, LESSONS, ids('lessons/domains', 'lessons/progress', 'lessons/exam', 'lessons/class')),
+  move(2, LESSONS, ids('chapter/'), `.course-items ${ids('lesson/')}`),
+  move(
+    1,
+    LESSONS,
+    ids('lessons/index', 'lessons/progress', 'lessons/test', 'button/teach', 'course/chapters'),
+  ),
   move(
     4,
     ids(

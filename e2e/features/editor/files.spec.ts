@@ -18,7 +18,7 @@ const fileOf = (buffer: Buffer) => ({ name: 'a.yaml', mimeType: 'text/plain', bu
 test('a lesson is refused in CP949 and opens in UTF-16, although its check never ends @release', async ({
   page,
 }) => {
-  await page.goto('/?lang=en&panel=lessons');
+  await page.goto('/?lang=en&panel=lessons&section=lectures');
   const input = page.locator('[data-id="lessons/open"]');
   await input.setInputFiles(fileOf(Buffer.from(LESSON.replace('한', '\xc7\xd1'), 'latin1')));
   await expect(page.getByRole('alert')).toContainText('a.yaml, line 2This file is not UTF-8');

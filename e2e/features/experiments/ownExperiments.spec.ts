@@ -46,14 +46,14 @@ test('a teacher edits a copy of an experiment, previews it, keeps it and shares 
 });
 
 test('experiment files open with a course, or by themselves @release', async ({ page }) => {
-  await page.goto('/?lang=en&panel=lessons');
+  await page.goto('/?lang=en&panel=lessons&section=lectures');
   await byId(page, 'lessons/open').setInputFiles([
     fileOf('lesson.yaml', 'id: week\ntitle: Week\ntasks: [{ id: a, text: A, check: [get: pods] }]'),
     fileOf('good.yaml', EXAMPLE),
     fileOf('bad.yaml', EXAMPLE.replace('45s', '45h')),
   ]);
   await expect(page.locator('.lesson-problems')).toContainText(/bad.yaml, line 21.*Use a duration/);
-  await expect(byId(page, 'lessons/own:week')).toBeVisible();
+  await expect(byId(page, 'course/title')).toHaveText('Week');
   await expect(byId(page, 'experiment/own:my-experiment')).toBeVisible();
   await byId(page, 'lessons/open').setInputFiles(fileOf('mine.yaml', MINE));
   await expect(page.getByRole('heading', QUESTION)).toBeVisible();

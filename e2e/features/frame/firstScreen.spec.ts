@@ -152,8 +152,7 @@ test('the inspector scales a Deployment, and a whole course is in view @release'
     ).stdout;
   await expect.poll(replicas).toBe('5');
   await byId(page, 'button/lessons-page').click();
-  await byId(page, 'lessons/courses').click();
-  await expect(page.locator('.lesson-cards > li').last()).toBeInViewport({ ratio: 1 });
+  await expect(byId(page, 'course/start')).toBeInViewport({ ratio: 1 });
 });
 
 test('a phone shows the story after Apply, with and without Details @release', async ({

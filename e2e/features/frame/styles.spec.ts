@@ -22,8 +22,7 @@ test('the order of the stylesheets changes no computed style', async ({ page }) 
   await expectSame('a Gateway and the inspector', '.dg-row');
   await page.getByRole('tab', { name: 'Cluster', exact: true }).click();
   await openPlace(page, 'lessons');
-  await page.locator('[data-id="lessons/courses"]').click();
-  await expectSame('lessons', '.lesson-cards');
+  await expectSame('lessons', '.course-cover img');
   await page.getByRole('button', { name: 'My cluster' }).click();
   await page.getByRole('tab', { name: 'Traffic', exact: true }).click();
   await expectSame('Traffic', '.traffic-stage');

@@ -3,6 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { swipe } from '../../fixtures/swipe.ts';
+import { openTeaching } from '../../fixtures/places.ts';
 import { test } from '../../fixtures/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
@@ -167,7 +168,7 @@ test('Present offers the lecture, which goes live with its file and view and is 
 
   await byId(page, 'lecture/leave').click();
   await byId(page, 'button/lessons-page').click();
-  await page.getByRole('button', { name: /^Lectures/ }).click();
+  await openTeaching(page);
   await page.getByRole('button', { name: 'Edit a copy' }).first().click();
   await expect(byId(page, 'editor/as-file')).toContainText('too long for a link');
   const saved = page.waitForEvent('download');

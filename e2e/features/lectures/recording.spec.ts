@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { inflateRawSync } from 'node:zlib';
 import { test } from '../../fixtures/diskTest.ts';
+import { openTeaching } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
@@ -340,7 +341,7 @@ test('a recording that 1.1.0 stored can be continued, removed and restored', asy
   await page.evaluate(() => window.kubarium.ready);
   await addSlide(page, 5, '1s');
   await byId(page, 'button/lessons-page').click();
-  await page.getByRole('button', { name: /^Lectures/ }).click();
+  await openTeaching(page);
   await page.getByRole('button', { name: 'Remove', exact: true }).click();
   await expect(page.getByRole('link', { name: /Week 2/ })).toBeHidden();
   await page.getByRole('button', { name: 'Restore' }).click();

@@ -67,14 +67,14 @@ test('Back leads from a lesson to the Lessons page, and the lesson goes on @rele
 }) => {
   await open(page, 'scenario=small#template=nginx');
   await byId(page, 'button/lessons-page').click();
-  await byId(page, 'lessons/courses').click();
-  await page.locator('a[href$="lesson=first-pod"]').first().click();
+  await byId(page, 'lessons/index').click();
+  await byId(page, 'lesson/first-pod').click();
   const task = byId(page, 'region/task');
   await expect(task).toBeVisible();
   await page.goBack();
   await expect(byId(page, 'lesson/first-pod')).toBeVisible();
   await page.goBack();
-  await expect(byId(page, 'experiment/deploy')).toBeVisible();
+  await expect(byId(page, 'course/start')).toBeVisible();
   await page.goBack();
   await expect(task).toBeVisible();
   await expect(page).toHaveURL(/lesson=first-pod[^#]*$/);

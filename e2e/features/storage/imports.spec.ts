@@ -12,18 +12,23 @@ test("a linked lesson is listed beside the user's own, until they replace that",
 }) => {
   const notice = page.locator('[data-id="notice/copy"]');
   const listed = page.locator('[data-id^="lessons/own:"]');
+  const expectListed = async (titles: readonly string[]): Promise<void> => {
+    await page.locator('[data-id="course/menu"]').click();
+    await expect(listed).toHaveText(titles);
+    await expect(listed.first()).toHaveAttribute('data-id', 'lessons/own:week');
+    await page.keyboard.press('Escape');
+  };
   for (const title of ['Mine', 'Theirs']) {
     await page.goto(lessonLink(title));
     await expect(page.getByText(`Read ${title}.`)).toBeVisible();
   }
   await expect(notice).toContainText('“Theirs” is a different version of “Mine”');
   await page.locator('[data-id="button/lessons-page"]').click();
-  await expect(listed).toHaveText([/^Mine/, /^Theirs/]);
+  await expectListed(['Mine', 'Theirs']);
   await notice.getByRole('button', { name: 'Replace the one I had' }).click();
-  await expect(listed).toHaveText([/^Theirs/]);
-  await expect(listed).toHaveAttribute('data-id', 'lessons/own:week');
+  await expectListed(['Theirs']);
   await notice.getByRole('button', { name: 'Undo' }).click();
-  await expect(listed).toHaveText([/^Mine/, /^Theirs/]);
+  await expectListed(['Mine', 'Theirs']);
   await notice.getByRole('button', { name: 'Keep both' }).click();
   await expect(notice).toBeHidden();
 });

@@ -27,6 +27,8 @@ export interface Screen extends TimeSettings {
   readonly enlarged: boolean;
   /** The section of the Lessons page. */
   readonly section: string;
+  /** The chapter that the Lessons page shows; '' for the one in which the learner continues. */
+  readonly chapter: string;
   /** The Pod whose scheduling table is open. */
   readonly why: string;
 

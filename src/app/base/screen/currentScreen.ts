@@ -32,13 +32,14 @@ const STORES = [
 
 function frameFields() {
   const state = useView.getState();
-  const { view, details, section, namespace, system, selected, job } = state;
+  const { view, details, section, chapter, namespace, system, selected, job } = state;
   const key = keyOfSelection(selected);
   const { subject } = useWhy.getState();
   return {
     view,
     details,
     section,
+    chapter,
     namespace,
     system,
     // Of a deleted object only the uid is left.

@@ -27,6 +27,7 @@ import {
   setTrafficTab,
 } from '../stores/trafficTab.ts';
 import {
+  chooseChapter,
   chooseSection,
   drawNamespace,
   select,
@@ -84,6 +85,7 @@ function openScene({ scene, beat, moment, about }: Screen): void {
 const SETTERS: Readonly<Record<Exclude<keyof Screen, 'view'>, (screen: Screen) => void>> = {
   details: ({ details }) => setDetails(details),
   section: ({ section }) => chooseSection(section),
+  chapter: ({ chapter }) => chooseChapter(chapter),
   namespace: ({ namespace }) => drawNamespace(namespace),
   system: ({ system }) => unfoldSystem(system),
   overview: ({ overview }) => showLargeView(overview, ''),

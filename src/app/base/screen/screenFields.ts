@@ -70,6 +70,7 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
   panel: { initial: '', parse: panelNamed, isPlace: true },
   enlarged: FLAG,
   section: { ...TEXT, isShown: ({ panel }) => panel === 'lessons', isPlace: true },
+  chapter: { ...TEXT, isShown: ({ panel }) => panel === 'lessons', isPlace: true },
   why: { ...matching(/^Pod\/[^/]+\/[^/]+$/, 'Pod/NAMESPACE/NAME'), isPlace: true },
 
   namespace: { ...TEXT, isShown: inCluster },

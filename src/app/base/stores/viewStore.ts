@@ -20,8 +20,10 @@ interface View {
   readonly view: ViewId;
   /** Counts the clicks on the tabs of the views, which tell a choice from a view that opened by itself. */
   readonly viewClicks: number;
-  /** The open section of the Lessons page: a course's id, `exam`, `lectures` …; '' for the experiments. */
+  /** The open section of the Lessons page: `index`, `teach`, a course's id …; '' for a chapter. */
   readonly section: string;
+  /** The ID of the chosen chapter; '' for the one in which the learner continues. */
+  readonly chapter: string;
   readonly hidden: Readonly<Partial<Record<MessageKind, boolean>>>;
   readonly tab: PanelId;
   readonly dockOpen: boolean;
@@ -49,6 +51,7 @@ export const useView = createPinnable<View>(() => ({
   view: 'cluster',
   viewClicks: 0,
   section: '',
+  chapter: '',
   hidden: {},
   tab: 'timeline',
   dockOpen: false,
@@ -75,6 +78,11 @@ export function chooseView(view: ViewId): void {
 /** Chooses a section of the Lessons page, without opening that page. */
 export function chooseSection(section: string): void {
   useView.setState({ section });
+}
+
+/** Chooses a chapter of the course, without opening the Lessons page. */
+export function chooseChapter(chapter: string): void {
+  useView.setState({ chapter });
 }
 
 /** Turns Details on or off. */

@@ -1,36 +1,49 @@
 import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { duration } from '../../base/kit/clock.ts';
-import { findLesson } from '../curriculum/catalogue.ts';
-import { LessonLink } from './LessonLink.tsx';
+import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
+import { BUILT_IN_COURSE } from '../curriculum/builtInSyllabus.ts';
+import { LessonText } from '../curriculum/LessonText.tsx';
+
+function LessonLink({ id }: { id: string }) {
+  const found = BUILT_IN_COURSE.chapters
+    .flatMap((chapter) =>
+      PHASES.flatMap((phase) => chapter[phase]).map((item) => ({ chapter, item })),
+    )
+    .find(({ item }) => item.key === `lesson/${id}`);
+  if (!found) return id;
+  return (
+    <ItemLink course={BUILT_IN_COURSE} {...found}>
+      <LessonText text={found.item.title} />
+    </ItemLink>
+  );
+}
 
 /** Finished exams, each task with a link to its lesson. */
 export function ExamResults({ exams }: { exams: readonly ExamResult[] }) {
   const { t, i18n } = useTranslation('lessons');
   return exams.map(({ seed, begun, seconds, tasks }) => (
     <div key={begun} className="exam-result" data-id="exam/result">
-      <h4>
+      <h3>
         <b>{t('exam.score', { done: tasks.filter((x) => x.passed).length, all: tasks.length })}</b>{' '}
         <small>
           {t('exam.number', { seed: String(seed) })} · {duration(seconds * 1e6)} ·{' '}
           {new Date(begun).toLocaleDateString(i18n.language)}
         </small>
-      </h4>
+      </h3>
       <ol className="lesson-links flex-wrap">
-        {tasks.map(({ lesson, passed }) => {
-          const entry = findLesson(lesson);
-          return (
-            <li key={lesson} className="flex-row">
-              {passed ? (
-                <Check size={14} className="passed" aria-label={t('isDone')} />
-              ) : (
-                <X size={14} className="missed" aria-label={t('exam.missed')} />
-              )}
-              {entry ? <LessonLink entry={entry} /> : lesson}
-            </li>
-          );
-        })}
+        {tasks.map(({ lesson, passed }) => (
+          <li key={lesson} className="flex-row">
+            {passed ? (
+              <Check size={14} className="passed" aria-label={t('isDone')} />
+            ) : (
+              <X size={14} className="missed" aria-label={t('exam.missed')} />
+            )}
+            <LessonLink id={lesson} />
+          </li>
+        ))}
       </ol>
     </div>
   ));

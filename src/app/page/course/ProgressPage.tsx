@@ -1,7 +1,9 @@
 import { Download } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import type { Progress } from '../../../lessons/Progress.ts';
-import { entriesOf, taskKeys, useCatalogue } from '../curriculum/catalogue.ts';
 import { exportProgress } from '../curriculum/exportProgress.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { openChosen } from './openFiles.ts';
@@ -18,41 +20,42 @@ import { Table } from '../../base/kit/Table.tsx';
 import { ExamResults } from './ExamResults.tsx';
 import { FileButton } from '../curriculum/FileButton.tsx';
 
-const COLUMNS = ['course', 'lessons', 'tasks', 'helped'] as const;
+function tasksOf(chapter: CourseChapter): readonly string[] {
+  return [...new Set(PHASES.flatMap((phase) => chapter[phase]).flatMap(({ tasks = [] }) => tasks))];
+}
 
-function CourseTable({ progress: { done, helped } }: { progress: Progress }) {
-  const { t } = useTranslation('lessons');
-  const courses = useCatalogue((c) => c.courses);
-  const known = new Set(courses.flatMap(entriesOf).flatMap(taskKeys));
-  const others = done.filter((key) => !known.has(key)).length;
+function ChapterTable({ course, progress }: { course: Syllabus; progress: Progress }) {
+  const { t } = useTranslation('coursePage');
+  const known = new Set(course.chapters.flatMap(tasksOf));
+  const others = progress.done.filter((key) => !known.has(key)).length;
+  const columns = [
+    t('column.chapter'),
+    t('column.items'),
+    t('column.tasks'),
+    t('lessons:column.helped'),
+  ];
   return (
     <>
-      <Table columns={COLUMNS.map((id) => t(`column.${id}`))}>
-        {courses.map((course) => {
-          const lessons = entriesOf(course).map(taskKeys);
-          const tasks = lessons.flat();
-          const count = tasks.filter((key) => done.includes(key)).length;
+      <Table className="course-progress" columns={columns}>
+        {course.chapters.map((chapter, index) => {
+          const [items, tasks] = [mainItems(chapter), tasksOf(chapter)];
+          const done = items.filter((item) => isItemDone(item, progress)).length;
           return (
-            <tr key={course.id}>
+            <tr key={chapter.id} data-id={`progress/chapter/${chapter.id}`}>
               <th scope="row">
-                <LessonText text={course.title} />
+                {index + 1}. <LessonText text={chapter.title} />
               </th>
               <td>
-                {t('progress', {
-                  done: lessons.filter((keys) => keys.every((key) => done.includes(key))).length,
-                  all: lessons.length,
-                })}
+                <progress value={done} max={items.length || 1} aria-hidden />{' '}
+                {t('lessons:progress', { done, all: items.length })}
               </td>
-              <td>
-                <progress value={count} max={tasks.length} aria-hidden />{' '}
-                {t('progress', { done: count, all: tasks.length })}
-              </td>
-              <td>{tasks.filter((key) => helped.includes(key)).length}</td>
+              <td>{tasks.filter((key) => progress.done.includes(key)).length}</td>
+              <td>{tasks.filter((key) => progress.helped.includes(key)).length}</td>
             </tr>
           );
         })}
       </Table>
-      {others > 0 && <p className="dim">{t('progress.others', { n: others })}</p>}
+      {others > 0 && <p className="fine-print">{t('lessons:progress.others', { n: others })}</p>}
     </>
   );
 }
@@ -61,17 +64,21 @@ function closeImported(): void {
   showImported(undefined);
 }
 
-/** The visitor's progress by course, or that of an imported file. */
-export function ProgressPage() {
+/** Hand in: the visitor's progress by chapter, or that of an imported file. */
+export function ProgressPage({ course }: { course: Syllabus }) {
   const { t } = useTranslation('lessons');
   const own = useProgress();
   const imported = useImported();
   return (
-    <>
+    <article className="course-section">
+      <h2>
+        {imported
+          ? t('progress.of', { name: imported.name || t('progress.unnamed') })
+          : t('coursePage:handIn')}
+      </h2>
+      <p className="course-lead">{t(imported ? 'progress.apart' : 'coursePage:handIn.about')}</p>
       {imported ? (
-        <header className="flex-wrap">
-          <h3>{t('progress.of', { name: imported.name || t('progress.unnamed') })}</h3>
-          <p className="dim">{t('progress.apart')}</p>
+        <div className="course-controls flex-wrap">
           <Button
             look="primary"
             data-id="progress/add"
@@ -83,11 +90,9 @@ export function ProgressPage() {
             {t('progress.add')}
           </Button>
           <Button onClick={closeImported}>{t('close')}</Button>
-        </header>
+        </div>
       ) : (
-        <header className="fields flex-wrap">
-          <h3>{t('page.progress')}</h3>
-          <p className="dim">{t('progress.about')}</p>
+        <div className="course-controls fields flex-wrap">
           <label>
             {t('progress.name')}{' '}
             <input
@@ -96,8 +101,8 @@ export function ProgressPage() {
               onChange={(e) => setProgress({ name: e.target.value })}
             />
           </label>
-          <Button icon={Download} data-id="progress/export" onClick={exportProgress}>
-            {t('progress.export')}
+          <Button look="primary" icon={Download} data-id="progress/export" onClick={exportProgress}>
+            {t('handIn.save')}
           </Button>
           <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
             {t('progress.import')}
@@ -105,10 +110,11 @@ export function ProgressPage() {
           <Button look="bare" data-id="progress/clear" onClick={clearProgress}>
             {t('progress.clear')}
           </Button>
-        </header>
+        </div>
       )}
-      <CourseTable progress={imported ?? own} />
+      <ChapterTable course={course} progress={imported ?? own} />
       <ExamResults exams={(imported ?? own).exams} />
-    </>
+      {!imported && <p className="fine-print">{t('progress.about')}</p>}
+    </article>
   );
 }

@@ -197,7 +197,7 @@ export function App({ settings }: { settings: Settings }) {
         {isArticle ? <ReaderPage /> : lecture !== 'off' && <LectureView />}
         {hasStrip && <SlideStrip />}
       </Guard>
-      {settings.live === '' ? kept && !hasAudience && <KeepNote /> : <LiveNote />}
+      {settings.live === '' ? kept && !hasAudience && isWorking && <KeepNote /> : <LiveNote />}
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}

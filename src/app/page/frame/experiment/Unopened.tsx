@@ -14,7 +14,7 @@ export function Unopened({ problems }: { problems: readonly Problem[] }) {
       <Problems problems={problems} />
       <PageLink
         className="btn btn-large"
-        to={{ panel: 'lessons' }}
+        to={{ panel: 'lessons', section: 'index' }}
         target={window.top === window ? undefined : '_blank'}
       >
         {t('all')}

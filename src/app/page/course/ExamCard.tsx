@@ -1,22 +1,24 @@
+import { Timer } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EXAM } from '../../../lessons/drawExam.ts';
 import { startExam } from '../lessons/exam.ts';
-import { useProgress } from '../curriculum/progress.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { ExamResults } from './ExamResults.tsx';
 
-/** Starts an exam, and lists the results of earlier ones. */
-export function ExamPage() {
+/** Starts an exam. */
+export function ExamCard() {
   const { t } = useTranslation('lessons');
-  const exams = useProgress((p) => p.exams);
   const [seed, setSeed] = useState(() => String(1000 + Math.floor(Math.random() * 9000)));
   return (
-    <>
-      <header className="flex-wrap">
-        <h3>{t('page.exam')}</h3>
-        <p className="dim">{t('exam.about', { ...EXAM })}</p>
-      </header>
+    <section>
+      <h3 className="flex-row">
+        <Timer size={20} aria-hidden />
+        {t('page.exam')}
+      </h3>
+      <p className="course-lead">
+        {t('exam.about', { ...EXAM })} {t('exam.same')}
+      </p>
+
       <form
         className="fields flex-wrap"
         onSubmit={(e) => {
@@ -38,9 +40,7 @@ export function ExamPage() {
         <Button look="primary" type="submit" data-id="exam/start">
           {t('exam.start')}
         </Button>
-        <span className="dim">{t('exam.same')}</span>
       </form>
-      <ExamResults exams={exams} />
-    </>
+    </section>
   );
 }

@@ -1,3 +1,4 @@
+import { Puzzle } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKey, TextKeys } from '../../base/kit/translate.ts';
@@ -22,7 +23,7 @@ function useObstacle(hasMachine: boolean): TextKeys['lessons'] | TextKey | undef
 }
 
 /** Starts a puzzle on a random machine of the visitor's cluster. */
-export function PuzzlePage() {
+export function PuzzleCard() {
   const { t } = useTranslation('lessons');
   const machines = Object.values(useCluster((s) => s.nodes)).filter((n) => !isAside(n));
   const obstacle = useObstacle(machines.length > 0);
@@ -38,11 +39,13 @@ export function PuzzlePage() {
     if (failed === undefined) showView('cluster');
   };
   return (
-    <>
-      <header className="flex-wrap">
-        <h3>{t('page.puzzle')}</h3>
-        <p className="dim">{t('puzzle.about')}</p>
-      </header>
+    <section>
+      <h3 className="flex-row">
+        <Puzzle size={20} aria-hidden />
+        {t('page.puzzle')}
+      </h3>
+      <p className="course-lead">{t('puzzle.about')}</p>
+
       <div className="flex-wrap">
         <Button
           look="primary"
@@ -55,6 +58,6 @@ export function PuzzlePage() {
         {obstacle && !isBusy && <p>{t(obstacle)}</p>}
       </div>
       {errors && <Verbatim>{errors}</Verbatim>}
-    </>
+    </section>
   );
 }

@@ -1,0 +1,31 @@
+import type { Destination } from '../../../lessons/course/itinerary.ts';
+import { continueOf, isChapterDone, startOf } from '../../../lessons/course/itinerary.ts';
+import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
+import type { Progress } from '../../../lessons/Progress.ts';
+
+/** What the filled button says and opens. Test yourself has no item. */
+export interface MainAction {
+  readonly label: 'start' | 'continue' | 'test';
+  readonly to?: Extract<Destination, { kind: 'item' }>;
+}
+
+/** Returns the chapter that a learner has reached. The page shows it unless another is chosen. */
+export function reachedChapter(course: Syllabus, progress: Progress): CourseChapter | undefined {
+  const next = continueOf(course, progress);
+  return next?.kind === 'test' ? course.chapters.at(-1) : (next?.chapter ?? course.chapters[0]);
+}
+
+/** Returns the action of a chapter's page. A finished chapter leads on to what is left of the course. */
+export function mainAction(
+  course: Syllabus,
+  chapter: CourseChapter,
+  progress: Progress,
+): MainAction | undefined {
+  const next = continueOf(course, progress);
+  const isDone = isChapterDone(chapter, progress);
+  if (next?.kind === 'item' && (isDone || next.chapter === chapter))
+    return { label: 'continue', to: next };
+  if (next?.kind === 'test' && isDone) return { label: 'test' };
+  const to = startOf(chapter, progress);
+  return to && { label: 'start', to };
+}
