@@ -34,14 +34,25 @@ function resolveChapter(entry: ChapterEntry, { items, chapters }: Library): Cour
   };
 }
 
+/** A part whose first chapter is hidden begins with the next one. */
+function shownChapters(entries: readonly ChapterEntry[]): readonly ChapterEntry[] {
+  const shown: ChapterEntry[] = [];
+  let part: ChapterEntry['part'];
+  for (const entry of entries) {
+    part = entry.part ?? part;
+    if (entry.hidden) continue;
+    shown.push({ ...entry, part });
+    part = undefined;
+  }
+  return shown;
+}
+
 /** Replaces the names in a course by the chapters and items that they refer to. */
 export function resolveCourse(
   { id, title, about, chapters }: CourseFile,
   library: Library,
 ): Syllabus {
-  const resolved = chapters
-    .filter(({ hidden }) => !hidden)
-    .map((entry) => resolveChapter(entry, library));
+  const resolved = shownChapters(chapters).map((entry) => resolveChapter(entry, library));
   return { id, title, ...(about && { about }), chapters: resolved };
 }
 

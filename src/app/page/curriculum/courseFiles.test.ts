@@ -20,13 +20,13 @@ it('saves, edits, deletes and restores a copy of the built-in course', async () 
   expect(currentCourse()).toEqual({ ...builtIn, id: 'own:week-2' });
 
   const chapters = [
-    { use: 'pods', hidden: true },
+    { use: 'pods', part: 'Basics', hidden: true },
     { use: 'why', practice: ['lab.yaml'], fix: [] },
   ];
   saveCourse({ ...copy, chapters, files: { 'lab.yaml': LESSON } }, 'own:week-2');
   const edited = currentCourse();
   expect(edited.chapters).toMatchObject([
-    { practice: [{ key: 'lesson/week-2/lab', tasks: ['week-2/lab.b'] }], fix: [] },
+    { part: 'Basics', practice: [{ key: 'lesson/week-2/lab', tasks: ['week-2/lab.b'] }], fix: [] },
   ]);
   expect(await itemSource(edited, edited.chapters[0]!.practice[0]!)).toBe(LESSON);
   expect(saveCourse({ ...copy, chapters }, edited.id)).toHaveProperty('problems');

@@ -48,6 +48,7 @@ export function saveCourse(file: CourseFile, id = ''): Read<string> {
   if ('problems' in read) return read;
   const stored = findDocument('course', key);
   // Rewriting a handwritten file drops its comments, so it goes to the trash, like one that loses an item.
+  // Lengths are compared because reading a file changes the order of its fields.
   const losesText =
     stored &&
     before &&

@@ -34,6 +34,11 @@ window.addEventListener('storage', ({ key }) => {
   if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored());
 });
 
+// A page that Back revives may have missed changes, and must not write its old progress over them.
+window.addEventListener('pageshow', ({ persisted }) => {
+  if (persisted) useProgress.setState(stored());
+});
+
 function storeProgress(): boolean {
   const { done, ...rest } = useProgress.getState();
   const isStored =
