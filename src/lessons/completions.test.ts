@@ -42,7 +42,7 @@ describe('completion', () => {
   });
 
   it('offers the fields of the kind that a step of a lecture has', () => {
-    expect(labels(`${STEP}        kind: §`)).toHaveLength(9);
+    expect(labels(`${STEP}        kind: §`)).toHaveLength(10);
     expect(labels(`${STEP}        §\n        kind: question`)).toContain('options');
     expect(labels(`${STEP}        kind: title\n        §`)).not.toContain('options');
     expect(labels(`${STEP}        kind: tour\n        light: [etcd, §`)).toContain('workers');

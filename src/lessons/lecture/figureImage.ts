@@ -4,6 +4,7 @@
 const IMAGE_BYTES_MAX = 500_000;
 
 const BITMAP_START = /^\s*data:image\/(?:png|jpeg|webp);base64,(?=\s*(?:iVBOR|\/9j\/|UklGR))/;
+const SVG_ROOT = /<svg\s[^<>]*>/;
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 /** Returns whether a file is the data URL of a PNG, JPEG or WebP image. */
@@ -15,7 +16,7 @@ export function isBitmap(content: string): boolean {
 
 /** Returns the width and height of an SVG, or undefined if the text is no SVG or does not state them. */
 function svgSize(content: string): readonly number[] | undefined {
-  const root = (/^\s*</.test(content) && /<svg\s[^<>]*>/.exec(content)?.[0]) || '';
+  const root = (/^\s*</.test(content) && SVG_ROOT.exec(content)?.[0]) || '';
   const pairs = [...root.matchAll(/\s(\w+)\s*=\s*["']([^"'%]*)["']/g)];
   const attribute = (name: string): string => pairs.find((p) => p[1] === name)?.[2]?.trim() ?? '';
   if (attribute('xmlns') !== SVG_NAMESPACE) return undefined;
@@ -37,24 +38,28 @@ export function imageProblem(content: string): 'image' | 'imageTooLarge' | undef
 }
 
 function svgUrl(svg: string): string {
-  const bytes = Array.from(new TextEncoder().encode(svg), (byte) => String.fromCodePoint(byte));
-  return `data:image/svg+xml;base64,${btoa(bytes.join(''))}`;
+  const encoder = new TextEncoder();
+  const bytes = svg.replaceAll(/\P{ASCII}/gu, (letter) =>
+    String.fromCodePoint(...encoder.encode(letter)),
+  );
+  return `data:image/svg+xml;base64,${btoa(bytes)}`;
 }
 
 /**
- * Returns the URL that shows a file as an image, or undefined if it is none.
+ * Returns the URL that shows a file as an image, or undefined if it is none. An SVG gets `styles` before its own.
  *
  * Browsers allow an SVG neither scripts nor requests while it is an image, but both once it is saved
  * or opened in its own tab. Nested in an SVG of ours, it remains an image there too.
  */
-export function imageUrl(content: string): string | undefined {
+export function imageUrl(content: string, styles = ''): string | undefined {
   if (isBitmap(content)) return content.replaceAll(/\s/g, '');
   const [width, height] = svgSize(content) ?? [];
   if (!width) return undefined;
   const size = `width="${width}" height="${height}"`;
   // A drawing without a dark version was made for white paper.
   const paper = /color-scheme/.test(content) ? '' : `<rect ${size} fill="white"/>`;
-  const image = `<image ${size} style="color-scheme:light dark" href="${svgUrl(content.trim())}"/>`;
+  const svg = content.trim().replace(SVG_ROOT, (root) => `${root}<style>${styles}</style>`);
+  const image = `<image ${size} style="color-scheme:light dark" href="${svgUrl(svg)}"/>`;
   return svgUrl(
     `<svg xmlns="${SVG_NAMESPACE}" ${size} viewBox="0 0 ${width} ${height}">${paper}${image}</svg>`,
   );

@@ -103,7 +103,7 @@ function figureProblems(lecture: Lecture, { lineOf }: Located): readonly Problem
 function proseProblems(lecture: Lecture, { lineOf }: Located): readonly Problem[] {
   return stepsWithPaths(lecture).flatMap(({ step, path }) => {
     if (!Array.isArray(step.prose)) return [];
-    const slides = step.kind === 'question' ? 1 : listedSlides(step);
+    const slides = step.kind === 'scene' || step.kind === 'do' ? listedSlides(step) : 1;
     if ([slides, step.kind === 'do' && step.hops?.length].includes(step.prose.length)) return [];
     const code = slides === 1 ? 'proseSingle' : 'proseCount';
     return { line: lineOf([...path, 'prose']), code, detail: String(slides) };

@@ -15,7 +15,7 @@ import type { Photo } from './photograph.tsx';
 import type { SlowCommand } from './Rehearsal.ts';
 import { SlowNote } from './SlowNote.tsx';
 import { StepProse } from './StepProse.tsx';
-import { tellingSlide } from './tellingSlide.ts';
+import { tellingSlide, withoutAnswer } from './tellingSlide.ts';
 
 /** Paper is white, so the page is printed in the light theme. */
 function printLight(): () => void {
@@ -74,7 +74,7 @@ interface Choice {
 function isPrinted(photo: Photo, outline: Deck['outline'], choice: Choice): boolean {
   const { step, section } = outline[photo.step]!;
   if (![-1, section].includes(choice.chapter)) return false;
-  const slides = photo.slides.filter(({ answer }) => choice.answers || answer === undefined);
+  const slides = choice.answers ? photo.slides : withoutAnswer(step, photo.slides);
   if (choice.everySlide) return photo.slide < slides.length;
   return photo.slide === tellingSlide(slides, step.kind === 'scene' ? step.scene : undefined);
 }

@@ -14,6 +14,7 @@ import { printedCommands, printedFiles } from './printedActions.ts';
 import { Copy } from './SlideCopy.tsx';
 import { type SlideProps, SlideText } from './SlideText.tsx';
 import { StepProse } from './StepProse.tsx';
+import { withoutAnswer } from './tellingSlide.ts';
 import { isProse } from './textShape.ts';
 
 /** The characters of output that fit across a page. */
@@ -81,7 +82,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
     <StepProse {...{ step, chosen, language }} slides={photo.slides} />
   );
   // A question's explanation is printed only with its answer.
-  const prose = proseOf(step.kind === 'question' ? [0] : [...photo.slides.keys()]);
+  const prose = proseOf([...withoutAnswer(step, photo.slides).keys()]);
   const figure = 'figure' in step && step.figure && (
     <Figure figure={step.figure} {...{ files, language }} />
   );

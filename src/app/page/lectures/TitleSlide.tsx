@@ -7,12 +7,10 @@ import { late } from '../../base/kit/late.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { TOUCH } from '../presenter/screens.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
+import { QR_LINK_MAX } from './qrLimit.ts';
 import { Figure } from './pictures/Figure.tsx';
 
 const QrCode = late(async () => (await import('./QrCode.tsx')).QrCode);
-
-/** A longer link makes a code too fine to scan from a seat. */
-const QR_LINK_MAX = 400;
 
 /** The keys that the first slide names. */
 const NAMED = {

@@ -3,7 +3,8 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import type { Size } from '../../base/kit/geometry.ts';
-import { tellingSlide } from './tellingSlide.ts';
+import { plainSlides } from './plainSlides.ts';
+import { tellingSlide, withoutAnswer } from './tellingSlide.ts';
 import { type Crop, legiblePrint, measureCrop } from './printedPicture.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
@@ -136,7 +137,7 @@ async function photographForPaper(drawn: DrawnSlide, signal: AbortSignal) {
   const { outline, shown } = drawn;
   const { step } = outline[shown.step]!;
   const scene = step.kind === 'scene' ? step.scene : undefined;
-  const choices = [shown.slides, shown.slides.filter(({ answer }) => answer === undefined)];
+  const choices = [shown.slides, withoutAnswer(step, shown.slides)];
   if (!choices.some((slides) => tellingSlide(slides, scene) === shown.slide))
     return { element: await photograph(drawn, signal) };
   const print = await photographCropped(drawn, signal);
@@ -168,9 +169,7 @@ export async function* photographSlides(
       signal.throwIfAborted();
       await rehearsals.approach(entry, true);
     }
-    const slides = acts
-      ? rehearsals.stepOf(entry)!.slides
-      : [{ at: 0, vars: {}, text: entry.step.text }];
+    const slides = acts ? rehearsals.stepOf(entry)!.slides : plainSlides(entry.step, 0);
     let view: Moment | undefined;
     for (const [slide, { at }] of slides.entries()) {
       if (acts && slides[slide - 1]?.at !== at)

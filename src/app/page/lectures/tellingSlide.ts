@@ -1,3 +1,4 @@
+import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import { beatNames } from '../../base/stores/beatNames.ts';
 import type { Slide } from './Slide.ts';
 
@@ -17,4 +18,9 @@ export function tellingSlide(slides: readonly Slide[], sceneName = ''): number {
   const names = slides.map(({ scene }) => scene && beatNames(scene.beats)[scene.beat]);
   const best = TELLING[sceneName]?.find((name) => names.includes(name));
   return best === undefined ? slides.length - 1 : names.lastIndexOf(best);
+}
+
+/** Returns the slides of a step without the answer to its question, or the result of its vote. */
+export function withoutAnswer({ kind }: LectureStep, slides: readonly Slide[]): readonly Slide[] {
+  return kind === 'question' || kind === 'experiment' ? slides.slice(0, 1) : slides;
 }

@@ -27,12 +27,15 @@ async function withData({ cssText, parentStyleSheet }: CSSFontFaceRule): Promise
   return file ? cssText.replace(source, `url("${await dataUrlOf(file)}")`) : '';
 }
 
-/** Returns CSS that holds the loaded fonts with a letter of a text. A picture of SVG can load no file. */
-export async function fontsInUse(text: string): Promise<string> {
+/** Returns CSS that holds the loaded fonts with a letter of a text, or only those among `families`. A picture of SVG can load no file. */
+export async function fontsInUse(text: string, families?: string): Promise<string> {
   await document.fonts.ready;
   // Text that CSS adds is ASCII.
   const codes = [...new Set(` ${text}`)].map((letter) => letter.codePointAt(0)!);
-  const loaded = [...document.fonts].filter((face) => face.status === 'loaded');
+  const loaded = [...document.fonts].filter(
+    (face) =>
+      face.status === 'loaded' && (families?.includes(face.family.replace(/["']/g, '')) ?? true),
+  );
   const keys = new Set(loaded.map((face) => faceKey(face.family, face.unicodeRange)));
   const rules = ownSheets()
     .flatMap((sheet) => faceRules(sheet.cssRules))

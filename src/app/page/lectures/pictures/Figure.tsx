@@ -1,8 +1,7 @@
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { imageUrl } from '../../../../lessons/lecture/figureImage.ts';
 import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
+import { useImageUrl } from './useImageUrl.ts';
 import './figure.css';
 
 interface Props {
@@ -16,7 +15,7 @@ interface Props {
 export function Figure({ figure, files, language = '' }: Props) {
   const { i18n } = useTranslation('lecture');
   const content = files[versionIn(figure.file, i18n.language, language).words] ?? '';
-  const url = useMemo(() => imageUrl(content), [content]);
+  const { url, isWaiting } = useImageUrl(content);
   const { lang, words } = versionIn(figure.alt, i18n.language, language);
   return (
     <img
@@ -24,6 +23,7 @@ export function Figure({ figure, files, language = '' }: Props) {
       src={url}
       alt={words}
       lang={lang || undefined}
+      data-waiting={isWaiting || undefined}
       draggable={false}
     />
   );

@@ -1,6 +1,7 @@
 /** What a picture has while it waits for its code, its facts or its size. */
 const WAITING = [
   '.skeleton',
+  '.lecture-figure[data-waiting]',
   '.slide-picture:empty',
   '.picture-frame-parent:empty',
   '.picture-frame-content:empty',
