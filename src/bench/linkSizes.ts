@@ -64,7 +64,12 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
   ];
   const lecture = [
     ...common,
-    ...sources(/openLectureLink/, /LectureView/, /\/(lecture|notes|keys|presenter)\.ko/),
+    ...sources(
+      /openLectureLink/,
+      /LectureView/,
+      /core-concepts\.yaml\?lecture/,
+      /\/(lecture|notes|keys|presenter)\.ko/,
+    ),
   ];
   const withDrawing = (definition: string): number =>
     added([definition, ...(manifest[definition]!.dynamicImports ?? [])], lecture);

@@ -15,9 +15,9 @@ const ENTRIES = {
 };
 
 /** What a page needs for the text that it shows before its cluster starts: source files, and texts. */
-const TEXT_FIRST = {
+export const TEXT_FIRST = {
   article: {
-    sources: ['reader/ReaderPage.tsx', 'lectures/findLecture.ts', 'lectures/articleStore.ts'],
+    sources: ['frame/reader/ReaderPage.tsx', 'lectures/findLecture.ts', 'lectures/articleStore.ts'],
     texts: ['reader', 'guess', 'courseBar'],
   },
   course: { sources: ['course/panel.ts', 'course/Lessons.tsx'], texts: ['lessons', 'coursePage'] },

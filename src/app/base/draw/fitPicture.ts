@@ -6,6 +6,8 @@ export interface Place {
   readonly leastText: number;
   /** The reader can scroll. Elsewhere a picture is always shown whole. */
   readonly scrolls: boolean;
+  /** It is so low that a picture should leave out its unlit parts rather than scroll. */
+  readonly dropsUnlit?: boolean;
 }
 
 const PX_PER_POINT = 96 / 72;

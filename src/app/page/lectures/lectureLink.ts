@@ -56,7 +56,10 @@ export async function fragmentOf(entry: NamedLecture): Promise<string | undefine
   if (isPrivate(entry) && !fragments.has(entry))
     fragments.set(
       entry,
-      lectureFragment(entry.source!).catch((error) => void reportFailure(error)),
+      lectureFragment(entry.source!).catch((error) => {
+        reportFailure(error);
+        return undefined;
+      }),
     );
   return fragments.get(entry);
 }

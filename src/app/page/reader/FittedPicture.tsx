@@ -45,8 +45,8 @@ export const FittedPicture = memo(function FittedPicture(
     ? { ...room, width: Math.min(room.width, NARROW_MAX) }
     : { width: pictureWidth(), height: Math.min(WIDE_HEIGHT_MAX, Math.floor(room.height / scale)) };
   const place = useMemo(
-    () => ({ ...PLACES.page, leastText: PLACES.page.leastText / scale }),
-    [scale],
+    () => ({ ...PLACES.page, leastText: PLACES.page.leastText / scale, dropsUnlit: isUpright }),
+    [scale, isUpright],
   );
   // The map's remarks are in the text. Others point at a line or an object.
   const isMap = 'view' in step && step.view === 'cluster' && !step.file;

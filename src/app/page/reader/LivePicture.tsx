@@ -22,7 +22,7 @@ interface Props {
   /** Raising it draws the picture again. */
   readonly plays: number;
   readonly room: Size;
-  readonly onDrawn: (passage: Passage) => void;
+  readonly onDrawn: (passage: Passage | undefined) => void;
 }
 
 interface Layer {
@@ -84,6 +84,7 @@ function Watched({ id, isHidden, onDrawn, children }: WatchedProps) {
     observer.observe(element, { childList: true, subtree: true });
     check();
     return () => observer.disconnect();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- each beat of a scene is reported
   }, [id]);
   return (
     <div className="reader-layer overlay" ref={box} inert={isHidden}>
@@ -111,6 +112,7 @@ export function LivePicture(props: Props) {
   const retry = (): void => {
     retryMissingParts();
     setFront(undefined);
+    onDrawn(undefined);
     openLecture(open.entry, { step, slide });
   };
   const layers = front?.key === next?.key ? [next] : [front, next];

@@ -53,6 +53,9 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
           <WholeNames text={lines.join('\n')} />
         </pre>
       )}
+      {isLastOfStep && 'view' in written && written.view === 'terminal' && (
+        <samp className="sr">{run?.output}</samp>
+      )}
       {[...shown.entries()].map(([index, card]) => (
         <EvidenceCard key={index} card={card} columns={COLUMNS} />
       ))}

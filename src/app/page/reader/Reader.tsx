@@ -62,51 +62,53 @@ export function Reader({ article: { entry, place, passed }, itemKey }: Props) {
     if (isAtEnd) addProgress({ seen: [itemKey] });
   }, [isAtEnd, itemKey]);
   return (
-    <main className="reader-columns" ref={scroller} tabIndex={-1}>
-      <PicturePane {...{ lecture, passages, index }}>
-        <b className="grow cut">
-          <LessonText text={title} language={language} />
-        </b>
-        {!isAtEnd && t('left', { minutes: minutesLeft(all.slice(index), i18n.language) })}
-        <progress
-          className="progress-bar"
-          aria-label={t('progress')}
-          value={place.step + 1}
-          max={outline.length}
-        />
-      </PicturePane>
-      <article>
-        {outline[0]!.step.kind !== 'title' && (
-          <h1>
+    <div className="reader-room">
+      <main className="reader-columns" ref={scroller} tabIndex={-1}>
+        <PicturePane {...{ lecture, passages, index }}>
+          <b className="grow cut">
             <LessonText text={title} language={language} />
-          </h1>
-        )}
-        {passages.map((passage, at) => {
-          const { section } = outline[passage.step]!;
-          return (
-            <Fragment key={passage.id}>
-              {at > 0 && outline[passages[at - 1]!.step]!.section !== section && (
-                <p className="reader-section">
-                  <LessonText text={sections[section]!.title} language={language} />
-                </p>
-              )}
-              <PassageView
-                {...{ passage, language, itemKey }}
-                isSelected={at === index}
-                isAsking={at === pause}
-              />
-            </Fragment>
-          );
-        })}
-        {/* In a tall window, Next can be pressed before the last step has reached the line. */}
-        <footer
-          onClickCapture={({ target, currentTarget }) =>
-            target !== currentTarget && addProgress({ seen: [itemKey] })
-          }
-        >
-          {pause < 0 && <NextButton itemKey={itemKey} />}
-        </footer>
-      </article>
-    </main>
+          </b>
+          {!isAtEnd && t('left', { minutes: minutesLeft(all.slice(index), i18n.language) })}
+          <progress
+            className="progress-bar"
+            aria-label={t('progress')}
+            value={place.step + 1}
+            max={outline.length}
+          />
+        </PicturePane>
+        <article>
+          {outline[0]!.step.kind !== 'title' && (
+            <h1>
+              <LessonText text={title} language={language} />
+            </h1>
+          )}
+          {passages.map((passage, at) => {
+            const { section } = outline[passage.step]!;
+            return (
+              <Fragment key={passage.id}>
+                {at > 0 && outline[passages[at - 1]!.step]!.section !== section && (
+                  <p className="reader-section">
+                    <LessonText text={sections[section]!.title} language={language} />
+                  </p>
+                )}
+                <PassageView
+                  {...{ passage, language, itemKey }}
+                  isSelected={at === index}
+                  isAsking={at === pause}
+                />
+              </Fragment>
+            );
+          })}
+          {/* In a tall window, Next can be pressed before the last step has reached the line. */}
+          <footer
+            onClickCapture={({ target, currentTarget }) =>
+              target !== currentTarget && addProgress({ seen: [itemKey] })
+            }
+          >
+            {pause < 0 && <NextButton itemKey={itemKey} />}
+          </footer>
+        </article>
+      </main>
+    </div>
   );
 }

@@ -55,10 +55,8 @@ export class ReadingLine {
     this.#scrollTo(index === 0 ? 0 : Math.max(line / 2, line - this.#depth), isSmooth);
   }
 
-  /** On a phone, the column begins below the picture. */
   get #depth(): number {
-    const covered = Number.parseFloat(getComputedStyle(this.#scroller).scrollPaddingTop) || 0;
-    return (this.#scroller.clientHeight - covered) * SHARE;
+    return this.#scroller.clientHeight * SHARE;
   }
 
   #scrollTo(wanted: number, isSmooth: boolean): void {

@@ -86,8 +86,9 @@ function hasPicture(passage: Passage): boolean {
   return figureOf(passage) !== undefined || !['title', 'recap'].includes(passage.written.kind);
 }
 
-/** Returns the passage whose picture is shown. A plain title borrows the next one, and a list the last one. */
+/** Returns the passage whose picture is shown. A plain title borrows the next one, and a list the cover or the last one. */
 export function picturedBy(passages: readonly Passage[], index: number): Passage | undefined {
+  if (passages[index]!.written.kind === 'recap' && figureOf(passages[0]!)) return passages[0];
   const earlier = passages.slice(0, index + 1).findLast(hasPicture);
   const later = passages.slice(index).find(hasPicture);
   return passages[index]!.written.kind === 'title' ? (later ?? earlier) : (earlier ?? later);

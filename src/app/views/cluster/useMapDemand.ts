@@ -1,7 +1,7 @@
 import { use } from 'react';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
-import { OnCramped } from '../../base/draw/useFit.ts';
+import { OnCramped, PicturePlace } from '../../base/draw/useFit.ts';
 import type { MachineInput } from '../../base/graph/MachineInput.ts';
 import { type ClusterView, useCluster } from '../../base/stores/clusterStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -26,6 +26,8 @@ interface MapSubject extends Pick<Emphasis, 'light' | 'hop'> {
 const RULE_ROWS = 2;
 /** So many workers stay as long as the picture's host can make room for them. */
 const WORKERS_KEPT = 12;
+/** The names in `light` that are in the control plane. */
+const OF_CONTROL_PLANE = /^(control-plane|etcd|kube-(apiserver|scheduler|controller-manager))$/;
 const NO_MACHINES = { controlPlanes: [{ name: 'cp-1' }], workers: [] };
 
 const podsOn = (cluster: ClusterView, name: string): PodRow[] =>
@@ -71,8 +73,11 @@ export function useMapDemand(subject: MapSubject): Omit<MapDemand, 'dock'> {
   const places = new Set(workers.flatMap(({ name, zone }) => [name, zone]));
   const isProgram = (name: string): boolean => !name.includes('/') && !places.has(name);
   const namesProgram = hasRemarks || hop !== undefined || light.some(isProgram);
+  const isLit = use(PicturePlace).dropsUnlit
+    ? light.some((name) => OF_CONTROL_PLANE.test(name))
+    : namesProgram;
   const isNeeded =
-    namesProgram ||
+    isLit ||
     guests ||
     workers.length === 0 ||
     Object.values(cluster.components).some(

@@ -39,6 +39,9 @@ const PLANS = {
   },
 } as const;
 
+/** How much lower the API server begins when it has room for either the owners or the Pods. */
+const LOWERED = 128;
+
 /** More Pods than these are only counted. */
 const SEATS_MAX = 12;
 
@@ -79,7 +82,9 @@ function Owner({
 /** The objects in the API server. Ownership is a thin line without a head, since it is no message. */
 function Objects(props: Props) {
   const { t } = useTranslation(['reconcile', 'sketch']);
-  const { facts, beat, upright } = props;
+  const { facts, beat, upright, isLow } = props;
+  const down = isLow ? LOWERED : 0;
+  const hasOwners = !isLow || beat.step === 'owner';
   const plan = PLANS[upright ? 'upright' : 'wide'];
   const { deployment, keeper, width, pods } = plan;
   const [right, y] = [keeper[0] + width, keeper[1] + 54];
@@ -92,10 +97,12 @@ function Objects(props: Props) {
     ? { at: keeper, width }
     : { at: deployment, width: right - deployment[0] };
   return (
-    <>
+    <At at={[0, down]}>
       <ServerBox
         rect={
-          upright ? rectAt(12, 130, 576, plan.floor - 130) : rectAt(48, 130, 1184, plan.floor - 130)
+          upright
+            ? rectAt(12, 130, 576, plan.floor - 130 - down)
+            : rectAt(48, 130, 1184, plan.floor - 130)
         }
       />
       <Text at={title} size={28} tone="api">
@@ -105,14 +112,14 @@ function Objects(props: Props) {
         {upright && beat.otherSets.length > 0 ? '' : t('keeps')}
       </Note>
       {beat.otherSets.length > 0 && <OtherSets sets={beat.otherSets} upright={upright} />}
-      <Line path={`M${deployment[0] + width} ${y}H${keeper[0]}`} tone="line-3" />
-      {owned.length > 0 && (
+      {hasOwners && <Line path={`M${deployment[0] + width} ${y}H${keeper[0]}`} tone="line-3" />}
+      {owned.length > 0 && !isLow && (
         <Line
           path={upright ? `M${keeper[0] + 125} ${y}V${pods[1] - 28}` : owned.join('')}
           tone="line-3"
         />
       )}
-      {facts.deployment && (
+      {facts.deployment && hasOwners && (
         <Owner
           {...props}
           at={deployment}
@@ -121,24 +128,28 @@ function Objects(props: Props) {
           value={`replicas: ${facts.deployment.replicas}`}
         />
       )}
-      <Appear when={beat.says === 'created'}>
-        <Owner
-          {...props}
-          {...own}
-          kind={facts.kind}
-          value={`${facts.field}: ${facts.wanted}`}
-          isLit={beat.step === 'owner'}
-        />
-      </Appear>
+      {hasOwners && (
+        <Appear when={beat.says === 'created'}>
+          <Owner
+            {...props}
+            {...own}
+            kind={facts.kind}
+            value={`${facts.field}: ${facts.wanted}`}
+            isLit={beat.step === 'owner'}
+          />
+        </Appear>
+      )}
       {!upright && beat.lines.length > 0 && (
         <Text at={[592, pods[1]]} align="end" size={28}>
           Pod
         </Text>
       )}
-      <At at={pods}>
-        <PodLines {...props} />
-      </At>
-    </>
+      {!(isLow && hasOwners) && (
+        <At at={[pods[0], pods[1] - down]}>
+          <PodLines {...props} />
+        </At>
+      )}
+    </At>
   );
 }
 
@@ -280,11 +291,12 @@ interface Wire {
 }
 
 /** The lines of programs that do nothing in the beat, and the messages of the others. */
-function Wires({ facts, beat: { step, says, lines, params }, upright }: Props) {
+function Wires({ facts, beat: { step, says, lines, params }, upright, isLow }: Props) {
   const { t } = useTranslation('reconcile');
   const { floor, programs, pods } = PLANS[upright ? 'upright' : 'wide'];
   // The lower edge of the list of Pods. Upright, it lies between the programs and all other objects.
   const y = pods[1] - 27 + lines.length * LINE_PITCH;
+  const uprightTop = isLow && step === 'owner' ? 300 + LOWERED : y - (lines.length === 0 ? 18 : 0);
   const write = (word: TextKeys['reconcile']): Wire[] => [
     { x: [770, 480], y, isWrite: true, word: t(word, { n: params['count'] }) },
   ];
@@ -322,7 +334,7 @@ function Wires({ facts, beat: { step, says, lines, params }, upright }: Props) {
       )}
       {wires[step]().map((wire) => {
         const x = wire.x[Number(upright)]!;
-        const top: Point = [x, upright ? y - (lines.length === 0 ? 18 : 0) : wire.y];
+        const top: Point = [x, upright ? uprightTop : wire.y];
         const length = programs - 7 - top[1];
         const tone = wire.isRefused ? 'fail' : 'api';
         const isLeft = wire.isWrite || wire.x[0] === 770;
@@ -376,6 +388,7 @@ export const ReconcileScene = sketchScene({
   beatsOf: reconcileBeats,
   Picture: ReconcilePicture,
   bottom: () => 806,
+  lowTop: 124 + LOWERED,
   table: ({ lines, actual, otherSets }, t, facts) => [
     (['pod', 'status', 'node'] as const).map((name) => t(`facts.${name}`)),
     ...lines.flatMap((line) => {

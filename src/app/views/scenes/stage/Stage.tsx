@@ -21,26 +21,35 @@ const WIDE_FROM = 600;
 
 interface Props {
   readonly layouts?: Readonly<Record<keyof typeof USUAL, FramedLayout>>;
+  /** A lower version of the upright arrangement, for a box in which that would be illegible. */
+  readonly low?: FramedLayout | undefined;
   readonly label: string;
   /** The table for screen readers: its head, then its rows. */
   readonly facts: readonly (readonly string[])[];
-  readonly children: (room: Room) => ReactNode;
+  readonly children: (room: Room, isLow: boolean) => ReactNode;
 }
 
 /** Scales a scene's picture to fill its box, and gives screen readers a table in its place. */
-export function Stage({ label, facts: [head = [], ...rows], layouts = USUAL, children }: Props) {
+export function Stage({
+  label,
+  facts: [head = [], ...rows],
+  layouts = USUAL,
+  low,
+  children,
+}: Props) {
   const all = [
-    { ...layouts.wide, upright: false },
-    { ...layouts.upright, upright: true },
+    { ...layouts.wide, upright: false, isLow: false },
+    { ...layouts.upright, upright: true, isLow: false },
+    ...(low ? [{ ...low, upright: true, isLow: true }] : []),
   ];
   const layoutsIn = ({ width, height }: Size) =>
     all.slice(width < Math.max(WIDE_FROM, height) ? 1 : 0);
   return (
     <fieldset className="scene-stage overlay" aria-label={label}>
       <PictureFrame layouts={layoutsIn}>
-        {({ room, layout: { upright } }) => (
+        {({ room, layout: { upright, isLow } }) => (
           <div className="stage-picture overlay" aria-hidden="true">
-            {children({ ...room, upright })}
+            {children({ ...room, upright }, isLow)}
           </div>
         )}
       </PictureFrame>

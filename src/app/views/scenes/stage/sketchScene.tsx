@@ -1,5 +1,6 @@
-import { type ComponentType, useMemo } from 'react';
+import { type ComponentType, use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import type { Translate, TextNamespace } from '../../../base/kit/translate.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
@@ -13,6 +14,8 @@ export interface SketchProps<Facts, B> {
   readonly beat: B;
   /** The picture is 600 units wide, for a narrow box. */
   readonly upright: boolean;
+  /** The upright picture begins at `lowTop`, and leaves out what its beat is not about. */
+  readonly isLow?: boolean;
 }
 
 interface Sketch<Kind extends TextNamespace, Facts, B> {
@@ -22,6 +25,8 @@ interface Sketch<Kind extends TextNamespace, Facts, B> {
   readonly Picture: ComponentType<SketchProps<Facts, B>>;
   /** The lower edge of the upright picture. */
   readonly bottom: (facts: Facts) => number;
+  /** The upper edge of a lower upright picture, if the sketch has one. */
+  readonly lowTop?: number;
   /** Returns the table for screen readers: its head, then its rows. */
   readonly table: (beat: B, t: Translate<Kind>, facts: Facts) => readonly (readonly string[])[];
 }
@@ -38,7 +43,7 @@ const layoutOf = ({ w, h }: Rect) => ({ width: w, height: h, ...LABELS });
 export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(
   sketch: Sketch<Kind, Facts, B>,
 ) {
-  const { kind, beatsOf, Picture, bottom, table } = sketch;
+  const { kind, beatsOf, Picture, bottom, lowTop, table } = sketch;
   const namespace: string = kind;
   return function SketchScene({ facts, beat }: SceneProps<Facts>) {
     const { t } = useTranslation([kind, 'sketch']);
@@ -46,13 +51,15 @@ export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchB
     const label = t(computedKey(`${namespace}:label`));
     const boxes = { wide: WIDE, upright: rectAt(0, TOP, 600, bottom(facts) - TOP) };
     const layouts = { wide: layoutOf(boxes.wide), upright: layoutOf(boxes.upright) };
+    const { dropsUnlit } = use(PicturePlace);
+    const low = dropsUnlit && lowTop ? rectAt(0, lowTop, 600, bottom(facts) - lowTop) : undefined;
     return (
-      <Stage {...{ label, layouts }} facts={table(shown, t, facts)}>
-        {({ upright }) => {
-          const { x, y, w, h } = boxes[upright ? 'upright' : 'wide'];
+      <Stage {...{ label, layouts }} low={low && layoutOf(low)} facts={table(shown, t, facts)}>
+        {({ upright }, isLow) => {
+          const { x, y, w, h } = isLow ? low! : boxes[upright ? 'upright' : 'wide'];
           return (
             <svg key={beat} className="sketch" width={w} height={h} viewBox={`${x} ${y} ${w} ${h}`}>
-              <Picture facts={facts} beat={shown} upright={upright} />
+              <Picture facts={facts} beat={shown} upright={upright} isLow={isLow} />
             </svg>
           );
         }}

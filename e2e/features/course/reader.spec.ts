@@ -1,0 +1,90 @@
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { test } from '../../fixtures/test.ts';
+
+test.use({ viewport: { width: 1366, height: 641 }, reducedMotion: 'reduce' });
+
+const ARTICLE = '/?lecture=chapter-controllers&read=1&lang=en';
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+const passage = (page: Page, step: string) =>
+  page.locator(`[data-id="reader/passage"][data-step="${step}"]`);
+const progress = (page: Page) =>
+  page.evaluate(() => JSON.parse(localStorage.getItem('kubarium.progress.1') ?? '{}') as unknown);
+
+async function expectStep(page: Page, step: string): Promise<void> {
+  await expect(passage(page, step)).toHaveAttribute('aria-current', 'true');
+  await expect(passage(page, step)).toBeInViewport();
+  await expect(byId(page, 'reader/picture')).toHaveAttribute('data-step', step);
+}
+
+/** Keeps the engine from arriving until the result is called. */
+async function holdEngine(page: Page): Promise<() => void> {
+  let release: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.context().route(/assets\/(worker|shared(First|Second))-/, async (route) => {
+    await released;
+    await route.continue();
+  });
+  return () => release();
+}
+
+test('an article is read before the engine arrives, pauses at a question, and is done at its end', async ({
+  page,
+}) => {
+  const release = await holdEngine(page);
+  await page.goto(ARTICLE, { waitUntil: 'commit' });
+  await expectStep(page, 'start.1');
+  await page.keyboard.press('End');
+  await expect(passage(page, 'delete-owner.1')).toHaveAttribute('aria-current', 'true');
+  await expect(passage(page, 'owners.1')).toHaveCount(0);
+  await byId(page, 'guess/option/same').click();
+  release();
+  await expectStep(page, 'delete-owner.2');
+  await expect(byId(page, 'guess/result')).toContainText('3 new Pods');
+  await page.keyboard.press('Tab');
+  await expectStep(page, 'owners.1');
+
+  await byId(page, 'reader/live').click();
+  await expect(byId(page, 'lecture/return')).toContainText('Back to the article');
+  await page.goBack();
+  await expectStep(page, 'owners.1');
+  await byId(page, 'button/present').click();
+  await expect(byId(page, 'lecture')).toHaveAttribute('data-step', 'owners.1');
+  await page.keyboard.press('PageDown');
+  await expect(byId(page, 'lecture')).toHaveAttribute('data-step', 'scale.1');
+  await byId(page, 'lecture/read').click();
+  await expectStep(page, 'scale.1');
+  await expect(page).toHaveURL(/read=1&step=scale/);
+
+  await page.goto(`${ARTICLE}&step=recap`);
+  await expect(byId(page, 'course/next')).toBeVisible();
+  await expect
+    .poll(() => progress(page))
+    .toMatchObject({
+      seen: ['lecture/chapter-controllers'],
+      guesses: { 'lecture/chapter-controllers.delete-owner': { chosen: 'same', result: 'new' } },
+    });
+});
+
+test(
+  'on a phone, the passage holds still while captions arrive above it',
+  { tag: '@release' },
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const release = await holdEngine(page);
+    await page.goto('/?lecture=core-concepts&read=1&step=election&lang=en', {
+      waitUntil: 'commit',
+    });
+    const top = async () => (await passage(page, 'election.1').boundingBox())!.y;
+    const before = await top();
+    release();
+    await expectStep(page, 'election.1');
+    await expect(passage(page, 'write.2')).not.toHaveText('…');
+    await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(3);
+    await byId(page, 'reader/enlarge').click();
+    await expect(page.locator('.lecture-slide[data-upright]')).toBeVisible();
+    await byId(page, 'lecture/leave').click();
+    await expectStep(page, 'election.1');
+  },
+);
