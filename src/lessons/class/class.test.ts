@@ -21,7 +21,17 @@ const OWN: Outline = {
 };
 
 function student(name: string, done: string[], more: Partial<Student> = {}): Student {
-  return { name, file: `${name}.json`, done, helped: [], exams: [], courses: [], ...more };
+  return {
+    name,
+    file: `${name}.json`,
+    done,
+    helped: [],
+    exams: [],
+    seen: [],
+    guesses: {},
+    courses: [],
+    ...more,
+  };
 }
 
 describe('the table of a class', () => {
@@ -49,10 +59,10 @@ describe('the table of a class', () => {
   });
 
   it("has a teacher's own course from the files alone, with the tasks that nobody did", () => {
-    const text = writeProgress({ name: 'A', done: ['week/x.1'], helped: [], exams: [] }, [
-      OWN,
-      OTHER,
-    ]);
+    const text = writeProgress(
+      { name: 'A', done: ['week/x.1'], helped: [], exams: [], seen: [], guesses: {} },
+      [OWN, OTHER],
+    );
     const read = readProgress(text);
     if ('problems' in read) throw new Error(JSON.stringify(read.problems));
     expect(read.value.courses).toEqual([OWN]);

@@ -87,12 +87,7 @@ export function OwnExperimentsPage() {
         ))}
       </ul>
       <p className="flex-wrap">
-        <Button
-          look="primary"
-          icon={Pencil}
-          data-id="experiments/write"
-          onClick={() => editLesson(EXAMPLE)}
-        >
+        <Button icon={Pencil} data-id="experiments/write" onClick={() => editLesson(EXAMPLE)}>
           {t('write')}
         </Button>
         {draft && (

@@ -8,7 +8,9 @@ import { classTable, hardestTasks, TASKS_MAX } from '../../../../lessons/class/c
 import { courseOutline, listBuiltInCourses, useCatalogue } from '../../curriculum/catalogue.ts';
 import { findCourse, useCurrentCourse } from '../../curriculum/courses.ts';
 import { FileButton } from '../../curriculum/FileButton.tsx';
-import { LessonLink } from '../LessonLink.tsx';
+import { CourseLink } from '../../curriculum/bar/CourseLink.tsx';
+import { openLesson } from '../../lessons/player.ts';
+import { siblingUrl } from '../../../base/link/experimentUrl.ts';
 import { openChosen } from '../openFiles.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { ClassNotes } from './ClassNotes.tsx';
@@ -24,13 +26,24 @@ import './class.css';
 listBuiltInCourses(BUILT_IN_COURSES);
 
 function HardTask({ column }: { column: TaskColumn }) {
-  const { lesson, n, counts } = column;
+  const { key, lesson, n, counts } = column;
   const { t } = useTranslation('class');
   const entry = entryOf(column);
   const title = `${plainTitle(lesson.title)} · ${t('task', { n })}`;
   return (
     <li className="error-note">
-      <b>{entry ? <LessonLink entry={entry}>{title}</LessonLink> : title}</b>
+      <b>
+        {entry ? (
+          <CourseLink
+            href={siblingUrl({ lesson: key.split('.')[0]! })}
+            onOpen={() => openLesson(entry)}
+          >
+            {title}
+          </CourseLink>
+        ) : (
+          title
+        )}
+      </b>
       <p className="flex-wrap">{taskName(column)}</p>
       <p className="flex-wrap">
         {(['stuck', 'helped'] as const)

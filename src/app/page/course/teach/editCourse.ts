@@ -6,7 +6,7 @@ import { newId } from '../../../base/kit/newId.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { setDraftTarget } from '../../authoring/draftTarget.ts';
 import { courseFileOf, saveCourse } from '../../curriculum/courseFiles.ts';
-import { showProblems } from '../../curriculum/coursePage.ts';
+import { showProblems, useProblems } from '../../curriculum/coursePage.ts';
 import { chooseCourse, currentCourse, removeCourse } from '../../curriculum/courses.ts';
 
 const UNDO_MAX = 50;
@@ -46,7 +46,8 @@ export function versionsFor(way: 'undo' | 'redo'): readonly Version[] {
 
 function save({ id, file }: Version): boolean {
   const saved = saveCourse(file, id);
-  showProblems(saved);
+  // Showing them scrolls the page to its top.
+  if ('problems' in saved || useProblems.getState().length > 0) showProblems(saved);
   return 'value' in saved;
 }
 
