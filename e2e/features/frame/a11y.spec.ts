@@ -98,6 +98,7 @@ test('a window at 200 % has every panel in one column @release', async ({ page }
     await expect(byId(page, `region/${panel}`).locator('.skeleton')).toHaveCount(0);
     await expectNoBarrier(page, panel, `[data-id="region/${panel}"]`);
   }
+  await byId(page, 'button/close-panel').click();
   await openPlace(page, 'cluster');
   await expectNoBarrier(page, 'map and editor');
   await byId(page, 'button/settings').click();

@@ -22,6 +22,7 @@ import { restoreTerminalFiles } from '../../base/stores/terminalFiles.ts';
 import { terminalHistory } from '../../base/stores/terminalHistory.ts';
 import { showPace } from '../../base/stores/viewStore.ts';
 import {
+  closeVisitNote,
   markRestored,
   setCatchingUp,
   offerOtherVisit,
@@ -226,6 +227,8 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     const left = rows.find((v) => v.id === tab?.other);
     offerOtherVisit(left ?? ownVisits(closed).find((v) => v.touched));
   }
+  // To the user, the next page of a course is not a new visit.
+  if (trail && (tab?.isChosen || tab?.link !== link)) closeVisitNote();
   showSavedWork(savedWorkOf(closed));
   OpenVisit.current = visit;
   if (rows.some(({ touched }) => touched) && rows.some(isFromFailedReloads))

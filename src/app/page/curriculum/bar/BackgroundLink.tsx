@@ -41,7 +41,7 @@ export function BackgroundLink({ itemKey, isSolved = true, isShort = false }: Pr
   const title = plainTitle(lecture.title);
   const link = (
     <CourseLink
-      className="background-link"
+      className="background-title"
       data-id="course/background"
       title={isShort ? title : undefined}
       href={itemUrl(lecture, step)}
@@ -52,7 +52,7 @@ export function BackgroundLink({ itemKey, isSolved = true, isShort = false }: Pr
   );
   if (isShort) return link;
   return (
-    <p className="background-line">
+    <p className="background-link">
       <BookOpen size={15} strokeWidth={1.75} aria-hidden />
       <span>
         {t('background')}: {link}
