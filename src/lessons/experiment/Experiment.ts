@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { background } from '../fields.ts';
+import { evidence } from '../lecture/evidence.ts';
 import { drawing, scenic } from '../lecture/picture.ts';
 import { between } from '../lecture/ranges.ts';
 import { PARTS } from '../Lesson.ts';
@@ -189,7 +190,7 @@ const relatedCase = v.strictObject({
   values: v.optional(choices),
 });
 const readings = v.optional(v.record(variable, check), {});
-const viewPicture = v.strictObject(drawing);
+const viewPicture = v.strictObject({ ...drawing, hide: evidence.hide });
 const scenePicture = v.strictObject(scenic);
 
 /** The schema of an experiment file. */

@@ -126,8 +126,8 @@ predict:
     en: This time nobody deletes the Deployment’s Pod. Its process exits without an error.
     ko: 이번에는 Deployment의 Pod를 지우지 않습니다. 그 안의 프로세스가 오류 없이 끝납니다.
   text:
-    en: What happens next?
-    ko: 그다음에는 어떻게 될까요?
+    en: What happens after the process exits?
+    ko: 프로세스가 끝나면 어떻게 될까요?
   options:
     - id: replaced
       text: { en: A new Pod replaces it, ko: 새 Pod로 대체됨 }

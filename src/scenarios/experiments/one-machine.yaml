@@ -65,6 +65,9 @@ picture:
   view: cluster
   show: workers
   parts: []
+  # These leave out the dead node's taint, which a beginner has not met yet.
+  focus: [Node/worker-1]
+  hide: [taint]
 sentences:
   - when: { equals: 0 }
     tone: bad

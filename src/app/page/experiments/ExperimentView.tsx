@@ -24,7 +24,7 @@ import { Question, useForm } from './Question.tsx';
 import { RealNote } from './RealNote.tsx';
 import { RunCaption } from './RunCaption.tsx';
 import { Runs } from './Runs.tsx';
-import { useAfterInView } from './useAfterInView.ts';
+import { useAfterInView, useResultInView } from './useAfterInView.ts';
 import { useExperiment } from './useExperiment.ts';
 import './experiment.css';
 import './experimentForms.css';
@@ -143,6 +143,7 @@ export function ExperimentView(props: ExperimentProps) {
   const isNarrow = form === 'phone' || (width || Infinity) < WIDE_PICTURE_MIN;
   const medium: Medium = isNarrow ? 'phone' : form === 'slide' ? 'slide' : 'laptop';
   useAfterInView(root, choices, isBusy);
+  useResultInView(root, running.isRevealed);
   const question = hasQuestion && <Question {...props} choices={choices} />;
   const shown = setup.isAsking ? [state.before] : [state.before, state.after];
   const retryButton = shown.some((run) => run?.error?.canRetry) && (
@@ -162,7 +163,7 @@ export function ExperimentView(props: ExperimentProps) {
       {setup.isAsking ? (
         <OpenPrediction
           {...{ setup, state, titles, medium, question, background, retryButton }}
-          hasSide={form === 'wide'}
+          form={form}
           onGuess={guessing!.onGuess}
         />
       ) : (

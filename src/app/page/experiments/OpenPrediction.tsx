@@ -13,6 +13,7 @@ import { directionOf, pictureName } from '../pictures/pictureTable.ts';
 import { ControlPanel } from './ControlPanel.tsx';
 import type { Guessing } from './ExperimentProps.ts';
 import { ExperimentText } from './ExperimentText.tsx';
+import type { useForm } from './Question.tsx';
 import { Runs } from './Runs.tsx';
 import type { Setup } from './Setup.ts';
 import { withheld } from './withheld.ts';
@@ -63,7 +64,7 @@ function QuestionCard({ setup: { experiment, variant }, titles, onGuess }: CardP
 interface Props extends CardProps {
   readonly state: ComparisonState<PictureFacts>;
   readonly medium: Medium;
-  readonly hasSide: boolean;
+  readonly form: ReturnType<typeof useForm>;
   readonly question: ReactNode;
   readonly background: ReactNode;
   readonly retryButton: ReactNode;
@@ -71,10 +72,11 @@ interface Props extends CardProps {
 
 /** An experiment until its prediction is revealed: Before, the change, and the question in place of After. */
 export function OpenPrediction(props: Props) {
-  const { setup, titles, medium, hasSide, question, background, retryButton } = props;
+  const { setup, titles, medium, form, question, background, retryButton } = props;
   const { t, i18n } = useTranslation('experiment');
   const [table, setTable] = useState(false);
-  const { picture } = setup.variant;
+  const { picture, vars } = setup.variant;
+  const { lead, language } = setup.experiment;
   const state = withheld(props.state);
   const heads = runHeads(state, [{ ...titles[0]!, name: t('beforeAfter:before') }], i18n.language);
   const stage = (
@@ -100,10 +102,15 @@ export function OpenPrediction(props: Props) {
       )}
     </div>
   );
-  if (!hasSide)
+  if (form !== 'wide')
     return (
       <>
         {question}
+        {form === 'slide' && lead && (
+          <p className="predict-situation">
+            <ExperimentText text={lead} {...{ vars, language }} />
+          </p>
+        )}
         {stage}
         {medium !== 'slide' && caption}
         {background}

@@ -19,3 +19,21 @@ export function useAfterInView(root: HTMLElement | null, choices: Choices, isBus
       scroller.scrollBy({ top, behavior: prefersLessMotion() ? 'instant' : 'smooth' });
   }, [root, choices, isBusy]);
 }
+
+/** Scrolls a phone to the result of a guess, and holds it there while the pictures are laid out. */
+export function useResultInView(root: HTMLElement | null, isRevealed: boolean): void {
+  useEffect(() => {
+    const picture = root?.querySelector('.experiment-scroller > .experiment-picture');
+    if (!isRevealed || !picture) return undefined;
+    const observer = new ResizeObserver(() =>
+      picture.querySelector('[data-id="run/after"]')?.scrollIntoView(),
+    );
+    observer.observe(picture);
+    const stop = (): void => observer.disconnect();
+    window.addEventListener('pointerdown', stop);
+    return () => {
+      stop();
+      window.removeEventListener('pointerdown', stop);
+    };
+  }, [root, isRevealed]);
+}

@@ -46,7 +46,7 @@ interface Props extends Pick<
 function pinsOf(
   { picture, now, answers }: PictureFacts,
   own: ClusterView | undefined,
-  isWithheld = false,
+  hidesCauses: boolean,
 ) {
   const rows = answers[questionKey({ ask: 'rows' })] as Answers['rows'] | undefined;
   const cluster = own ?? clusterOfRows(rows ?? NO_ROWS);
@@ -66,7 +66,7 @@ function pinsOf(
     pinFields(useApplication),
     pinFields(useScene),
     pin(useProblems, []),
-    pin(useCausesHidden, isWithheld),
+    pin(useCausesHidden, hidesCauses),
     pin(useTypeScale, 1),
   ];
 }
@@ -80,12 +80,13 @@ function plainRemarks(picture: Picture): Remarks {
 export function RunPicture({ facts: run, other, slide, box, size, isWithheld, ...playing }: Props) {
   const { picture, answers, isBefore } = run;
   const found = useLoadedPicture(picture);
+  const hidesCauses = Boolean(isWithheld) && found?.entry.unexplained !== undefined;
   const facts = useMemo(
-    () => (isWithheld ? found?.entry.unexplained?.(run.facts) : undefined) ?? run.facts,
-    [run, found, isWithheld],
+    () => (hidesCauses ? found.entry.unexplained!(run.facts) : run.facts),
+    [run, found, hidesCauses],
   );
   const { cluster, remarks = isWithheld ? new Map() : plainRemarks(picture) } = slide ?? {};
-  const pins = useMemo(() => pinsOf(run, cluster, isWithheld), [run, cluster, isWithheld]);
+  const pins = useMemo(() => pinsOf(run, cluster, hidesCauses), [run, cluster, hidesCauses]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
   const [shown, show] = useState({ run, key: 0 });
   if (shown.run !== run) show({ run, key: shown.key + 1 });

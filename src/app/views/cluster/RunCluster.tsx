@@ -1,5 +1,6 @@
 import { PROGRAMS } from '../../../lessons/lecture/picture.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
+import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { FocusedMap } from './FocusedMap.tsx';
 import { MapPicture } from './MapPicture.tsx';
@@ -11,7 +12,8 @@ import { SpokenPods } from '../../panels/canvas/SpokenPods.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
 
-const PHONE_HEIGHT = 440;
+/** Above an open prediction, the picture leaves room for the options. */
+const PHONE_HEIGHT = { usual: 440, asked: 280 };
 
 /** The map's width beside a file, px. */
 const MAP_BESIDE_FILE = 720;
@@ -52,7 +54,8 @@ export function RunCluster(props: DrawingProps<ClusterFacts>) {
   const { picture, facts: slide, remarks, box, size } = props;
   const { view, light } = picture;
   const cluster = useCluster();
-  const room = size === 'phone' ? { ...box, height: PHONE_HEIGHT } : box;
+  const height = useCausesHidden() ? PHONE_HEIGHT.asked : PHONE_HEIGHT.usual;
+  const room = size === 'phone' ? { ...box, height } : box;
   // What happens to a node can move the Pods of any workload.
   const isOfWorkloads =
     picture.show === 'workers' && !picture.focus?.some((key) => key.startsWith('Node/'));

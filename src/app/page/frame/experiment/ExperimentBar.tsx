@@ -6,6 +6,7 @@ import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { ManualLink } from '../../../base/kit/ManualLink.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { queryParameters } from '../../../base/link/address.ts';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
 import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
 import { Brand } from '../Brand.tsx';
@@ -42,8 +43,9 @@ function LessonsLink() {
 
 /** The way back to the experiment's chapter, or else to the Lessons page. */
 function WayBack({ name }: Pick<Props, 'name'>) {
-  if (!name) return <LessonsLink />;
-  return <CourseBar itemKey={itemKeyOf('experiment', name)} fallback={<LessonsLink />} />;
+  // An experiment that is still loading, or cannot be opened, can be skipped too.
+  const linked = name ?? queryParameters(window.location.search).get('experiment') ?? '';
+  return <CourseBar itemKey={itemKeyOf('experiment', linked)} fallback={<LessonsLink />} />;
 }
 
 function EditLink({ name }: { name: string }) {
