@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readExperiment } from './experiment/readExperiment.ts';
 import { lectureOutline } from './lecture/outline.ts';
 import { readLecture } from './lecture/readLecture.ts';
-import { readProgress } from './Progress.ts';
+import { readProgress } from './readProgress.ts';
 import { readLesson } from './readLesson.ts';
 
 const sample = (name: string): string =>

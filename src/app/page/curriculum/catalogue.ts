@@ -14,7 +14,7 @@ import { folderIn, readSavedCourse } from './readSavedCourse.ts';
 export const DRAFT = 'draft';
 
 /** A course of the index. One that the visitor opened has its files, and its address if it was fetched. */
-export type ListedCourse = SourcedCourse & {
+type ListedCourse = SourcedCourse & {
   readonly folder?: Folder;
   readonly url?: string | undefined;
 };

@@ -1,5 +1,5 @@
 import type { Folder } from '../../../lessons/readLesson.ts';
-import { showIndex, showProblems } from '../curriculum/catalogue.ts';
+import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { addLecture } from './lectureList.ts';
 import { openLecture } from './lecturePlayer.ts';

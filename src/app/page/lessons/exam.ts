@@ -1,12 +1,8 @@
 import { drawExam, EXAM } from '../../../lessons/drawExam.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import {
-  findLesson,
-  listBuiltInCourses,
-  listCourseOf,
-  showIndex,
-} from '../curriculum/catalogue.ts';
+import { findLesson, listBuiltInCourses, listCourseOf } from '../curriculum/catalogue.ts';
+import { showIndex } from '../curriculum/coursePage.ts';
 import { leaveLesson, openLesson } from './player.ts';
 import { usePlayer } from './playerStore.ts';
 import { addProgress } from '../curriculum/progress.ts';

@@ -7,7 +7,7 @@ import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
 import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { runLine } from '../../../terminal/runLine.ts';
-import { isLecture } from '../../../lessons/lecture/readLecture.ts';
+import { isLecture } from '../../../lessons/lecture/isLecture.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
 import { cp949, savedForms } from '../../../testing/savedForms.ts';
 import { eraseFromTrash, listTrash } from '../../base/documents/documents.ts';

@@ -5,7 +5,7 @@ import { followDocuments, loadDocuments } from '../../../base/documents/loadDocu
 import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
 import { newId } from '../../../base/kit/newId.ts';
 import { setPresenting } from '../../../base/stores/viewStore.ts';
-import { showIndex } from '../catalogue.ts';
+import { showIndex } from '../coursePage.ts';
 import EXAMPLE from './example.yaml?raw';
 import { storedDraft } from './storedDraft.ts';
 
