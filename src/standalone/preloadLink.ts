@@ -65,6 +65,7 @@ function filesOfLink(): readonly (readonly string[])[] {
       ? [[main, ...own, ...filesOfPage(article)], shared]
       : [[...own, ...LINK_FILES.lecture]];
   }
+  if (window.location.hash.startsWith('#course=') && !has('lesson')) return [filesOfPage(course)];
   if (['lesson', 'course', 'exam'].some(has)) return [LINK_FILES.lesson];
   return parameterOf('panel') === 'lessons' ? [filesOfPage(course)] : [];
 }

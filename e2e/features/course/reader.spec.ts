@@ -56,6 +56,10 @@ test('an article is read before the engine arrives, pauses at a question, and is
   await byId(page, 'lecture/read').click();
   await expectStep(page, 'scale.1');
   await expect(page).toHaveURL(/read=1&step=scale/);
+  await byId(page, 'button/language').click();
+  await byId(page, 'language/ko').click();
+  await expect(byId(page, 'reader/replay')).toHaveText('다시 재생');
+  await expectStep(page, 'scale.1');
 
   await page.goto(`${ARTICLE}&step=recap`);
   await expect(byId(page, 'course/next')).toBeVisible();

@@ -13,6 +13,7 @@ import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { isReload } from '../../panels/keep/tab.ts';
 import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
+import { namesCoursePage } from './textFirst.ts';
 
 const KEY = 'kubarium.details';
 
@@ -43,13 +44,16 @@ export function startScreen({ embed, real }: Settings): void {
   setDockOpen(isPage && !window.matchMedia(NARROW).matches && firstSizes().dock > DOCK_FOLDED);
   if (isScripted(window.location) && !isReload()) activateFileNamed('ubuntu.yaml');
   if (isPage) useView.subscribe((now, was) => now.details !== was.details && remember(now.details));
+  // The course page is in use before the cluster has started, so Back must work by then.
+  const isCourse = isPage && !real && namesCoursePage(window.location);
+  if (isCourse) navigate({ panel: 'lessons' });
   const history = new ScreenHistory({
     addsEntries: isPage && window.top === window,
     fields: real ? REAL_FIELDS : isPage ? undefined : EMBED_FIELDS,
     closeLecture: async () => (await import('../lectures/lecturePlayer.ts')).leaveLecture(),
     returnToArticle: async () => (await import('../lectures/switchReading.ts')).showAsArticle(),
   });
-  if (real) history.start();
+  if (real || isCourse) history.start();
   else void linkOpened.then(() => history.start());
 }
 

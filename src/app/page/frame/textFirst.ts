@@ -3,7 +3,6 @@ import i18next from 'i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { namesArticle, queryParameters } from '../../base/link/address.ts';
-import { navigate } from '../../base/screen/navigate.ts';
 import { setLectureMode } from '../../base/stores/lectureMode.ts';
 import { courseCode, followCourseCode } from '../lessons/followLessonLink.ts';
 import { loadPanel } from './panels.ts';
@@ -26,13 +25,14 @@ async function showArticle(): Promise<void> {
 }
 
 async function showCoursePage(): Promise<void> {
-  navigate({ panel: 'lessons' });
   await Promise.all([loadPanel('lessons'), followCourseCode()]);
 }
 
 /** Returns whether a URL asks for the course page, and for nothing that needs a cluster. */
-function namesCoursePage({ search, hash }: Location): boolean {
+export function namesCoursePage({ search, hash }: Location): boolean {
   const query = queryParameters(search);
+  // The other sections can start a cluster with one click.
+  if (/^(kubernetes|index)$/.test(query.get('section') ?? '')) query.delete('section');
   const isPlain = [...query.keys()].every((name) =>
     /^(panel|chapter|lang|theme|details|utm_\w+|\w+clid)$/.test(name),
   );

@@ -73,7 +73,8 @@ function Remarks({ passage: { written, run }, language }: Pick<Props, 'passage' 
         <li key={name}>
           <b translate="no">
             {/^\d+$/.test(name)
-              ? (run?.file?.split('\n')[Number(name) - 1]?.trim() ?? t('line', { line: name }))
+              ? (run?.file?.split('\n')[Number(name) - 1]?.trim().replace(/:$/, '') ??
+                t('line', { line: name }))
               : name}
           </b>
           {' · '}

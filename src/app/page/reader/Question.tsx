@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
 import { Guess, GuessResult } from '../curriculum/Guess.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
-import { addProgress, useProgress } from '../curriculum/progress.ts';
+import { addProgress, setProgress, useProgress } from '../curriculum/progress.ts';
 import { noteGuess, selectPassage, useArticle } from '../lectures/articleStore.ts';
 import type { Passage } from './passages.ts';
 
@@ -32,7 +32,7 @@ export function Options(props: Props & { readonly labelledBy: string }) {
   );
 }
 
-/** The guess beside the cluster's answer. Both are recorded once the step has run. */
+/** The guess beside the cluster's answer. The guess is recorded at once, and the answer when the step has run. */
 export function Answer(props: Props & { readonly itemKey: string; readonly isSelected: boolean }) {
   const { passage, question, itemKey } = props;
   const key = `${itemKey}.${question.id}`;
@@ -41,8 +41,11 @@ export function Answer(props: Props & { readonly itemKey: string; readonly isSel
   const [takesFocus] = useState(props.isSelected);
   const result = passage.run?.answer;
   useEffect(() => {
-    if (chosen !== undefined && result !== undefined)
-      addProgress({ guesses: { [key]: { chosen, result } } });
+    const { guesses } = useProgress.getState();
+    const first = guesses[key];
+    if (!first && chosen !== undefined) addProgress({ guesses: { [key]: { chosen, result } } });
+    else if (first && first.result === undefined && result !== undefined)
+      setProgress({ guesses: { ...guesses, [key]: { ...first, result } } });
   }, [key, chosen, result]);
   return (
     <GuessResult

@@ -15,6 +15,7 @@ export class ReadingLine {
   #held: { readonly passage: HTMLElement; readonly top: number } | undefined;
   /** The end of a scroll that is not the user's, and how far it still was. It selects nothing on its way. */
   #aim: { readonly top: number; distance: number } | undefined;
+  #scrolledTo = 0;
 
   constructor(scroller: HTMLElement) {
     this.#scroller = scroller;
@@ -24,6 +25,7 @@ export class ReadingLine {
   /** Returns the index of the passage that the user has scrolled to. */
   scrolled(): number | undefined {
     const { scrollTop } = this.#scroller;
+    this.#scrolledTo = scrollTop;
     const aim = this.#aim;
     if (aim && Math.abs(aim.top - scrollTop) <= aim.distance) {
       aim.distance = Math.max(1, Math.abs(aim.top - scrollTop));
@@ -42,8 +44,10 @@ export class ReadingLine {
   hold(index?: number): void {
     const held = this.#held;
     const shift = held?.passage.isConnected ? held.passage.offsetTop - held.top : 0;
-    if (shift !== 0 && this.#scroller.scrollTop > 0)
-      this.#scrollTo((this.#aim?.top ?? this.#scroller.scrollTop) + shift, false);
+    const { scrollTop, scrollHeight, clientHeight } = this.#scroller;
+    // At the end of a text that has become shorter, the browser has already scrolled back.
+    const from = scrollTop + clientHeight >= scrollHeight - 1 ? this.#scrolledTo : scrollTop;
+    if (shift !== 0 && from > 0) this.#scrollTo((this.#aim?.top ?? from) + shift, false);
     const passage = index === undefined ? held?.passage : this.#passages[index];
     this.#held = passage && { passage, top: passage.offsetTop };
   }
@@ -63,6 +67,7 @@ export class ReadingLine {
     const scroller = this.#scroller;
     const top = Math.max(0, Math.min(wanted, scroller.scrollHeight - scroller.clientHeight));
     scroller.scrollTo({ top, behavior: isSmooth && !prefersLessMotion() ? 'smooth' : 'instant' });
+    this.#scrolledTo = scroller.scrollTop;
     this.#aim = { top, distance: Math.max(1, Math.abs(top - scroller.scrollTop)) };
   }
 }

@@ -92,11 +92,12 @@ const Ground = memoByValue(
 /** The path of a request through the client's node. It renders once for each beat; CSS moves it. */
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
-  const { leastText } = use(PicturePlace);
+  const { leastText, dropsUnlit } = use(PicturePlace);
   const { setting, request, later, dimmed, menus, onBackend, onRule, openRule } = props;
   const [room, setFigure, figure] = useRoom();
   const { size = 'large' } = props;
-  const { layout, scale, overflows } = useFit(room, LAYOUTS[size], size === 'large');
+  // In a low place, scrolling with the packet leaves out the rest.
+  const { layout, scale, overflows } = useFit(room, LAYOUTS[size], dropsUnlit || size === 'large');
   const d = new Drawing({ ...props, size: layout.size });
   const packetY = d.quick ? undefined : travelled(d).at(-1)?.leg.end[1];
   useFollowingScroll(figure, packetY && packetY * scale, room.height);
