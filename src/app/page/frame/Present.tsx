@@ -59,10 +59,10 @@ const RecordingToast = late(
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
 async function showLectures(): Promise<void> {
-  const catalogue = await fetchClicked(() => import('../curriculum/catalogue.ts'));
-  if (!catalogue) return;
+  const page = await fetchClicked(() => import('../curriculum/coursePage.ts'));
+  if (!page) return;
   leavePresent();
-  catalogue.showIndex('lectures');
+  page.showIndex('lectures');
 }
 
 /** The presenter's bar with Play and the way to the lectures. Its arrows are named as on the page. */

@@ -36,7 +36,13 @@ const HEAD_BYTES = 40;
 
 const UNREAD = { bytes: new Uint8Array(), text: '' };
 
-const LINK_NAMES: ReadonlySet<string> = new Set([...STEP_NAMES, 'lesson', 'lecture', 'experiment']);
+const LINK_NAMES: ReadonlySet<string> = new Set([
+  ...STEP_NAMES,
+  'lesson',
+  'lecture',
+  'experiment',
+  'course',
+]);
 
 function lenientText(bytes: Uint8Array): string {
   const decoded = decodeBytes(bytes);
