@@ -152,8 +152,8 @@ for (const [index, [subject, variant, scenario, ...allScreens]] of SAMPLE.entrie
 
 /** The pictures of the sample that go through every place. `npm run gallery` takes all. */
 const PLACED = sweep(
-  [/^image/, /^service-subject/, /^race/, /^cluster-select-focus/, /^time/],
-  [/^image/],
+  [/^image/, /^matrix/, /^service-subject/, /^race/, /^cluster-select-focus/, /^time/],
+  [/^matrix/],
 );
 
 test('a picture has its subject in view and legible labels in every place', async () => {

@@ -12,6 +12,7 @@ import { untilStill } from './waiting.ts';
 import { encodeScreen } from '../../../src/app/base/screen/screenCodec.ts';
 import { shownFields } from '../../../src/app/base/screen/screenFields.ts';
 import { currentScreen } from '../../../src/app/base/screen/currentScreen.ts';
+import { navigate } from '../../../src/app/base/screen/navigate.ts';
 import { handedIn } from '../../../src/app/base/session/handedIn.ts';
 
 const LONG_ENDING = '-of-the-payment-gateway-production';
@@ -58,6 +59,8 @@ window.gallery = {
   },
   screen: () => encodeScreen(shownFields(currentScreen())),
   async link() {
+    // Beside a large terminal, the inspector would be measured in place of the picture.
+    if (currentScreen().panel === 'terminal') navigate({ panel: '' });
     const { makeShare, recordMoment } = await import('../../../src/app/panels/share/makeShare.ts');
     const noFiles = {
       files: [],

@@ -176,7 +176,9 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
           style={rectStyle(rule.box)}
         />
       )}
-      {isNarrowed && root && <SelectionInView root={root} />}
+      {(isNarrowed || (scrolls && !panel.alone && !rule && selected !== '')) && root && (
+        <SelectionInView root={root} />
+      )}
     </div>
   );
   if (scrolls) return content;

@@ -12,7 +12,7 @@ export function useBesideInspector({ width, height }: Size): boolean {
   return isOpen;
 }
 
-/** Brings the selected thing back into view after the inspector has made the diagram smaller. */
+/** Brings the selected thing into view where the inspector or a phone leaves the diagram little room. */
 export function SelectionInView({ root }: { root: HTMLElement }): null {
   const reveal = use(Reveal);
   useEffect(() => {
