@@ -1,31 +1,24 @@
 // The links that a class opens, over a slow network: part of `classroom`, or `npm run bench -- class-links`.
-import type { Browser } from '@playwright/test';
+import type { Browser, Page } from '@playwright/test';
 import { test } from '@playwright/test';
-import { markFirstCommand, markReady } from './shared.ts';
+import { markFirstCommand, markReady, markShown, timeOfMark } from './shared.ts';
 import type { SlowServer } from './slowLink.ts';
 import { measureByTurns } from './slowRounds.ts';
 
-/** Runs in the page before its scripts. */
-function markSlide(): void {
-  new MutationObserver((_, observer) => {
-    if (!document.querySelector('[data-step="election.1"][aria-busy="false"]')) return;
-    observer.disconnect();
-    requestAnimationFrame(() => performance.mark('done'));
-  }).observe(document, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
-}
+const SLIDE = '[data-step="election.1"][aria-busy="false"]';
 
 const LINKS = [
   {
     id: 'lesson',
     query: '?lesson=first-pod',
     goal: 'has answered its first command',
-    markDone: markFirstCommand,
+    markDone: (page: Page) => page.addInitScript(markFirstCommand),
   },
   {
     id: 'lecture',
     query: '?lecture=core-concepts&step=election',
     goal: 'has drawn its slide',
-    markDone: markSlide,
+    markDone: (page: Page) => page.addInitScript(markShown, SLIDE),
   },
 ];
 
@@ -37,14 +30,9 @@ async function visit(
 ) {
   const page = await browser.newPage({ locale });
   await page.addInitScript(markReady);
-  await page.addInitScript(markDone);
+  await markDone(page);
   await page.goto(server.url + query);
-  const done = await page.waitForFunction(
-    () => performance.getEntriesByName('done')[0]?.startTime ?? 0,
-    undefined,
-    { polling: 250, timeout: 60_000 },
-  );
-  const time = await done.jsonValue();
+  const time = await timeOfMark(page, 'done');
   const origin = await page.evaluate(() => performance.timeOrigin);
   await page.close();
   return { time, bytes: server.bytesBetween(origin, origin + time) / 1000 };

@@ -17,6 +17,7 @@ const SHORT = [
   'load',
   'classroom',
   'class-links',
+  'course',
   'plain-url',
   'rest',
   'experiments',

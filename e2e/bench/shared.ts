@@ -1,4 +1,5 @@
 import { appendFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
 import type { Figure } from '../../src/bench/Figure.ts';
 import '../fixtures/kubarium.ts';
 
@@ -37,6 +38,25 @@ export function markFirstCommand(): void {
   new PerformanceObserver((marks) => {
     if (marks.getEntriesByName('ready').length > 0) void run();
   }).observe({ type: 'mark' });
+}
+
+/** Runs in the page before its scripts: marks the first frame that has an element as `done`. */
+export function markShown(selector: string): void {
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector(selector)) return;
+    observer.disconnect();
+    requestAnimationFrame(() => performance.mark('done'));
+  }).observe(document, { childList: true, subtree: true, attributeFilter: ['aria-busy'] });
+}
+
+/** Waits for a mark, and returns its ms since the start of navigation. */
+export async function timeOfMark(page: Page, name: string): Promise<number> {
+  const time = await page.waitForFunction(
+    (mark) => performance.getEntriesByName(mark)[0]?.startTime ?? 0,
+    name,
+    { polling: 250, timeout: 60_000 },
+  );
+  return time.jsonValue();
 }
 
 /** Resolves after a real time. */

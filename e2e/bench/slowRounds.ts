@@ -11,13 +11,14 @@ export async function measureByTurns<Name extends string>(
   id: string,
   locale: string,
   descriptions: Readonly<Record<Name, string>>,
-  measure: (server: SlowServer) => Promise<Record<Name, number>>,
+  measure: (server: SlowServer, isOwn: boolean) => Promise<Record<Name, number>>,
 ): Promise<void> {
   const folders = ['.', process.env['KUBARIUM_BUILD'] ?? []].flat();
   const servers = await Promise.all(folders.map((f) => serveSlowly(resolve(f, 'dist/page'))));
   const rounds = servers.map((): Record<Name, number>[] => []);
   for (let round = 0; round < ROUNDS; round++) {
-    for (const [build, server] of servers.entries()) rounds[build]!.push(await measure(server));
+    for (const [build, server] of servers.entries())
+      rounds[build]!.push(await measure(server, build === 0));
   }
   for (const server of servers) server.close();
   for (const name of Object.keys(descriptions) as Name[]) {
