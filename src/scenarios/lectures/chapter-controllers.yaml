@@ -287,14 +287,14 @@ chapters:
         until: { ready: job/backup }
         observe: { get: pods, cel: items.size() > 1 }
         text:
-          en: When this backup finishes, is its Pod replaced?
-          ko: 백업이 끝나면 Pod가 또 만들어질까요?
+          en: What does the controller do when this backup finishes?
+          ko: 백업이 끝나면 컨트롤러는 무엇을 할까요?
         prose:
           en: Some work, such as a backup, runs as a **Job**. The bar is this Job’s Pod, and time runs to the right. In a moment the backup will succeed, and no Pod will be running.
           ko: 백업 같은 작업은 **Job**(잡)으로 실행합니다. 그림의 막대가 이 Job의 Pod이고, 시간은 오른쪽으로 흐릅니다. 잠시 뒤 백업이 성공하면 실행 중인 Pod는 하나도 없게 됩니다.
         options:
-          - { value: 'true', text: { en: 'Yes', ko: 만들어짐 } }
-          - { value: 'false', text: { en: 'No', ko: 만들어지지 않음 } }
+          - { value: 'false', text: { en: Nothing more, ko: 그대로 둠 } }
+          - { value: 'true', text: { en: Creates a new Pod, ko: 새 Pod를 만듦 } }
         after:
           en: A Job counts successes, and one is enough.
           ko: Job은 성공한 횟수를 셉니다. 1번이면 충분합니다.
@@ -509,7 +509,7 @@ files:
               image: busybox:1.36
               command: [sleep, '20']
   cover-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
@@ -552,7 +552,7 @@ files:
       <rect class="kernel" x="356" y="112" width="80" height="32" rx="8"/><text class="middle blue" x="396" y="134">create</text>
     </svg>
   cover-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }

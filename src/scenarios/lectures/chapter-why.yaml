@@ -207,7 +207,7 @@ chapters:
           ko: 지금까지는 컨테이너만 사라졌습니다. 머신이 통째로 고장 나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
 files:
   cover-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
@@ -246,7 +246,7 @@ files:
       <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   cover-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
@@ -285,7 +285,7 @@ files:
       <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   image-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
@@ -316,7 +316,7 @@ files:
       <circle class="green" cx="358" cy="285" r="8"/><path class="tick" d="M354 285l3 3 5-6"/><text class="green" x="373" y="290">running</text>
     </svg>
   image-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
@@ -347,7 +347,7 @@ files:
       <circle class="green" cx="358" cy="285" r="8"/><path class="tick" d="M354 285l3 3 5-6"/><text class="green" x="373" y="290">실행 중</text>
     </svg>
   container-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }
@@ -388,7 +388,7 @@ files:
       <rect class="gray" x="250" y="258" width="204" height="40" rx="8"/><text class="middle dim" x="352" y="284">machine</text>
     </svg>
   container-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
         svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --gray: #eceff3 }
         @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --gray: #222b36 } }
