@@ -43,6 +43,15 @@ test('Start, Next and Continue lead through a chapter, and keep the user’s clu
   await expect(secondTask).toHaveAttribute('aria-current', 'true');
 });
 
+test('an embedded lesson leads to the next one in the same embed @release', async ({ page }) => {
+  const strip = new TaskStrip(page);
+  await page.goto('/?lang=en&embed=lesson&lesson=first-pod&pace=10');
+  await strip.play('first-pod', () => expect(byId(page, 'course/background')).toHaveCount(0));
+  await strip.press('next');
+  await expect(byId(page, 'task/first-deployment.apply')).toHaveAttribute('aria-current', 'true');
+  await expect(page).toHaveURL(/embed=lesson/);
+});
+
 test('Back returns from the background to the work in a lesson, and a link does not move the place @release', async ({
   page,
   editor,

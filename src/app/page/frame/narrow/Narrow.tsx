@@ -18,7 +18,9 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
   const height = useHeightAboveKeys();
   const compares = useView((s) => s.job === 'compare' && !s.inPlace);
   const isCourse = useView((s) => s.inPlace === 'lessons');
-  useEffect(() => (isCourse ? editorShown.subscribe(returnToMap) : undefined), [isCourse]);
+  useEffect(() => {
+    return isCourse ? editorShown.subscribe(returnToMap) : undefined;
+  }, [isCourse]);
   if (compares || isCourse)
     return (
       <main className="narrow">
