@@ -40,6 +40,8 @@ export function CourseLayout({ rail, children }: { rail: ReactNode; children: Re
   useEscape(showsList && closeList);
   useLayoutEffect(() => {
     content.current?.scrollTo(0, 0);
+    // Another page begins at its top, which is also where errors appear.
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [place, problems]);
   const closeOnChoice = ({ target }: MouseEvent): void => {
     if (showsList && (target as Element).closest('button[aria-current]')) closeList();

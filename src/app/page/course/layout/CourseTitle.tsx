@@ -20,7 +20,8 @@ function switchTo(id: string): void {
 
 function Title({ course }: { course: Syllabus }) {
   const { t } = useTranslation('coursePage');
-  if (course.id !== BUILT_IN_COURSE.id) return <LessonText text={course.title} />;
+  if (plainTitle(course.title) !== plainTitle(BUILT_IN_COURSE.title))
+    return <LessonText text={course.title} />;
   return (
     <span>
       {t('motto.first')} <span className="dim">{t('motto.second')}</span>
