@@ -37,7 +37,7 @@ test('the Index lists the questions without running them, and one of them is sha
   await byId(page, 'button/share').click();
   await byId(page, 'tab/share-embed').click();
   await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(
-    /<kubarium-cluster experiment="deploy" values="sleep:5">/,
+    /<kubarium-cluster experiment="deploy" values="grace:120,sleep:5">/,
   );
 });
 

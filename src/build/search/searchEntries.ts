@@ -136,6 +136,9 @@ function apiNames(lesson: Lesson): string {
 }
 
 function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
+  const { chapters } = readData('scenarios/course.yaml') as { chapters: { title: Text }[] };
+  const chapterOf = (id: string) =>
+    chapters.find((chapter) => Object.values(chapter).flat().includes(`lesson/${id}`));
   const courses = yamlFiles('scenarios/courses').filter((path) => path.endsWith('/course.yaml'));
   return courses.flatMap((path) => {
     const course = readData(path) as { title: Text; lessons: string[] };
@@ -147,7 +150,7 @@ function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
         page: `lesson/${id}`,
         url: `?lesson=${id}`,
         title: translated(title),
-        context: translated(course.title),
+        context: translated((chapterOf(id) ?? course).title),
         text: translated(about),
         keywords: keywords[id] ?? '',
         weight: /\/(first|concepts)\//.test(path) ? WEIGHTS.introduction : 1,
