@@ -18,7 +18,8 @@ declare const TEXT_FILES: Readonly<Record<'article' | 'course', TextPage>> & {
 };
 
 function parameterOf(name: string): string | undefined {
-  return new RegExp(`[?&#;]${name}=([^&#]*)`).exec(window.location.href)?.[1];
+  const parts = window.location.href.split(/[?&#;]/);
+  return parts.find((part) => part.startsWith(`${name}=`))?.slice(name.length + 1);
 }
 
 function storedLanguage(): string | null {

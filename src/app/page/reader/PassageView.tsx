@@ -11,7 +11,7 @@ import { isOnCard } from '../lectures/evidence/isOnCard.ts';
 import { SlideText } from '../lectures/SlideText.tsx';
 import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands, splitHeadline } from './passages.ts';
-import { Answer, Options } from './Question.tsx';
+import { Answer, Options } from './questionParts.tsx';
 
 const EvidenceCard = late(
   withTexts(
