@@ -136,7 +136,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     link: 'panel=lessons',
     hasKorean: true,
     parts: ['.course-layout'],
-    viewport: SMALL,
+    viewport: { width: 1280, height: 720 },
   },
   slides: {
     link: `scenario=mixed${ROLLOUT}`,
