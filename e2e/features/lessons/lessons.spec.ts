@@ -84,7 +84,7 @@ test('a task hides the causes until it is done, and the whole shop is in view @r
 });
 
 test(
-  'lessons lead to the next lesson and the next chapter in Korean at Story pace by its own buttons @release',
+  'lessons lead to the next lesson and the next chapter in Korean at Story pace by their own buttons @release',
   { tag: '@background' },
   async ({ page }) => {
     test.slow();

@@ -100,7 +100,7 @@ const SCREENS: Readonly<Record<string, Partial<Screen>>> = {
   'a rollout': { view: 'application', rollout: 'Deployment/shop/web', unfold: 'shop' },
   'a list of Pods': { overview: 'pods', namespace: 'shop', system: true },
   'a scheduling table': { why: 'Pod/shop/web' },
-  'the exam': { panel: 'lessons', section: 'exam' },
+  'the exam': { panel: 'lessons', section: 'exam', chapter: 'pods' },
   'the large terminal': { panel: 'terminal', enlarged: true },
 };
 
