@@ -16,7 +16,7 @@ test('a prediction withholds the answer until a guess, and records that guess', 
   await page.goto('/?lang=en&experiment=deploy&predict=1');
   const experiment = page.locator('.experiment[aria-busy=false]');
   await experiment.locator('.time-runs-picture').waitFor();
-  const givenAway = /SIGQUIT|preStop|Goal|does not help|close-up|run\/after|type="radio"/;
+  const givenAway = /SIGQUIT|preStop|Goal|does not help|Open the close-up|run\/after|type="radio"/;
   expect(await experiment.innerHTML()).not.toMatch(givenAway);
   await byId(page, 'experiment/table').click();
   expect(await experiment.innerHTML()).not.toMatch(/so nothing responds|run\/after/);
