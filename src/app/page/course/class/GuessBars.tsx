@@ -9,7 +9,7 @@ import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from '../../curriculum/builtInSyllabu
 import { useCourses } from '../../curriculum/courses.ts';
 import { itemSource } from '../../curriculum/itemSource.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
-import { itemsOf } from '../../lectures/class/courseLink.ts';
+import { allItems } from '../../lectures/class/courseLink.ts';
 import './guessBars.css';
 
 /** Files can name any number of options that the question does not have. */
@@ -18,10 +18,10 @@ const BARS_MAX = 8;
 /** A progress file has only IDs, so the wording comes from the item, if this browser has it. */
 function useQuestion({ key, item: itemKey }: GuessCount) {
   const course =
-    useCourses().find((one) => itemsOf(one).some((item) => item.key === itemKey)) ??
+    useCourses().find((one) => allItems(one).some((item) => item.key === itemKey)) ??
     BUILT_IN_COURSE;
   const item =
-    BUILT_IN_ITEMS.get(itemKey) ?? itemsOf(course).find((own) => own.file && own.key === itemKey);
+    BUILT_IN_ITEMS.get(itemKey) ?? allItems(course).find((own) => own.file && own.key === itemKey);
   const [read, setRead] = useState<ReadonlyMap<string, Question>>();
   useEffect(() => {
     if (!item) return;

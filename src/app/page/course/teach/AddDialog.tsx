@@ -21,7 +21,7 @@ import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from '../../curriculum/builtInSyllabu
 import LESSON from '../../curriculum/draft/example.yaml?raw';
 import { FileButton } from '../../curriculum/FileButton.tsx';
 import { Problems } from '../../curriculum/Problems.tsx';
-import { itemsOf } from '../../lectures/class/courseLink.ts';
+import { allItems } from '../../lectures/class/courseLink.ts';
 import { editCourse } from './editCourse.ts';
 import { ownItemsIn, putOwnItems, writeItem } from './ownItems.ts';
 
@@ -33,7 +33,7 @@ const USUAL_KINDS: Partial<Record<Phase, ItemKind>> = {
 };
 
 /** In the order of the course, followed by those that it does not have. */
-const BUILT_IN = [...new Set([...itemsOf(BUILT_IN_COURSE), ...BUILT_IN_ITEMS.values()])].filter(
+const BUILT_IN = [...new Set([...allItems(BUILT_IN_COURSE), ...BUILT_IN_ITEMS.values()])].filter(
   ({ isUnavailable }) => !isUnavailable,
 );
 

@@ -9,7 +9,7 @@ import { ContainedFiles } from '../../../panels/share/ContainedFiles.tsx';
 import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { findSavedCourse } from '../../curriculum/savedCourses.ts';
-import { courseLink, itemsOf, sharedSource } from '../../lectures/class/courseLink.ts';
+import { courseLink, allItems, sharedSource } from '../../lectures/class/courseLink.ts';
 import { lectureFiles } from '../../lectures/lectureFiles.ts';
 import { ShareFooter } from '../../recorder/ShareFooter.tsx';
 import { hasSecret } from '../../../panels/share/secrets.ts';
@@ -26,7 +26,7 @@ function surveyItems(course: Syllabus) {
   const own = findSavedCourse(course.id)?.items;
   const contents = new Map<string, string>();
   let hasRequests = false;
-  for (const { kind, head, source } of itemsOf(course).flatMap(
+  for (const { kind, head, source } of allItems(course).flatMap(
     ({ file = '' }) => own?.get(file) ?? [],
   )) {
     const read = kind === 'lecture' ? readLecture(source) : undefined;

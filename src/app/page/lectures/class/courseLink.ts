@@ -7,13 +7,13 @@ import { lectureFragment } from '../lectureLink.ts';
 import { QR_LINK_MAX } from '../qrLimit.ts';
 
 /** Returns the items of all chapters of a course. */
-export function itemsOf({ chapters }: Syllabus): readonly CourseItem[] {
+export function allItems({ chapters }: Syllabus): readonly CourseItem[] {
   return chapters.flatMap((chapter) => PHASES.flatMap((phase) => chapter[phase]));
 }
 
 /** Returns the file that students get. */
 export function sharedSource(course: Syllabus, includesNotes = false): string {
-  const lectures = itemsOf(course).flatMap(({ kind, file }) =>
+  const lectures = allItems(course).flatMap(({ kind, file }) =>
     kind === 'lecture' && file ? file : [],
   );
   return writeCourse(sharedCourse(courseFileOf(course.id), includesNotes ? [] : lectures));
@@ -41,7 +41,7 @@ export async function labLink(
   const bare = lab.file === undefined ? `?lesson=${lab.id}` : undefined;
   if (!course.id.startsWith(OWN)) return bare;
   // Parsing and compressing own items takes long, and they never fit.
-  if (itemsOf(course).some(({ file }) => file)) return bare;
+  if (allItems(course).some(({ file }) => file)) return bare;
   const link = await courseLink(course.id, sharedSource(course), chapter.id);
   const { origin, pathname } = window.location;
   return link && (origin + pathname + link).length <= QR_LINK_MAX ? link : bare;
