@@ -36,13 +36,17 @@ test('a prediction withholds the answer until a guess, and records that guess', 
   await expect(byId(page, 'guess/result')).toHaveCount(0);
 });
 
-test('a vote is revealed by a key or a click, and records nothing @release', async ({ page }) => {
+function voteFragment(): string {
   const steps = [
     { id: 'vote', kind: 'experiment', text: 'Vote', experiment: 'controllers', predict: true },
     { id: 'end', kind: 'title', text: 'The end' },
   ];
   const source = stringify({ id: 'votes', title: 'Votes', chapters: [{ title: 'One', steps }] });
-  await page.goto(`/?lang=en#lecture=1.${deflateRawSync(source).toString('base64url')}`);
+  return `#lecture=1.${deflateRawSync(source).toString('base64url')}`;
+}
+
+test('a vote is revealed by a key or a click, and records nothing @release', async ({ page }) => {
+  await page.goto(`/?lang=en${voteFragment()}`);
   await byId(page, 'run/before/outcome').waitFor();
   await page.keyboard.press('ArrowRight');
   await expect(byId(page, 'guess/result')).toHaveText('Result: It restarts in the same Pod');
@@ -52,4 +56,17 @@ test('a vote is revealed by a key or a click, and records nothing @release', asy
   await page.keyboard.press('ArrowRight');
   await expect(page.getByRole('heading', { name: 'The end' })).toBeVisible();
   expect(JSON.stringify(await progressOf(page))).not.toContain('experiment/');
+});
+
+test('a vote pauses an article, and is recorded @release', async ({ page }) => {
+  await page.goto(`/?lang=en&read=1${voteFragment()}`);
+  await byId(page, 'run/before/outcome').waitFor();
+  const end = page.getByRole('heading', { name: 'The end' });
+  await expect(end).toHaveCount(0);
+  await byId(page, 'guess/option/stopped').click();
+  await expect(byId(page, 'guess/result')).toContainText('Result: It restarts in the same Pod');
+  await expect(end).toBeVisible();
+  await expect
+    .poll(async () => JSON.stringify(await progressOf(page)))
+    .toContain('.vote":{"chosen":"stopped","result":');
 });

@@ -19,9 +19,14 @@ export interface OutlineEntry {
   readonly last: number;
 }
 
+/** Returns whether a step asks for a guess on its first slide, and answers on its second. */
+export function asksForGuess(step: LectureStep): boolean {
+  return step.kind === 'question' || (step.kind === 'experiment' && step.predict === true);
+}
+
 /** Returns the number of slides that a step lists. Only a run finds unlisted beats and hops. */
 export function listedSlides(step: LectureStep): number {
-  if (step.kind === 'question' || (step.kind === 'experiment' && step.predict)) return 2;
+  if (asksForGuess(step)) return 2;
   if (step.kind === 'scene') return step.beats?.length ?? 1;
   return step.kind === 'do' ? 1 + (step.hops?.length ?? 0) + (step.after ? 1 : 0) : 1;
 }

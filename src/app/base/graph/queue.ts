@@ -17,6 +17,8 @@ const POD_W = { most: 184, least: 150, narrow: 112 };
 const STOP_W = 14;
 /** Width of the count of those that are not drawn. */
 const MORE_W = 44;
+/** Width of the line's name, at its right end. */
+const NAME_W = 40;
 /** What stays free at the right end, for a hop's flag and the line's name. */
 const FREE_W = 170;
 
@@ -60,7 +62,9 @@ function roomOf(l: Layout, count: number) {
     return { x: free.x, podWidth: own, gap: GAP, fit: Math.floor((free.w - MORE_W) / (own + GAP)) };
   }
   const fit = Math.floor((l.trunkX1 - FREE_W - MORE_W - x + gap - GAP) / (podWidth + gap));
-  return { x, podWidth, gap, fit };
+  // One Pod is always drawn, so on a short line it gives way to the count and the name.
+  const left = l.trunkX1 - NAME_W - (count > 1 ? MORE_W : 0) - GAP - x;
+  return { x, podWidth: Math.min(podWidth, Math.max(POD_W.narrow, left)), gap, fit };
 }
 
 /** Returns the place of `count` waiting Pods. It has no width when there are none. */

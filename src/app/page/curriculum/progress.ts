@@ -31,12 +31,12 @@ export const useProgress = create<Progress>(stored);
 export const useImported = create<Progress | undefined>(() => undefined);
 
 window.addEventListener('storage', ({ key }) => {
-  if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored());
+  if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored(), true);
 });
 
 // A page that Back revives may have missed changes, and must not write its old progress over them.
 window.addEventListener('pageshow', ({ persisted }) => {
-  if (persisted) useProgress.setState(stored());
+  if (persisted) useProgress.setState(stored(), true);
 });
 
 function storeProgress(): boolean {
@@ -61,6 +61,15 @@ if (!useProgress.getState().id && useProgress.getState().done.length > 0) setPro
 export function addProgress(added: Partial<Progress>): void {
   void askForPersistence();
   setProgress(mergeProgress(useProgress.getState(), added));
+}
+
+/** Records the first guess at a question. Call it at once, and again when the result is known. */
+export function recordFirstGuess(key: string, chosen: string | undefined, result?: string): void {
+  const { guesses } = useProgress.getState();
+  const first = guesses[key];
+  if (!first && chosen !== undefined) addProgress({ guesses: { [key]: { chosen, result } } });
+  else if (first && first.result === undefined && result !== undefined)
+    setProgress({ guesses: { ...guesses, [key]: { ...first, result } } });
 }
 
 /** Returns the progress as a document, or undefined if there is none. */

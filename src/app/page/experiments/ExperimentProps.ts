@@ -17,8 +17,8 @@ export interface Guessing {
   /** The result is still withheld. */
   readonly isOpen: boolean;
   readonly chosen?: string | undefined;
-  /** Gets no option if the guess is skipped. */
-  readonly onGuess: (chosen: string | undefined) => void;
+  /** Gets no option if the guess is skipped. Without it, the host shows the question and the verdict. */
+  readonly onGuess?: (chosen: string | undefined) => void;
   /** Is called when the revealed run has ended, with the option that held in it. */
   readonly onResult?: (answer: string | undefined) => void;
 }

@@ -87,10 +87,10 @@ function Results({ running, medium, question, retryButton, ...props }: ResultsPr
           />
         </Guard>
         {retryButton}
-        {isRevealed && (
+        {isRevealed && guessing?.onGuess && (
           <PredictionResult
             setup={setup}
-            chosen={guessing?.chosen}
+            chosen={guessing.chosen}
             answer={last.answer}
             isVote={form === 'slide'}
           />

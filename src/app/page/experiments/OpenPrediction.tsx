@@ -18,7 +18,8 @@ import { Runs } from './Runs.tsx';
 import type { Setup } from './Setup.ts';
 import { withheld } from './withheld.ts';
 
-interface CardProps extends Pick<Guessing, 'onGuess'> {
+interface CardProps {
+  readonly onGuess: Guessing['onGuess'];
   readonly setup: Setup;
   /** What sets Before and After apart. */
   readonly titles: readonly Pick<RunHead, 'setting'>[];
@@ -27,6 +28,7 @@ interface CardProps extends Pick<Guessing, 'onGuess'> {
 function QuestionCard({ setup: { experiment, variant }, titles, onGuess }: CardProps) {
   const { t } = useTranslation('experiment');
   const questionId = useId();
+  if (!onGuess) return null;
   const { lead, text, options } = experiment.predict!;
   const wording = { vars: variant.vars, language: experiment.language };
   return (

@@ -1,7 +1,6 @@
 import { use, useEffect, useState } from 'react';
-import { builtInSource } from '../../../lessons/experiment/builtInExperiments.ts';
 import type { Experiment } from '../../../lessons/experiment/Experiment.ts';
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
+import { readNamedExperiment } from '../../../lessons/experiment/readNamedExperiment.ts';
 import type { Lecture, StepOf } from '../../../lessons/lecture/Lecture.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
 import { Fault } from '../../base/kit/Fault.tsx';
@@ -22,6 +21,8 @@ interface Props {
   readonly files: Lecture['files'];
   /** It is the first of a vote's two slides. */
   readonly isAsked?: boolean | undefined;
+  /** An article has the vote in its text, and needs only the option that held. */
+  readonly onResult?: Guessing['onResult'];
 }
 
 function useVote(isAsked: boolean): Guessing {
@@ -42,21 +43,19 @@ function useVote(isAsked: boolean): Guessing {
   };
 }
 
-async function readNamed(name: string, files: Props['files']): Promise<Read<Experiment>> {
-  return readExperiment((Object.hasOwn(files, name) ? files[name] : await builtInSource(name))!);
-}
-
 /** Runs the experiment of a step, apart from the chapter's cluster. */
-export function ExperimentPicture({ step, files, isAsked = false }: Props) {
+export function ExperimentPicture({ step, files, isAsked = false, onResult }: Props) {
   const { experiment: name, values, predict } = step;
   const vote = useVote(isAsked);
+  const guessing = onResult ? { isOpen: isAsked, onResult } : vote;
   const [read, setRead] = useState<Read<Experiment>>();
   const [error, setError] = useState<unknown>();
   const [hasKeyboard, setHasKeyboard] = useState(false);
   const [actionSlot, setActionSlot] = useState<Element | null>(null);
   useEffect(() => {
     ExperimentView.prefetch();
-    if (error === undefined) fetchLate(() => readNamed(name, files)).then(setRead, setError);
+    if (error === undefined)
+      fetchLate(() => readNamedExperiment(name, files)).then(setRead, setError);
   }, [name, files, error]);
   if (error !== undefined)
     return <Fault what="late" error={error} onAgain={() => setError(undefined)} />;
@@ -79,7 +78,7 @@ export function ExperimentPicture({ step, files, isAsked = false }: Props) {
         layout="slide"
         experiment={read.value}
         choices={{ ...openingChoices(read.value), ...values }}
-        guessing={predict ? vote : undefined}
+        guessing={predict ? guessing : undefined}
         hasQuestion={false}
         actionSlot={actionSlot}
       />

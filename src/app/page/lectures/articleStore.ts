@@ -14,6 +14,8 @@ export interface Article {
   readonly passed: number;
   /** The options that were chosen in this page, by the ID of their step. */
   readonly guesses: ReadonlyMap<string, string>;
+  /** The results of the votes that have been revealed. It is '' if no option held. */
+  readonly results: ReadonlyMap<string, string>;
 }
 
 export const useArticle = create<Article | undefined>(() => undefined);
@@ -42,10 +44,16 @@ export function noteGuess(id: string, chosen: string): void {
   useArticle.setState({ ...article, guesses: new Map(article.guesses).set(id, chosen) }, true);
 }
 
+/** Remembers the option that held in the experiment of a vote. */
+export function noteResult(id: string, result = ''): void {
+  const article = useArticle.getState()!;
+  useArticle.setState({ ...article, results: new Map(article.results).set(id, result) }, true);
+}
+
 /** Shows a lecture as an article. */
 export function openArticle(entry: NamedLecture, place: Place): void {
   if (useArticle.getState()?.entry !== entry)
-    useArticle.setState({ entry, place, passed: 0, guesses: new Map() }, true);
+    useArticle.setState({ entry, place, passed: 0, guesses: new Map(), results: new Map() }, true);
   selectPassage(place);
   setReading('article');
 }

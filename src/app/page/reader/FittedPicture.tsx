@@ -7,6 +7,7 @@ import type { Size } from '../../base/kit/geometry.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
+import { noteResult } from '../lectures/articleStore.ts';
 import type { Moment } from '../lectures/lectureCluster.ts';
 import { StepPicture } from '../lectures/pictures/StepPicture.tsx';
 import type { Slide } from '../lectures/Slide.ts';
@@ -25,10 +26,10 @@ const NARROW_MAX = 698;
 /** In a higher room, the parts of a wide picture would drift apart. In the units of a slide. */
 const WIDE_HEIGHT_MAX = 760;
 
-/** What a live picture is drawn from. An experiment has no slide. */
+/** What a live picture is drawn from. */
 export interface Drawing {
   readonly step: LectureStep;
-  readonly slide?: Slide;
+  readonly slide: Slide;
   readonly moment?: Moment | undefined;
   readonly moves: boolean;
 }
@@ -62,9 +63,14 @@ export const FittedPicture = memo(function FittedPicture(
       <PicturePlace value={place}>
         <IsCopied value={isStill}>
           {step.kind === 'experiment' && (
-            <ExperimentPicture step={step} files={lecture.files} isAsked={step.predict} />
+            <ExperimentPicture
+              step={step}
+              files={lecture.files}
+              isAsked={slide.isBefore}
+              onResult={(result) => noteResult(step.id, result)}
+            />
           )}
-          {'do' in step && slide && (
+          {'do' in step && (
             <StepPicture
               {...{ slide, moment, box, isUpright }}
               step={isMap ? { ...step, remarks: {} } : step}

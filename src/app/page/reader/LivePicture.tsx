@@ -39,8 +39,10 @@ function layerOf(open: OpenLecture, { wanted, moves, plays }: Props): Layer | un
   if (open.error !== '') return busy ? undefined : failed(open.error);
   if (shown?.step !== wanted.step) return undefined;
   if (shown.slide !== Math.min(wanted.slide, shown.slides.length - 1)) return undefined;
-  if (!('do' in written)) return { key: id, id, content: { step: written, moves: true } };
   const slide = shown.slides[shown.slide]!;
+  // Both slides of a vote show the same runs.
+  if (!('do' in written))
+    return { key: `${written.id} ${plays}`, id, content: { step: written, slide, moves: true } };
   const facts = factsOf(slide);
   if (slide.error !== undefined) return failed(slide.error);
   if (facts instanceof Error) return failed(facts.message);

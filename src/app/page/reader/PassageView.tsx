@@ -1,5 +1,6 @@
 import { memo, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { asksForGuess } from '../../../lessons/lecture/outline.ts';
 import type { Text } from '../../../lessons/Lesson.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
@@ -11,7 +12,8 @@ import { isOnCard } from '../lectures/evidence/isOnCard.ts';
 import { SlideText } from '../lectures/SlideText.tsx';
 import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands, splitHeadline } from './passages.ts';
-import { Answer, Options } from './questionParts.tsx';
+import { Answer, Options, VoteText } from './questionParts.tsx';
+import { useQuestion } from './useQuestion.ts';
 
 const EvidenceCard = late(
   withTexts(
@@ -97,7 +99,7 @@ export const PassageView = memo(function PassageView(props: Props) {
   const Heading = slide > 0 ? 'h3' : step === 0 && written.kind === 'title' ? 'h1' : 'h2';
   const hasCaption = written.kind === 'scene' ? !written.beat : written.kind === 'do' && !text;
   const body = prose ?? (written.kind === 'title' ? written.about : undefined);
-  const question = written.kind === 'question' && written;
+  const question = useQuestion(written);
   const figure = figureOf(passage);
   return (
     <section
@@ -110,11 +112,12 @@ export const PassageView = memo(function PassageView(props: Props) {
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the focus selects its picture
       tabIndex={0}
     >
-      {question && slide > 0 && <Answer {...props} question={question} />}
+      {asksForGuess(written) && slide > 0 && <Answer {...props} question={question} />}
       <div id={id}>
         {headline && <Heading>{say({ [lang]: headline })}</Heading>}
         {rest && <p>{say({ [lang]: rest })}</p>}
         {body && <p>{say(body)}</p>}
+        <VoteText {...props} question={question} />
         {hasCaption && !prose && (
           <p className="passage-caption">
             {run && !run.text ? <SlideText slide={run} language={language} /> : '…'}
@@ -136,7 +139,7 @@ export const PassageView = memo(function PassageView(props: Props) {
       )}
       {slide === 0 && <Remarks {...props} />}
       <Verbatim passage={passage} />
-      {question && isAsking && <Options {...props} question={question} labelledBy={id} />}
+      {isAsking && <Options {...props} question={question} labelledBy={id} />}
     </section>
   );
 });

@@ -1,6 +1,6 @@
 import { Fragment, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
+import { asksForGuess, lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { noteStep } from '../curriculum/bar/place.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';
@@ -38,7 +38,7 @@ export function Reader({ article: { entry, place, passed }, itemKey }: Props) {
   const guesses = useProgress((progress) => progress.guesses);
   const pause = all.findIndex(
     ({ step, written }) =>
-      written.kind === 'question' && step >= passed && !guesses[`${itemKey}.${written.id}`],
+      asksForGuess(written) && step >= passed && !guesses[`${itemKey}.${written.id}`],
   );
   const passages = pause < 0 ? all : all.slice(0, pause + 1);
   const index = passages.findLastIndex(

@@ -42,9 +42,7 @@ export function passagesOf(
     const slides = rehearsed?.get(entry.step.id) ?? [];
     const written = slides[0]?.step ?? entry.step;
     const hasRun = slides.length > 0 && slides[0]!.error === undefined;
-    // A prediction is revealed inside its picture.
-    const length =
-      written.kind === 'experiment' ? 1 : hasRun ? slides.length : listedSlides(written);
+    const length = hasRun ? slides.length : listedSlides(written);
     const prose = hasRun && slideProse(written, slides);
     return Array.from({ length }, (_, slide) => ({
       id: `${written.id}.${slide + 1}`,

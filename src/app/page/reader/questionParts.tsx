@@ -1,20 +1,39 @@
 import { useEffect, useState } from 'react';
-import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { Question } from '../../../lessons/class/readQuestions.ts';
 import { Guess, GuessResult } from '../curriculum/Guess.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
-import { addProgress, setProgress, useProgress } from '../curriculum/progress.ts';
+import { recordFirstGuess, useProgress } from '../curriculum/progress.ts';
 import { noteGuess, selectPassage, useArticle } from '../lectures/articleStore.ts';
 import type { Passage } from './passages.ts';
 
 interface Props {
   readonly passage: Passage;
-  readonly question: StepOf<'question'>;
+  /** Without it, the guess can only be skipped. */
+  readonly question: Question | undefined;
   readonly language: string;
 }
 
 function optionText({ passage, question, language }: Props, value: string | undefined) {
-  const text = question.options.find((option) => option.value === value)?.text;
-  return text ? <LessonText {...{ text, language }} vars={passage.run?.vars ?? {}} /> : value;
+  const text = question?.options.find((option) => option.value === value)?.text;
+  return text ? (
+    <LessonText {...{ text, language }} vars={question?.vars ?? passage.run?.vars ?? {}} />
+  ) : (
+    value
+  );
+}
+
+/** The question of a vote. Any other question is its step's own text. */
+export function VoteText({ passage: { written, slide }, question, language }: Props) {
+  if (written.kind !== 'experiment' || slide > 0 || !question) return null;
+  const wording = { language, vars: question.vars ?? {} };
+  return (
+    <p>
+      <LessonText text={question.lead} {...wording} />{' '}
+      <b>
+        <LessonText text={question.text} {...wording} />
+      </b>
+    </p>
+  );
 }
 
 /** The options of the question at which the article pauses. */
@@ -22,10 +41,13 @@ export function Options(props: Props & { readonly labelledBy: string }) {
   const { passage, question, labelledBy } = props;
   return (
     <Guess
-      options={question.options.map(({ value }) => ({ id: value, text: optionText(props, value) }))}
+      options={(question?.options ?? []).map(({ value }) => ({
+        id: value,
+        text: optionText(props, value),
+      }))}
       labelledBy={labelledBy}
       onGuess={(chosen) => {
-        if (chosen !== undefined) noteGuess(question.id, chosen);
+        if (chosen !== undefined) noteGuess(passage.written.id, chosen);
         selectPassage({ step: passage.step, slide: 1 });
       }}
     />
@@ -34,18 +56,15 @@ export function Options(props: Props & { readonly labelledBy: string }) {
 
 /** The guess beside the cluster's answer. The guess is recorded at once, and the answer when the step has run. */
 export function Answer(props: Props & { readonly itemKey: string; readonly isSelected: boolean }) {
-  const { passage, question, itemKey } = props;
-  const key = `${itemKey}.${question.id}`;
-  const chosen = useArticle((article) => article?.guesses.get(question.id));
+  const { passage, itemKey } = props;
+  const { id } = passage.written;
+  const key = `${itemKey}.${id}`;
+  const chosen = useArticle((article) => article?.guesses.get(id));
   const recorded = useProgress(({ guesses }) => guesses[key]);
   const [takesFocus] = useState(props.isSelected);
-  const result = passage.run?.answer;
+  const result = useArticle((article) => article?.results.get(id)) ?? passage.run?.answer;
   useEffect(() => {
-    const { guesses } = useProgress.getState();
-    const first = guesses[key];
-    if (!first && chosen !== undefined) addProgress({ guesses: { [key]: { chosen, result } } });
-    else if (first && first.result === undefined && result !== undefined)
-      setProgress({ guesses: { ...guesses, [key]: { ...first, result } } });
+    recordFirstGuess(key, chosen, result || undefined);
   }, [key, chosen, result]);
   return (
     <GuessResult

@@ -25,13 +25,12 @@ function useQuestion({ key, item: itemKey }: GuessCount) {
   const [read, setRead] = useState<ReadonlyMap<string, Question>>();
   useEffect(() => {
     if (!item) return;
-    itemSource(course, item).then(
-      (source) => setRead(readQuestions(item.kind, source)),
-      (error: unknown) => {
+    itemSource(course, item)
+      .then((source) => readQuestions(item.kind, source))
+      .then(setRead, (error: unknown) => {
         setRead(new Map());
         reportMissingPart(error);
-      },
-    );
+      });
   }, [course, item]);
   return { item, isLoading: item && !read, question: read?.get(key.slice(itemKey.length)) };
 }
@@ -46,6 +45,7 @@ export function GuessBars({ count, namesItem }: { count: GuessCount; namesItem?:
   const values = new Set(
     [...texts.keys(), ...votes.keys()].slice(0, BARS_MAX).concat(result ?? []),
   );
+  const vars = question?.vars ?? {};
   const most = Math.max(...votes.values());
   return (
     <li className="class-guess" data-id={`guesses/${key}`}>
@@ -55,14 +55,14 @@ export function GuessBars({ count, namesItem }: { count: GuessCount; namesItem?:
         </p>
       )}
       <p>
-        <LessonText text={question?.lead} />{' '}
-        {question ? <LessonText text={question.text} vars={{}} /> : key}
+        <LessonText text={question?.lead} vars={vars} />{' '}
+        {question ? <LessonText text={question.text} vars={vars} /> : key}
       </p>
       <dl>
         {[...values].map((value) => (
           <div key={value} className={value === result ? 'is-result' : undefined}>
             <dt className="flex-row">
-              {texts.get(value) ? <LessonText text={texts.get(value)} vars={{}} /> : value}
+              {texts.get(value) ? <LessonText text={texts.get(value)} vars={vars} /> : value}
               {value === result && <CircleCheck size={16} aria-label={t('result')} />}
             </dt>
             <dd>

@@ -5,6 +5,7 @@ import { addProgress, useProgress } from '../../curriculum/progress.ts';
 
 export { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 export { CourseBar } from '../../curriculum/bar/CourseBar.tsx';
+export { recordFirstGuess } from '../../curriculum/progress.ts';
 
 /** Offers the next item once the experiment is done. */
 export function NextWhenDone(props: ComponentProps<typeof NextButton>) {
@@ -14,9 +15,4 @@ export function NextWhenDone(props: ComponentProps<typeof NextButton>) {
 /** Marks an experiment as done. */
 export function recordSeen(itemKey: string): void {
   if (!useProgress.getState().seen.includes(itemKey)) addProgress({ seen: [itemKey] });
-}
-
-/** Records a guess, unless there is an earlier one. */
-export function recordGuess(itemKey: string, chosen: string, result: string | undefined): void {
-  addProgress({ guesses: { [itemKey]: { chosen, result } } });
 }

@@ -24,20 +24,21 @@ export function useCourseItem(
   const finish = (): void => {
     if (counts) void fetchClicked(loadInCourse).then((course) => course?.recordSeen(itemKey));
   };
+  const record = (chosen: string | undefined, result?: string): void =>
+    void fetchClicked(loadInCourse).then((course) =>
+      course?.recordFirstGuess(itemKey, chosen, result),
+    );
   const guessing: Guessing = {
     isOpen: !guess,
     chosen: guess?.chosen,
     onGuess(chosen) {
       setGuess({ chosen, counts });
       writeChoices(experiment, experiment.predict!.values);
+      if (counts) record(chosen);
       finish();
     },
     onResult(answer) {
-      const chosen = guess?.counts && guess.chosen;
-      if (chosen)
-        void fetchClicked(loadInCourse).then((course) =>
-          course?.recordGuess(itemKey, chosen, answer),
-        );
+      if (guess?.counts) record(guess.chosen, answer);
     },
   };
   return {

@@ -29,7 +29,7 @@ async function loadHeadings() {
 
 async function voteOn(course: Syllabus, item: CourseItem) {
   const source = await itemSource(course, item);
-  const predict = readQuestions('experiment', source).size > 0;
+  const predict = (await readQuestions('experiment', source)).size > 0;
   return { id: item.id, title: item.title, predict, ...(item.file && { source }) };
 }
 

@@ -1,6 +1,7 @@
 import { createContext, use, useEffect, useState } from 'react';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { mergeTimeAnswer } from '../../../../protocol/timeAnswer.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
@@ -17,6 +18,7 @@ export const KeptTimeView = createContext<TimeView | undefined>(undefined);
 export function useTimeView(key: string, since: number): TimeView | undefined {
   const [shown, show] = useState<TimeView>();
   const kept = use(KeptTimeView);
+  const isOnSlide = useIsPinned();
   useEffect(() => {
     if (key === '' || kept) return undefined;
     let view: TimeView | undefined;
@@ -37,6 +39,8 @@ export function useTimeView(key: string, since: number): TimeView | undefined {
           Math.abs(view.progress - drawn.progress) >= PROGRESS_STEP;
         if (isDue || view.progress === 1) show((drawn = view));
         if (view.progress < 1) asking.refresh();
+        // A finished picture stays while the page's cluster moves to the next slide.
+        else if (isOnSlide) asking.stop();
       },
       { restMs: REST_MS, followsClock: true },
     );
@@ -45,6 +49,6 @@ export function useTimeView(key: string, since: number): TimeView | undefined {
       show(undefined);
       session.order({ ask: 'endOverTime', key }).catch(reportFailure);
     };
-  }, [key, since, kept]);
+  }, [key, since, kept, isOnSlide]);
   return kept ?? shown;
 }
