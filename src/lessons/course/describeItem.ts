@@ -4,15 +4,14 @@ import type { LectureFigure } from '../lecture/Lecture.ts';
 import type { CourseItem, ItemKind } from './Syllabus.ts';
 
 // Listing a course needs only a few fields of each item, so it does not load their full schemas.
+import { readingMinutes } from './readingMinutes.ts';
 
-const WORDS_PER_MINUTE = 180;
-const MINUTES_PER_PICTURE = 0.1;
 const EXPERIMENT_MINUTES = 3;
 
 const step = v.object({
   kind: v.string(),
   text,
-  prose: v.optional(v.unknown()),
+  prose: v.optional(v.union([v.array(text), text])),
   explanation: v.optional(text),
   figure: v.optional(v.object({ file: text, alt: text })),
 });
@@ -40,16 +39,11 @@ export interface Cover {
 }
 
 /** Of a translated text, only the first language counts. */
-function countWords(value: unknown): number {
-  if (typeof value === 'string') return value.split(/\s+/).length;
-  if (Array.isArray(value)) return value.reduce((sum: number, part) => sum + countWords(part), 0);
-  return value ? countWords(Object.values(value)[0]) : 0;
-}
-
-function readingMinutes({ chapters }: ItemHead): number {
-  const steps = chapters.flatMap((chapter) => chapter.steps);
-  const words = countWords(steps.map((one) => [one.text, one.prose, one.explanation]));
-  return Math.ceil(words / WORDS_PER_MINUTE + steps.length * MINUTES_PER_PICTURE);
+function passagesIn({ chapters }: ItemHead): readonly string[] {
+  return chapters
+    .flatMap(({ steps }) => steps)
+    .flatMap((one) => [one.prose ?? one.text, one.explanation ?? []].flat())
+    .map((passage) => (typeof passage === 'string' ? passage : Object.values(passage)[0]!));
 }
 
 /** Returns an item as a course lists it. A course's own item has that course's key in its keys. */
@@ -64,7 +58,7 @@ export function describeItem(kind: ItemKind, head: ItemHead, courseKey?: string)
     title,
     ...(background && { background }),
   };
-  if (kind === 'lecture') return { ...item, minutes: readingMinutes(head) };
+  if (kind === 'lecture') return { ...item, minutes: readingMinutes(passagesIn(head)) };
   if (kind === 'experiment') return { ...item, minutes: EXPERIMENT_MINUTES };
   const tasks = head.tasks.map((task) => `${name}.${task.id}`);
   return { ...item, ...(minutes !== undefined && { minutes }), tasks, domains };

@@ -1,21 +1,17 @@
 import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { duration } from '../../base/kit/clock.ts';
+import { findPosition } from '../curriculum/bar/findPosition.ts';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
 import { BUILT_IN_COURSE } from '../curriculum/builtInSyllabus.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 
 function LessonLink({ id }: { id: string }) {
-  const found = BUILT_IN_COURSE.chapters
-    .flatMap((chapter) =>
-      PHASES.flatMap((phase) => chapter[phase]).map((item) => ({ chapter, item })),
-    )
-    .find(({ item }) => item.key === `lesson/${id}`);
+  const found = findPosition([BUILT_IN_COURSE], `lesson/${id}`);
   if (!found) return id;
   return (
-    <ItemLink course={BUILT_IN_COURSE} {...found}>
+    <ItemLink {...found}>
       <LessonText text={found.item.title} />
     </ItemLink>
   );

@@ -28,23 +28,30 @@ function openOthers(
   return hasNone;
 }
 
-/** Adds courses with chapters, each with the files that it names. Items that none of them lists stay out. */
+/** Adds courses with chapters, each with the files that it names. Reports the files that stay out. */
 function openCourses(
   courses: readonly TextFile[],
   files: readonly TextFile[],
   unread: readonly Problem[],
 ): void {
-  const problems = courses.flatMap((course) => {
+  const progress = files.filter((file) => isProgressFile(...file));
+  const used = new Set([...courses, ...progress]);
+  const errors = courses.flatMap((course) => {
     const beside = filesBeside(course[1]).flatMap((name): readonly TextFile[] => {
       // macOS may report a Korean file name with its syllables decomposed.
       const file = files.find(([other]) => other.normalize() === name.normalize());
+      if (file) used.add(file);
       return file ? [[name, file[1]]] : [];
     });
     return addCourse({ value: Object.fromEntries([course, ...beside]) })
       ? []
       : useProblems.getState();
   });
-  const progress = files.filter((file) => isProgressFile(...file));
+  const unlisted = files
+    .filter((file) => !used.has(file))
+    .map(([file]) => ({ file, line: 0, code: 'unlisted', detail: '' }));
+  // A course that cannot be read names no files at all.
+  const problems = errors.length > 0 ? errors : unlisted;
   if (progress.length > 0) openProgress(progress, [...unread, ...problems]);
   else showProblems({ problems: [...unread, ...problems] });
 }

@@ -1,5 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+
+vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => ({ isBlock: false }) }));
 
 const LESSON = 'id: lab\ntitle: A\ntasks:\n  - { id: b, text: B, check: [{ get: pod/web }] }\n';
 

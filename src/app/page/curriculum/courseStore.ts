@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { storage } from '../../base/kit/storage.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 
 const CHOSEN_KEY = 'kubarium.currentCourse';
 
@@ -32,6 +33,7 @@ export function markCoursesLoaded(): void {
 /** Keeps the user's choice of a course for later visits. */
 export function rememberCourse(chosen: string): void {
   if (chosen === useCourseStore.getState().chosen) return;
-  storage.write(CHOSEN_KEY, chosen);
+  // An embed must not change the course that its reader follows.
+  if (!handedIn().isBlock) storage.write(CHOSEN_KEY, chosen);
   useCourseStore.setState({ chosen });
 }

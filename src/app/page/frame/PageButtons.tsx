@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { useView } from '../../base/stores/viewStore.ts';
 import { PresentButton } from './presenting.tsx';
-import { TeachButton } from './TeachButton.tsx';
+import { TeachButton } from '../course/layout/TeachButton.tsx';
 import { useBegun } from './useBegun.ts';
 import { ThemeButton } from './ThemeButton.tsx';
 

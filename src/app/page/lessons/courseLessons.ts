@@ -31,8 +31,9 @@ function firstTaskOf(entry: Entry): number {
 export function namesOtherLesson(query: URLSearchParams): boolean {
   const { entry, exam } = usePlayer.getState();
   const name = query.get('lesson');
-  if (!entry || !name || query.has('course')) return false;
-  return exam !== undefined || lessonKey(entry) !== itemKeyOf('lesson', name);
+  // Back can reach the URL of an earlier lesson, which must not discard an exam.
+  if (!entry || exam || !name || query.has('course')) return false;
+  return lessonKey(entry) !== itemKeyOf('lesson', name);
 }
 
 /** Opens the lesson `ID` or `COURSE/ID`. If it is under way, it goes on with the learner's cluster and files. */

@@ -180,6 +180,7 @@ it('carries a visit to the next page of a course and back, but not to a new link
   const next = await load({ search: '?lesson=raft', tab: first.readTab()! });
   const tab = next.readTab()!;
   expect(next.from).toBe('old');
+  expect(next.useWork.getState().at, 'turning a page is no new work').toBe(1);
   expect((await load({ search: '?lesson=dns', tab, type: 'reload' })).from).toBe('old');
   expect((await load({ search: '?lesson=dns', tab })).from).toBeUndefined();
 });

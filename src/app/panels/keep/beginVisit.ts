@@ -207,13 +207,15 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   // No other page knows a new id.
   if (from !== id) void claimFree(id);
   filesAreKept();
+  const trail = tab?.trail && from === tab.visit ? trailOf(tab) : undefined;
+  // The next page of a course goes on with the same work, as after a reload.
+  const hasSwitched = tab?.isChosen === true && !trail;
   if (row) {
     restorePage(row, files);
-    restoreWork(row, from !== id, tab?.isChosen === true);
+    restoreWork(row, from !== id, hasSwitched);
   }
-  const trail = tab?.trail && from === tab.visit ? trailOf(tab) : undefined;
   writeTab({ visit: id, link, unread, trail });
-  keepScripts(row !== undefined && row.id === tab?.visit && !tab.isChosen);
+  keepScripts(row !== undefined && row.id === tab?.visit && !hasSwitched);
   const isLinked = row ? row.isLinked === true : shared || link !== '';
   const visit = new OpenVisit(store, id, isLinked, writeFailed);
   // Until the worker names the open profile, a kubeconfig would be brought in line with another.
@@ -227,7 +229,6 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     const left = rows.find((v) => v.id === tab?.other);
     offerOtherVisit(left ?? ownVisits(closed).find((v) => v.touched));
   }
-  // To the user, the next page of a course is not a new visit.
   if (trail && (tab?.isChosen || tab?.link !== link)) closeVisitNote();
   showSavedWork(savedWorkOf(closed));
   OpenVisit.current = visit;

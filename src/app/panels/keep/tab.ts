@@ -20,7 +20,7 @@ export interface Tab {
   readonly other?: string;
   /** The visit that could not be read in full, of which its own is a copy. */
   readonly unread?: string | undefined;
-  /** The user has just chosen its visit. */
+  /** The user has just chosen its visit, or with a `trail` has carried it to another page. */
   readonly isChosen?: boolean;
   /** The visit that it had until the user deleted it. The next page removes it. */
   readonly deleted?: string;

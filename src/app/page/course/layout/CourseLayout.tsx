@@ -12,7 +12,7 @@ import { useBarSlot } from '../../../base/stores/lessonStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useProblems } from '../../curriculum/coursePage.ts';
 import { Problems } from '../../curriculum/Problems.tsx';
-import { TeachSwitch } from './TeachSwitch.tsx';
+import { TeachButton } from './TeachButton.tsx';
 import './courseLayout.css';
 
 /** The width from which an embedded page, which may be beside other panels, has room for the rail. */
@@ -65,7 +65,7 @@ export function CourseLayout({ rail, children }: { rail: ReactNode; children: Re
         <div className="course-top flex-row">
           {chaptersButton}
           <span className="grow" />
-          <TeachSwitch />
+          <TeachButton />
         </div>
       )}
       <div className="course-side" hidden={isNarrow && !showsList} onClickCapture={closeOnChoice}>

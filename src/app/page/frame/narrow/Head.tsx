@@ -58,7 +58,6 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
   const inLesson = useLessonOpen();
   return (
     <>
-      {' '}
       <PanelButtons onOpened={onClose} />
       <ClusterMenu />
       <PaceMenu />

@@ -1,8 +1,9 @@
 import { Presentation } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
-import { chooseSection, useView } from '../../base/stores/viewStore.ts';
-import { isTeaching } from '../course/layout/sections.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { chooseSection, useView } from '../../../base/stores/viewStore.ts';
+import { isTeaching } from './sections.ts';
+import './teachButton.css';
 
 /** Switches the course page between what a learner and a teacher see. */
 export function TeachButton() {
