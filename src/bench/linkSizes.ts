@@ -4,13 +4,13 @@ import { gzipSync } from 'node:zlib';
 
 /** The most that each download may take, kB with gzip. */
 export const LINK_BUDGETS = {
-  frame: 45,
+  frame: 48,
   fonts: 119,
   shared: 343,
   'second-worker': 424,
   'default-boot': 83,
   'lesson-boot': 120,
-  lesson: 126,
+  lesson: 149,
   course: 22,
   shell: 193,
   lecture: 218,

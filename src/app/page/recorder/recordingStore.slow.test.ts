@@ -5,7 +5,7 @@ import { HandClock } from '../../../testing/HandClock.ts';
 import { readRecording } from './readRecording.ts';
 import { hasMoment } from './Recording.ts';
 
-vi.mock('../curriculum/catalogue.ts', () => ({ showIndex: vi.fn(), showProblems: vi.fn() }));
+vi.mock('../curriculum/coursePage.ts', () => ({ showIndex: vi.fn(), showProblems: vi.fn() }));
 vi.mock('../lectures/lecturePlayer.ts', () => ({ openLecture: vi.fn() }));
 vi.mock('../../../scenarios/lectures/core-concepts.yaml?raw', () => ({ default: '' }));
 vi.mock('../../../scenarios/lectures/running-apps.yaml?raw', () => ({ default: '' }));

@@ -2,7 +2,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
 import { contentOf, draftDocument } from '../../../base/documents/kinds.ts';
 
-vi.mock('../catalogue.ts', () => ({ showIndex: () => undefined }));
+vi.mock('../coursePage.ts', () => ({ showIndex: () => undefined }));
 vi.mock('../../../base/stores/viewStore.ts', () => ({ setPresenting: () => undefined }));
 
 beforeEach(() => void stubBrowserStorage());
