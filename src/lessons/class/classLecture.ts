@@ -28,7 +28,7 @@ export interface ClassPlan {
   readonly labs: readonly Text[];
   /** Opens the lab for students. */
   readonly link: string | undefined;
-  readonly headings: { readonly votes: Text; readonly lab: Text };
+  readonly headings: { readonly votes: Text; readonly lab: Text; readonly more: Text };
 }
 
 function namesFile(path: Path): boolean {
@@ -69,7 +69,8 @@ function joined(lectures: readonly WrittenLecture[]): WrittenLecture {
       step.id = id;
     }
     return sections.map(({ title, steps }) => ({
-      title,
+      // The only chapter of a recorded lecture has no name of its own.
+      title: (sections.length === 1 && lecture.title) || title,
       steps: steps.map((id) => renamed.get(id)!),
     }));
   });
@@ -96,7 +97,8 @@ function votesOf({ votes, headings }: ClassPlan): WrittenLecture {
 }
 
 function labOf({ labs, link, headings }: ClassPlan): WrittenLecture {
-  const points = labs.length > POINTS_MAX ? [...labs.slice(0, POINTS_MAX - 1), '…'] : labs;
+  const points =
+    labs.length > POINTS_MAX ? [...labs.slice(0, POINTS_MAX - 1), headings.more] : labs;
   const steps = [{ id: 'lab', kind: 'recap', text: headings.lab, points, link }];
   return { chapters: labs.length > 0 ? [{ title: headings.lab, steps }] : [] };
 }

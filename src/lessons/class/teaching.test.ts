@@ -131,7 +131,7 @@ function played(lectures: ClassPlan['lectures']) {
       votes: [{ id: 'deploy', title: 'Why?', predict: true }],
       labs: Array.from({ length: 8 }, (_, i) => `Lab ${i}`),
       link: '?lesson=x',
-      headings: { votes: 'Predict', lab: 'Try it' },
+      headings: { votes: 'Predict', lab: 'Try it', more: 'More' },
     }),
   );
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));

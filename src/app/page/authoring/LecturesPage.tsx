@@ -1,4 +1,4 @@
-import { CopyPlus, Pencil, Presentation } from 'lucide-react';
+import { Pencil, Presentation } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,21 +9,14 @@ import { editLesson } from '../curriculum/draft/draft.ts';
 import EXAMPLE from './exampleLecture.yaml?raw';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { Button } from '../../base/kit/Button.tsx';
-import { returnToMap } from '../../base/stores/viewStore.ts';
 import { isRevisable, removeLecture, reviseLecture } from '../recorder/recordingStore.ts';
-import { useRecording } from '../recorder/useRecording.ts';
-import { setStripOpen } from '../recorder/stripOpen.ts';
 import type { LectureEntry } from '../lectures/lectureList.ts';
 import { useLectures } from '../lectures/lectureList.ts';
 import { isOwn } from '../lectures/NamedLecture.ts';
 import { lectureAddress } from '../lectures/lectureLink.ts';
-import {
-  leaveLecture,
-  openLecture,
-  printLecture,
-  useOpenLecture,
-} from '../lectures/lecturePlayer.ts';
+import { openLecture, printLecture } from '../lectures/lecturePlayer.ts';
 import { LectureTitle } from '../lectures/LectureTitle.tsx';
+import { record, RecordButton } from './RecordButton.tsx';
 import '../lectures/lecturesPage.css';
 
 function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }) {
@@ -86,23 +79,6 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
         )}
       </p>
     </li>
-  );
-}
-
-function record(): void {
-  // The strip is hidden during a lecture.
-  if (useOpenLecture.getState()) void leaveLecture();
-  setStripOpen(true);
-  returnToMap();
-}
-
-function RecordButton() {
-  const { t } = useTranslation('recording');
-  const hasBegun = useRecording((state) => state.recording !== undefined);
-  return (
-    <Button look="primary" icon={CopyPlus} data-id="lecture/record" onClick={record}>
-      {t(hasBegun ? 'continue' : 'strip')}
-    </Button>
   );
 }
 

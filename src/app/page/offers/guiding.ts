@@ -2,6 +2,7 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { CueOf } from '../../base/stores/Scene.ts';
+import { useStripOpen } from '../recorder/stripOpen.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ActiveGuide } from './ActiveGuide.ts';
 import { loopGuide } from './loopGuide.tsx';
@@ -13,7 +14,9 @@ let current: ActiveGuide | undefined;
 export function guideFor(file: EditorFile): void {
   if (current?.guide.wrote?.(file)) return;
   current?.end();
-  const wanted = !useLessonOpen.getState() && !useView.getState().presenting;
+  // The captions of a guide would end up on recorded slides.
+  const isTeaching = useView.getState().presenting || useStripOpen.getState();
+  const wanted = !useLessonOpen.getState() && !isTeaching;
   const guide = wanted ? (nginxGuide(file) ?? loopGuide(file)) : undefined;
   current = guide && new ActiveGuide(guide);
 }

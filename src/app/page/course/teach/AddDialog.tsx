@@ -24,6 +24,15 @@ import { Problems } from '../../curriculum/Problems.tsx';
 import { allItems } from '../../lectures/class/courseLink.ts';
 import { editCourse } from './editCourse.ts';
 import { ownItemsIn, putOwnItems, writeItem } from './ownItems.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { late } from '../../../base/kit/late.tsx';
+
+const RecordButton = late(
+  withTexts(
+    ['recording'],
+    async () => (await import('../../authoring/RecordButton.tsx')).RecordButton,
+  ),
+);
 
 const EXAMPLES = { lecture: LECTURE, experiment: EXPERIMENT, lesson: LESSON };
 const KINDS = ['lecture', 'experiment', 'lesson'] as const;
@@ -147,6 +156,7 @@ export function AddDialog({ list, onClose }: { list: ItemList; onClose: () => vo
         <Button icon={Pencil} data-id="teach/write" onClick={write}>
           {t(`write.${kind}`)}
         </Button>
+        {kind === 'lecture' && <RecordButton />}
       </footer>
       <CloseButton className="dialog-corner" onClick={onClose} />
     </Dialog>

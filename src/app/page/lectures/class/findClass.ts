@@ -17,14 +17,14 @@ import { inLanguage, translate } from '../../../base/kit/translate.ts';
 async function loadHeadings() {
   const languages = ['en', 'ko'];
   await Promise.all(languages.map((language) => loadTexts(language, ['teach'])));
-  const heading = (key: 'votes' | 'lab') =>
+  const heading = (key: 'votes' | 'lab' | 'more') =>
     Object.fromEntries(
       languages.map((language) => [
         language,
         inLanguage(language, () => translate(`teach:slide.${key}`)),
       ]),
     );
-  return { votes: heading('votes'), lab: heading('lab') };
+  return { votes: heading('votes'), lab: heading('lab'), more: heading('more') };
 }
 
 async function voteOn(course: Syllabus, item: CourseItem) {

@@ -1,5 +1,5 @@
 import { Camera, ChevronLeft, ChevronRight, Play } from 'lucide-react';
-import { memo, useCallback, useEffect, useState } from 'react';
+import { memo, type MouseEvent, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
@@ -167,6 +167,14 @@ export function SlideDialog({ id, field, onClose }: Props) {
     input?.focus();
     if (field) input?.select();
   };
+  // A refused text is not saved, so Done leads back to it. Escape discards it.
+  const finish = ({ currentTarget }: MouseEvent): void => {
+    const refused = currentTarget
+      .closest('.recorded-dialog')!
+      .querySelector<HTMLInputElement>('[aria-invalid="true"]');
+    if (refused?.value) refused.focus();
+    else onClose();
+  };
   const news = notice === earlierNotice ? undefined : notice;
   return (
     <Dialog
@@ -198,7 +206,7 @@ export function SlideDialog({ id, field, onClose }: Props) {
         <Button icon={Play} onClick={() => void presentRecording(index)}>
           {t('edit.present')}
         </Button>
-        <Button look="primary" data-id="recording/done" onClick={onClose}>
+        <Button look="primary" data-id="recording/done" onClick={finish}>
           {t('recording:done')}
         </Button>
       </footer>
