@@ -23,3 +23,8 @@ export function ownName(id: string): string {
 export function isOwn({ name }: Pick<NamedLecture, 'name'>): boolean {
   return name.startsWith(OWN);
 }
+
+/** Returns whether a lecture is a course's own, and so is named `COURSE/ID`. */
+export function isOfCourse({ name }: Pick<NamedLecture, 'name'>): boolean {
+  return name.includes('/') && !/\.ya?ml$/.test(name);
+}

@@ -10,6 +10,7 @@ import { late } from '../../base/kit/late.tsx';
 import { pageAddress } from '../../panels/share/makeShare.ts';
 import { builtInLectureSource } from './builtInLecture.ts';
 import type { NamedLecture } from './NamedLecture.ts';
+import { isOfCourse } from './NamedLecture.ts';
 import { isPrivate } from './lectureLink.ts';
 import { useOpenLecture } from './lecturePlayer.ts';
 
@@ -29,7 +30,8 @@ export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
   if (!open) return null;
   const { entry, isTooLarge } = open;
   const { search, hash } = window.location;
-  const about = isPrivate(entry) ? 'share.contains' : 'share.opens';
+  const opens = isOfCourse(entry) ? 'share.needsCourse' : 'share.opens';
+  const about = isPrivate(entry) ? 'share.contains' : opens;
   return (
     <Dialog
       title={t('share.title')}

@@ -8,7 +8,7 @@ import { readClassName } from './class/className.ts';
 import { isPrivate } from './lectureLink.ts';
 import type { LectureEntry } from './lectureList.ts';
 import { addLecture, readEntry, useLectures } from './lectureList.ts';
-import { DRAFT_LECTURE } from './NamedLecture.ts';
+import { DRAFT_LECTURE, isOfCourse } from './NamedLecture.ts';
 
 /** Reads the lecture inside a link. It is imported, unless it is the editor's draft. */
 function readLinked(source: string, query: URLSearchParams): Read<LectureEntry> {
@@ -33,7 +33,7 @@ export async function findOwnLecture(
     return 'value' in files ? readEntry(Object.values(files.value)[0]!, name) : files;
   }
   const ofCourse =
-    name.includes('/') &&
+    isOfCourse({ name }) &&
     (await (await import('../curriculum/bar/ownItemSource.ts')).ownItemSource('lecture', name));
   if (ofCourse) return readEntry(ofCourse, name);
   if (code !== undefined || isPrivate({ name })) await loadDocuments();
@@ -46,5 +46,5 @@ export async function findOwnLecture(
   const listed = useLectures.getState().find((entry) => entry.name === name);
   return listed
     ? { value: listed }
-    : refusal(isPrivate({ name }) ? 'ownLecture' : 'noLecture', name, 0);
+    : refusal(isPrivate({ name }) || isOfCourse({ name }) ? 'ownLecture' : 'noLecture', name, 0);
 }

@@ -4,6 +4,7 @@ import { Guess, GuessResult } from '../curriculum/Guess.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { recordFirstGuess, useProgress } from '../curriculum/progress.ts';
 import { noteGuess, selectPassage, useArticle } from '../lectures/articleStore.ts';
+import { DRAFT_LECTURE } from '../lectures/NamedLecture.ts';
 import type { Passage } from './passages.ts';
 
 interface Props {
@@ -63,9 +64,11 @@ export function Answer(props: Props & { readonly itemKey: string; readonly isSel
   const recorded = useProgress(({ guesses }) => guesses[key]);
   const [takesFocus] = useState(props.isSelected);
   const result = useArticle((article) => article?.results.get(id)) ?? passage.run?.answer;
+  // All drafts share one key, and their author must be asked again.
+  const isDraft = useArticle((article) => article?.entry.name === DRAFT_LECTURE);
   useEffect(() => {
-    recordFirstGuess(key, chosen, result || undefined);
-  }, [key, chosen, result]);
+    if (!isDraft) recordFirstGuess(key, chosen, result || undefined);
+  }, [key, chosen, result, isDraft]);
   return (
     <GuessResult
       chosen={optionText(props, chosen ?? recorded?.chosen)}
