@@ -5,6 +5,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { useInExam } from '../../base/stores/lessonStore.ts';
+import { linkOpened } from '../../base/link/linkStore.ts';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 import { chooseCourse, useCoursesLoaded, useCurrentCourse } from '../curriculum/courses.ts';
@@ -31,7 +32,11 @@ const TeachPage = late(
 );
 
 const TestPage = late(
-  withTexts(['breaking'], async () => (await import('./TestPage.tsx')).TestPage),
+  withTexts(['breaking'], async () => {
+    // An exam or a puzzle must not start while the user's cluster and lesson are still being restored.
+    const [code] = await Promise.all([import('./TestPage.tsx'), linkOpened]);
+    return code.TestPage;
+  }),
   Loading,
 );
 

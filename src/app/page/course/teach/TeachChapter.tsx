@@ -8,7 +8,7 @@ import { MAIN_PHASES } from '../../../../lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
-import { session } from '../../../base/session/session.ts';
+import { linkOpened } from '../../../base/link/linkStore.ts';
 import { BUILT_IN_COURSE } from '../../curriculum/builtInSyllabus.ts';
 import { showProblems } from '../../curriculum/coursePage.ts';
 import { className } from '../../lectures/class/className.ts';
@@ -53,7 +53,7 @@ function Actions({ course, chapter }: Props) {
     const [found, player] = await Promise.all([
       fetchClicked(() => findClass(className(course.id, chapter.id))),
       fetchClicked(() => import('../../lectures/lecturePlayer.ts')),
-      session.started,
+      linkOpened,
     ]).finally(() => setBusy(false));
     if (found && 'value' in found) player?.[how](found.value);
     else if (found) showProblems(found);

@@ -5,6 +5,7 @@ import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabu
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
+import { linkOpened } from '../../../base/link/linkStore.ts';
 import { useBarSlot } from '../../../base/stores/lessonStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from '../../curriculum/builtInSyllabus.ts';
@@ -20,10 +21,11 @@ import './teach.css';
 
 const ClassPage = late(async () => (await import('../class/ClassPage.tsx')).ClassPage, Loading);
 const MaterialPage = late(
-  withTexts(
-    ['lecture', 'recording', 'ownExperiments'],
-    async () => (await import('./MaterialPage.tsx')).MaterialPage,
-  ),
+  withTexts(['lecture', 'recording', 'ownExperiments'], async () => {
+    // A lecture must not start while the user's cluster is still being restored.
+    const [code] = await Promise.all([import('./MaterialPage.tsx'), linkOpened]);
+    return code.MaterialPage;
+  }),
   Loading,
 );
 
