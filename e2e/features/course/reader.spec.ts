@@ -69,6 +69,15 @@ test('an article is read before the engine arrives, pauses at a question, and is
       seen: ['lecture/chapter-controllers'],
       guesses: { 'lecture/chapter-controllers.delete-owner': { chosen: 'same', result: 'new' } },
     });
+
+  // The next page finds the lecture's cluster open, and returns to the user's behind the course.
+  await page.goto(`${ARTICLE}&step=number`);
+  await expectStep(page, 'number.1');
+  await byId(page, 'button/lessons-page').click();
+  await expect(byId(page, 'course/start')).toBeVisible();
+  await page.evaluate(() => window.kubarium.ready);
+  await expect(byId(page, 'course/start')).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem('kubarium.details'))).toBe('0');
 });
 
 test(

@@ -21,6 +21,8 @@ export interface CourseItem {
   readonly title: Text;
   /** The name of its file in the course, unless it is built in. */
   readonly file?: string;
+  /** What a teacher's own lesson says about itself. */
+  readonly about?: Text;
   /** For a lecture, the time to read it. */
   readonly minutes?: number;
   /** The keys of a lesson's tasks in the progress. */

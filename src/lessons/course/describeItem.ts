@@ -21,6 +21,7 @@ export const ITEM_HEAD = v.object({
   id,
   title: v.optional(text),
   question: v.optional(text),
+  about: v.optional(text),
   minutes: v.optional(v.number()),
   domains: v.optional(v.array(v.string()), []),
   background: v.optional(v.string()),
@@ -61,7 +62,14 @@ export function describeItem(kind: ItemKind, head: ItemHead, courseKey?: string)
   if (kind === 'lecture') return { ...item, minutes: readingMinutes(passagesIn(head)) };
   if (kind === 'experiment') return { ...item, minutes: EXPERIMENT_MINUTES };
   const tasks = head.tasks.map((task) => `${name}.${task.id}`);
-  return { ...item, ...(minutes !== undefined && { minutes }), tasks, domains };
+  const about = courseKey === undefined ? undefined : head.about;
+  return {
+    ...item,
+    ...(about && { about }),
+    ...(minutes !== undefined && { minutes }),
+    tasks,
+    domains,
+  };
 }
 
 /** Returns a lecture's cover, if it has one. */

@@ -82,8 +82,8 @@ sentences:
   - when: { equals: 3 }
     tone: good
     text:
-      en: '**You asked for three, so Kubernetes replaced what was lost on a machine that still works.** Nobody had to type a command.'
-      ko: '**3개를 요청했으므로 쿠버네티스가 모자란 만큼 다른 머신에서 새로 실행했습니다.** 명령을 입력한 사람은 아무도 없습니다.'
+      en: '**You asked for three, so Kubernetes replaced what was lost on a machine that still works.** It first waited about five minutes for the machine.'
+      ko: '**3개를 요청했으므로 쿠버네티스가 모자란 만큼 다른 머신에서 새로 실행했습니다.** 그 전에 머신이 돌아오기를 5분쯤 기다렸습니다.'
 real:
   en: Kubernetes itself runs on a separate machine here. If that were the one to fail, nothing would be replaced.
   ko: 여기서 쿠버네티스 자체는 별도의 머신에서 실행됩니다. 그 머신이 고장 나면 새 Pod도 만들어지지 않습니다.

@@ -20,6 +20,7 @@ describe('the screen of a released URL', () => {
     '?embed=map',
     '?lesson=raft&course=week1',
     '?exam=105',
+    '?panel=lessons&chapter=why',
     '#lesson=1.abc',
     '?view=cluster',
     '?utm_source=blog',

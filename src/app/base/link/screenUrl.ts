@@ -27,6 +27,9 @@ function askedDetails(query: URLSearchParams): string | null {
 export function isScripted({ search, hash }: Address): boolean {
   const query = queryParameters(search);
   if (askedDetails(query) === '0') return false;
+  // These pages of the course are newer than such scripts, and beginners follow their links.
+  if (query.has('chapter') || /^(kubernetes|test)$/.test(query.get('section') ?? ''))
+    query.delete('panel');
   const names = [...query.keys(), ...fragmentParameters(hash).keys()];
   const isSelectionOrRun = hash.length > 1 && !hasParameters(hash);
   return isSelectionOrRun || names.some((name) => SCRIPT_NAMES.has(name));

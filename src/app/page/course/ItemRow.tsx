@@ -36,17 +36,25 @@ export function ItemRow({ course, chapter, item, isNext = false }: Props) {
       </span>
     );
   return (
-    <ItemLink
-      course={course}
-      chapter={chapter}
-      item={item}
-      className="course-item"
-      data-id={`${item.kind}/${item.id}`}
-      aria-current={isNext ? 'step' : undefined}
-    >
-      {isDone ? <Mark name="ready" /> : <Bullet isNext={isNext} />}
-      <LessonText text={item.title} />
-      {isDone && <span className="sr">, {t('lessons:isDone')}</span>}
-    </ItemLink>
+    <>
+      {' '}
+      <ItemLink
+        course={course}
+        chapter={chapter}
+        item={item}
+        className="course-item"
+        data-id={`${item.kind}/${item.id}`}
+        aria-current={isNext ? 'step' : undefined}
+      >
+        {isDone ? <Mark name="ready" /> : <Bullet isNext={isNext} />}
+        <LessonText text={item.title} />
+        {isDone && <span className="sr">, {t('lessons:isDone')}</span>}
+      </ItemLink>
+      {item.about && (
+        <p className="course-item-about fine-print">
+          <LessonText text={item.about} />
+        </p>
+      )}
+    </>
   );
 }

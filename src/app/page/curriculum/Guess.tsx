@@ -34,14 +34,15 @@ interface ResultProps {
   /** The texts of two options. There is none for a skipped guess, or while the result is unknown. */
   readonly chosen: ReactNode;
   readonly result: ReactNode;
+  readonly isRight: boolean;
   /** Takes over the focus from the option that has just been clicked. */
   readonly takesFocus?: boolean;
 }
 
 const focus = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
-/** A guess beside what happened. It looks the same whether or not they agree. */
-export function GuessResult({ chosen, result, takesFocus = false }: ResultProps) {
+/** A guess beside what happened. A wrong guess gets no mark. */
+export function GuessResult({ chosen, result, isRight, takesFocus = false }: ResultProps) {
   const { t } = useTranslation('guess');
   return (
     <output
@@ -60,6 +61,7 @@ export function GuessResult({ chosen, result, takesFocus = false }: ResultProps)
           {t('result')} <b>{result}</b>
         </span>
       )}
+      {isRight && <span className="guess-right"> {t('right')}</span>}
     </output>
   );
 }

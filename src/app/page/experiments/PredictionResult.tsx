@@ -31,7 +31,12 @@ export function PredictionResult({
   return (
     <div className="predict-result">
       {isVote && <ExperimentText text={text} {...wording} />}
-      <GuessResult chosen={textOf(chosen)} result={textOf(answer)} takesFocus={takesFocus} />
+      <GuessResult
+        chosen={textOf(chosen)}
+        result={textOf(answer)}
+        isRight={chosen !== undefined && chosen === answer}
+        takesFocus={takesFocus}
+      />
     </div>
   );
 }

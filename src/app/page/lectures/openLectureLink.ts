@@ -1,3 +1,4 @@
+import { useView } from '../../base/stores/viewStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { setLectureMode } from '../../base/stores/lectureMode.ts';
@@ -14,7 +15,8 @@ async function leaveEarlierLecture(query: URLSearchParams): Promise<void> {
   const restoreView = rememberView();
   await leaveLectureCluster().catch(reportFailure);
   if (query.get('paused') === '1') director.pause();
-  restoreView();
+  // The course page is in use before the cluster has started, and a view would take its place.
+  if (useView.getState().inPlace !== 'lessons') restoreView();
   setLectureMode('off');
 }
 

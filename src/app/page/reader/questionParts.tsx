@@ -73,6 +73,7 @@ export function Answer(props: Props & { readonly itemKey: string; readonly isSel
     <GuessResult
       chosen={optionText(props, chosen ?? recorded?.chosen)}
       result={optionText(props, result) ?? '…'}
+      isRight={result !== undefined && result === (chosen ?? recorded?.chosen)}
       takesFocus={takesFocus}
     />
   );

@@ -17,8 +17,8 @@ start:
 tasks:
   - id: apply
     text:
-      en: 'In Compose, containers call each other by name. In Kubernetes, a **Service** gives Pods a shared name. Each of your three Pods has the **label** `app: web`, and the **selector** in this file picks the Pods with that label. Press **Apply**.'
-      ko: 'Compose에서는 컨테이너끼리 이름으로 접속합니다. 여기서는 **Service**가 그 이름을 만들어 줍니다. Pod 3개에는 `app: web`이라는 **레이블**이 붙어 있고, 파일의 **셀렉터**(`selector`)가 이 레이블로 Pod를 고릅니다. **적용**을 누르세요.'
+      en: 'Pods come and go, and so do their addresses. A **Service** gives them one name that stays. Each of your three Pods has the **label** `app: web`, and the **selector** in this file picks the Pods with that label. Press **Apply**.'
+      ko: 'Pod가 바뀌면 주소도 바뀝니다. **Service**는 바뀌지 않는 이름을 만들어 줍니다. Pod 3개에는 `app: web`이라는 **레이블**이 붙어 있고, 파일의 **셀렉터**(`selector`)가 이 레이블로 Pod를 고릅니다. **적용**을 누르세요.'
     view: application
     open: service
     check:

@@ -85,7 +85,7 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
           <Button look="plain" className="cut" title={student.file} onClick={show}>
             {name} {isShared && <small className="class-file">{student.file}</small>}
           </Button>
-          <small>{`${done.length}/${columns.length}`}</small>
+          {columns.length > 0 && <small>{`${done.length}/${columns.length}`}</small>}
           <CloseButton
             look="disc"
             label={t('remove', { name })}
