@@ -30,6 +30,7 @@ import { wantPicture } from '../../panels/editor/besideApply.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';
+import { newClusterDrawn } from './spareProfile.ts';
 import { isClicked, terminalFor } from './terminalFor.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
@@ -83,6 +84,11 @@ function viewOfTask({ lesson, records }: Attempt, index: number): Partial<Screen
   };
 }
 
+/** Returns to the view that the text of a resumed task describes. */
+export function showTaskView(attempt: Attempt, index: number): void {
+  navigate(viewOfTask(attempt, index));
+}
+
 /** Returns the screen with which a task begins, apart from its panel and selection. */
 function screenOfTask(
   attempt: Attempt,
@@ -120,6 +126,12 @@ usePlayer.subscribe(({ entry, status }) => {
   setTaskLine(fileOf(entry.lesson, status.index), entry.lesson.tasks[status.index]?.line ?? 0);
 });
 
+// The text of a finished task describes the picture, for which a phone has room only without the editor.
+usePlayer.subscribe(({ status }, was) => {
+  const hasEnded = status?.phase === 'done' && was.status?.phase !== 'done';
+  if (hasEnded && window.matchMedia(NARROW).matches) wantPicture();
+});
+
 /** Opens the address that a finished task names in the Browser of the Application view. */
 export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
@@ -149,7 +161,7 @@ export function chooseJob(lesson: Lesson, index: number): void {
 /** Opens the view, the file and the panel of a task and selects its object. A narrow page has the editor only for a task with a file. */
 export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { tasks } = attempt.lesson;
-  const { open, line, select } = tasks[index]!;
+  const { open, line, select, inside, solution } = tasks[index]!;
   setWithoutEditor((open ?? line) === undefined);
   navigate(screenOfTask(attempt, { index, vars }));
   unfoldSubject(attempt.lesson, index);
@@ -161,7 +173,9 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   if (attempt.records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(attempt.lesson, index));
   if (line || (open && useView.getState().view === 'traffic')) showEditor();
-  if (window.matchMedia(NARROW).matches) return (open ?? line) ? showEditor() : wantPicture();
+  // An opened Pod needs the room more than a file that is only there to be read.
+  const needsFile = open && (!inside || solution.some((step) => step.apply));
+  if (window.matchMedia(NARROW).matches) return (line ?? needsFile) ? showEditor() : wantPicture();
   const panel = panelNamed(tasks.slice(0, index + 1).findLast((t) => t.panel ?? t.view)?.panel);
   // A low window has room for the picture and one tool: the editor, or else the terminal.
   const isTight = panel === 'terminal' && window.matchMedia(LAPTOP).matches;
@@ -172,5 +186,7 @@ export async function arrangePage(attempt: Attempt, { index, vars }: TaskStatus)
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = attempt.records.length === 1 && useView.getState().selected !== '';
   if (isTight && !open) navigate({ select: '' });
-  else if (select && !hasChosen) selectWhenThere(fill(select, vars));
+  // The previous lesson or lecture may have had an object of the same name.
+  else if (select && !hasChosen)
+    void newClusterDrawn().then(() => selectWhenThere(fill(select, vars)));
 }

@@ -23,6 +23,7 @@ import {
   arrangePage,
   chooseJob,
   closeLessonFiles,
+  showTaskView,
   unfoldSubject,
   visitAfter,
 } from './arrangePage.ts';
@@ -202,6 +203,8 @@ export function resumeLesson(): boolean {
   const read = saved && readLesson(saved.source);
   if (!saved || !read || 'problems' in read) return false;
   const entry = { course: saved.course, source: saved.source, lesson: read.value };
+  // The URL of a reloaded lesson has the learner's own choice of view.
+  const hasScreen = /[?&](lesson|exam|view|panel)=/.test(window.location.search);
   replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
   beginAttempt(entry, saved.lasting);
   setLessonOpen(true);
@@ -210,7 +213,10 @@ export function resumeLesson(): boolean {
     await fetchClicked(() => listCourseOf(entry.lesson.id));
     const { index } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
-    if (useView.getState().inPlace !== 'lessons') chooseJob(entry.lesson, index);
+    if (useView.getState().inPlace !== 'lessons') {
+      if (!hasScreen) showTaskView(attempt, index);
+      chooseJob(entry.lesson, index);
+    }
     unfoldSubject(entry.lesson, index);
     void watch(attempt);
   });
@@ -223,7 +229,9 @@ export function returnToLesson(): void {
   if (!entry) return;
   returnToMap();
   setAddress(parametersOf(entry));
-  if (status) chooseJob(entry.lesson, status.index);
+  if (!current || !status) return;
+  showTaskView(current, status.index);
+  chooseJob(entry.lesson, status.index);
 }
 
 function close(): void {

@@ -24,6 +24,13 @@ export interface Home {
 
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
+let drawn = Promise.resolve();
+
+/** Resolves once the page no longer has the rows of the cluster that was last left. */
+export function newClusterDrawn(): Promise<void> {
+  return drawn;
+}
+
 /** Drops what belongs to the cluster that is left. A running command must not reach the next one. */
 function clearView(changeHues: () => void): void {
   resetTerminals(addOwnFile);
@@ -32,10 +39,13 @@ function clearView(changeHues: () => void): void {
   dropVerdicts();
   closeWhy();
   // Until the next cluster is drawn, the old one would take its hues again.
-  const stop = useCluster.subscribe(({ epoch }, was) => {
-    if (epoch === was.epoch) return;
-    stop();
-    changeHues();
+  drawn = new Promise((resolve) => {
+    const stop = useCluster.subscribe(({ epoch }, was) => {
+      if (epoch === was.epoch) return;
+      stop();
+      changeHues();
+      resolve();
+    });
   });
 }
 

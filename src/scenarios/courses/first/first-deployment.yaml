@@ -30,8 +30,8 @@ tasks:
     solution:
       - apply: web
     after:
-      en: A Pod is running again, and its name has a random suffix. The Deployment that created it is to the left of the nodes. `1/1` means that you want one Pod and one is running.
-      ko: Pod가 다시 실행되었고 이름 끝에 무작위 글자가 붙었습니다. 노드 왼쪽에는 이 Pod를 만든 Deployment가 있습니다. `1/1`은 원하는 1개 중 1개가 실행 중이라는 뜻입니다.
+      en: A Pod is running again, and its name has a random suffix. You did not create this Pod. The Deployment did, because its file asks for one.
+      ko: Pod가 다시 실행되었고 이름 끝에 무작위 글자가 붙었습니다. 파일에 1개라고 적었기 때문에 Deployment가 대신 만든 Pod입니다.
 
   - id: scale
     text:

@@ -69,7 +69,7 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
         <SaveViewButton />
         <ViewManualLink />
         <PageButtons language={hasTime && <LanguageMenu short={false} />} />
-        {hasTime && <HelpButton />}
+        <HelpButton />
       </div>
     </>
   );
@@ -113,7 +113,7 @@ function Settings({ children, onClose }: { children: ReactNode; onClose: () => v
   );
 }
 
-/** The name and the menu. After the first command, the transport replaces search, language and help. */
+/** The name and the menu. After the first command, the transport replaces Lessons, search and language. */
 export function Head() {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
@@ -132,9 +132,9 @@ export function Head() {
           <Transport steps={!inLesson} />
         ) : (
           <>
+            {!open && <LessonsButton />}
             <SearchButton />
             <LanguageMenu short={false} />
-            <HelpButton />
           </>
         )}
         <button

@@ -203,8 +203,8 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   // A scene that covers the map needs the editor's room too.
   const hasCover = useScene(({ scene }) => !!scene?.Large && scene.kind !== 'schedule') && !touched;
   const folded = (useEditorFolded() || hasCover) && !panel && selected === '';
-  const [mayFold, unfold] = useFoldedControlPlane();
-  const isLow = mayFold && view === 'cluster' && !panel && selected === '';
+  const [mayFold, unfold] = useFoldedControlPlane(panel === 'terminal');
+  const isLow = mayFold && view === 'cluster' && (panel ? panel === 'terminal' : selected === '');
   const state = covered ? 'covered' : folded ? 'folded' : editing ? 'editing' : '';
   return (
     <div className={`stacked ${state} ${isLow ? 'low-map' : ''}`}>

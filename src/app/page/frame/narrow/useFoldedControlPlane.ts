@@ -8,10 +8,10 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 
 /**
- * Returns whether a healthy control plane gives its room to a lesson's file, and how to unfold it.
+ * Returns whether a healthy control plane gives its room to a lesson's file or terminal, and how to unfold it.
  * Apply and a story unfold it, until a task has another file or line.
  */
-export function useFoldedControlPlane(): readonly [boolean, () => void] {
+export function useFoldedControlPlane(hasTerminal: boolean): readonly [boolean, () => void] {
   const isPhone = useMedia(`(max-width: ${NARROW_BELOW - 1}px)`);
   const inLesson = useLessonOpen();
   const isWell = useCluster(
@@ -23,7 +23,7 @@ export function useFoldedControlPlane(): readonly [boolean, () => void] {
   );
   const file = useEditor((s) => (activeFile(s).text === '' ? 0 : s.active));
   const line = useTaskLine();
-  const task = `${file} ${line}`;
+  const task = `${file} ${line} ${hasTerminal}`;
   const [unfolded, setUnfolded] = useState('');
   const isNew = useEditor((s) => line > 0 || !s.verdicts[file]);
   useEffect(() => {
@@ -35,6 +35,11 @@ export function useFoldedControlPlane(): readonly [boolean, () => void] {
     ];
     return () => stops.forEach((stop) => stop());
   }, [task, file]);
-  const isFolded = isPhone && inLesson && isWell && file > 0 && isNew && unfolded !== task;
+  // Several members are there to be watched.
+  const isSingle = useCluster(
+    (s) => s.machines.filter((name) => s.nodes[name]?.controlPlane).length === 1,
+  );
+  const needsRoom = hasTerminal ? isSingle : file > 0 && isNew;
+  const isFolded = isPhone && inLesson && isWell && needsRoom && unfolded !== task;
   return [isFolded, () => setUnfolded(task)];
 }

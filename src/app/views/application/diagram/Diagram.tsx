@@ -25,7 +25,8 @@ import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
-import { subjectIn } from './subjectIn.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { type Subject, subjectIn } from './subjectIn.ts';
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
@@ -97,6 +98,15 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
+/** Scrolls a phone to the open rule. A lesson leaves so little room that it also follows each action. */
+function ScrolledIntoView({ rule, subject }: Record<'rule' | 'subject', Subject | undefined>) {
+  const inLesson = useLessonOpen();
+  const shown = rule ?? (inLesson ? subject : undefined);
+  if (!shown) return null;
+  const { id, box } = shown;
+  return <span key={`${id} ${box.y}`} ref={reveal} className="dg-subject" style={rectStyle(box)} />;
+}
+
 const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application } & Panel) {
   const { t } = useTranslation('diagram');
   const [root, setRoot] = useState<HTMLElement | null>(null);
@@ -124,6 +134,8 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
   const scrolls = panel.height === Infinity;
+  const isOnPhone = scrolls && !panel.alone;
+  const drawnSubject = subjectIn(frames, subject);
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
   useKeptFocus(root, hasFocus ? current : undefined);
@@ -168,15 +180,8 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         facts={rules}
         height={scrolls ? 0 : room.height}
       />
-      {scrolls && !panel.alone && rule && (
-        <span
-          key={`${rule.id} ${rule.box.y}`}
-          ref={reveal}
-          className="dg-subject"
-          style={rectStyle(rule.box)}
-        />
-      )}
-      {(isNarrowed || (scrolls && !panel.alone && !rule && selected !== '')) && root && (
+      {isOnPhone && <ScrolledIntoView rule={rule} subject={drawnSubject} />}
+      {(isNarrowed || (isOnPhone && !rule && selected !== '')) && root && (
         <SelectionInView root={root} />
       )}
     </div>
@@ -187,7 +192,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     <FittedView
       {...{ width: places.width, height, panel, isNarrowed, rule }}
       {...fitting}
-      subject={subjectIn(frames, subject)}
+      subject={drawnSubject}
     >
       {content}
     </FittedView>

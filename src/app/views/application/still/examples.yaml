@@ -1,7 +1,7 @@
 - picture: { view: application, select: Deployment/default/zeta }
   shows: zeta
 - picture: { view: application, select: CronJob/default/report }
-  shows: report-
+  shows: 0 3 * * *
 - picture: { view: application, stop: 99 }
   shows: zeta
   do: [run: kubectl exec client -- wget -qO- zeta]
