@@ -93,6 +93,8 @@ chapters:
         do:
           - run: kubectl delete replicaset ${{ owner }}
           - wait: 10s
+          - run: kubectl get pods
+        output: { columns: [NAME, AGE] }
         until: { ready: deployment/web }
         observe:
           get: pods
@@ -111,8 +113,8 @@ chapters:
           en: The Deployment gets a new ReplicaSet, which gets new Pods.
           ko: ReplicaSet이 다시 만들어지고, Pod도 새로 생깁니다.
         explanation:
-          en: All three Pod names have changed. The old Pods were deleted along with their owner. Then the Deployment’s controller found its ReplicaSet missing, and made another under the same name. It is the same loop, one level up.
-          ko: Pod 3개의 이름이 모두 바뀌었습니다. 기존 Pod는 소유자와 함께 삭제되었습니다. 그러자 Deployment의 컨트롤러가 ReplicaSet이 없어진 것을 보고 같은 이름으로 다시 만들었습니다. 한 단계 위에도 같은 루프가 있는 것입니다.
+          en: All three Pods have new names, and are only seconds old. The old Pods were deleted along with their owner. Then the Deployment’s controller found its ReplicaSet missing, and made another under the same name. It is the same loop, one level up.
+          ko: Pod 3개 모두 이름이 바뀌었고, 생긴 지 몇 초밖에 되지 않았습니다. 기존 Pod는 소유자와 함께 삭제되었습니다. 그러자 Deployment의 컨트롤러가 ReplicaSet이 없어진 것을 보고 같은 이름으로 다시 만들었습니다. 한 단계 위에도 같은 루프가 있는 것입니다.
 
       - id: owners
         kind: do

@@ -1,3 +1,3 @@
 - picture: { view: controlplane }
-  shows: cp-3
+  shows: cp-2
   cluster: default
