@@ -20,12 +20,16 @@ describe('the screen of a released URL', () => {
     '?embed=map',
     '?lesson=raft&course=week1',
     '?exam=105',
-    '?panel=lessons&chapter=why',
     '#lesson=1.abc',
     '?view=cluster',
     '?utm_source=blog',
   ])('"%s" leaves Details to the visitor', (text) => {
     expect(look(text)).toEqual({ details: undefined, view: 'cluster', scripted: false });
+  });
+
+  it('does not take a link to a chapter for that of a script', () => {
+    expect(look('?panel=lessons').scripted).toBe(true);
+    expect(look('?panel=lessons&chapter=why').scripted).toBe(false);
   });
 
   it.each([

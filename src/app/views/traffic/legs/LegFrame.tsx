@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
+import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
 import { LeastType } from '../../../base/draw/shapes.tsx';
@@ -41,8 +42,9 @@ export function LegFrame({ leg, beats, beat, draw }: Props) {
   const [room, setFigure, figure] = useRoom();
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
   const { size, focusY, layers, controls } = draw(isUpright);
-  // On a phone, the controls need room for fingers.
-  const isFullWidth = useMedia(NARROW) && scrolls && isUpright;
+  const isStill = useIsPinned();
+  // On a phone, the controls of the live picture need room for fingers.
+  const isFullWidth = useMedia(NARROW) && !isStill && scrolls && isUpright;
   const { scale, overflows } = useFit(
     isFullWidth ? { ...room, height: Infinity } : room,
     [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT) }],
