@@ -40,7 +40,7 @@ export interface SharedRun {
   readonly selected: string;
   /** The selected hop: the root of its story and its number there. */
   readonly hop?: { readonly root: number; readonly n: number };
-  /** The link comes from "Continue in the full page", not from Share. */
+  /** The link comes from "Open this cluster", not from Share. */
   readonly isExperiment?: boolean;
   /** The file that the editor showed; both fields are empty if it was left out. */
   readonly file: { readonly name: string; readonly text: string };

@@ -42,6 +42,6 @@ export interface ExperimentProps {
   readonly actionSlot?: Element | null;
   /** Is called whenever the runs on screen have become complete. */
   readonly onDrawn?: (() => void) | undefined;
-  /** Adds "Continue in the full page" to the layout `page`. */
+  /** Adds "Open this cluster" to the layout `page`. */
   readonly onContinue?: ((run: FinishedRun) => Promise<void>) | undefined;
 }

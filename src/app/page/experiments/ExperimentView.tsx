@@ -118,7 +118,8 @@ function Results({ running, medium, question, retryButton, ...props }: ResultsPr
       aria-disabled={!canPlay}
       onClick={() => canPlay && show(false, plays === 0)}
     >
-      {plainWords(experiment.action.label, variant)}
+      {/* After a prediction, the action's own name would read as a step that is still to do. */}
+      {isRevealed && renderNext ? t('replay') : plainWords(experiment.action.label, variant)}
     </Button>
   );
   return (

@@ -48,8 +48,8 @@ tasks:
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:
-      en: The **Rollout** panel shows how new Pods replaced the old ones. Three Pods were always ready, because an old Pod was removed only after a new one passed its **probe** (`readinessProbe` on line 18), a test like Docker’s `HEALTHCHECK`.
-      ko: '**롤아웃** 패널에서 새 Pod가 이전 Pod를 대체한 과정을 볼 수 있습니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Docker의 `HEALTHCHECK`와 비슷한 검사입니다.'
+      en: The **Rollout** panel shows how new Pods replaced the old ones. Three Pods were always ready, because an old Pod was removed only after a new one passed its **probe** (`readinessProbe` on line 18), a test of whether it responds.
+      ko: '**롤아웃** 패널에서 새 Pod가 이전 Pod를 대체한 과정을 볼 수 있습니다. 준비된 Pod는 항상 3개 이상이었습니다. 새 Pod가 18번째 줄의 **프로브**(`readinessProbe`)를 통과해야 이전 Pod를 내리기 때문입니다. 프로브는 Pod가 응답하는지 확인하는 검사입니다.'
 
   - id: back
     text:

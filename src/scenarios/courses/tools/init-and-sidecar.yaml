@@ -16,8 +16,8 @@ start:
 tasks:
   - id: init
     text:
-      en: In the Pod `site`, the container `fetch` writes a page and exits, so it is restarted repeatedly. Make `fetch` run once, before `nginx` starts.
-      ko: Pod `site`의 컨테이너 `fetch`는 페이지를 쓰고 끝나기 때문에 계속 재시작됩니다. `nginx`가 시작되기 전에 한 번만 실행되게 하세요.
+      en: In the Pod `site`, the container `fetch` writes a page and exits, so it is restarted repeatedly. Make `fetch` run once, before `nginx` starts. Keep its command, and create the Pod again from the changed file.
+      ko: Pod `site`의 컨테이너 `fetch`는 페이지를 쓰고 끝나기 때문에 계속 재시작됩니다. `nginx`가 시작되기 전에 한 번만 실행되게 하세요. 명령은 그대로 두고, 파일을 고쳐 Pod를 다시 만드세요.
     exam: true
     view: application
     show: time

@@ -58,8 +58,8 @@ tasks:
 
   - id: cron
     text:
-      en: Create a CronJob `tick` that runs `date` in `busybox:1.36` every minute, and wait for its first successful run.
-      ko: 매분 `busybox:1.36`에서 `date`를 실행하는 CronJob `tick`을 만들고 첫 실행이 성공할 때까지 기다리세요.
+      en: In the terminal, use **kubectl create cronjob** to add a CronJob `tick` that runs `date` in `busybox:1.36` every minute, and wait for its first successful run.
+      ko: 터미널에서 **kubectl create cronjob** 명령으로 매분 `busybox:1.36`에서 `date`를 실행하는 CronJob `tick`을 만들고 첫 실행이 성공할 때까지 기다리세요.
     exam: true
     show: time
     subject: CronJob/default/tick
