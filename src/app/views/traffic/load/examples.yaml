@@ -1,3 +1,3 @@
 - picture: { view: load, select: Service/default/zeta }
-  shows: iptables
+  shows: p50
   do: [{ load: 10.96.0.90, from: client }, wait: 5s]
