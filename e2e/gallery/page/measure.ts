@@ -94,6 +94,8 @@ function clipping(label: Label, sight: Sight): { readonly how?: string; readonly
   if (layers.every(({ above }) => above)) return {};
   if (isCut) return { seen, how: `is cut by ${nameOf(cutBy)}` };
   const cover = layers.find(({ above }) => above)?.above;
+  // The user opens this drawer over the picture.
+  if (cover?.closest('.rules-drawer')) return {};
   if (cover) return { seen, how: `is partly under ${nameOf(cover)}` };
   const [card, behind] = layers[1]!.below;
   if (!card?.matches('rect, :not(svg *)') || !sight.standsOut(card, behind)) return { seen };

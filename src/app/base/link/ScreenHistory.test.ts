@@ -49,7 +49,11 @@ async function openPage(addsEntries = true) {
   const [window, clock] = [new FakeWindow(), new HandClock()];
   vi.stubGlobal('window', window);
   code.pageClock.inject(clock);
-  new code.ScreenHistory({ addsEntries, closeLecture: async () => undefined }).start();
+  new code.ScreenHistory({
+    addsEntries,
+    returnToArticle: () => Promise.resolve(),
+    closeLecture: async () => undefined,
+  }).start();
   const change = async (screen: Partial<Screen>) => code.navigate(screen);
   const click = (screen: Partial<Screen>) => {
     window.dispatchEvent(new Event('click'));
