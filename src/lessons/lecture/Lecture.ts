@@ -47,6 +47,15 @@ const figure = v.strictObject({
   alt: text,
 });
 
+const HTTPS = 'expected https://…';
+const url = v.pipe(v.string(), v.regex(/^https:\/\/\S+$/, HTTPS), v.url(HTTPS));
+const urlByLanguage = v.pipe(v.record(language, url), v.minEntries(1, 'empty'));
+
+const webPage = v.strictObject({
+  text,
+  url: v.lazy((input) => (typeof input === 'object' && input ? urlByLanguage : url)),
+});
+
 const common = {
   id,
   text,
@@ -138,6 +147,7 @@ const step = v.variant('kind', [
     ...common,
     points: between(text, 1, LECTURE_LIMITS.points),
     link: v.optional(v.pipe(v.string(), v.regex(/^[?#]\S+$/, 'expected ?lesson=…'))),
+    reading: v.optional(between(webPage, 1, LECTURE_LIMITS.points)),
   }),
 ]);
 

@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
 import { lectureOutline, secondsOf, slideNumber } from '../../../lessons/lecture/outline.ts';
 import { stringsIn } from '../../../lessons/readLesson.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
@@ -414,16 +415,11 @@ const CHAPTERS = import.meta.glob<string>('../../../scenarios/lectures/chapter-*
 });
 
 /** The answers that the explanations of each chapter's questions assume. */
-const ANSWERS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'chapter-why': { processes: '1', again: '3' },
-  'chapter-controllers': {
-    'delete-owner': 'new',
-    'no-scheduler': 'waits',
-    'wrong-kind': 'false',
-    job: 'false',
-    'never-ends': 'false',
-  },
-};
+const ANSWERS = import.meta.glob<string>('../../../scenarios/answers/lectures/*.yaml', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
 
 describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (entry) => {
   let slides: Slides;
@@ -433,7 +429,8 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
 
   it('gets the answers from the engine that its texts explain', () => {
     const answers = Object.entries(slides).map(([id, own]) => [id, own[1]?.answer]);
-    expect(Object.fromEntries(answers)).toEqual(ANSWERS[entry.lecture.id]);
+    const expected = ANSWERS[`../../../scenarios/answers/lectures/${entry.lecture.id}.yaml`]!;
+    expect(Object.fromEntries(answers)).toEqual(parse(expected));
   });
 });
 

@@ -9,6 +9,7 @@ import { WholeNames } from '../../base/kit/RichText.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { isRecorded } from '../lectures/Deck.ts';
 import { isOnCard } from '../lectures/evidence/isOnCard.ts';
+import { FurtherReading } from '../lectures/FurtherReading.tsx';
 import { SlideText } from '../lectures/SlideText.tsx';
 import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands, splitHeadline } from './passages.ts';
@@ -136,6 +137,9 @@ export const PassageView = memo(function PassageView(props: Props) {
         <a className="link" href={`./${written.link}`} target="_blank" rel="noreferrer">
           {t('practice')}
         </a>
+      )}
+      {written.kind === 'recap' && (
+        <FurtherReading step={written} language={language} heading={t('reading')} />
       )}
       {slide === 0 && <Remarks {...props} />}
       <Verbatim passage={passage} />

@@ -1,0 +1,5 @@
+delete-owner: new
+no-scheduler: waits
+wrong-kind: 'false'
+job: 'false'
+never-ends: 'false'
