@@ -2,7 +2,14 @@ export type SearchLanguage = 'en' | 'ko';
 
 export type Translated = Readonly<Record<SearchLanguage, string>>;
 
-export type SearchKind = 'experiment' | 'lesson' | 'lecture' | 'example' | 'manual' | 'error';
+export type SearchKind =
+  | 'experiment'
+  | 'lesson'
+  | 'paragraph'
+  | 'lecture'
+  | 'example'
+  | 'manual'
+  | 'error';
 
 /** One of the questions that an experiment answers. Its URL opens it as the heading. */
 export interface SearchCase extends Pick<SearchEntry, 'url' | 'title'> {
@@ -12,7 +19,7 @@ export interface SearchCase extends Pick<SearchEntry, 'url' | 'title'> {
   readonly questions: readonly string[];
 }
 
-/** Something that the search can find: an experiment, a lesson, an example, a slide or a section. */
+/** Something that the search can find: an experiment, a lesson, an example, a paragraph, a slide or a section. */
 export interface SearchEntry {
   readonly kind: SearchKind;
   /** Entries of the same page, such as the sections of a manual page, produce one result. */

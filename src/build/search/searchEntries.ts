@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parse } from 'yaml';
 import type { ExperimentCase } from '../../lessons/experiment/Experiment.ts';
-import type { Lecture } from '../../lessons/lecture/Lecture.ts';
+import type { Lecture, LectureStep } from '../../lessons/lecture/Lecture.ts';
+import { listedSlides } from '../../lessons/lecture/outline.ts';
+import { proseAt, sentenceAt, splitHeadline } from '../../lessons/lecture/prose.ts';
 import type { Lesson, Text } from '../../lessons/Lesson.ts';
 import { plainText } from '../../protocol/markup.ts';
 import { TEMPLATES } from '../../scenarios/templates.ts';
@@ -48,6 +50,9 @@ type Keywords = Readonly<Record<string, string>>;
 
 /** An item of `pictures.yaml`. */
 type Picture = Pick<SearchEntry, 'title' | 'text' | 'keywords'> & { readonly url?: string };
+
+/** Returns the title of the course's chapter that lists an item, such as `lesson/dns`. */
+type ChapterOf = (item: string) => Text | undefined;
 
 function readData(path: string): unknown {
   return parse(readFileSync(join(SRC, path), 'utf8'));
@@ -132,10 +137,7 @@ function apiNames(lesson: Lesson): string {
   return [...new Set(source.match(/\b[A-Za-z]*[a-z][A-Z][A-Za-z]+/g))].join(' ').toLowerCase();
 }
 
-function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
-  const { chapters } = readData('scenarios/course.yaml') as { chapters: { title: Text }[] };
-  const chapterOf = (id: string) =>
-    chapters.find((chapter) => Object.values(chapter).flat().includes(`lesson/${id}`));
+function lessonEntries(keywords: Keywords, chapterOf: ChapterOf): readonly SearchEntry[] {
   const courses = yamlFiles('scenarios/courses').filter((path) => path.endsWith('/course.yaml'));
   return courses.flatMap((path) => {
     const course = readData(path) as { title: Text; lessons: string[] };
@@ -147,7 +149,7 @@ function lessonEntries(keywords: Keywords): readonly SearchEntry[] {
         page: `lesson/${id}`,
         url: `?lesson=${id}`,
         title: translated(title),
-        context: translated((chapterOf(id) ?? course).title),
+        context: translated(chapterOf(`lesson/${id}`) ?? course.title),
         text: translated(about),
         keywords: keywords[id] ?? '',
         weight: /\/(first|concepts)\//.test(path) ? WEIGHTS.introduction : 1,
@@ -173,6 +175,46 @@ function lectureEntries(lecture: Lecture): readonly SearchEntry[] {
       weight: WEIGHTS.lecture,
     }));
   });
+}
+
+/** Applies a function to each translation of a text. */
+function mapText(text: Text, change: (words: string) => string): Text {
+  if (typeof text === 'string') return change(text);
+  return Object.fromEntries(Object.entries(text).map(([id, words]) => [id, change(words)]));
+}
+
+/** A paragraph puts the terms that it explains in bold, so these rank like its headline. */
+function paragraphTexts(step: LectureStep, slide: number) {
+  const isAnswer = step.kind === 'question';
+  const sentence = sentenceAt(step, slide, slide === listedSlides(step) - 1) ?? step.text;
+  const prose = proseAt(step, slide);
+  const lead = isAnswer ? proseAt(step, 0) : undefined;
+  const terms = [lead ?? '', prose ?? ''].map((text) =>
+    mapText(text, (words) => words.match(/\*\*.+?\*\*/g)?.join(' ') ?? ''),
+  );
+  return {
+    title: translated(mapText(sentence, (words) => splitHeadline(words, true)[0])),
+    text: translated(prose),
+    keywords: inBothLanguages(...terms, isAnswer ? step.text : undefined),
+    details: inBothLanguages(lead ?? mapText(sentence, (words) => splitHeadline(words, false)[1])),
+  };
+}
+
+/** Returns the paragraphs of a chapter's article that have a picture of their own. A question opens at its answer. */
+function paragraphEntries({ id, chapters }: Lecture, title: Text): readonly SearchEntry[] {
+  return chapters.flatMap(({ steps }, section) =>
+    steps
+      .filter(({ kind }) => kind !== 'recap')
+      .flatMap((step) =>
+        Array.from({ length: listedSlides(step) }, (_, slide): SearchEntry => ({
+          kind: 'paragraph',
+          page: `lecture/${id}/${section}`,
+          url: `?lecture=${id}&read=1&step=${step.id}${slide > 0 ? `.${slide + 1}` : ''}`,
+          context: translated(title),
+          ...paragraphTexts(step, slide),
+        })).slice(step.kind === 'question' ? 1 : 0),
+      ),
+  );
 }
 
 function templateEntries(keywords: Keywords): readonly SearchEntry[] {
@@ -239,7 +281,10 @@ export function searchEntries(): readonly SearchEntry[] {
     Keywords
   >;
   const lectures = yamlFiles('scenarios/lectures').map((path) => readData(path) as Lecture);
-  const lessons = lessonEntries(keywords.lesson);
+  const { chapters } = readData('scenarios/course.yaml') as { chapters: { title: Text }[] };
+  const chapterOf: ChapterOf = (item) =>
+    chapters.find((chapter) => Object.values(chapter).flat().includes(item))?.title;
+  const lessons = lessonEntries(keywords.lesson, chapterOf);
   checkKeys(
     keywords.lesson,
     lessons.map(({ page }) => posix.basename(page)),
@@ -250,9 +295,12 @@ export function searchEntries(): readonly SearchEntry[] {
   );
   return [
     ...experimentEntries(),
-    ...pictureEntries(lectures),
+    ...pictureEntries(lectures.filter(({ id }) => !chapterOf(`lecture/${id}`))),
     ...lessons,
-    ...lectures.flatMap(lectureEntries),
+    ...lectures.flatMap((lecture) => {
+      const chapter = chapterOf(`lecture/${lecture.id}`);
+      return chapter ? paragraphEntries(lecture, chapter) : lectureEntries(lecture);
+    }),
     ...templateEntries(keywords.template),
     ...manualEntries(keywords.manual),
   ];

@@ -1,6 +1,7 @@
 import { memo, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { asksForGuess } from '../../../lessons/lecture/outline.ts';
+import { splitHeadline } from '../../../lessons/lecture/prose.ts';
 import type { Text } from '../../../lessons/Lesson.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
@@ -12,7 +13,7 @@ import { isOnCard } from '../lectures/evidence/isOnCard.ts';
 import { FurtherReading } from '../lectures/FurtherReading.tsx';
 import { SlideText } from '../lectures/SlideText.tsx';
 import type { Passage } from './passages.ts';
-import { figureOf, quotedCommands, splitHeadline } from './passages.ts';
+import { figureOf, quotedCommands } from './passages.ts';
 import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
 

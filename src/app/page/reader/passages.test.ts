@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { lectureOutline } from '../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import { builtInLecture, builtInLectureSource } from '../lectures/builtInLecture.ts';
-import { passagesOf, picturedBy, quotedCommands, splitHeadline } from './passages.ts';
+import { splitHeadline } from '../../../lessons/lecture/prose.ts';
+import { passagesOf, picturedBy, quotedCommands } from './passages.ts';
 
 const read = readLecture(`
 id: pods

@@ -2,7 +2,7 @@ import type { Text } from '../../../lessons/Lesson.ts';
 import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
 import { listedSlides } from '../../../lessons/lecture/outline.ts';
-import { proseAt } from '../../../lessons/lecture/prose.ts';
+import { proseAt, sentenceAt } from '../../../lessons/lecture/prose.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { commandsOf } from '../lectures/commandsOf.ts';
 import type { Slide } from '../lectures/Slide.ts';
@@ -22,16 +22,8 @@ export interface Passage extends Place {
   readonly isLastOfStep: boolean;
 }
 
-/** A longer sentence without a bold beginning is a paragraph. */
-const HEADLINE_MAX = 90;
 /** More commands than these only prepare a picture. */
 const COMMANDS_MAX = 2;
-
-function sentenceAt(step: LectureStep, slide: number, isLast: boolean): Text | undefined {
-  if (slide === 0) return step.text;
-  if (isLast && 'after' in step && step.after) return step.after;
-  return step.kind === 'do' ? step.hops?.[slide - 1]?.text : undefined;
-}
 
 /** Returns all passages of a lecture. A run adds those of the beats and hops that a step does not list. */
 export function passagesOf(
@@ -55,13 +47,6 @@ export function passagesOf(
       isLastOfStep: slide === length - 1,
     }));
   });
-}
-
-/** Splits a slide's sentence into its headline and the rest. Either can be empty. */
-export function splitHeadline(words: string, hasProse: boolean): readonly [string, string] {
-  const [, bold, rest = ''] = /^\*\*((?:(?!\*\*).)+)\*\*(?:\s+(.*))?$/s.exec(words) ?? [];
-  if (bold) return [bold, hasProse ? '' : rest];
-  return hasProse || words.length <= HEADLINE_MAX ? [words, ''] : ['', words];
 }
 
 /** Returns the commands that a passage quotes. Those of a question come with its answer. */

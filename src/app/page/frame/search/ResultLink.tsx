@@ -6,6 +6,7 @@ import {
   GraduationCap,
   Lightbulb,
   Network,
+  Newspaper,
   Presentation,
 } from 'lucide-react';
 import type { ComponentProps } from 'react';
@@ -16,6 +17,7 @@ import type { SearchResult } from '../../../../search/SearchIndex.ts';
 const ICONS: Readonly<Record<SearchKind, LucideIcon>> = {
   experiment: FlaskConical,
   lesson: GraduationCap,
+  paragraph: Newspaper,
   lecture: Presentation,
   example: Network,
   manual: BookOpen,
