@@ -32,7 +32,8 @@ function prefetchLesson(): Promise<unknown> {
 
 const prefetchLecture = withTexts(['lessons'], async () => {
   await import('../lectures/openLectureLink.ts');
-  // Most chapters run a command as soon as the worker has all of its code.
+  // The shell would delay the worker's code. A first step that runs a command requests it earlier.
+  await session.loaded;
   await import('../../../terminal/Shell.ts');
 });
 
