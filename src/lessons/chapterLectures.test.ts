@@ -41,6 +41,13 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(unchecked.map(({ id }) => id)).toEqual([]);
   });
 
+  it('ends with links to kubernetes.io', () => {
+    const last = steps.at(-1)!;
+    expect(JSON.stringify(last.kind === 'recap' && last.reading)).toContain(
+      '"https://kubernetes.io/',
+    );
+  });
+
   it('has a cover and at most two other figures, for both themes', () => {
     const figures = steps.flatMap((step) => ('figure' in step && step.figure) || []);
     expect(steps[0]).toMatchObject({ kind: 'title', figure: expect.anything() });

@@ -423,6 +423,19 @@ chapters:
         prose:
           en: One case is left for you to predict. Nobody deletes a Deployment’s Pod, but the program inside it exits. Take these ideas with you.
           ko: 아직 보지 않은 경우가 하나 있습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
+        reading:
+          - text: { en: Controllers, ko: 컨트롤러 }
+            url:
+              en: https://kubernetes.io/docs/concepts/architecture/controller/
+              ko: https://kubernetes.io/ko/docs/concepts/architecture/controller/
+          - text: { en: Workloads, ko: 워크로드 }
+            url:
+              en: https://kubernetes.io/docs/concepts/workloads/
+              ko: https://kubernetes.io/ko/docs/concepts/workloads/
+          - text: { en: Init containers, ko: 초기화 컨테이너 }
+            url:
+              en: https://kubernetes.io/docs/concepts/workloads/pods/init-containers/
+              ko: https://kubernetes.io/ko/docs/concepts/workloads/pods/init-containers/
 files:
   web: |
     apiVersion: apps/v1

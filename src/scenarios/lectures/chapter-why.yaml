@@ -205,6 +205,15 @@ chapters:
         prose:
           en: So far, we have lost only containers. Next, you will predict what happens when a whole machine fails. Take these four ideas with you.
           ko: 지금까지는 컨테이너만 사라졌습니다. 머신이 통째로 고장 나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
+        reading:
+          - text: { en: Overview of Kubernetes, ko: 쿠버네티스 개요 }
+            url:
+              en: https://kubernetes.io/docs/concepts/overview/
+              ko: https://kubernetes.io/ko/docs/concepts/overview/
+          - text: { en: Containers, ko: 컨테이너 }
+            url:
+              en: https://kubernetes.io/docs/concepts/containers/
+              ko: https://kubernetes.io/ko/docs/concepts/containers/
 files:
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
