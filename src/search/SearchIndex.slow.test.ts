@@ -182,7 +182,7 @@ describe('the search', () => {
   });
 
   it('does not mistake an unknown word for a typo of another word', () => {
-    expect(search.find('paint', 'en').map(({ url }) => url)).not.toContain(topThree('taint')[0]);
+    expect(search.find('saint', 'en').map(({ url }) => url)).not.toContain(topThree('taint')[0]);
   });
 
   it('returns each page of the manual once, in Korean if it is translated', () => {
