@@ -51,8 +51,9 @@ chapters:
         ko: 노드는 API 서버가 고릅니다.
       - en: Nodes can see my laptop’s images.
         ko: 내 노트북에 있는 이미지는 노드에서도 쓸 수 있습니다.
+    understand: [lecture/chapter-pods]
     predict: [experiment/ubuntu, experiment/local-image]
-    practice: [lesson/template]
+    practice: [lesson/template, lesson/build-image]
     fix: [lesson/bad-image]
 
   - id: controllers
@@ -123,6 +124,7 @@ chapters:
         ko: 잘못된 롤아웃은 저절로 롤백됩니다.
       - en: A rolling update loses no requests.
         ko: 롤링 업데이트 중에는 요청이 실패하지 않습니다.
+    understand: [lecture/chapter-updates]
     predict: [experiment/slow-start, experiment/deploy]
     practice: [lesson/rollout, lesson/rollback]
     fix: [lesson/failing-probe, lesson/bad-gateway]
@@ -152,6 +154,7 @@ chapters:
         ko: Base64는 암호화입니다.
       - en: Helm runs in the cluster.
         ko: Helm은 클러스터 안에서 실행됩니다.
+    understand: [lecture/chapter-config]
     predict: [experiment/configmap]
     practice: [lesson/config-variables, lesson/secrets, lesson/helm, lesson/helm-repository]
     fix: [lesson/missing-configmap]
@@ -225,6 +228,7 @@ chapters:
         ko: CPU를 너무 많이 쓰면 컨테이너가 종료됩니다.
       - en: “50%” means half of the node.
         ko: “50%”는 노드 용량의 절반이라는 뜻입니다.
+    understand: [lecture/chapter-resources]
     predict: [experiment/limits, experiment/autoscaler]
     practice: [lesson/limits, lesson/autoscaling]
     fix: [lesson/out-of-memory]

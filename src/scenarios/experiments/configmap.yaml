@@ -3,6 +3,7 @@ question:
   en: I changed a ConfigMap. Why does my Pod still have the old value?
   ko: ConfigMap을 바꿨는데 Pod는 왜 그대로일까요?
 topic: config
+background: chapter-config/edit
 search:
   en:
     - ConfigMap change is not picked up

@@ -3,6 +3,7 @@ question:
   en: Why can’t the cluster find the image that I built?
   ko: 내가 빌드한 이미지를 왜 클러스터가 찾지 못할까요?
 topic: deploying
+background: chapter-pods/registry
 search:
   en:
     - how do I use a local Docker image

@@ -3,6 +3,7 @@ question:
   en: Why does my Ubuntu Pod keep restarting?
   ko: Ubuntu Pod는 왜 계속 재시작될까요?
 topic: pods
+background: chapter-pods/restart
 search:
   en:
     - my Pod keeps restarting

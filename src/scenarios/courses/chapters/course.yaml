@@ -10,3 +10,4 @@ lessons:
   - helm-repository.yaml
   - static-volume.yaml
   - cloud-disk.yaml
+  - build-image.yaml

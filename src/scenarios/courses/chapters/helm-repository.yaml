@@ -4,6 +4,7 @@ title:
   ko: 'Helm: 저장소의 차트 사용하기'
 minutes: 6
 domains: [cka/architecture, ckad/deployment]
+background: chapter-config/repository
 about:
   en: Find a chart in a repository, read its values, and move a release from one chart version to another.
   ko: 저장소에서 차트를 찾아 값을 살펴보고, 릴리스의 차트 버전을 바꿔 봅니다.

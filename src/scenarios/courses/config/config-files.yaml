@@ -4,6 +4,7 @@ title:
   ko: 파일로 쓰는 ConfigMap
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
+background: chapter-config/files
 about:
   en: Mount a ConfigMap as a volume and see how changes reach a running Pod.
   ko: ConfigMap을 볼륨으로 마운트하고, 바뀐 내용이 실행 중인 Pod에 반영되는 과정을 봅니다.

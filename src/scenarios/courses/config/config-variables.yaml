@@ -4,6 +4,7 @@ title:
   ko: 환경 변수로 쓰는 ConfigMap
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
+background: chapter-config/configmap
 about:
   en: Set an environment variable from a ConfigMap, then get a changed value into the Pods.
   ko: ConfigMap으로 환경 변수를 설정한 뒤, 바뀐 값을 Pod에 반영합니다.

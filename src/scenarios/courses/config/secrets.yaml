@@ -4,6 +4,7 @@ title:
   ko: 환경 변수와 파일로 쓰는 Secret
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
+background: chapter-config/secret
 about:
   en: Give a database its password from a Secret, then mount the Secret as a file.
   ko: Secret으로 데이터베이스에 비밀번호를 전달한 뒤, Secret을 파일로도 마운트합니다.

@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-config/files
 about:
   en: Change a file in all Pods without building an image.
   ko: 이미지를 빌드하지 않고 모든 Pod의 파일을 바꿉니다.

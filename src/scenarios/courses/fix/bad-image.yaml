@@ -5,6 +5,7 @@ title:
 minutes: 2
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
+background: chapter-pods/describe
 about:
   en: A Deployment's Pods are scheduled, but their containers never start.
   ko: Deployment의 Pod가 노드에 배정되었는데도 컨테이너가 시작되지 않습니다.

@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
+background: chapter-config/missing
 about:
   en: The image has been pulled, but the Pods report CreateContainerConfigError.
   ko: 이미지는 받았는데 Pod에 CreateContainerConfigError가 표시됩니다.

@@ -5,6 +5,7 @@ title:
 minutes: 5
 domains: [cka/troubleshooting, cka/workloads, ckad/configuration]
 causes: hidden
+background: chapter-config/edit
 about:
   en: Every other visit fails, and there was no release today.
   ko: 두 번에 한 번꼴로 실패하는데, 오늘은 배포도 없었습니다.

@@ -4,6 +4,7 @@ title:
   ko: 'Helm: 설치, 업그레이드, 롤백'
 minutes: 5
 domains: [cka/architecture, ckad/deployment]
+background: chapter-config/chart
 about:
   en: Install a Helm chart with your own values, upgrade the release, and roll back to an earlier revision.
   ko: 차트에 값을 넣으면 오브젝트가 됩니다. Helm은 리비전을 모두 기록해 두므로 되돌아갈 수 있습니다.

@@ -1,0 +1,3 @@
+edit: 'test'
+base64: 'example'
+helm-runs: 'false'

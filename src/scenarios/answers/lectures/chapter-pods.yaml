@@ -1,0 +1,4 @@
+created: 'stored'
+restart: '1'
+typo: 'kubelet'
+local-image: 'false'

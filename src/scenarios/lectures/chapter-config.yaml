@@ -1,0 +1,616 @@
+id: chapter-config
+title:
+  en: One image, many settings
+  ko: 이미지는 하나, 설정은 여러 가지
+about:
+  en: How settings and passwords reach a container, and how Helm installs a whole app with them.
+  ko: 설정과 비밀번호가 컨테이너에 어떻게 전달되는지, Helm으로 앱 전체를 어떻게 설치하는지 알아봅니다.
+chapters:
+  - title: { en: Settings, ko: 설정 }
+    start:
+      cluster: small
+      steps: [apply: shop, wait: 3s]
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: How does one app run with different settings?
+          ko: 같은 앱을 다른 설정으로 실행하려면 어떻게 할까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: One image runs as two shops. One has the setting MODE=test, and the other has MODE=live.
+            ko: 이미지 하나로 쇼핑몰 2개를 실행합니다. 한쪽의 설정은 MODE=test, 다른 쪽은 MODE=live입니다.
+        prose:
+          en: Your test shop takes pretend payments, and the live shop takes real ones. If you built an image for each, you would ship something that you never tested. So both shops in the picture run the same image, and get their settings from outside it.
+          ko: 테스트용 쇼핑몰은 결제하는 시늉만 하고, 운영용은 실제로 결제합니다. 이미지를 따로 만들면 테스트해 보지 않은 이미지를 배포하게 됩니다. 그래서 그림처럼 이미지는 하나만 두고, 설정은 실행할 때 넣어 줍니다.
+
+      - id: variables
+        kind: tour
+        inside: Pod/default/shop
+        yaml: true
+        do:
+          - run: kubectl set env deployment/shop MODE=test
+          - wait: 15s
+        until: { run: kubectl logs deploy/shop, equals: MODE is test }
+        text:
+          en: '**Pass a setting as an environment variable.** List it under the container’s `env`.'
+          ko: '**설정은 환경 변수로 넘깁니다.** 컨테이너의 `env`에 적습니다.'
+        prose:
+          en: An **environment variable** is a name and a value that a process receives when it starts. We add one called `MODE` to the Deployment. Our shop prints it at startup, so its log says `MODE is test`. Values are always text, so put quotes around numbers and `true`.
+          ko: '**환경 변수**는 프로세스가 시작할 때 건네받는 이름과 값입니다. Deployment에 `MODE`라는 변수를 추가했습니다. 이 쇼핑몰은 시작하면서 그 값을 출력하므로 로그에 `MODE is test`가 보입니다. 값은 언제나 문자열이어서 숫자나 `true`는 따옴표로 감싸야 합니다.'
+
+      - id: configmap
+        kind: tour
+        view: application
+        select: ConfigMap/default/settings
+        yaml: { lines: [18, 19, 20] }
+        do:
+          - run: kubectl delete deployment shop
+          - wait: 10s
+          - run: kubectl create configmap settings --from-literal=MODE=test
+          - apply: with-settings
+          - wait: 15s
+        until: { run: kubectl logs deploy/shop, equals: MODE is test }
+        text:
+          en: '**A ConfigMap keeps settings out of the Deployment.** `envFrom` turns its keys into variables.'
+          ko: '**ConfigMap으로 설정을 Deployment에서 분리합니다.** `envFrom`이 키를 환경 변수로 넣어 줍니다.'
+        prose:
+          en: We move `MODE` into a **ConfigMap**, an object that holds values under names called **keys**. The Deployment now only points to `settings`, so the same manifest works for both shops. `envFrom` imports every key. To pick just one, use `valueFrom` in an `env` entry.
+          ko: '`MODE`를 **ConfigMap**(컨피그맵)으로 옮깁니다. 값마다 **키**라는 이름을 붙여 보관하는 오브젝트입니다. Deployment는 그림의 `settings`를 가리키기만 하므로, 같은 매니페스트를 테스트와 운영에 모두 쓸 수 있습니다. `envFrom`은 키를 전부 가져오고, 하나만 고를 때는 `env`에 `valueFrom`을 적습니다.'
+
+      - id: edit
+        kind: question
+        takes: 90s
+        view: application
+        show: time
+        subject: Deployment/default/shop
+        let:
+          pod: { get: pods }
+        do:
+          - run: kubectl patch configmap settings -p '{"data":{"MODE":"live"}}'
+          - wait: 90s
+        until:
+          {
+            get: 'pod/${{ pod }}',
+            jsonpath: '{.status.containerStatuses[0].restartCount}',
+            equals: 0,
+          }
+        observe: { run: kubectl exec deploy/shop -- printenv MODE }
+        text:
+          en: Does editing a ConfigMap restart its Pods?
+          ko: ConfigMap을 수정하면 Pod가 재시작될까요?
+        prose:
+          en: It is opening day. The bar is the shop’s Pod, which started with `MODE=test`. We change the value to `live` in the ConfigMap, and wait 90 seconds.
+          ko: 드디어 개업하는 날입니다. 막대는 `MODE=test`로 시작한 쇼핑몰의 Pod입니다. ConfigMap의 값을 `live`로 고치고 90초를 기다려 보겠습니다.
+        options:
+          - { value: live, text: { en: 'Yes, with the new value', ko: 새 값으로 재시작됨 } }
+          - { value: test, text: { en: 'No, the old value stays', ko: 이전 값 그대로 실행됨 } }
+        after:
+          en: Variables are copied once, when the container starts.
+          ko: 환경 변수는 컨테이너가 시작할 때 한 번만 복사됩니다.
+        explanation:
+          en: The ConfigMap says `live`, but the Pod’s bar is unbroken, and its variable is still `test`. The Deployment’s template did not change, so there is no rollout. A bad edit can hide like this for weeks, until a Pod happens to be replaced.
+          ko: ConfigMap은 `live`가 되었지만 Pod의 막대는 끊기지 않았고, 환경 변수도 여전히 `test`입니다. Deployment의 템플릿이 바뀌지 않았으니 롤아웃도 없습니다. 그래서 잘못 고친 설정이 몇 주 뒤 Pod가 교체될 때에야 드러나기도 합니다.
+
+      - id: restart
+        kind: do
+        view: application
+        show: time
+        subject: Deployment/default/shop
+        do:
+          - run: kubectl rollout restart deployment shop
+          - wait: 40s
+        until: { run: kubectl logs deploy/shop, equals: MODE is live }
+        text:
+          en: '**To apply a changed variable, replace the Pods.** `kubectl rollout restart` does that.'
+          ko: '**바뀐 환경 변수를 반영하려면 Pod를 교체합니다.** `kubectl rollout restart`를 쓰면 됩니다.'
+        prose:
+          en: The old bar ends, and a new Pod starts with `live`. Despite its name, the command replaces Pods. It writes the current time into the template, and that small change starts an ordinary rolling update.
+          ko: 이전 막대가 끝나고 새 Pod가 `live`로 시작합니다. 이름은 재시작이지만 실제로는 Pod를 교체하는 명령입니다. 템플릿에 현재 시각을 적어 넣어 평소와 같은 롤링 업데이트를 일으킵니다.
+
+      - id: files
+        kind: tour
+        inside: Pod/default/shop
+        yaml: true
+        do:
+          - run: kubectl create configmap pages --from-literal=index.html=Welcome --from-literal=sale.html=Sale
+          - apply: with-pages
+          - wait: 15s
+        until: { run: kubectl exec deploy/shop -- ls /www, matches: '^index.html\s+sale.html$' }
+        text:
+          en: '**Mount a ConfigMap as files.** Each key becomes a file in the directory.'
+          ko: '**ConfigMap을 파일로 마운트할 수도 있습니다.** 키 하나가 파일 하나가 됩니다.'
+        prose:
+          en: Some programs read files instead. A **volume** is a directory that the Pod supplies, and a **mount** puts it at a path in the container. Here, the two keys of `pages` appear as files in `/www`. A mount hides whatever the image had there; `subPath` mounts a single file. A ConfigMap holds at most 1 MiB.
+          ko: 설정을 파일로 읽는 프로그램도 있습니다. Pod가 마련해 주는 디렉터리를 **볼륨**, 이를 컨테이너의 경로에 연결하는 것을 **마운트**라고 합니다. `pages`의 키 2개가 `/www`의 파일이 되었습니다. 그 경로에 원래 있던 파일은 가려지므로, 하나만 끼워 넣으려면 `subPath`를 씁니다. ConfigMap에는 1MiB까지 담을 수 있습니다.
+
+  - title: { en: Secrets, ko: 비밀번호 }
+    start:
+      cluster: small
+    steps:
+      - id: missing
+        kind: tour
+        view: application
+        do:
+          - apply: db
+          - wait: 15s
+        until: { run: kubectl get pods, contains: CreateContainerConfigError }
+        text:
+          en: '**CreateContainerConfigError: a setting is missing.** The container waits for its ConfigMap or Secret.'
+          ko: '**설정이 없으면 CreateContainerConfigError가 납니다.** ConfigMap이나 Secret이 생길 때까지 기다립니다.'
+        prose:
+          en: The shop’s database takes its password from a **Secret**, an object like a ConfigMap, but for confidential values. We forgot to create `db-login`, so the kubelet cannot fill in the variable. A missing ConfigMap or a misspelled key has the same effect. The object must also be in the Pod’s own namespace.
+          ko: 쇼핑몰의 데이터베이스는 비밀번호를 **Secret**(시크릿)에서 가져옵니다. ConfigMap과 비슷하지만 비밀 값을 담는 오브젝트입니다. 그런데 `db-login`을 깜빡하고 만들지 않아 kubelet이 환경 변수를 채우지 못합니다. ConfigMap이 없거나, 키에 오타가 있거나, Pod와 다른 네임스페이스에 만들었을 때도 마찬가지입니다.
+
+      - id: secret
+        kind: do
+        view: application
+        select: Secret/default/db-login
+        let:
+          waiting: { get: pods }
+        do:
+          - run: kubectl create secret generic db-login --from-literal=password=example
+        until: { ready: 'pod/${{ waiting }}' }
+        text:
+          en: '**ConfigMap or Secret?** Passwords, tokens, and private keys belong in a Secret.'
+          ko: '**ConfigMap과 Secret의 차이는 담는 내용입니다.** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
+        prose:
+          en: 'We create `db-login`, and the same Pod starts on the kubelet’s next try. Pods use both kinds in the same way, as variables or files. The difference is who gets to look: with two kinds, you can let a colleague read the settings without showing them the passwords.'
+          ko: '`db-login`을 만들자 kubelet이 다시 시도해, 기다리던 Pod가 그대로 시작됩니다. 환경 변수나 파일로 쓰는 방법은 ConfigMap과 같습니다. 종류를 나눈 덕분에 읽기 권한을 따로 줄 수 있습니다. 동료에게 설정은 보여 주고 비밀번호는 가리는 식입니다.'
+
+      - id: stored
+        kind: do
+        takes: 30s
+        view: terminal
+        lines: [4]
+        do:
+          - run: kubectl get secret db-login -o yaml | head -4
+        until: { get: secret/db-login, jsonpath: '{.data.password}', equals: ZXhhbXBsZQ== }
+        text:
+          en: '**A Secret’s `data` is written in base64.** Our password now looks scrambled.'
+          ko: '**Secret의 `data`는 base64로 적습니다.** 비밀번호가 알아볼 수 없게 바뀌었습니다.'
+        prose:
+          en: We typed `example`, but the highlighted line says `ZXhhbXBsZQ==`. This form is called **base64**. In your own manifests, you can write plain text under `stringData`, and the API server converts it. Containers always get the original.
+          ko: 입력한 값은 `example`인데 강조된 줄에는 `ZXhhbXBsZQ==`라고 나옵니다. 이 형식이 **base64**입니다. 매니페스트를 직접 쓸 때는 `stringData`에 그대로 적으면 API 서버가 변환해 줍니다. 컨테이너에는 언제나 원래 값이 전달됩니다.
+
+      - id: base64
+        kind: question
+        takes: 90s
+        view: terminal
+        lines: [2]
+        do:
+          - run: echo ZXhhbXBsZQ== | base64 --decode
+        observe: { run: echo ZXhhbXBsZQ== | base64 --decode }
+        text:
+          en: Is a Secret encrypted? What does this command print?
+          ko: Secret은 암호화된 걸까요? 이 명령은 무엇을 출력할까요?
+        prose:
+          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and tries to decode it.
+          ko: 이 매니페스트가 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 화면의 명령으로 풀어 봅니다.
+        options:
+          - { value: example, text: { en: The password, ko: 비밀번호 } }
+          - { value: key, text: { en: A request for a key, ko: 키를 묻는 메시지 } }
+          - { value: noise, text: { en: Gibberish, ko: 깨진 문자 } }
+        after:
+          en: Base64 is not encryption. Anyone can reverse it.
+          ko: base64는 암호화가 아닙니다. 누구나 되돌릴 수 있습니다.
+        explanation:
+          en: There is our password. Base64 is only a way to write any bytes as text. So keep Secrets out of Git, and limit who may read them. Even in etcd, they are encrypted only if the cluster was set up for it.
+          ko: 비밀번호가 그대로 나왔습니다. base64는 어떤 데이터든 글자로 적기 위한 표기법일 뿐입니다. Secret은 Git에 올리지 말고, 읽을 수 있는 사람을 제한하세요. etcd에 저장할 때도 클러스터에 따로 설정해야 암호화됩니다.
+
+      - id: pull-secret
+        kind: tour
+        show: image
+        subject: Pod/default/pay
+        do:
+          - run: echo FROM nginx:1.27 | docker build -t team/private:v1 - && docker login -u me -p example && docker push team/private:v1
+          - run: kubectl create secret docker-registry regcred --docker-username=me --docker-password=example
+          - apply: pay
+        until: { ready: pod/pay }
+        text:
+          en: '**A private registry needs a Secret too.** The Pod lists it under `imagePullSecrets`.'
+          ko: '**프라이빗 레지스트리에도 Secret이 필요합니다.** Pod의 `imagePullSecrets`에 적습니다.'
+        prose:
+          en: The shop’s payment code is in a private registry, drawn with a lock. `docker login` unlocks it only for your own computer. So we store the login in `regcred`, a Secret made with `kubectl create secret docker-registry`. The kubelet uses it to pull the image, and the container never sees it.
+          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 프라이빗 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담았습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
+
+  - title: { en: Helm charts, ko: Helm 차트 }
+    start: { cluster: small }
+    steps:
+      - id: chart
+        kind: figure
+        takes: 90s
+        text:
+          en: '**A Helm chart is a set of manifests with blanks.** Values fill them in.'
+          ko: '**Helm 차트는 빈칸이 있는 매니페스트 묶음입니다.** 빈칸은 값(values)으로 채웁니다.'
+        figure:
+          file: { en: chart-en, ko: chart-ko }
+          alt:
+            en: A chart holds a template with a blank for replicas, and the default value 1. Helm combines it with your value, 2, into a manifest with 2 replicas.
+            ko: 차트에는 replicas가 빈칸인 템플릿과 기본값 1이 있습니다. Helm이 내가 준 값 2를 채워 레플리카가 2개인 매니페스트를 만듭니다.
+        prose:
+          en: 'The live shop also needs more replicas, and a ConfigMap cannot set those. **Helm** saves you from copying every manifest. Its package, a **chart**, holds **templates**, with blanks in double braces, and default **values** for them. Follow the arrows: your `2` overrides the default `1`, and out comes an ordinary manifest.'
+          ko: 운영용 쇼핑몰은 레플리카도 더 필요한데, 이것은 ConfigMap으로 바꿀 수 없습니다. **Helm**(헬름)을 쓰면 매니페스트를 통째로 복사하지 않아도 됩니다. Helm의 패키지인 **차트**에는 이중 중괄호로 빈칸을 낸 **템플릿**과 기본 **값**이 들어 있습니다. 화살표를 따라가면 기본값 `1` 대신 내가 준 `2`가 채워진 매니페스트가 나옵니다.
+
+      - id: release
+        kind: tour
+        view: application
+        command: helm install live ./shop --set replicaCount=2
+        do:
+          - run: helm create shop && helm install test ./shop && helm install live ./shop --set replicaCount=2
+          - wait: 10s
+        until: { ready: deployments, jsonpath: '{.items[*].status.readyReplicas}', equals: 2 1 }
+        text:
+          en: '**Each `helm install` makes a release.** One chart gives us both shops.'
+          ko: '**`helm install` 한 번에 릴리스가 하나 생깁니다.** 같은 차트로 쇼핑몰 2개를 설치합니다.'
+        prose:
+          en: '`helm create shop` writes a starter chart, and we install it twice. Each installed copy is a **release**, with its own Service and Deployment. `test` took the defaults and has one Pod, while `live` has two. For more than a few values, write them in a file and pass it with `-f`.'
+          ko: '`helm create shop`으로 기본 차트를 만들어 2번 설치했습니다. 설치한 것 하나하나를 **릴리스**라고 합니다. 릴리스마다 Service와 Deployment가 따로 생겼습니다. 기본값을 쓴 `test`는 Pod가 1개, `live`는 2개입니다. 바꿀 값이 많으면 파일에 적어 `-f`로 넘깁니다.'
+
+      - id: helm-runs
+        kind: question
+        takes: 90s
+        view: application
+        hide: [all]
+        do:
+          - run: kubectl delete deployment live-shop
+          - wait: 60s
+        until:
+          { run: kubectl get pods -A, cel: "!output.contains('helm') && !output.contains('live-')" }
+        observe: { get: deployments, cel: "items.exists(d, d.metadata.name == 'live-shop')" }
+        text:
+          en: We delete a release’s Deployment. Does Helm bring it back?
+          ko: 릴리스의 Deployment를 지우면 Helm이 되살릴까요?
+        prose:
+          en: Helm created everything in this picture. Now someone deletes the Deployment `live-shop` with kubectl, and we wait a minute.
+          ko: 그림에 있는 것은 모두 Helm으로 설치했습니다. 누군가 kubectl로 Deployment `live-shop`을 지웠습니다. 1분 뒤에는 어떻게 되어 있을까요?
+        options:
+          - { value: 'true', text: { en: It comes back, ko: 다시 생김 } }
+          - { value: 'false', text: { en: It stays deleted, ko: 지워진 그대로 } }
+        after:
+          en: Helm runs on your computer, and only when you call it.
+          ko: Helm은 내 컴퓨터에서, 명령을 입력할 때만 실행됩니다.
+        explanation:
+          en: The Service `live-shop` is left without Pods. Helm has no controller in the cluster. Like kubectl, it sends objects to the API server and exits, so nothing was watching.
+          ko: Service `live-shop`만 Pod 없이 남았습니다. 클러스터 안에 Helm의 컨트롤러는 없습니다. kubectl처럼 API 서버에 오브젝트를 보내고 끝나는 프로그램이어서, 그 뒤의 일은 알지 못합니다.
+
+      - id: upgrade
+        kind: tour
+        command: helm upgrade live ./shop --set replicaCount=3
+        view: application
+        focus: [Deployment/default/live-shop]
+        do:
+          - run: helm create shop && helm upgrade live ./shop --set replicaCount=3
+        until: { ready: deployment/live-shop, jsonpath: '{.status.readyReplicas}', equals: 3 }
+        text:
+          en: '**`helm upgrade` applies the chart again.** Each change is a numbered revision.'
+          ko: '**`helm upgrade`는 차트를 다시 적용합니다.** 바꿀 때마다 리비전 번호가 올라갑니다.'
+        prose:
+          en: 'We run Helm again, and `live` is back, now with three Pods. This is **revision** 2 of the release. Take care with `--set`: the upgrade starts from the chart’s defaults, so repeat your earlier values or add `--reuse-values`.'
+          ko: Helm을 다시 실행하자 `live`가 Pod 3개로 돌아왔습니다. 이것이 릴리스의 **리비전** 2입니다. `--set`을 붙여 업그레이드하면 나머지 값은 차트의 기본값으로 돌아갑니다. 전에 준 값을 다시 적거나 `--reuse-values`를 붙이세요.
+
+      - id: rollback
+        kind: do
+        view: application
+        focus: [Deployment/default/live-shop]
+        do:
+          - run: helm rollback live 1
+          - wait: 5s
+        until:
+          {
+            run: 'kubectl get deployment/live-shop secret/sh.helm.release.v1.live.v3',
+            contains: 2/2,
+          }
+        text:
+          en: '**`helm rollback` restores an earlier revision.** It covers every object in the release.'
+          ko: '**`helm rollback`은 이전 리비전으로 되돌립니다.** 릴리스의 모든 오브젝트가 대상입니다.'
+        prose:
+          en: We are back to the two Pods of revision 1, recorded as revision 3. How did Helm remember? It saves each revision’s manifests in a Secret in the cluster, so a colleague can roll back from another computer. Your app’s data is not part of that record.
+          ko: 리비전 1처럼 Pod가 2개로 돌아왔고, 이 롤백은 리비전 3으로 기록됩니다. Helm은 리비전마다 매니페스트를 클러스터의 Secret에 저장해 둡니다. 그래서 동료의 컴퓨터에서도 롤백할 수 있습니다. 다만 앱의 데이터까지 되돌리지는 않습니다.
+
+      - id: repository
+        kind: do
+        view: terminal
+        lines: [4]
+        do:
+          - run: |-
+              helm repo add bitnami https://charts.bitnami.com/bitnami &>/dev/null
+              helm search repo nginx --versions | cut -f1-3
+        until:
+          run: helm show chart oci://registry-1.docker.io/bitnamicharts/nginx --version 1.1.0
+          matches: 'appVersion: .?1\.28'
+        text:
+          en: '**A chart repository offers other people’s charts.** The chart and its app have separate versions.'
+          ko: '**남이 만든 차트는 차트 저장소에서 받습니다.** 차트 버전과 앱 버전은 별개입니다.'
+        prose:
+          en: 'For common software, someone has already published a chart in a **repository**. Kubarium has small practice copies. Compare the two columns: `CHART VERSION` numbers the templates, and `APP VERSION` is the nginx that they install. Helm’s `--version` option takes the first.'
+          ko: 널리 쓰는 소프트웨어는 이미 **저장소**에 차트가 공개되어 있습니다. Kubarium에서는 연습용 차트가 대신 나옵니다. 두 열을 비교해 보세요. `CHART VERSION`은 템플릿의 버전, `APP VERSION`은 설치되는 nginx의 버전입니다. `--version` 옵션에는 차트 버전을 적습니다.
+
+      - id: kustomize
+        kind: file
+        file: kustomization
+        lines: [1, 2, 3, 6]
+        remarks:
+          1: { en: the shared manifests, ko: 공통 매니페스트 }
+          3: { en: change the names, ko: 이름 바꾸기 }
+          6: { en: change the number, ko: 개수 바꾸기 }
+        until:
+          run: |-
+            mkdir base live
+            kubectl create deployment shop --image=nginx:1.27 --dry-run=client -o yaml > base/shop.yaml
+            echo 'resources: [shop.yaml]' > base/kustomization.yaml
+            echo '{resources: [../base], namePrefix: live-, replicas: [{name: shop, count: 2}]}' > live/kustomization.yaml
+            kubectl kustomize live
+          matches: '(?s)name: live-shop.*replicas: 2'
+        text:
+          en: '**Helm or Kustomize?** Kustomize changes plain manifests, without templates.'
+          ko: '**Helm 대신 Kustomize를 쓰기도 합니다.** 템플릿 없이 달라지는 부분만 적습니다.'
+        prose:
+          en: '**Kustomize** is built into kubectl, as `kubectl apply -k`. You keep ordinary manifests in a **base**, and list each environment’s changes in an **overlay** like this one: a prefix for names, and two replicas. It keeps no releases or history. It suits your own apps, while charts suit apps that others install.'
+          ko: '**Kustomize**는 kubectl에 들어 있어 `kubectl apply -k`로 씁니다. 평범한 매니페스트를 **베이스**에 두고, 환경마다 다른 점만 이런 **오버레이**에 적습니다. 여기서는 이름의 접두사와 레플리카 수입니다. 릴리스나 이력은 남기지 않습니다. 우리 팀 앱에는 Kustomize가, 남에게 배포할 앱에는 차트가 편합니다.'
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: A **ConfigMap** supplies settings as variables or files.
+            ko: '**ConfigMap**은 설정을 환경 변수나 파일로 넣어 줍니다.'
+          - en: '**Variables** are set at startup. After an edit, replace the Pods.'
+            ko: '**환경 변수**는 시작할 때 정해집니다. 고쳤다면 Pod를 교체합니다.'
+          - en: A **Secret** holds passwords, but base64 does not protect them.
+            ko: 비밀번호는 **Secret**에 넣습니다. base64는 보호 수단이 아닙니다.
+          - en: A **chart** and your **values** make a **release**.
+            ko: '**차트**에 **값**을 채워 설치한 것이 **릴리스**입니다.'
+          - en: '**Helm** acts only when you run it.'
+            ko: '**Helm**은 명령을 실행할 때만 동작합니다.'
+        prose:
+          en: One image now serves both shops. We edited a ConfigMap that a Pod used for variables. What if the Pod mounts it as files instead? That case is yours to predict.
+          ko: 이제 이미지 하나로 두 쇼핑몰을 운영할 수 있습니다. 앞에서는 환경 변수로 쓰는 ConfigMap을 고쳐 보았습니다. 파일로 마운트한 ConfigMap을 고치면 어떻게 될까요? 직접 예측해 보세요.
+        reading:
+          - text: { en: ConfigMaps, ko: ConfigMap 개념 }
+            url:
+              en: https://kubernetes.io/docs/concepts/configuration/configmap/
+              ko: https://kubernetes.io/ko/docs/concepts/configuration/configmap/
+          - text: { en: Secrets, ko: Secret 개념 }
+            url:
+              en: https://kubernetes.io/docs/concepts/configuration/secret/
+              ko: https://kubernetes.io/ko/docs/concepts/configuration/secret/
+          - text: { en: Managing objects with Kustomize, ko: Kustomize로 오브젝트 관리하기 }
+            url:
+              en: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
+              ko: https://kubernetes.io/ko/docs/tasks/manage-kubernetes-objects/kustomization/
+files:
+  shop: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: shop
+    spec:
+      selector:
+        matchLabels:
+          app: shop
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+            - name: shop
+              image: busybox:1.36
+              command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
+  with-settings: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: shop
+    spec:
+      selector:
+        matchLabels:
+          app: shop
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+            - name: shop
+              image: busybox:1.36
+              command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
+              envFrom:
+                - configMapRef:
+                    name: settings
+  with-pages: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: shop
+    spec:
+      selector:
+        matchLabels:
+          app: shop
+      template:
+        metadata:
+          labels:
+            app: shop
+        spec:
+          containers:
+            - name: shop
+              image: busybox:1.36
+              command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
+              envFrom:
+                - configMapRef:
+                    name: settings
+              volumeMounts:
+                - name: pages
+                  mountPath: /www
+          volumes:
+            - name: pages
+              configMap:
+                name: pages
+  db: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: db}
+    spec:
+      selector: {matchLabels: {app: db}}
+      template:
+        metadata: {labels: {app: db}}
+        spec:
+          containers:
+            - name: db
+              image: postgres:17
+              env:
+                - name: POSTGRES_PASSWORD
+                  valueFrom:
+                    secretKeyRef: {name: db-login, key: password}
+  pay: |
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: pay}
+    spec:
+      imagePullSecrets:
+        - name: regcred
+      containers:
+        - name: pay
+          image: team/private:v1
+  kustomization: |
+    resources:
+      - ../base
+    namePrefix: live-
+    replicas:
+      - name: shop
+        count: 2
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .chip { fill: var(--chip) }
+        .green { fill: var(--green) }
+      </style>
+      <path class="wire" d="M232 52v16q0 14-14 14H118q-14 0-14 14v16M232 68q0 14 14 14H346q14 0 14 14v16"/>
+      <rect class="lit" x="112" y="4" width="240" height="48" rx="12"/><text class="middle blue" x="232" y="34" font-size="18">One image</text>
+      <rect class="card" x="0" y="112" width="208" height="196" rx="12"/><text x="14" y="140">Test shop</text>
+      <path class="water" d="M8 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="184" cy="186" r="3.5"/><circle class="panel" cx="176" cy="177" r="2"/>
+      <circle class="lit" cx="104" cy="112" r="4.5"/>
+      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">S</text>
+      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">shop</text>
+      <path class="wire" d="M104 252v-30m-6 7 6-7 6 7"/>
+      <rect class="lit" x="38" y="252" width="132" height="36" rx="18"/><text class="middle blue" x="104" y="276">MODE=test</text>
+      <rect class="card" x="256" y="112" width="208" height="196" rx="12"/><text x="270" y="140">Live shop</text>
+      <path class="water" d="M264 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
+      <circle class="panel" cx="440" cy="186" r="3.5"/><circle class="panel" cx="432" cy="177" r="2"/>
+      <circle class="lit" cx="360" cy="112" r="4.5"/>
+      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">S</text>
+      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">shop</text>
+      <path class="wire" d="M360 252v-30m-6 7 6-7 6 7"/>
+      <rect class="blue" x="294" y="252" width="132" height="36" rx="18"/><text class="middle panel" x="360" y="276">MODE=live</text>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .chip { fill: var(--chip) }
+        .green { fill: var(--green) }
+      </style>
+      <path class="wire" d="M232 52v16q0 14-14 14H118q-14 0-14 14v16M232 68q0 14 14 14H346q14 0 14 14v16"/>
+      <rect class="lit" x="112" y="4" width="240" height="48" rx="12"/><text class="middle blue" x="232" y="34" font-size="18">이미지는 하나</text>
+      <rect class="card" x="0" y="112" width="208" height="196" rx="12"/><text x="14" y="140">테스트용</text>
+      <path class="water" d="M8 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="184" cy="186" r="3.5"/><circle class="panel" cx="176" cy="177" r="2"/>
+      <circle class="lit" cx="104" cy="112" r="4.5"/>
+      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">S</text>
+      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">shop</text>
+      <path class="wire" d="M104 252v-30m-6 7 6-7 6 7"/>
+      <rect class="lit" x="38" y="252" width="132" height="36" rx="18"/><text class="middle blue" x="104" y="276">MODE=test</text>
+      <rect class="card" x="256" y="112" width="208" height="196" rx="12"/><text x="270" y="140">운영용</text>
+      <path class="water" d="M264 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
+      <circle class="panel" cx="440" cy="186" r="3.5"/><circle class="panel" cx="432" cy="177" r="2"/>
+      <circle class="lit" cx="360" cy="112" r="4.5"/>
+      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">S</text>
+      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">shop</text>
+      <path class="wire" d="M360 252v-30m-6 7 6-7 6 7"/>
+      <rect class="blue" x="294" y="252" width="132" height="36" rx="18"/><text class="middle panel" x="360" y="276">MODE=live</text>
+    </svg>
+  chart-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="wire" d="M152 182v50m-6-7 6 7 6-7M392 182v8q0 14-14 14H166q-14 0-14 14M202 264h62m-7-6 7 6-7 6"/>
+      <rect class="card" x="0" y="2" width="304" height="180" rx="12"/><text x="14" y="29" font-size="18">Chart</text>
+      <rect class="water" x="10" y="42" width="284" height="62" rx="8"/><text class="dim" x="22" y="66">Template</text>
+      <text x="22" y="91">replicas: <tspan class="blue">{{ .Values.replicaCount }}</tspan></text>
+      <rect class="water" x="10" y="110" width="284" height="62" rx="8"/><text class="dim" x="22" y="134">Default values (values.yaml)</text>
+      <text x="22" y="159">replicaCount: 1</text>
+      <rect class="lit" x="320" y="102" width="144" height="80" rx="12"/><text class="dim" x="332" y="134">Your values</text>
+      <text x="332" y="159">replicaCount: <tspan class="blue">2</tspan></text>
+      <rect class="blue" x="100" y="237" width="104" height="54" rx="12"/><text class="middle panel" x="152" y="271" font-size="20">Helm</text>
+      <rect class="running" x="270" y="224" width="194" height="80" rx="12"/><text class="dim" x="286" y="256">Manifest</text>
+      <text x="286" y="281">replicas: <tspan class="blue">2</tspan></text>
+    </svg>
+  chart-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="wire" d="M152 182v50m-6-7 6 7 6-7M392 182v8q0 14-14 14H166q-14 0-14 14M202 264h62m-7-6 7 6-7 6"/>
+      <rect class="card" x="0" y="2" width="304" height="180" rx="12"/><text x="14" y="29" font-size="18">차트</text>
+      <rect class="water" x="10" y="42" width="284" height="62" rx="8"/><text class="dim" x="22" y="66">템플릿</text>
+      <text x="22" y="91">replicas: <tspan class="blue">{{ .Values.replicaCount }}</tspan></text>
+      <rect class="water" x="10" y="110" width="284" height="62" rx="8"/><text class="dim" x="22" y="134">기본값 (values.yaml)</text>
+      <text x="22" y="159">replicaCount: 1</text>
+      <rect class="lit" x="320" y="102" width="144" height="80" rx="12"/><text class="dim" x="332" y="134">내가 준 값</text>
+      <text x="332" y="159">replicaCount: <tspan class="blue">2</tspan></text>
+      <rect class="blue" x="100" y="237" width="104" height="54" rx="12"/><text class="middle panel" x="152" y="271" font-size="20">Helm</text>
+      <rect class="running" x="270" y="224" width="194" height="80" rx="12"/><text class="dim" x="286" y="256">매니페스트</text>
+      <text x="286" y="281">replicas: <tspan class="blue">2</tspan></text>
+    </svg>

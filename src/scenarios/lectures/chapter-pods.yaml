@@ -1,0 +1,573 @@
+id: chapter-pods
+title:
+  en: From a file to a process
+  ko: 파일이 프로세스가 되기까지
+about:
+  en: Which components start a Pod, where its image comes from, and what to read when it fails.
+  ko: 어떤 구성 요소가 Pod를 시작하는지, 이미지는 어디서 오는지, 실패하면 무엇을 봐야 하는지 알아봅니다.
+chapters:
+  - title: { en: After Apply, ko: 적용한 다음 }
+    parts: []
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: What happens when I press Apply?
+          ko: 적용을 누르면 무슨 일이 일어날까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: A path leads from the file shop.yaml, past three question marks, to a running Pod on a node.
+            ko: shop.yaml 파일에서 출발한 길이 물음표 3개를 지나 노드에서 실행 중인 Pod에 닿습니다.
+        prose:
+          en: You apply a few lines of text, and seconds later your shop is running on another machine. Each question mark in the picture is a program that helps along the way. Once you know them, you can tell where a Pod got stuck.
+          ko: 몇 줄짜리 파일을 적용했을 뿐인데 잠시 뒤 다른 서버에서 쇼핑몰이 실행됩니다. 그림의 물음표마다 일을 넘겨받는 프로그램이 하나씩 있습니다. 이들을 알고 나면 Pod가 뜨지 않을 때 어디서 막혔는지 찾을 수 있습니다.
+
+      - id: manifest
+        kind: file
+        file: shop
+        lines: [1, 2, 3, 5]
+        remarks:
+          1: { en: the format’s version, ko: 형식의 버전 }
+          2: { en: what it is, ko: 종류 }
+          3: { en: what it is called, ko: 이름 }
+          5: { en: what you want, ko: 원하는 상태 }
+        until: { run: kubectl explain pod, matches: (?s)apiVersion.*kind.*metadata.*spec }
+        text:
+          en: '**A YAML manifest describes what you want.** This one asks for a Pod named `shop`.'
+          ko: '**원하는 것을 YAML 매니페스트에 적습니다.** `shop`이라는 Pod를 요청하는 파일입니다.'
+        prose:
+          en: Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. In its format, YAML, indentation groups lines and a dash starts a list item. Most manifests have the four highlighted fields. Notice that no line says where the Pod should run.
+          ko: Pod, Deployment, Service 같은 것을 통틀어 **오브젝트**, 이를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML이어서 들여쓰기로 소속을, `-`로 목록을 나타냅니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다. 어느 노드에서 실행할지는 어디에도 적지 않았습니다.
+
+      - id: api-server
+        kind: tour
+        light: [kube-apiserver, etcd]
+        remarks:
+          etcd: { en: stores objects, ko: 오브젝트 저장 }
+          kube-apiserver: { en: checks requests, ko: 요청 검사 }
+        until: { run: kubectl get --raw /readyz/etcd, equals: ok }
+        text:
+          en: '**kubectl talks to the API server.** It checks each object, and stores it in etcd.'
+          ko: '**kubectl의 요청은 API 서버가 받습니다.** 오브젝트를 검사한 뒤 etcd에 저장합니다.'
+        prose:
+          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. The request goes to the **API server** (`kube-apiserver`), the cluster’s front desk, which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object.'
+          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 이 요청은 클러스터의 접수창구인 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다.
+
+      - id: created
+        kind: question
+        takes: 90s
+        parts: [kube-apiserver, etcd]
+        do:
+          - apply: shop
+        hop: answer
+        observe:
+          {
+            get: pod/shop,
+            cel: "!has(object.spec.nodeName) ? 'stored' : object.status.phase == 'Running' ? 'running' : 'starting'",
+          }
+        text:
+          en: When kubectl prints “created”, is the Pod running?
+          ko: kubectl에 “created”가 나오면 Pod는 실행 중일까요?
+        prose:
+          en: The workers are empty. We apply the file, and stop the clock just as the API server responds.
+          ko: 워커는 아직 비어 있습니다. 파일을 적용하고, API 서버가 응답하는 순간에 시간을 멈춰 보겠습니다.
+        options:
+          - { value: running, text: { en: It is running, ko: 실행 중 } }
+          - { value: starting, text: { en: A node is starting it, ko: 노드에서 시작 중 } }
+          - { value: stored, text: { en: It is only stored, ko: 저장만 됨 } }
+        after:
+          en: '“Created” means that the object was stored.'
+          ko: '“created”는 저장했다는 뜻입니다.'
+        explanation:
+          en: 'The response `201` means “created,” yet `shop` is outside all three workers. It is **Pending**: accepted, but not started. The API server has finished with our request, and it has not even picked a node.'
+          ko: '“만들었다”는 뜻의 응답 `201`이 왔지만 `shop`은 어느 워커에도 들어가 있지 않습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다. API 서버는 노드도 고르지 않은 채 요청 처리를 마쳤습니다.'
+
+      - id: scheduler
+        kind: tour
+        parts: [kube-apiserver, kube-scheduler]
+        do:
+          - wait: 10s
+        hop: bind
+        until:
+          {
+            run: kubectl describe pod shop,
+            matches: default-scheduler +Successfully assigned default/shop to worker-3,
+          }
+        text:
+          en: '**The scheduler picks the node.** The API server only records its choice.'
+          ko: '**노드는 스케줄러가 고릅니다.** API 서버는 그 결정을 기록할 뿐입니다.'
+        prose:
+          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-3`, which has enough room. Its message, a **binding**, goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
+          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `shop`을 발견하고 자리가 넉넉한 `worker-3`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
+
+      - id: kubelet
+        kind: tour
+        parts: [kubelet, containerd]
+        hop: start
+        until: { run: kubectl describe pod shop, matches: 'Started .* kubelet' }
+        text:
+          en: '**The kubelet starts the Pod on its node.** A container runtime does the work for it.'
+          ko: '**그 노드의 kubelet이 Pod를 시작합니다.** 컨테이너 실행은 런타임에 맡깁니다.'
+        prose:
+          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `shop`. It tells the **container runtime**, here containerd, to fetch the image and start the process. Meanwhile, kubectl shows **ContainerCreating**. Nodes don’t need Docker, because containerd runs the same images.
+          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `shop`을 맡은 kubelet이 **컨테이너 런타임**인 containerd에 이미지를 받아 실행하라고 요청합니다. 그동안 kubectl에는 **ContainerCreating**이 표시됩니다. Docker로 만든 이미지를 containerd가 그대로 실행하므로 노드에 Docker는 없어도 됩니다.
+
+      - id: running
+        kind: tour
+        takes: 30s
+        parts: [kubelet, kube-apiserver]
+        hop: running
+        until: { ready: pod/shop, jsonpath: '{.status.phase}', equals: Running }
+        text:
+          en: '**Now the Pod is Running.** You write its `spec`, and the kubelet reports its `status`.'
+          ko: '**이제야 Running입니다.** `spec`은 내가 적고, `status`는 kubelet이 보고합니다.'
+        prose:
+          en: 'One more message travels from the kubelet to the API server: the container has started. It is stored in the Pod’s **status**, the part of an object that says how things really are. `kubectl get pods` shows you this report.'
+          ko: kubelet에서 API 서버로 메시지가 하나 더 갑니다. 컨테이너가 시작되었다는 보고입니다. 이 내용은 오브젝트에서 실제 상태를 적는 칸인 **status**에 저장됩니다. `kubectl get pods`가 보여 주는 것이 바로 이 보고입니다.
+
+      - id: components
+        kind: tour
+        light: [kube-controller-manager, kube-proxy, coredns, cni]
+        remarks:
+          kube-controller-manager: { en: replaces Pods, ko: Pod 개수 유지 }
+          kube-proxy: { en: sets up Services, ko: Service 경로 설정 }
+          cni: { en: connects Pods, ko: Pod 연결 }
+          coredns: { en: looks up names, ko: 이름으로 주소 찾기 }
+        until:
+          {
+            run: kubectl get pods -n kube-system,
+            matches: '(?s)coredns.*kube-controller-manager.*kube-proxy',
+          }
+        text:
+          en: '**Four more components complete the cluster’s architecture.** Each has one job.'
+          ko: '**클러스터의 구성 요소는 4개가 더 있습니다.** 저마다 맡은 일이 다릅니다.'
+        prose:
+          en: 'You will meet the highlighted ones again. The **controller manager** creates and replaces a Deployment’s Pods. On each node, **kube-proxy** sets up the routes from Services to Pods. The other two are **add-ons**, which are installed separately: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
+          ko: 강조된 것들은 앞으로 다시 만납니다. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 채웁니다. **kube-proxy**는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 따로 설치하는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
+
+  - title: { en: Inside the Pod, ko: Pod의 내부 }
+    start:
+      cluster: small
+      steps:
+        - apply: with-cache
+        - wait: 15s
+    steps:
+      - id: pod
+        kind: tour
+        inside: Pod/default/shop
+        let:
+          ip: { get: pod/shop, jsonpath: '{.status.podIP}' }
+        until:
+          {
+            run: kubectl get pod shop && kubectl exec shop -c cache -- redis-cli -h localhost ping,
+            matches: '(?s)2/2.*PONG',
+          }
+        text:
+          en: '**The difference between a Pod and a container.** A Pod’s containers share one node and one IP address.'
+          ko: '**Pod와 컨테이너는 이렇게 다릅니다.** 한 Pod의 컨테이너들은 노드와 IP 주소를 함께 씁니다.'
+        prose:
+          en: 'Most Pods hold one container, but this version of the shop has two: `nginx` and `cache`. The frame around them is the Pod, with a single IP address, so they can reach each other at `localhost`. Both are ready, which `kubectl get pods` prints as `READY 2/2`.'
+          ko: Pod에는 보통 컨테이너가 1개지만, 이번 쇼핑몰에는 `nginx`와 `cache` 2개를 넣었습니다. 둘을 감싼 테두리가 Pod입니다. IP 주소는 Pod에 하나뿐이고, 컨테이너끼리는 `localhost`로 통신합니다. `kubectl get pods`에 나오는 `READY 2/2`는 컨테이너 2개 중 2개가 준비되었다는 뜻입니다.
+
+      - id: restart
+        kind: question
+        takes: 90s
+        inside: Pod/default/shop
+        do:
+          - run: kubectl exec shop -c nginx -- sh -c 'kill 1'
+          - wait: 5s
+        until: { ready: pod/shop, cel: object.status.podIP == vars.ip }
+        observe:
+          {
+            get: pod/shop,
+            cel: 'object.status.containerStatuses.filter(c, c.restartCount == 1).size()',
+          }
+        text:
+          en: The process in one container exits. What is restarted?
+          ko: 한 컨테이너의 프로세스가 끝나면 무엇이 재시작될까요?
+        prose:
+          en: A container lives as long as its **main process**, the program named in its image or in the manifest’s `command`. `kubectl exec` runs a command inside a container, and we use it to end the main process of `nginx`.
+          ko: 컨테이너는 처음 실행한 프로그램인 **메인 프로세스**가 끝나면 함께 끝납니다. 어떤 프로그램인지는 이미지나 매니페스트의 `command`가 정합니다. 컨테이너 안에서 명령을 실행하는 `kubectl exec`로 `nginx`의 메인 프로세스를 종료해 보겠습니다.
+        options:
+          - { value: 0, text: { en: Nothing, ko: 재시작 없음 } }
+          - { value: 1, text: { en: That container, ko: 그 컨테이너만 } }
+          - { value: 2, text: { en: The whole Pod, ko: Pod 전체 } }
+        after:
+          en: The kubelet restarts that container, inside the same Pod.
+          ko: kubelet이 같은 Pod 안에서 그 컨테이너만 재시작합니다.
+        explanation:
+          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container whatever made it exit.'
+          ko: '`nginx`만 1번 재시작되었고 `cache`와 IP 주소는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다.'
+
+      - id: crash-loop
+        kind: do
+        view: application
+        show: time
+        subject: Pod/default/db
+        do:
+          - run: kubectl run db --image=postgres:17
+          - wait: 70s
+        until:
+          {
+            get: pod/db,
+            cel: "object.status.containerStatuses.all(c, c.restartCount >= 3 && c.state.waiting.reason == 'CrashLoopBackOff')",
+          }
+        within: 4m
+        text:
+          en: '**CrashLoopBackOff is the wait between restarts.** It doubles each time, up to five minutes.'
+          ko: '**CrashLoopBackOff는 재시작을 기다리는 상태입니다.** 대기 시간은 최대 5분까지 2배씩 늘어납니다.'
+        prose:
+          en: We add a database, but it exits as soon as it starts. The red marks on the timeline are its exits, and the gaps between them keep growing. After one immediate restart, the kubelet waits at least 10 seconds, then 20, then 40. This waiting is **CrashLoopBackOff**. An **exit code** other than 0 means that the program failed.
+          ko: 데이터베이스를 추가했는데 시작하자마자 종료됩니다. 시간 축의 빨간 눈금이 종료된 순간인데, 간격이 점점 벌어집니다. kubelet은 처음 한 번만 바로 재시작하고, 그 뒤로는 10초, 20초, 40초 이상을 기다립니다. 이 대기 상태가 **CrashLoopBackOff**입니다. **종료 코드**가 0이 아니면 프로그램이 실패했다는 뜻입니다.
+
+      - id: logs
+        kind: do
+        view: terminal
+        lines: [2]
+        do:
+          - run: kubectl logs db
+        until: { run: kubectl logs db, contains: password is not specified }
+        text:
+          en: '**If a container crashes, read its logs.** `kubectl logs` shows what the program printed.'
+          ko: '**컨테이너가 죽으면 로그를 읽습니다.** `kubectl logs`는 프로그램이 출력한 내용을 보여 줍니다.'
+        prose:
+          en: 'The highlighted line gives the reason: the database needs a password, and no restart will fix that. Logs stay on the node, and the API server fetches them from the kubelet for you. If the container is already running again, add `--previous` to read the run that crashed.'
+          ko: 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 로그는 노드에 있고, API 서버가 kubelet에서 받아 전해 줍니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+
+  - title: { en: Images, ko: 이미지 }
+    start:
+      nodes: [name: worker-1, name: worker-2]
+    steps:
+      - id: registry
+        kind: tour
+        show: image
+        subject: Deployment/default/shop
+        do:
+          - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
+          - wait: 10s
+        until: { run: kubectl get events | grep -c 'Successfully pulled', equals: 2 }
+        text:
+          en: '**Nodes pull images from a registry.** Each node keeps its own copy.'
+          ko: '**노드는 레지스트리에서 이미지를 받습니다.** 받은 이미지는 노드마다 따로 보관합니다.'
+        prose:
+          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another host. Here, the shop runs as two Pods. Follow the lines: each worker downloaded, or **pulled**, the image into its own cache.'
+          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
+
+      - id: tags
+        kind: tour
+        show: image
+        subject: Deployment/default/shop
+        do:
+          - run: kubectl delete pods --all --wait=false
+          - wait: 10s
+        until: { run: kubectl get events | grep -c 'already present', equals: 2 }
+        text:
+          en: '**A tag names a version of an image.** `imagePullPolicy` decides whether a node asks for it again.'
+          ko: '**태그는 이미지의 버전 이름입니다.** 다시 받을지는 `imagePullPolicy`가 정합니다.'
+        prose:
+          en: 'The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the **pull policy** `IfNotPresent`. Without a tag you get `latest`, whose content can change any day, so its default policy is `Always`: check at every start.'
+          ko: 콜론 뒤의 `1.27`이 **태그**입니다. Pod 2개를 교체했는데, 이번에는 두 노드 모두 레지스트리에 묻지 않았습니다. 같은 태그가 캐시에 있으면 그대로 쓰는 **pull 정책**인 `IfNotPresent` 때문입니다. 태그를 생략하면 `latest`가 됩니다. 내용이 언제든 바뀔 수 있어, 이때는 시작할 때마다 확인하는 `Always`가 기본값입니다.
+
+      - id: typo
+        kind: question
+        takes: 90s
+        parts: [kube-apiserver, kube-scheduler, kubelet]
+        do:
+          - run: kubectl run cache --image=redis:777
+          - wait: 20s
+        until: { run: kubectl get pod cache, contains: ImagePullBackOff }
+        observe:
+          {
+            get: events,
+            cel: "items.filter(e, e.involvedObject.name == 'cache' && e.type == 'Warning')[0].source.component",
+          }
+        text:
+          en: We mistype an image’s tag. Who notices?
+          ko: 이미지 태그에 오타를 내면 누가 알아챌까요?
+        prose:
+          en: We ask for a `cache` Pod with `redis:777`, when we meant `redis:7`. Three components on the map will handle it in turn.
+          ko: '`cache` Pod를 만들면서 `redis:7`을 `redis:777`로 잘못 적었습니다. 그림의 세 구성 요소가 이 Pod를 차례로 넘겨받습니다.'
+        options:
+          - { value: kubelet, text: { en: The kubelet, ko: kubelet } }
+          - { value: default-scheduler, text: { en: The scheduler, ko: 스케줄러 } }
+          - { value: kube-apiserver, text: { en: The API server, ko: API 서버 } }
+        after:
+          en: Nobody looks for the image until the Pod has a node.
+          ko: 이미지는 노드가 정해진 뒤에야 찾습니다.
+        explanation:
+          en: '`cache` got all the way to a worker before it failed. A failed pull is reported as **ErrImagePull**, and the wait before the next try as **ImagePullBackOff**.'
+          ko: '`cache`는 워커까지 가서야 실패했습니다. pull에 실패한 직후에는 **ErrImagePull**, 다음 시도를 기다리는 동안에는 **ImagePullBackOff**가 표시됩니다.'
+
+      - id: describe
+        kind: do
+        view: terminal
+        lines: [4]
+        do:
+          - run: kubectl describe pod cache | grep -E 'Events|assigned|Failed to'
+        until:
+          {
+            run: kubectl describe pod cache,
+            matches: '(?s)Successfully assigned.*kubelet.*Failed to pull.*not found',
+          }
+        text:
+          en: '**If a Pod never starts, read its events.** They are at the end of `kubectl describe`.'
+          ko: '**Pod가 시작되지 않으면 이벤트를 읽습니다.** `kubectl describe`의 맨 끝에 나옵니다.'
+        prose:
+          en: 'A container that never ran has no logs. But the components leave short notes, called **events**. Here are two: the scheduler assigned a node, and then the kubelet failed to pull. When you see `not found`, check the image’s name and tag.'
+          ko: 실행된 적이 없는 컨테이너에는 로그도 없습니다. 대신 구성 요소들이 남긴 짧은 기록인 **이벤트**가 있습니다. 그중 2개만 골랐습니다. 스케줄러는 노드를 배정했고, kubelet은 pull에 실패했습니다. `not found`가 보이면 이미지 이름과 태그를 확인하세요.
+
+      - id: build
+        kind: figure
+        figure:
+          file: { en: build-en, ko: build-ko }
+          alt:
+            en: docker build turns a Dockerfile into the image docker.io/team/shop:v1. The parts of the name are the registry, the account, the app, and the tag.
+            ko: docker build가 Dockerfile로 이미지 docker.io/team/shop:v1을 만듭니다. 이름은 레지스트리, 계정, 앱, 태그로 나뉩니다.
+        text:
+          en: '**Build your own image from a Dockerfile.** `docker build` follows it line by line.'
+          ko: '**내 이미지는 Dockerfile로 빌드합니다.** `docker build`가 한 줄씩 실행합니다.'
+        prose:
+          en: Kubernetes runs images, but you build them yourself, from a recipe called a **Dockerfile**. `FROM` picks an image to start with, and `COPY` adds the shop’s page. In the command, the final dot is the folder with these files, and `-t` names the result. We left out the registry, so the name stands for `docker.io/team/shop:v1`.
+          ko: 쿠버네티스는 이미지를 실행할 뿐, 만들어 주지는 않습니다. 만드는 방법은 **Dockerfile**에 적습니다. `FROM`으로 바탕 이미지를 고르고 `COPY`로 쇼핑몰 페이지를 넣습니다. 명령 끝의 점은 이 파일들이 있는 현재 폴더이고, `-t` 뒤는 이미지 이름입니다. 레지스트리를 생략했으니 전체 이름은 `docker.io/team/shop:v1`입니다.
+
+      - id: digest
+        kind: tour
+        takes: 30s
+        show: image
+        subject: Deployment/default/shop
+        do:
+          - run: |-
+              echo Now open > index.html
+              printf 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/\n' > Dockerfile
+              docker build -t team/shop:v1 .
+          - run: kubectl delete deployment shop
+          - wait: 5s
+          - run: kubectl create deployment shop --image=team/shop:v1 --replicas=0
+        until:
+          { run: 'docker run team/shop:v1 cat /usr/share/nginx/html/index.html', equals: Now open }
+        text:
+          en: '**A digest identifies exactly one image.** A tag can move to another build.'
+          ko: '**다이제스트는 이미지의 지문입니다.** 태그는 다른 빌드로 옮겨 붙을 수 있습니다.'
+        prose:
+          en: The new image is the crate on your computer, tagged `v1`. The four characters on it begin its **digest**, a fingerprint of its content. Change the page and build `v1` again, and the tag moves to a different digest. To avoid that confusion, give every build a new tag.
+          ko: 내 컴퓨터에 생긴 상자가 새 이미지이고, 태그 `v1`이 달려 있습니다. 상자의 네 글자는 내용으로 계산한 지문인 **다이제스트**의 앞부분입니다. 페이지를 고쳐 다시 `v1`로 빌드하면 태그는 같은데 다이제스트가 달라집니다. 헷갈리지 않도록 빌드마다 새 태그를 붙이세요.
+
+      - id: local-image
+        kind: question
+        takes: 90s
+        show: image
+        subject: Deployment/default/shop
+        do:
+          - run: kubectl scale deployment shop --replicas=2
+          - wait: 20s
+        until: { run: kubectl get pods -l app=shop | grep -c ImagePull, equals: 2 }
+        observe: { get: pods, cel: "items.exists(p, p.status.phase == 'Running')" }
+        text:
+          en: The image works on my laptop. Can the nodes run it?
+          ko: 내 노트북에서 빌드한 이미지, 노드에서도 실행될까요?
+        prose:
+          en: On your computer, `docker run` starts the new image without trouble. From the same computer, we ask for two Pods. This time, the name is spelled correctly.
+          ko: 내 컴퓨터의 새 이미지는 `docker run`으로 잘 실행됩니다. 같은 컴퓨터에서 이 이미지로 Pod 2개를 요청합니다. 이번에는 오타도 없습니다.
+        options:
+          - { value: 'true', text: { en: 'Yes', ko: 실행됨 } }
+          - { value: 'false', text: { en: 'No', ko: 실행되지 않음 } }
+        after:
+          en: kubectl sends only the image’s name.
+          ko: kubectl이 보내는 것은 이미지의 이름뿐입니다.
+        explanation:
+          en: Both Pods fail. Each node looked in its cache, then asked the registry, and found nothing. The only copy is on your computer, where no node looks.
+          ko: Pod 2개 모두 실패했습니다. 노드는 자기 캐시를 보고 레지스트리에도 물었지만 찾지 못했습니다. 이미지는 내 컴퓨터에만 있고, 노드는 그곳을 볼 수 없습니다.
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: The **API server** stores your object. “Created” means only that.
+            ko: '“created”는 **API 서버**가 오브젝트를 저장했다는 뜻입니다.'
+          - en: The **scheduler** picks a node, whose **kubelet** starts the Pod.
+            ko: '**스케줄러**가 노드를 고르고, 그 노드의 **kubelet**이 Pod를 시작합니다.'
+          - en: A container lives as long as its **main process**.
+            ko: '**메인 프로세스**가 끝나면 컨테이너도 끝납니다.'
+          - en: A node gets images from its cache or a **registry**.
+            ko: 노드는 이미지를 자기 캐시나 **레지스트리**에서 찾습니다.
+          - en: If it never starts, read the **events**. If it crashes, read the **logs**.
+            ko: 시작되지 않으면 **이벤트**를, 시작한 뒤 죽으면 **로그**를 읽습니다.
+        prose:
+          en: The three question marks were the API server, the scheduler, and the kubelet. Two cases are left for you to predict. Does forbidding restarts keep a container running? And is it enough to upload, or **push**, your image to a registry?
+          ko: 물음표 3개는 API 서버, 스케줄러, kubelet이었습니다. 이제 두 가지가 남았습니다. 재시작을 금지하면 컨테이너가 계속 실행될까요? 내 이미지는 레지스트리에 올리기만(**push**) 하면 될까요? 직접 예측해 보세요.
+        reading:
+          - text: { en: Kubernetes components, ko: 쿠버네티스 컴포넌트 }
+            url:
+              en: https://kubernetes.io/docs/concepts/overview/components/
+              ko: https://kubernetes.io/ko/docs/concepts/overview/components/
+          - text: { en: Pod lifecycle, ko: Pod 라이프사이클 }
+            url:
+              en: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
+              ko: https://kubernetes.io/ko/docs/concepts/workloads/pods/pod-lifecycle/
+          - text: { en: Images, ko: 이미지 }
+            url:
+              en: https://kubernetes.io/docs/concepts/containers/images/
+              ko: https://kubernetes.io/ko/docs/concepts/containers/images/
+          - text: { en: Debug Pods, ko: Pod 디버깅 }
+            url:
+              en: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
+              ko: https://kubernetes.io/ko/docs/tasks/debug/debug-application/debug-pods/
+files:
+  shop: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: shop
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+  with-cache: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: shop
+    spec:
+      containers:
+        - name: nginx
+          image: nginx:1.27
+        - name: cache
+          image: redis:7
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .tinted { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .chip { fill: var(--chip) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="card" x="256" y="180" width="208" height="128" rx="12"/><text x="270" y="208">node</text>
+      <path class="water" d="M264 230q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
+      <circle class="panel" cx="440" cy="254" r="3.5"/><circle class="panel" cx="432" cy="245" r="2"/>
+      <path class="wire" d="M176 54H392a48 48 0 0 1 0 96H112a58 58 0 0 0 0 116H298m-7-6 7 6-7 6"/>
+      <path class="card" d="M12 4H152l24 24V100q0 12-12 12H12q-12 0-12-12V16Q0 4 12 4zM152 4V20q0 8 8 8h16"/>
+      <text x="14" y="34" font-size="18">shop.yaml</text>
+      <text class="dim" x="14" y="66">kind: Pod</text>
+      <text class="dim" x="14" y="92">image: nginx</text>
+      <rect class="blue" x="204" y="35" width="88" height="38" rx="9"/><text class="middle panel" x="248" y="60" font-size="18">Apply</text>
+      <circle class="tinted" cx="372" cy="54" r="25"/><text class="middle blue" x="372" y="63" font-size="26">?</text>
+      <circle class="tinted" cx="208" cy="150" r="25"/><text class="middle blue" x="208" y="159" font-size="26">?</text>
+      <circle class="tinted" cx="148" cy="266" r="25"/><text class="middle blue" x="148" y="275" font-size="26">?</text>
+      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">S</text>
+      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">shop</text>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --chip: #bfe3f2; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --chip: #1f4c5e; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .tinted { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .chip { fill: var(--chip) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="card" x="256" y="180" width="208" height="128" rx="12"/><text x="270" y="208">노드</text>
+      <path class="water" d="M264 230q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
+      <circle class="panel" cx="440" cy="254" r="3.5"/><circle class="panel" cx="432" cy="245" r="2"/>
+      <path class="wire" d="M176 54H392a48 48 0 0 1 0 96H112a58 58 0 0 0 0 116H298m-7-6 7 6-7 6"/>
+      <path class="card" d="M12 4H152l24 24V100q0 12-12 12H12q-12 0-12-12V16Q0 4 12 4zM152 4V20q0 8 8 8h16"/>
+      <text x="14" y="34" font-size="18">shop.yaml</text>
+      <text class="dim" x="14" y="66">kind: Pod</text>
+      <text class="dim" x="14" y="92">image: nginx</text>
+      <rect class="blue" x="204" y="35" width="88" height="38" rx="9"/><text class="middle panel" x="248" y="60" font-size="18">적용</text>
+      <circle class="tinted" cx="372" cy="54" r="25"/><text class="middle blue" x="372" y="63" font-size="26">?</text>
+      <circle class="tinted" cx="208" cy="150" r="25"/><text class="middle blue" x="208" y="159" font-size="26">?</text>
+      <circle class="tinted" cx="148" cy="266" r="25"/><text class="middle blue" x="148" y="275" font-size="26">?</text>
+      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">S</text>
+      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">shop</text>
+    </svg>
+  build-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --water: #1a3644 } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="wire" d="M232 102v86m-6-7 6 7 6-7"/>
+      <rect class="card" x="42" y="2" width="380" height="100" rx="12"/><text x="58" y="31" font-size="18">Dockerfile</text>
+      <text x="58" y="60"><tspan class="blue">FROM</tspan> nginx:1.27</text>
+      <text x="58" y="86"><tspan class="blue">COPY</tspan> index.html /usr/share/nginx/html/</text>
+      <rect class="blue" x="92" y="122" width="280" height="40" rx="10"/><text class="middle panel" x="232" y="148">docker build -t team/shop:v1 .</text>
+      <rect class="lit" x="0" y="193" width="464" height="115" rx="12"/><text class="blue" x="16" y="222" font-size="18">Image</text>
+      <rect class="water" x="16" y="235" width="116" height="36" rx="8"/><text class="middle" x="74" y="259" font-size="18">docker.io</text>
+      <text class="middle dim" x="74" y="294">registry</text>
+      <text class="middle" x="142" y="259" font-size="18">/</text>
+      <rect class="water" x="152" y="235" width="92" height="36" rx="8"/><text class="middle" x="198" y="259" font-size="18">team</text>
+      <text class="middle dim" x="198" y="294">account</text>
+      <text class="middle" x="254" y="259" font-size="18">/</text>
+      <rect class="water" x="264" y="235" width="92" height="36" rx="8"/><text class="middle" x="310" y="259" font-size="18">shop</text>
+      <text class="middle dim" x="310" y="294">app</text>
+      <text class="middle" x="366" y="259" font-size="18">:</text>
+      <rect class="water" x="376" y="235" width="72" height="36" rx="8"/><text class="middle" x="412" y="259" font-size="18">v1</text>
+      <text class="middle dim" x="412" y="294">tag</text>
+    </svg>
+  build-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --water: #daeff7 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --water: #1a3644 } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="wire" d="M232 102v86m-6-7 6 7 6-7"/>
+      <rect class="card" x="42" y="2" width="380" height="100" rx="12"/><text x="58" y="31" font-size="18">Dockerfile</text>
+      <text x="58" y="60"><tspan class="blue">FROM</tspan> nginx:1.27</text>
+      <text x="58" y="86"><tspan class="blue">COPY</tspan> index.html /usr/share/nginx/html/</text>
+      <rect class="blue" x="92" y="122" width="280" height="40" rx="10"/><text class="middle panel" x="232" y="148">docker build -t team/shop:v1 .</text>
+      <rect class="lit" x="0" y="193" width="464" height="115" rx="12"/><text class="blue" x="16" y="222" font-size="18">이미지</text>
+      <rect class="water" x="16" y="235" width="116" height="36" rx="8"/><text class="middle" x="74" y="259" font-size="18">docker.io</text>
+      <text class="middle dim" x="74" y="294">레지스트리</text>
+      <text class="middle" x="142" y="259" font-size="18">/</text>
+      <rect class="water" x="152" y="235" width="92" height="36" rx="8"/><text class="middle" x="198" y="259" font-size="18">team</text>
+      <text class="middle dim" x="198" y="294">계정</text>
+      <text class="middle" x="254" y="259" font-size="18">/</text>
+      <rect class="water" x="264" y="235" width="92" height="36" rx="8"/><text class="middle" x="310" y="259" font-size="18">shop</text>
+      <text class="middle dim" x="310" y="294">앱</text>
+      <text class="middle" x="366" y="259" font-size="18">:</text>
+      <rect class="water" x="376" y="235" width="72" height="36" rx="8"/><text class="middle" x="412" y="259" font-size="18">v1</text>
+      <text class="middle dim" x="412" y="294">태그</text>
+    </svg>
