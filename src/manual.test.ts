@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import type { LinkedPage } from './app/base/kit/manualUrl.ts';
 import { LINKED_PAGES, manualUrl } from './app/base/kit/manualUrl.ts';
 import { filesBelow } from './build/filesBelow.ts';
@@ -26,6 +27,17 @@ describe.each(['en', 'ko'])('in the language %s', (language) => {
     const names = new Set(PAGES.map(({ name }) => name).filter((name) => name !== 'index'));
     expect(listed.map(({ href }) => href).sort()).toEqual(
       [...names].map((name) => basename(pageNamed(name).file)).sort(),
+    );
+  });
+
+  it("begins the teachers' guide with a week for each chapter of the course", () => {
+    const { chapters } = parse(read('src/scenarios/course.yaml')) as {
+      chapters: { id: string; title: Record<string, string> }[];
+    };
+    const [, plan = ''] = readFileSync(pageNamed('teachers').file, 'utf8').split('\n## ');
+    const weeks = [...plan.matchAll(/\[(.+)\]\(.*chapter=([\w-]+)\)/g)];
+    expect(weeks.map(([, title, id]) => [id, title])).toEqual(
+      chapters.map(({ id, title }) => [id, title[language]]),
     );
   });
 

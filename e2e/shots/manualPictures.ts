@@ -91,7 +91,12 @@ const SMALL = { width: 1080, height: 760 };
 const NAMESPACE = { parts: ['.dg-frame'], margin: 12 };
 
 const PICTURES: Readonly<Record<string, Picture>> = {
-  screen: { link: `scenario=mixed${DEPLOYMENT}`, parts: ['body'], viewport: SMALL },
+  screen: {
+    link: `scenario=mixed${DEPLOYMENT}`,
+    hasKorean: true,
+    parts: ['body'],
+    viewport: SMALL,
+  },
   cluster: {
     link: `embed=map&figure=1&scenario=mixed${DEPLOYMENT}`,
     hasKorean: true,
@@ -126,7 +131,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     viewport: { width: 1280, height: 760 },
     act: sendToService,
   },
-  'control-plane': { link: `panel=controlplane${DEPLOYMENT}`, parts: ['.cplane'] },
+  'control-plane': { link: `panel=controlplane${DEPLOYMENT}`, hasKorean: true, parts: ['.cplane'] },
   nodes: {
     link: `scenario=mixed${DEPLOYMENT}`,
     parts: ['.node-editor'],
@@ -137,6 +142,14 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     hasKorean: true,
     parts: ['.course-layout'],
     viewport: { width: 1280, height: 720 },
+  },
+  reader: {
+    link: 'lecture=chapter-controllers&read=1&step=replace',
+    hasKorean: true,
+    parts: ['body'],
+    viewport: { width: 1080, height: 640 },
+    act: (page) =>
+      page.locator('.reader-picture[data-step^="replace"][aria-busy="false"]').waitFor(),
   },
   slides: {
     link: `scenario=mixed${ROLLOUT}`,

@@ -59,13 +59,13 @@ describe('the search', () => {
 
   it.each([
     ['import my own YAML file', 'docs/page.html#files'],
-    ['클러스터 초기화', 'docs/page.html#reset-the-cluster'],
+    ['클러스터 초기화', 'docs/page.ko.html#클러스터-초기화'],
     ['create vs apply', 'docs/terminal.html#how-kubectl-apply-and-create-differ'],
     ['dark mode', 'docs/page.html#language-and-theme'],
-    ['아이패드에서도 되나요', 'docs/page.html#browsers-and-devices'],
-    ['설치 안 하고 쓸 수 있어요?', 'docs/page.html#browsers-and-devices'],
+    ['아이패드에서도 되나요', 'docs/page.ko.html#브라우저와-기기'],
+    ['설치 안 하고 쓸 수 있어요?', 'docs/page.ko.html#브라우저와-기기'],
     ['학원 수업에 무료로 써도 되나요', 'docs/teachers.ko.html#비용과-라이선스'],
-    ['jsonpath로 파드 IP만 뽑는 법', 'docs/terminal.html#format-kubectl-output'],
+    ['jsonpath로 파드 IP만 뽑는 법', 'docs/terminal.ko.html#kubectl-출력-형식'],
     ['reorder slides', 'docs/lectures.html#revising-slides'],
     ['hide notes from students', 'docs/lectures.html#sharing-a-lecture'],
     ['슬라이드 만들기', 'docs/lectures.ko.html#강의-기록하기'],
@@ -177,7 +177,7 @@ describe('the search', () => {
   );
 
   it('lets the other words decide what an ambiguous word means', () => {
-    expect(topThree('YAML 파일 가져오기')).toContain('docs/page.html#files');
+    expect(topThree('YAML 파일 가져오기')).toContain('docs/page.ko.html#파일');
     expect(topThree('이미지 가져오기')).toContain('?lang=ko&lesson=bad-image');
   });
 

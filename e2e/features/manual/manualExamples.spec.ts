@@ -17,8 +17,6 @@ const NOT_RUN = [
   ['containers', 'metadata:', 'a part of a manifest'],
   ['embeds', '', 'HTML for another site; embed.spec.ts opens the lecture notes'],
   ['hosting', '', 'would replace the build that is being tested'],
-  ['images', 'Step 4/7', 'sample output'],
-  ['images', 'Stand-in for', 'sample output'],
   ['large', 'kubectl exec', 'needs the 5,000-node cluster, which the command line does not have'],
   ['nodes', 'start:', 'a part of a lesson'],
   ['problems', 'await cluster', "shows the result for the reader's application"],
@@ -79,10 +77,11 @@ function runInCluster(blocks: readonly Block[], scenario = 'mixed'): void {
   for (const [, quoted] of script.matchAll(/ # (.*)/g)) expect(output).toContain(quoted);
 }
 
+const tagOf = (file: string) => (file.endsWith('.ko.md') ? ['@release'] : []);
+
 const inCluster = claim(({ language }) => language === 'sh' || language === 'yaml');
 for (const file of new Set(inCluster.map((block) => block.file))) {
-  const tag = file.endsWith('.ko.md') ? '@release' : [];
-  test(`the commands and manifests of ${file} run in order`, { tag }, () => {
+  test(`the commands and manifests of ${file} run in order`, { tag: tagOf(file) }, () => {
     const blocks = inCluster.filter((block) => block.file === file);
     if (file !== 'kubeadm.md') return runInCluster(blocks);
     blocks.forEach((block, at) => runInCluster([block], KUBEADM_SCENARIOS[at]));
@@ -108,13 +107,17 @@ for (const { content } of claim(({ name }) => name === 'library')) {
   });
 }
 
-for (const { content } of claim(({ name }) => name === 'page')) {
-  test('the script for the browser console runs', async ({ page }) => {
-    await page.goto('/?paused=1');
-    await page.waitForFunction(() => 'kubarium' in window);
-    await page.evaluate(`(async () => {${content}})()`);
-    await expect(page.locator('li[data-id^="Pod/default/web"]')).toHaveCount(1);
-  });
+for (const { file, content } of claim(({ name }) => name === 'page')) {
+  test(
+    `the script of ${file} runs in the browser console`,
+    { tag: tagOf(file) },
+    async ({ page }) => {
+      await page.goto('/?paused=1');
+      await page.waitForFunction(() => 'kubarium' in window);
+      await page.evaluate(`(async () => {${content}})()`);
+      await expect(page.locator('li[data-id^="Pod/default/web"]')).toHaveCount(1);
+    },
+  );
 }
 
 const [steps] = claim(({ content }) => content.startsWith('#template='));

@@ -35,6 +35,13 @@ it('embeds an experiment only where its link is a paragraph of its own', () => {
   expect(() => render(link.replace('a.yaml', 'b.yaml'))).toThrow('broken links');
 });
 
+it('opens Kubarium instead of the file if a link has URL parameters', () => {
+  expect(render('[Week 1](../example.txt?panel=lessons&chapter=why)')).toEqual([
+    expect.stringContaining('href="../?panel=lessons&amp;chapter=why&amp;lang=en"'),
+  ]);
+  expect(() => render('[Week 1](missing.txt?panel=lessons)')).toThrow('broken links');
+});
+
 it('links a picture to its file, but not a symbol, whose link would have no name', () => {
   writeFileSync(join(project, 'src/docs/plug.svg'), '<svg/>');
   expect(render('![A plug](plug.svg)')[0]).toMatch(/<p><a [^>]+><img [^>]+alt="A plug">/);

@@ -35,6 +35,8 @@ export function linkPages(
     if (!pages.has(file)) pages.set(file, readSourcePage(project, file));
     return pages.get(file)!;
   };
+  const urlOf = (file: string): string =>
+    PICTURE.test(file) ? publish(file) : basename(read(file).url);
   const errors: string[] = [];
   // The loop also visits the pages that `read` adds.
   for (const [file, page] of pages) {
@@ -42,9 +44,8 @@ export function linkPages(
     errors.push(...broken.map((link) => `${relative(project, file)}: ${link}`));
     if (broken.length > 0) continue;
     markExperiments(page);
-    for (const { token, attribute, target, anchor, written } of localLinks(file, page)) {
-      if (written.startsWith('../?experiment=')) continue;
-      const url = PICTURE.test(target) ? publish(target) : basename(read(target).url);
+    for (const { token, attribute, target, anchor, query } of localLinks(file, page)) {
+      const url = query ? `../?${query}&lang=${page.language}` : urlOf(target);
       token.attrSet(attribute, anchor ? `${url}#${anchor}` : url);
     }
   }

@@ -11,6 +11,8 @@ interface LocalLink {
   /** The absolute path of the file. */
   readonly target: string;
   readonly anchor: string | undefined;
+  /** With URL parameters, the published link opens Kubarium. In the repository, it opens the file. */
+  readonly query: string | undefined;
 }
 
 export function localLinks(file: string, { tokens }: Markdown): readonly LocalLink[] {
@@ -20,8 +22,10 @@ export function localLinks(file: string, { tokens }: Markdown): readonly LocalLi
       const attribute = token.type === 'image' ? 'src' : 'href';
       const written = decodeURI(String(token.attrGet(attribute) ?? ''));
       if (written === '' || /^\w+:/.test(written)) return [];
-      const [path, anchor] = written.split('#');
-      return { token, attribute, written, anchor, target: path ? join(dirname(file), path) : file };
+      const [url = '', anchor] = written.split('#');
+      const [path, query] = url.split('?');
+      const target = path ? join(dirname(file), path) : file;
+      return { token, attribute, written, anchor, query, target };
     });
 }
 

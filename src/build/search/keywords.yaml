@@ -64,17 +64,13 @@ manual:
   page#undo-a-change-or-go-back-in-time: mistake history redo
   problems: troubleshooting error cause
   real-cluster: connect view existing kubeconfig EKS GKE AKS
-  scheduling#requests-and-limits: CPU memory resources difference
-  scheduling#reserve-a-node-with-taints-and-tolerations: GPU
-  scheduling#spread-pods-across-zones: replicas same node anti-affinity
   serve: connect real local kubectl k9s Helm Lens tools client
   teachers: class students progress homework prepare multiple number
   teachers#assign-exercises: homework
   teachers#cost-and-license: free commercial school class account video
-  teachers#create-a-lecture-from-a-demo: slides
+  teachers#the-weekly-plan: syllabus semester curriculum
   terminal: supported kubectl commands
   terminal#access-an-application: port-forward localhost curl
-  terminal#add-labels-and-annotations: difference selector filter
   terminal#edit-files-with-vi-or-nano: Vim quit save
   terminal#format-kubectl-output: JSONPath extract field sort list YAML JSON wide
   terminal#nodes: SSH connect

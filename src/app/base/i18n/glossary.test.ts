@@ -36,7 +36,7 @@ const texts = filesBelow(SRC)
     where,
     text: line
       .replace(/^\s*"[^"]*": "|^.*\bko: /, '')
-      .replace(/\]\([\w./-]+/g, '](')
+      .replace(/\]\([\w./?&=-]+/g, '](')
       .replace(/\$\{[^}]*\}|\{\{[^}]*\}\}/g, '{{}}')
       .replace(/`[^`]*`/g, (code) => (code.endsWith('}}`') ? '{{}}' : '``')),
   }));

@@ -6,9 +6,9 @@ export const LINKED_PAGES = {
   traffic: ['en', 'ko'],
   containers: ['en'],
   experiments: ['en', 'ko'],
-  lessons: ['en'],
+  lessons: ['en', 'ko'],
   lectures: ['en', 'ko'],
-  terminal: ['en'],
+  terminal: ['en', 'ko'],
   'writing-experiments': ['en', 'ko'],
 };
 
