@@ -54,6 +54,16 @@ describe('readLecture', () => {
     expect(readLecture(whole)).toMatchObject({ value: { files: { mine } } });
   });
 
+  it.each([
+    ['https://kubernetes.io/', false],
+    ['"javascript:x"', true],
+    ['"https://["', true],
+    ['{en: "https://kubernetes.io/", ko: "data:,x"}', true],
+  ])('accepts only an HTTPS URL as further reading: %s', (url, isRefused) => {
+    const recap = `- {id: r, kind: recap, text: T, points: [P], reading: [{text: T, url: ${url}}]}`;
+    expect(problems(recap)).toEqual(isRefused ? ['6 expected https://…'] : []);
+  });
+
   it('advises quotes for a text with a colon, but not for wrong indentation', () => {
     for (const text of ['Week 3: Why?', 'Try this:', '{ en: Week 3: Why }'])
       expect(problems('- id: s', `  text: ${text}`)).toEqual(['7 colon ']);

@@ -44,7 +44,7 @@ it('needs only earlier chapters, and has its texts in both languages', () => {
   }
 });
 
-it('names only existing steps as background', async () => {
+it('links every lesson and experiment to a step that explains it', async () => {
   const items = [...BUILT_IN_ITEMS.values()];
   const steps: string[] = [];
   for (const lecture of items.filter(({ kind }) => kind === 'lecture')) {
@@ -52,9 +52,10 @@ it('names only existing steps as background', async () => {
     if ('value' in read)
       steps.push(...lectureOutline(read.value).map(({ step }) => `${lecture.id}/${step.id}`));
   }
-  const named = items.flatMap(({ background }) => background ?? []);
-  expect(named).not.toEqual([]);
-  expect(named.filter((step) => !steps.includes(step))).toEqual([]);
+  const unexplained = items.filter(
+    ({ kind, background = '' }) => kind !== 'lecture' && !steps.includes(background),
+  );
+  expect(unexplained.map(({ key }) => key)).toEqual([]);
 });
 
 it('keeps the nine released courses as one chapter each, with their finished lessons', () => {

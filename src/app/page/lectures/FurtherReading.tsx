@@ -13,7 +13,7 @@ interface Props {
 
 /** A recap's links to other sites. Each shows its host, because anyone can write a lecture. */
 export function FurtherReading({ step: { reading }, language, heading, isPrinted }: Props) {
-  const { i18n } = useTranslation();
+  const { i18n } = useTranslation('lecture');
   if (!reading) return null;
   return (
     <>
