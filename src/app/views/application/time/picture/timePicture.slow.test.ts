@@ -276,6 +276,20 @@ describe('rows', () => {
     expect((ink.bottom - y) / (ink.bottom - ink.top)).toBeCloseTo(0.1);
   });
 
+  it('labels a low peak at its curve, where it cannot be mistaken for the limit', () => {
+    const { row, plot } = rowsOf('throttled').find((each) => each.row.curve)!;
+    const ink = new Ink();
+    drawCurve(ink, plot, {
+      ...row.curve!,
+      at: [plot.from, plot.until],
+      values: [100, 100],
+      wanted: [],
+      capped: [],
+      levels: [{ value: 400, label: 'limit', isLimit: true }],
+    })();
+    expect(ink.labels.find(({ text }) => text === 'up to 100m')!.y).toBeGreaterThan(ink.top);
+  });
+
   it('shortens or backs a count that its curve would cross', () => {
     const { row, plot } = rowsOf('manyPods').find((each) => each.row.curve && !each.row.lane)!;
     const drawn = [200, 35, 12].map((pixels) => {

@@ -100,6 +100,28 @@ function labelCounts(
   }
 }
 
+/** Labels a peak. A label above the row would seem to name a higher level, so a low peak keeps it close. */
+function labelPeak(
+  ink: Ink,
+  plot: Plot,
+  text: string,
+  { peak: [x, y], levels, above }: { peak: Point; levels: readonly number[]; above: number },
+): void {
+  const letters = lettering(plot, 'ink-2');
+  const offset = plot.type * 0.65;
+  const isClear = (label: Rect): boolean =>
+    label.x + label.w < plot.right &&
+    levels.every((level) => level < label.y + 2 || level > label.y + label.h - 2) &&
+    !ink.labels.some((other) => overlaps(other, label));
+  const close = labelAt(text, [x + 8, y - offset], letters);
+  if (levels.some((level) => level < y - offset) && isClear(close)) return ink.write(close);
+  writeFirst(ink, plot, [
+    labelAt(text, [x - 8, above], letters, 1),
+    labelAt(text, [x + 8, above], letters),
+    labelAt(text, [x + plot.type * 4.5, above], letters),
+  ]);
+}
+
 /** Draws a curve with its levels. Returns a function that labels its peak, if room is left by then. */
 export function drawCurve(ink: Ink, plot: Plot, curve: Curve): () => void {
   const isCount = curve.look === 'count';
@@ -151,18 +173,11 @@ export function drawCurve(ink: Ink, plot: Plot, curve: Curve): () => void {
         ),
       );
     } else if (peak[1] > 0 && !isAtLimit) {
-      const places = [
-        [peak[0] - 8, 1],
-        [peak[0] + 8, 0],
-        [peak[0] + plot.type * 4.5, 0],
-      ] as const;
-      writeFirst(
-        ink,
-        plot,
-        places.map(([x, align]) =>
-          labelAt(curve.describePeak(peak[1], 0), [x, above], lettering(plot, 'ink-2'), align),
-        ),
-      );
+      labelPeak(ink, plot, curve.describePeak(peak[1], 0), {
+        peak: [peak[0], yOf(peak[1])],
+        levels: curve.levels.map(({ value }) => yOf(value)),
+        above,
+      });
     }
   };
 }
