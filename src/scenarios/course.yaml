@@ -301,6 +301,7 @@ chapters:
         ko: ipvs가 항상 더 빠릅니다.
       - en: A Service retries failed requests.
         ko: 실패한 요청은 Service가 재시도합니다.
+    understand: [lecture/chapter-proxy]
     predict: [experiment/proxy-speed, experiment/proxy-retry]
     practice: [lesson/proxy, lesson/rule-cost]
     fix: [lesson/coin-toss]
@@ -324,6 +325,7 @@ chapters:
         ko: etcd 멤버는 3개보다 4개가 안전합니다.
       - en: Three schedulers share the work.
         ko: 스케줄러 3개가 일을 나눠서 합니다.
+    understand: [lecture/chapter-control-plane]
     predict: [experiment/etcd-members]
     practice: [lesson/raft, lesson/leaders]
     fix: [lesson/lost-control-plane]

@@ -56,6 +56,7 @@ cases:
 lead:
   en: A client sends 20 requests a second while the Pods are replaced.
   ko: Pod가 교체되는 동안 클라이언트가 초당 20개의 요청을 보냅니다.
+background: chapter-updates/shutdown
 start:
   steps:
     - apply: web.yaml

@@ -71,6 +71,7 @@ cases:
 lead:
   en: For five seconds, this app needs 300m of CPU. Meanwhile, its memory slowly grows past 128Mi.
   ko: 이 앱은 5초 동안 CPU 300m이 필요합니다. 메모리 사용량은 서서히 늘어 128Mi를 넘습니다.
+background: chapter-resources/limit
 start:
   steps:
     - { image: 'shop/web:v1', description: cpu=15ms threads=1 memory=30Mi grow=4Mi/s }

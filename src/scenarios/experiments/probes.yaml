@@ -58,6 +58,7 @@ cases:
 lead:
   en: One Pod starts to return errors, but its process keeps running. Both probes make the same check.
   ko: Pod 하나가 프로세스는 살아 있는 채로 오류를 응답하기 시작합니다. 두 프로브의 검사 내용은 같습니다.
+background: chapter-updates/liveness
 start:
   steps:
     - apply: web.yaml

@@ -5,6 +5,7 @@ question:
 lead:
   en: A client sends 10 requests a second to three Pods. Then web-2 loses its page for 15 seconds.
   ko: 클라이언트가 Pod 3개에 초당 요청 10개를 보냅니다. 그러다 web-2의 페이지가 15초 동안 사라집니다.
+background: chapter-updates/not-ready
 start:
   cluster: small
   steps:

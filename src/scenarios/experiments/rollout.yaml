@@ -66,6 +66,7 @@ cases:
 lead:
   en: Four Pods get a new image, and each needs about three seconds to become ready. Each column shows the Pods after one change.
   ko: Pod 4개의 이미지를 바꿉니다. 새 Pod는 준비되기까지 3초쯤 걸립니다. 그림의 각 열은 변화가 한 번 일어난 뒤의 Pod입니다.
+background: chapter-updates/surge
 start:
   cluster: small
   steps:

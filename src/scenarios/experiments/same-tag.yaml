@@ -62,6 +62,7 @@ cases:
 lead:
   en: Two Pods run `team/hello:v1`. You fix a bug and push the new build as `v1` again.
   ko: Pod 2개가 `team/hello:v1`을 실행 중입니다. 버그를 고친 새 빌드를 다시 `v1`으로 push합니다.
+background: chapter-updates/same-tag
 start:
   steps:
     - run: kubectl cordon worker-3

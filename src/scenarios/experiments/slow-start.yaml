@@ -61,6 +61,7 @@ cases:
 lead:
   en: This app needs 45 seconds to start. Its liveness probe checks every 10 seconds and gives up after three failures.
   ko: 이 앱은 시작하는 데 45초가 걸립니다. liveness 프로브는 10초마다 검사하고 3번 실패하면 재시작합니다.
+background: chapter-updates/startup
 start:
   steps:
     - { image: 'shop/web:v1', description: start=45s stop=exit }

@@ -4,6 +4,7 @@ title:
   ko: kubelet과 프로브
 minutes: 3
 domains: [kcna/fundamentals, ckad/observability]
+background: chapter-updates/liveness
 about:
   en: A probe fails, and the container restarts on the same node.
   ko: 프로브가 실패하면 컨테이너가 같은 노드에서 재시작됩니다.

@@ -4,6 +4,7 @@ title:
   ko: 쿼터와 기본 limit
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
+background: chapter-resources/quota
 about:
   en: Limit the CPU requests in a namespace with a ResourceQuota and a LimitRange.
   ko: ResourceQuota와 LimitRange로 네임스페이스의 CPU request를 제한합니다.

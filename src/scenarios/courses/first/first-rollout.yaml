@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-updates/replace
 about:
   en: Use a rolling update to replace the Pods one by one while the shop stays open.
   ko: 손님을 계속 받으면서 Pod를 하나씩 교체합니다.

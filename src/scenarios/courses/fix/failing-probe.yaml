@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
+background: chapter-updates/not-ready
 about:
   en: The Pods are Running, but they never become ready and receive no traffic.
   ko: Pod가 Running인데도 준비 상태가 되지 않아 트래픽을 받지 못합니다.

@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
+background: chapter-resources/out-of-memory
 about:
   en: A container keeps getting killed and restarted, even though its node is healthy.
   ko: 노드는 정상인데 컨테이너가 계속 강제 종료되고 재시작됩니다.

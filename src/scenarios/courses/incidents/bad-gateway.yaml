@@ -5,6 +5,7 @@ title:
 minutes: 4
 domains: [cka/troubleshooting, cka/workloads, ckad/deployment]
 causes: hidden
+background: chapter-updates/running
 about:
   en: Customers have been getting 502 Bad Gateway since lunch, but every status looks healthy.
   ko: 점심 이후로 아무도 책을 볼 수 없는데, 상태는 모두 정상으로 보입니다.

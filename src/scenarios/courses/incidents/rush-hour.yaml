@@ -5,6 +5,7 @@ title:
 minutes: 5
 domains: [cka/troubleshooting, cka/workloads, ckad/observability]
 causes: hidden
+background: chapter-resources/throttling
 about:
   en: The shop works at night, but stops responding when traffic increases.
   ko: 밤에는 잘 되던 서점이 손님이 몰리자 버티지 못합니다.

@@ -4,6 +4,7 @@ title:
   ko: 부하에 따른 오토스케일링
 minutes: 6
 domains: [cka/workloads, ckad/observability]
+background: chapter-resources/autoscaler
 about:
   en: Watch a HorizontalPodAutoscaler add Pods under load and remove them afterward.
   ko: HorizontalPodAutoscaler가 부하에 따라 Pod를 늘리고 줄이는 과정을 봅니다.

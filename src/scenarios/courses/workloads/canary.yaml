@@ -4,6 +4,7 @@ title:
   ko: Deployment 2개로 하는 카나리 배포
 minutes: 5
 domains: [ckad/deployment, cka/workloads]
+background: chapter-updates/canary
 about:
   en: Send part of a Service's traffic to a new version before you release it fully.
   ko: 새 버전을 전체에 배포하기 전에 Service 트래픽의 일부만 보내 봅니다.

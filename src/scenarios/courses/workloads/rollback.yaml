@@ -4,6 +4,7 @@ title:
   ko: 롤백
 minutes: 3
 domains: [ckad/deployment, cka/workloads]
+background: chapter-updates/rollback
 about:
   en: A bad rollout stops halfway while old Pods keep serving traffic.
   ko: 잘못된 롤아웃이 중간에 막히고 이전 Pod가 계속 응답합니다.

@@ -4,6 +4,7 @@ title:
   ko: 용량을 유지하는 롤링 업데이트
 minutes: 4
 domains: [ckad/deployment, cka/workloads]
+background: chapter-updates/surge
 about:
   en: Configure a rollout so that a new Pod is ready before each old one is removed.
   ko: 새 Pod가 준비된 뒤에만 이전 Pod를 내리도록 롤아웃을 설정합니다.

@@ -1,0 +1,6 @@
+above-request: 'true'
+throttling: 'false'
+eviction: 'report'
+over-quota: 'missing'
+percent: 'true'
+scale-down: 'minutes'

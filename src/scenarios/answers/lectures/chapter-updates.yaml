@@ -1,0 +1,4 @@
+running: 'false'
+same-tag: 'false'
+stuck: 'stuck'
+lost-requests: 'false'
