@@ -98,6 +98,7 @@ chapters:
         ko: 포트는 `containerPort`를 적어야 열립니다.
       - en: A namespace is a separate cluster.
         ko: 네임스페이스는 별개의 클러스터입니다.
+    understand: [lecture/chapter-services]
     predict: [experiment/service-unreachable]
     practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
     fix: [lesson/wrong-selector, lesson/logs-and-debug]
@@ -180,8 +181,10 @@ chapters:
         ko: NodePort는 Pod가 있는 노드에서만 열립니다.
       - en: An Ingress works without a controller.
         ko: Ingress는 컨트롤러 없이도 동작합니다.
+    understand: [lecture/chapter-ingress]
     predict: [experiment/service-types, experiment/ingress]
     practice: [lesson/node-port, lesson/ingress]
+    fix: [lesson/wrong-class]
     optional: [lesson/gateway]
 
   - id: scheduling

@@ -54,6 +54,7 @@ cases:
         - pathType Prefix Exact 차이
         - 경로 기반 라우팅
         - URL 경로별로 Service에 보내기
+background: chapter-ingress/paths
 lead:
   en: A visitor opens `shop.example/api/items`. The request should reach the Service named `api`.
   ko: 방문자가 `shop.example/api/items`를 엽니다. 이 요청은 `api` Service로 가야 합니다.

@@ -65,6 +65,7 @@ cases:
       ko:
         - port targetPort containerPort 차이
         - 타겟 포트가 뭔가요
+background: chapter-services/ports
 lead:
   en: 'The Pod has the label `app=api` and listens on port 8080. It is in the `default` namespace; `shop` is another one.'
   ko: 'Pod는 레이블이 `app=api`이고 8080 포트를 리슨합니다. `default` 네임스페이스에 있으며, `shop`은 다른 네임스페이스입니다.'

@@ -11,3 +11,4 @@ lessons:
   - static-volume.yaml
   - cloud-disk.yaml
   - build-image.yaml
+  - wrong-class.yaml

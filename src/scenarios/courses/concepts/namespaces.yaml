@@ -4,6 +4,7 @@ title:
   ko: 네임스페이스로 나누기
 minutes: 2
 domains: [kcna/fundamentals]
+background: chapter-services/namespaces
 about:
   en: Create two Pods with the same name in different namespaces, then delete one namespace.
   ko: 서로 다른 네임스페이스에 이름이 같은 Pod를 만든 뒤, 네임스페이스 하나를 삭제해 봅니다.

@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-services/service
 about:
   en: Follow a request to Pods that come and go.
   ko: 계속 바뀌는 Pod에 요청이 닿는 길을 따라갑니다.

@@ -6,7 +6,7 @@ minutes: 3
 domains:
   - kcna/fundamentals
 captions: state
-background: chapter-why/ports
+background: chapter-ingress/load-balancer
 about:
   en: Open the shop in a browser.
   ko: 브라우저로 쇼핑몰을 열어 봅니다.

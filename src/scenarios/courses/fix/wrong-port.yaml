@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
+background: chapter-services/ports
 about:
   en: A request is refused although the Service has ready Pods.
   ko: Service에 준비된 Pod가 있는데도 요청이 거부됩니다.

@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
+background: chapter-services/no-endpoints
 about:
   en: The Pods are ready, but requests to their Service fail.
   ko: Pod는 준비되었는데 Service로 보낸 요청이 실패합니다.

@@ -5,6 +5,7 @@ title:
 minutes: 4
 domains: [cka/troubleshooting, ckad/networking, ckne/services]
 causes: hidden
+background: chapter-services/labels
 about:
   en: The book list sometimes loads and sometimes returns Not Found.
   ko: 도서 목록이 나왔다가, 없다고 했다가, 다시 나옵니다.

@@ -4,6 +4,7 @@ title:
   ko: 클러스터 DNS
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
+background: chapter-services/short-name
 about:
   en: Reach a Service in another namespace by its DNS name, then create a headless Service.
   ko: 다른 네임스페이스의 Service에 DNS 이름으로 접속한 뒤, 헤드리스 Service를 만듭니다.

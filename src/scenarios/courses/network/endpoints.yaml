@@ -4,6 +4,7 @@ title:
   ko: Service와 엔드포인트
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
+background: chapter-services/endpoints
 about:
   en: Create a Service and see how labels determine which Pods are its endpoints.
   ko: Service를 만들고, 레이블에 따라 어떤 Pod가 엔드포인트가 되는지 봅니다.

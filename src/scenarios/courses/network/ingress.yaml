@@ -4,6 +4,7 @@ title:
   ko: 'Ingress: 호스트와 경로'
 minutes: 5
 domains: [cka/networking, ckad/networking]
+background: chapter-ingress/rules
 about:
   en: Use an Ingress to route HTTP requests to Services by host and path.
   ko: Ingress로 HTTP 요청을 호스트와 경로에 맞는 Service에 전달합니다.

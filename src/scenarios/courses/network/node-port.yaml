@@ -4,6 +4,7 @@ title:
   ko: NodePort와 로드 밸런서
 minutes: 4
 domains: [cka/networking, ckad/networking, ckne/services]
+background: chapter-ingress/node-port
 about:
   en: Expose a Service outside the cluster, first with a NodePort and then with a LoadBalancer.
   ko: Service를 NodePort로, 그다음에는 LoadBalancer로 클러스터 외부에 노출합니다.

@@ -4,6 +4,7 @@ title:
   ko: Pod 네트워크
 minutes: 3
 domains: [cka/networking, ckne/core]
+background: chapter-services/pod-ip
 about:
   en: See how Pods on different nodes communicate by IP address.
   ko: 서로 다른 노드의 Pod가 IP 주소로 통신하는 과정을 봅니다.

@@ -4,6 +4,7 @@ title:
   ko: HTTPS를 유지하며 Ingress에서 Gateway로
 minutes: 6
 domains: [cka/networking, ckne/services]
+background: chapter-ingress/gateway
 about:
   en: Build a Gateway and its routes next to a working Ingress, test them, and only then remove the Ingress.
   ko: 동작 중인 Ingress 옆에 Gateway와 라우트를 만들어 시험한 다음에 Ingress를 없앱니다.

@@ -5,6 +5,7 @@ title:
 minutes: 5
 domains: [cka/troubleshooting, ckad/observability]
 causes: hidden
+background: chapter-services/debug
 about:
   en: Read the logs of a crashing container, and debug an image that has no shell.
   ko: 이벤트로 알 수 없으면 로그를 읽고, 이미지에 셸이 없으면 도구를 가져다 붙입니다.

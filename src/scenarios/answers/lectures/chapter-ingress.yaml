@@ -1,0 +1,4 @@
+other-node: 'true'
+no-controller: nothing
+by-ip: '404'
+same-path: kept

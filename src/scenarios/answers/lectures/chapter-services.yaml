@@ -1,0 +1,4 @@
+labels: 'true'
+container-port: 'false'
+localhost: tools
+same-cluster: shared

@@ -1,0 +1,589 @@
+id: chapter-ingress
+title:
+  en: A front door for the cluster
+  ko: 클러스터에 정문 내기
+about:
+  en: How to expose an app with a NodePort, a load balancer, or an Ingress, and when to use each.
+  ko: NodePort, 로드 밸런서, Ingress로 앱을 공개하는 방법과 각각의 쓰임새를 알아봅니다.
+chapters:
+  - title: { en: Service types, ko: Service 타입 }
+    start:
+      steps:
+        - run: kubectl run front --image=nginx:1.27 --labels=app=front
+        - apply: cluster-ip
+        - run: kubectl run client --image=busybox:1.36 -- sleep infinity
+        - wait: 8s
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: How do visitors reach my app?
+          ko: 방문자는 내 앱에 어떻게 접속할까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: A browser asks for shop.example. A question mark stands at the edge of the cluster, between it and the apps front, cart, and blog.
+            ko: 브라우저가 shop.example을 요청합니다. front, cart, blog 앱으로 가는 클러스터 입구에 물음표가 있습니다.
+        prose:
+          en: The shop’s Pods can find each other, but our customers are outside the cluster, with nothing but a browser. Let’s work out what belongs in place of the question mark.
+          ko: 쇼핑몰의 Pod끼리는 서로를 잘 찾습니다. 하지만 손님은 클러스터 외부에 있고, 가진 것은 브라우저뿐입니다. 그림의 물음표 자리에 무엇을 놓아야 할지 알아보겠습니다.
+
+      - id: cluster-ip
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/front
+        let:
+          inner: { get: service/front, jsonpath: '{.spec.clusterIP}' }
+        do:
+          - run: kubectl exec client -- wget -qO- front
+        until: { request: 'http://${{ inner }}', fails: true }
+        text:
+          en: '**A ClusterIP works only inside the cluster.** Your browser cannot open it.'
+          ko: '**ClusterIP는 클러스터 안에서만 쓸 수 있습니다.** 내 브라우저로는 접속하지 못합니다.'
+        prose:
+          en: 'Three callers want the Service `front`: a visitor on the internet, you on the nodes’ network, and a Pod. Only the Pod gets 200 OK. A Service’s **type** decides which doors it has, and the default, **ClusterIP**, has none to the outside. That is just right for a database.'
+          ko: 인터넷의 방문자, 노드 네트워크에 있는 내 컴퓨터, 클러스터 안의 Pod가 Service `front`를 찾습니다. 200 OK를 받는 것은 Pod뿐입니다. 어디에 문을 낼지는 Service의 **타입**이 정하는데, 기본값인 **ClusterIP**에는 외부로 난 문이 없습니다. 데이터베이스에는 이 타입이 알맞습니다.
+
+      - id: port-forward
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/front
+        command: kubectl port-forward service/front 8080:80
+        choices:
+          way: forward
+          forwards: [{ pod: Pod/default/front, localPort: 8080, podPort: 80 }]
+        until: { request: 'http://localhost:80', from: front }
+        text:
+          en: '**For a quick test, use port-forward.** It connects your `localhost` to one Pod.'
+          ko: '**잠깐 확인할 때는 port-forward를 씁니다.** 내 `localhost`를 Pod 하나에 이어 줍니다.'
+        prose:
+          en: Find the caller marked “Only you.” **Port forwarding** digs a tunnel from your computer, through the API server, to a single Pod. You can open `localhost:8080` for as long as the command runs. Customers need something more permanent.
+          ko: “나만 사용” 상자를 보세요. **포트 포워딩**은 내 컴퓨터에서 API 서버를 거쳐 Pod 하나까지 터널을 뚫습니다. 명령이 실행되는 동안에만 `localhost:8080`으로 접속할 수 있습니다. 손님을 받으려면 늘 열려 있는 문이 필요합니다.
+
+      - id: node-port
+        kind: do
+        view: application
+        stop: 99
+        focus: [Service/default/front]
+        do:
+          - apply: node-port
+          - wait: 3s
+          - run: curl -sf 10.0.0.23:30080
+        until:
+          get: pod/front
+          cel: "object.spec.nodeName == 'worker-3' && object.status.hostIP == '10.0.0.23'"
+        text:
+          en: '**A NodePort is a door at a node’s IP address.** Ours is port 30080.'
+          ko: '**NodePort는 노드의 IP 주소에 문을 냅니다.** 여기서는 30080번입니다.'
+        prose:
+          en: 'We change the type to **NodePort**, and call 10.0.0.23, the address of the Pod’s node. Read the Service’s three ports in order: `nodePort` is on the node, `port` is on the cluster IP, and `targetPort` is on the Pod. We chose 30080. Otherwise, Kubernetes picks one between 30000 and 32767.'
+          ko: 타입을 **NodePort**(노드포트)로 바꾸고, Pod가 있는 노드의 주소 10.0.0.23을 호출합니다. Service에 적힌 포트 3개를 보세요. `nodePort`는 노드의, `port`는 클러스터 IP의, `targetPort`는 Pod의 포트입니다. 30080은 직접 고른 번호이고, 비워 두면 30000~32767 중에서 정해집니다.
+
+      - id: other-node
+        kind: question
+        view: application
+        stop: 99
+        focus: [Service/default/front]
+        takes: 90s
+        do:
+          - run: curl -s 10.0.0.22:30080
+        until: { get: pods, cel: "items.all(p, p.status.hostIP != '10.0.0.22')" }
+        observe: { request: 'http://10.0.0.22:30080', cel: ok }
+        text:
+          en: Does a NodePort work on a node without the Pod?
+          ko: Pod가 없는 노드에서도 NodePort로 접속될까요?
+        prose:
+          en: The only `front` Pod runs on `worker-3`. This time we call the same port at 10.0.0.22, which is `worker-2`.
+          ko: 하나뿐인 `front` Pod는 `worker-3`에 있습니다. 이번에는 `worker-2`의 주소인 10.0.0.22에서 같은 포트를 호출해 보겠습니다.
+        options:
+          - { value: 'true', text: { en: The shop responds, ko: 쇼핑몰이 응답함 } }
+          - { value: 'false', text: { en: Connection refused, ko: 연결이 거부됨 } }
+        after:
+          en: A NodePort opens on every node.
+          ko: NodePort는 모든 노드에 열립니다.
+        explanation:
+          en: We get 200 OK again, from the same Pod on `worker-3`. Callers never need to know where a Pod runs.
+          ko: 이번에도 200 OK이고, 응답한 것은 `worker-3`의 그 Pod입니다. 호출하는 쪽은 Pod가 어느 노드에 있는지 몰라도 됩니다.
+
+      - id: forwarded
+        kind: scene
+        scene: network
+        beat: arrive
+        until:
+          get: node/worker-2
+          jsonpath: '{.status.addresses[*].address}'
+          contains: 10.0.0.22
+        text:
+          en: '**Any node passes the request on.** But the caller depends on that one node.'
+          ko: '**어느 노드든 요청을 Pod로 넘겨줍니다.** 다만 그 노드가 살아 있어야 합니다.'
+        prose:
+          en: Follow that request. It enters `worker-2`, is readdressed to the Pod at the stop marked “Service,” and crosses to `worker-3`. But if `worker-2` fails, this address fails with it. And no customer wants to type `:30080`.
+          ko: 방금 보낸 요청을 따라가 보세요. `worker-2`로 들어와 “Service”라고 적힌 곳에서 목적지가 Pod로 바뀌고, `worker-3`으로 건너갑니다. 하지만 `worker-2`가 고장 나면 이 주소는 못 씁니다. 손님에게 `:30080`까지 입력하라고 할 수도 없습니다.
+
+      - id: pending
+        kind: do
+        view: application
+        focus: [Service/default/front]
+        do:
+          - apply: load-balancer
+          - run: kubectl get service front
+        output: { columns: [NAME, TYPE, EXTERNAL-IP] }
+        until: { get: service/front, cel: '!has(object.status.loadBalancer.ingress)' }
+        text:
+          en: '**Why is EXTERNAL-IP pending?** Someone else has to supply the load balancer.'
+          ko: '**EXTERNAL-IP는 왜 pending일까요?** 로드 밸런서는 다른 곳에서 만들어 줘야 합니다.'
+        prose:
+          en: A **load balancer** has one address, and spreads requests over the healthy nodes. The type **LoadBalancer** orders one from your cloud provider, and the Service says `<pending>` while it waits. Without a cloud, it waits forever, unless you install an add-on such as MetalLB or run `minikube tunnel`.
+          ko: '**로드 밸런서**는 주소 하나로 요청을 받아 정상인 노드들에 나눠 줍니다. 타입을 **LoadBalancer**로 바꾸면 클라우드에 이 장비를 주문하고, 기다리는 동안 그림처럼 `<pending>`이 표시됩니다. 클라우드가 아니라면 MetalLB 같은 애드온을 설치하거나 `minikube tunnel`을 실행해야 주소가 생깁니다.'
+
+      - id: load-balancer
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/front
+        do:
+          - wait: 10s
+          - run: curl -sf 10.0.0.22:30080
+          - run: kubectl exec client -- wget -qO- front
+        until: { request: 'http://203.0.113.10' }
+        text:
+          en: '**A LoadBalancer Service gets an external IP.** It keeps its NodePort and ClusterIP.'
+          ko: '**LoadBalancer Service는 외부 IP를 받습니다.** NodePort와 ClusterIP도 그대로 있습니다.'
+        prose:
+          en: 'Our simulated cloud delivers an **external IP**, and the visitor gets 200 OK on the web’s usual port, 80. Count the doors: LoadBalancer, NodePort, ClusterIP. Each type adds one to those of the type before it. The shop is open.'
+          ko: 시뮬레이션 속 클라우드가 **외부 IP**를 내주자, 방문자가 웹의 기본 포트인 80으로 들어와 200 OK를 받습니다. 문을 세어 보세요. LoadBalancer, NodePort, ClusterIP의 3개입니다. 타입마다 앞 타입에 문을 하나씩 더하는 것입니다. 드디어 쇼핑몰을 열었습니다.
+
+  - title: { en: One door for many apps, ko: 여러 앱이 함께 쓰는 입구 }
+    start:
+      steps:
+        - run: kubectl create deployment front --image=nginx:1.27
+        - run: kubectl create deployment blog --image=nginx:1.27
+        - run: kubectl expose deployment front blog --port=80 --type=LoadBalancer
+        - wait: 10s
+    steps:
+      - id: many
+        kind: tour
+        view: application
+        takes: 30s
+        until:
+          get: services
+          cel: 'items.filter(s, has(s.status.loadBalancer.ingress)).size() == 2'
+        text:
+          en: '**Does every app need its own load balancer?** Each one costs money.'
+          ko: '**앱마다 로드 밸런서가 필요할까요?** 하나하나가 다 비용입니다.'
+        prose:
+          en: We add a blog, and now have two Services with two external IPs. The cloud bills us for each. To share one address, something must read each request’s URL, which a Service cannot do.
+          ko: 블로그를 추가하니 Service도 2개, 외부 IP도 2개입니다. 클라우드 요금도 따로 나옵니다. 주소 하나를 함께 쓰려면 요청마다 URL을 읽고 나눠 보내야 하는데, Service는 URL을 읽지 못합니다.
+
+      - id: rules
+        kind: file
+        file: shop
+        lines: [7, 10, 12]
+        do:
+          - run: kubectl patch service front blog -p '{"spec":{"type":"ClusterIP"}}'
+          - wait: 5s
+        until: { get: services, cel: "items.all(s, s.spec.type == 'ClusterIP')" }
+        text:
+          en: '**An Ingress is a list of rules for web requests.** Each maps a host and a path to a Service.'
+          ko: '**Ingress는 웹 요청을 나누는 규칙입니다.** 호스트와 경로마다 Service를 정합니다.'
+        prose:
+          en: In the URL `shop.example/cart`, the **host** is `shop.example` and the **path** is `/cart`. An **Ingress** uses them to choose a Service, much as a Service uses labels to choose Pods. The highlighted lines send this host’s requests to the **backend** `front`.
+          ko: '`shop.example/cart`라는 URL에서 `shop.example`은 **호스트**, `/cart`는 **경로**입니다. Service가 Pod를 고른다면, **Ingress**(인그레스)는 그 앞에서 호스트와 경로로 Service를 고릅니다. 강조된 줄은 이 호스트의 요청을 **백엔드**인 `front`로 보내라는 뜻입니다.'
+
+      - id: no-controller
+        kind: question
+        view: application
+        stop: 99
+        focus: [Service/default/front]
+        takes: 90s
+        do:
+          - apply: shop
+          - wait: 5s
+          - run: curl -sS shop.example
+            mayFail: true
+        observe:
+          run: curl -sSf shop.example 2>&1
+          cel: "ok ? 'shop' : output.contains('Failed to connect') ? 'nothing' : 'error'"
+        text:
+          en: We apply the Ingress. What does a visitor get?
+          ko: Ingress를 적용하면 방문자는 무엇을 보게 될까요?
+        prose:
+          en: We have given up both load balancers, so `front` is a plain ClusterIP Service again. Its Pod is ready, and our rule is correct. Let’s open `shop.example`.
+          ko: 로드 밸런서는 모두 반납해서 `front`는 다시 ClusterIP Service입니다. Pod는 준비되어 있고 규칙에도 틀린 곳이 없습니다. `shop.example`을 열어 보겠습니다.
+        options:
+          - { value: shop, text: { en: The shop, ko: 쇼핑몰 } }
+          - { value: error, text: { en: A 404 page, ko: 404 페이지 } }
+          - { value: nothing, text: { en: No connection, ko: 접속 실패 } }
+        after:
+          en: An Ingress does nothing without a controller.
+          ko: 컨트롤러가 없으면 Ingress는 아무 일도 하지 않습니다.
+        explanation:
+          en: The request ends at the cross. An Ingress is only a record. The program that carries out its rules is an **Ingress controller**, and Kubernetes doesn’t come with one.
+          ko: 요청이 가위표에서 끝납니다. Ingress는 기록일 뿐입니다. 규칙대로 요청을 전달하는 프로그램은 **Ingress 컨트롤러**인데, 쿠버네티스에 기본으로 들어 있지 않습니다.
+
+      - id: controller
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/front
+        do:
+          - run: minikube addons enable ingress
+          - run: kubectl -n ingress-nginx patch service ingress-nginx-controller -p '{"spec":{"type":"LoadBalancer","externalIPs":null}}'
+          - wait: 25s
+        until: { run: curl -sf shop.example }
+        text:
+          en: '**The Ingress controller does the work.** All your apps share its load balancer.'
+          ko: '**실제 일은 Ingress 컨트롤러가 합니다.** 모든 앱이 그 로드 밸런서를 함께 씁니다.'
+        prose:
+          en: We install one, and the visitor who asks for `shop.example` gets 200 OK. Follow that line through the controller’s own LoadBalancer to its Pod. This Pod reads our rule and calls the app from inside the cluster, so `front` needs no outside door.
+          ko: 컨트롤러를 설치하자 `shop.example`을 연 방문자가 200 OK를 받습니다. 선을 따라가면 컨트롤러의 LoadBalancer를 지나 컨트롤러 Pod가 나옵니다. 이 Pod가 규칙을 읽고 클러스터 안에서 앱을 호출하므로, `front`에는 외부로 난 문이 없어도 됩니다.
+
+      - id: class
+        kind: tour
+        view: application
+        focus: [Ingress/default/shop]
+        do:
+          - run: kubectl patch ingress shop -p '{"spec":{"ingressClassName":"traefik"}}'
+          - wait: 5s
+          - run: kubectl get ingressclass
+        output: { columns: [NAME, CONTROLLER] }
+        until: { run: curl -s shop.example, contains: '404' }
+        text:
+          en: '**`ingressClassName` chooses the controller.** With the wrong class, the Ingress is ignored.'
+          ko: '**컨트롤러는 `ingressClassName`으로 고릅니다.** 클래스가 틀린 Ingress는 무시됩니다.'
+        prose:
+          en: A cluster can have several controllers, each known by an **IngressClass**. Ours is `nginx`. We ask for `traefik` instead, and no controller handles the Ingress. When a new Ingress never gets an ADDRESS, compare its class with `kubectl get ingressclass`. If you name no class, you get the default, provided that there is one.
+          ko: 컨트롤러는 여러 개일 수 있어서 **IngressClass**(인그레스클래스)로 구분합니다. 이 클러스터에는 `nginx`뿐인데 `traefik`이라고 적으니 맡아 줄 컨트롤러가 없습니다. 새 Ingress의 ADDRESS가 계속 비어 있다면 클래스를 `kubectl get ingressclass`의 목록과 비교하세요. 클래스를 생략하면, 기본 클래스가 있을 때만 그 값이 채워집니다.
+
+      - id: hosts
+        kind: tour
+        view: application
+        stop: 99
+        whole: true
+        do:
+          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='blog.example/*=blog:80' --dry-run=client -o yaml | kubectl apply -f -
+          - wait: 5s
+          - run: curl -sf blog.example
+        until: { run: kubectl logs deployment/blog, contains: 'GET / ' }
+        text:
+          en: '**Several domains can share one IP.** The host decides which Service gets the request.'
+          ko: '**도메인 여러 개가 IP 하나를 함께 씁니다.** 어느 Service로 갈지는 호스트가 정합니다.'
+        prose:
+          en: We restore the class and add a rule for `blog.example`. Browsers send the host with every request, so this one takes the line to `blog`. An Ingress doesn’t register domain names. On a real cluster, you point each name at the controller’s external IP in your DNS settings.
+          ko: 클래스를 되돌리고 `blog.example` 규칙을 추가합니다. 브라우저는 요청마다 호스트를 적어 보내므로, 이번 요청은 `blog`로 가는 선을 탑니다. Ingress가 도메인까지 등록해 주지는 않습니다. 실제 클러스터에서는 도메인의 DNS 설정에 컨트롤러의 외부 IP를 직접 적어야 합니다.
+
+      - id: by-ip
+        kind: question
+        view: application
+        stop: 99
+        takes: 90s
+        let:
+          ip:
+            get: service/ingress-nginx-controller
+            namespace: ingress-nginx
+            jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+        do:
+          - run: curl -s ${{ ip }}
+        observe: { run: "curl -s -o /dev/null -w '%{http_code}' ${{ ip }}" }
+        text:
+          en: What if we open the Ingress by its IP address?
+          ko: 도메인 대신 IP 주소로 Ingress에 접속하면 어떻게 될까요?
+        prose:
+          en: Both hosts in the Ingress lead to the same external IP. Let’s skip the name, and type that address into the browser.
+          ko: Ingress에 적힌 두 호스트는 어차피 같은 외부 IP로 이어집니다. 그렇다면 브라우저에 그 주소를 바로 입력해 보겠습니다.
+        options:
+          - { value: 200, text: { en: The first rule is used, ko: 첫 번째 규칙을 따름 } }
+          - { value: 404, text: 404 Not Found }
+        after:
+          en: No rule matches, so the controller returns 404.
+          ko: 맞는 규칙이 없어 컨트롤러가 404를 응답합니다.
+        explanation:
+          en: "The host is now the IP address, which no rule mentions, so the request stops at the Ingress. To test without DNS, add `-H 'Host: shop.example'` to `curl`."
+          ko: "호스트 자리에 IP 주소가 들어갔는데 그런 규칙은 없으므로 요청이 Ingress에서 끝납니다. DNS 없이 시험하려면 `curl`에 `-H 'Host: shop.example'`을 붙이세요."
+
+      - id: paths
+        kind: tour
+        view: application
+        stop: 99
+        hide: [ingress-no-rule]
+        do:
+          - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
+          - run: kubectl expose deployment cart --port=80 --target-port=8080
+          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='shop.example/cart=cart:80' --rule='blog.example/*=blog:80' --dry-run=client -o yaml | kubectl apply -f -
+          - wait: 10s
+          - run: curl -sf shop.example/cart
+        until: { run: curl -s shop.example/cart, contains: cart- }
+        text:
+          en: '**Paths split one site among Services.** `pathType` says how to compare them.'
+          ko: '**한 사이트를 경로별로 나눠 맡깁니다.** 비교하는 방법은 `pathType`이 정합니다.'
+        prose:
+          en: A new rule sends `/cart` to the Service `cart`. Its **pathType** is `Exact`, which compares the whole path. `Prefix` splits the path at its slashes, and compares the leading parts. When several rules match, the longest path wins, so `/cart` beats the rule for `/`.
+          ko: 새 규칙이 `/cart`를 Service `cart`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 빗금 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/cart` 규칙이 우선합니다.
+
+      - id: unavailable
+        kind: do
+        view: application
+        stop: 99
+        hide: [ingress-no-rule]
+        takes: 30s
+        do:
+          - run: kubectl scale deployment cart --replicas=0
+          - wait: 6s
+          - run: curl -s shop.example/cart
+        until: { run: curl -s shop.example/cart, contains: '503' }
+        text:
+          en: '**An Ingress returns 503 when no Pod is ready.** Check the Service behind the rule.'
+          ko: '**준비된 Pod가 없으면 Ingress는 503을 응답합니다.** 규칙 뒤의 Service를 확인하세요.'
+        prose:
+          en: We scale the cart to zero. The rule still matches, but the line ends at a Service with no Pods. A 404 (Not Found) points to the host or path. For a 503 (Service Unavailable), check the Service’s name, port, and endpoints.
+          ko: '`cart`를 0개로 줄였습니다. 규칙은 여전히 맞지만 선이 Pod 없는 Service에서 끝납니다. 404가 나오면 호스트와 경로를, 503이 나오면 Service의 이름, 포트, 엔드포인트를 확인하세요.'
+
+      - id: same-path
+        kind: question
+        view: application
+        stop: 99
+        focus: [Service/default/blog]
+        do:
+          - run: kubectl create ingress blog --rule=shop.example/blog=blog:80
+          - wait: 5s
+          - run: curl -s shop.example/blog
+        until: { run: kubectl logs deployment/blog, contains: '404' }
+        observe:
+          run: kubectl logs deployment/blog
+          cel: "output.contains('GET /blog ') ? 'kept' : 'removed'"
+        text:
+          en: We open `shop.example/blog`. Which path does the app receive?
+          ko: '`shop.example/blog`를 열면 앱은 어떤 경로를 받을까요?'
+        prose:
+          en: We want the blog under the shop’s host too, so we add a rule that sends `/blog` to this Service. The nginx in its Pod keeps its home page at `/`.
+          ko: 블로그를 쇼핑몰 호스트에서도 열고 싶어서, `/blog`를 그림의 Service로 보내는 규칙을 추가합니다. Pod에서 실행 중인 nginx의 첫 페이지는 `/`에 있습니다.
+        options:
+          - { value: kept, text: /blog }
+          - { value: removed, text: / }
+        after:
+          en: An Ingress passes the path on unchanged.
+          ko: Ingress는 경로를 그대로 전달합니다.
+        explanation:
+          en: 'This time the line reaches the Pod, so the 404 comes from the blog itself: it has no page called `/blog`. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.'
+          ko: 이번에는 선이 Pod까지 이어집니다. `/blog`라는 페이지가 없어서 블로그가 직접 404를 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
+
+  - title: { en: HTTPS and Gateways, ko: HTTPS와 Gateway }
+    start:
+      steps:
+        - run: minikube addons enable ingress
+        - run: kubectl create deployment front --image=nginx:1.27
+        - run: kubectl expose deployment front --port=80
+        - run: openssl req -x509 -nodes -newkey rsa:2048 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example && kubectl create secret tls shop-tls --cert=/tmp/tls.crt --key=/tmp/tls.key
+        - wait: 20s
+    steps:
+      - id: https
+        kind: tour
+        view: application
+        stop: 99
+        do:
+          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80,tls=shop-tls'
+          - wait: 5s
+          - run: curl -sfk https://shop.example
+        until: { run: 'curl -sk https://shop.example', contains: Welcome to nginx }
+        text:
+          en: '**Set up HTTPS once, at the Ingress.** The apps behind it keep using plain HTTP.'
+          ko: '**HTTPS는 Ingress에서 한 번만 설정합니다.** 뒤쪽의 앱은 그대로 HTTP를 씁니다.'
+        prose:
+          en: 'HTTPS needs a **TLS certificate**, which proves who owns a host. We keep ours in `shop-tls`, a **Secret** (an object for confidential data), and name it under `tls` in the Ingress. See the padlock: the controller decrypts each request there, and passes it to port 80 as before.'
+          ko: HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠를 보세요. 컨트롤러가 여기서 암호를 풀어 전과 같이 80번 포트로 전달합니다.
+
+      - id: gateway
+        kind: tour
+        view: application
+        stop: 99
+        focus: [Gateway/default/edge]
+        do:
+          - run: kubectl delete ingress shop
+          - run: minikube addons enable gateway
+          - apply: edge
+          - wait: 20s
+          - run: curl -sfk https://shop.example
+        until: { run: 'curl -sk https://shop.example', contains: Welcome to nginx }
+        text:
+          en: '**The Gateway API is the successor to Ingress.** It separates the door from the rules.'
+          ko: '**Gateway API는 Ingress의 후속입니다.** 입구와 규칙을 따로 관리합니다.'
+        prose:
+          en: 'Here, two objects replace the Ingress. The cluster’s operator owns the **Gateway**, with its ports and certificates, and each team attaches an **HTTPRoute** with its paths. They need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
+          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 포트와 인증서는 운영자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 컨트롤러는 여기에도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: '**ClusterIP** is for callers inside the cluster.'
+            ko: '**ClusterIP**는 클러스터 내부용입니다.'
+          - en: '**NodePort** adds a port on every node, and **LoadBalancer** an external IP.'
+            ko: '**NodePort**는 모든 노드의 포트를, **LoadBalancer**는 외부 IP를 더합니다.'
+          - en: An **Ingress** chooses a Service by host and path.
+            ko: '**Ingress**는 호스트와 경로로 Service를 고릅니다.'
+          - en: Its rules work only if a **controller** handles its class.
+            ko: 그 클래스를 맡은 **컨트롤러**가 있어야 규칙이 동작합니다.
+          - en: A **Gateway** with **HTTPRoutes** is the newer way to do the same.
+            ko: '**Gateway**와 **HTTPRoute**는 같은 일을 하는 새 방식입니다.'
+        prose:
+          en: Two cases are left for you to predict. Which of our three callers can connect when a Service has only a NodePort? And what happens when a visitor’s path is longer than the rule’s?
+          ko: 아직 보지 않은 경우가 둘 있습니다. 타입이 NodePort일 때는 처음의 3곳 중 어디서 접속할 수 있을까요? 방문자가 연 경로가 규칙의 경로보다 길면 어떻게 될까요? 직접 예측해 보세요.
+        reading:
+          - text: { en: Service, ko: 서비스 }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/service/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/service/
+          - text: { en: Ingress, ko: 인그레스 }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/ingress/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/ingress/
+          - text: { en: Ingress Controllers, ko: Ingress 컨트롤러 }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/ingress-controllers/
+          - text: { en: Gateway API, ko: Gateway API }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/gateway/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/gateway/
+files:
+  shop: |
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata: {name: shop}
+    spec:
+      ingressClassName: nginx
+      rules:
+      - host: shop.example
+        http:
+          paths:
+          - path: /
+            pathType: Prefix
+            backend: {service: {name: front, port: {number: 80}}}
+  edge: |
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: Gateway
+    metadata: {name: edge}
+    spec:
+      gatewayClassName: kubarium
+      listeners:
+        - name: https
+          protocol: HTTPS
+          port: 443
+          tls: {certificateRefs: [{name: shop-tls}]}
+    ---
+    apiVersion: gateway.networking.k8s.io/v1
+    kind: HTTPRoute
+    metadata: {name: shop}
+    spec:
+      parentRefs: [{name: edge}]
+      hostnames: [shop.example]
+      rules:
+        - backendRefs: [{name: front, port: 80}]
+  cluster-ip: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: front}
+    spec:
+      type: ClusterIP
+      selector: {app: front}
+      ports:
+        - port: 80
+  node-port: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: front}
+    spec:
+      type: NodePort
+      selector: {app: front}
+      ports:
+        - port: 80
+          nodePort: 30080
+  load-balancer: |
+    apiVersion: v1
+    kind: Service
+    metadata: {name: front}
+    spec:
+      type: LoadBalancer
+      selector: {app: front}
+      ports:
+        - port: 80
+          nodePort: 30080
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="lit" x="102" y="4" width="260" height="82" rx="12"/>
+      <circle class="dim" cx="120" cy="23" r="3"/><circle class="dim" cx="131" cy="23" r="3"/><circle class="dim" cx="142" cy="23" r="3"/>
+      <text class="middle dim" x="232" y="29">a visitor</text>
+      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example</text>
+      <rect class="card" x="0" y="140" width="464" height="168" rx="12"/>
+      <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <text class="dim" x="16" y="165">cluster</text>
+      <circle class="panel" cx="158" cy="262" r="3.5"/><circle class="panel" cx="150" cy="252" r="2"/>
+      <path class="wire" d="M232 86v26m-6-7 6 7 6-7"/>
+      <path class="wire" stroke-dasharray="2 6" d="M232 168v60M232 202H92q-14 0-14 14v8M232 202h140q14 0 14 14v8"/>
+      <path class="kernel" d="M208 168v-28a24 24 0 0 1 48 0v28z"/><text class="middle blue" x="232" y="155" font-size="26">?</text>
+      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">front</text>
+      <circle class="green" cx="78" cy="270" r="8"/><path class="tick" d="M74 270l3 3 5-6"/>
+      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">cart</text>
+      <circle class="green" cx="232" cy="274" r="8"/><path class="tick" d="M228 274l3 3 5-6"/>
+      <rect class="running" x="330" y="226" width="112" height="62" rx="10"/><text class="middle" x="386" y="251">blog</text>
+      <circle class="green" cx="386" cy="270" r="8"/><path class="tick" d="M382 270l3 3 5-6"/>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="lit" x="102" y="4" width="260" height="82" rx="12"/>
+      <circle class="dim" cx="120" cy="23" r="3"/><circle class="dim" cx="131" cy="23" r="3"/><circle class="dim" cx="142" cy="23" r="3"/>
+      <text class="middle dim" x="232" y="29">방문자</text>
+      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example</text>
+      <rect class="card" x="0" y="140" width="464" height="168" rx="12"/>
+      <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <text class="dim" x="16" y="165">클러스터</text>
+      <circle class="panel" cx="158" cy="262" r="3.5"/><circle class="panel" cx="150" cy="252" r="2"/>
+      <path class="wire" d="M232 86v26m-6-7 6 7 6-7"/>
+      <path class="wire" stroke-dasharray="2 6" d="M232 168v60M232 202H92q-14 0-14 14v8M232 202h140q14 0 14 14v8"/>
+      <path class="kernel" d="M208 168v-28a24 24 0 0 1 48 0v28z"/><text class="middle blue" x="232" y="155" font-size="26">?</text>
+      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">front</text>
+      <circle class="green" cx="78" cy="270" r="8"/><path class="tick" d="M74 270l3 3 5-6"/>
+      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">cart</text>
+      <circle class="green" cx="232" cy="274" r="8"/><path class="tick" d="M228 274l3 3 5-6"/>
+      <rect class="running" x="330" y="226" width="112" height="62" rx="10"/><text class="middle" x="386" y="251">blog</text>
+      <circle class="green" cx="386" cy="270" r="8"/><path class="tick" d="M382 270l3 3 5-6"/>
+    </svg>

@@ -1,0 +1,575 @@
+id: chapter-services
+title:
+  en: One name for Pods that come and go
+  ko: Pod가 바뀌어도 그대로인 이름
+about:
+  en: How a request finds a Pod by name, label, and port, and where it can get lost.
+  ko: 요청이 이름, 레이블, 포트를 거쳐 Pod를 찾아가는 과정과 도중에 막히는 곳을 알아봅니다.
+chapters:
+  - title: { en: Addresses and labels, ko: 주소와 레이블 }
+    start:
+      steps:
+        - run: kubectl run front --image=nginx:1.27
+        - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
+        - wait: 8s
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: How do Pods find each other?
+          ko: Pod는 서로를 어떻게 찾을까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: The Pod front asks where cart is. The cart Pod at the old address is deleted, and the new one has another address.
+            ko: front Pod가 cart를 찾습니다. 이전 주소의 cart Pod는 삭제되었고, 새 Pod는 주소가 다릅니다.
+        prose:
+          en: Our shop now has two parts. `front` shows the pages, and asks `cart` what each customer is buying. But as the picture shows, the cart doesn’t stay at one address for long.
+          ko: 쇼핑몰이 두 부분으로 나뉘었습니다. 화면을 맡은 `front`는 손님이 무엇을 담았는지 장바구니 앱 `cart`에 물어봅니다. 그런데 그림처럼 `cart`의 주소가 자꾸 바뀝니다.
+
+      - id: pod-ip
+        kind: scene
+        scene: network
+        beat: arrive
+        let:
+          ip: { get: pods, labels: { app: cart }, jsonpath: '{.items[0].status.podIP}' }
+        do:
+          - run: kubectl exec front -- curl -s ${{ ip }}:8080
+        until: { get: pods, cel: 'items[0].spec.nodeName != items[1].spec.nodeName' }
+        text:
+          en: '**Every Pod has its own IP address.** Pods can talk directly, even across nodes.'
+          ko: '**Pod마다 IP 주소가 있습니다.** 노드가 달라도 Pod끼리 바로 통신합니다.'
+        prose:
+          en: Follow the thick line from `front` to `cart`, on another node. The request needs only the cart’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.
+          ko: '`front`에서 다른 노드의 `cart`까지 굵은 선을 따라가 보세요. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 요청이 도착합니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
+
+      - id: old-ip
+        kind: do
+        view: application
+        stop: 99
+        takes: 30s
+        do:
+          - run: kubectl delete pod -l app=cart --wait=false
+          - wait: 5s
+          - run: kubectl exec front -- curl -s -m 2 ${{ ip }}:8080
+            mayFail: true
+        until: { request: 'http://${{ ip }}:8080', from: front, fails: true }
+        text:
+          en: '**A Pod’s IP changes when it is replaced.** The old address leads nowhere.'
+          ko: '**Pod가 교체되면 IP도 바뀝니다.** 이전 주소에는 아무도 없습니다.'
+        prose:
+          en: We delete the cart’s Pod. Its replacement is ready, but `front` still calls the old address, the one with the question mark, and times out. Every rollout would break the shop this way.
+          ko: '`cart`의 Pod를 지웠습니다. 새 Pod는 준비되었는데, `front`는 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.'
+
+      - id: service
+        kind: do
+        view: service
+        select: Service/default/cart
+        do:
+          - run: kubectl expose deployment cart --port=80 --target-port=8080
+          - wait: 2s
+        until: { request: 'http://cart', from: front }
+        text:
+          en: '**A Service gives Pods a stable address.** It is called the cluster IP.'
+          ko: '**Service는 변하지 않는 주소를 줍니다.** 이 주소가 클러스터 IP입니다.'
+        prose:
+          en: A Deployment keeps Pods running, and a **Service** lets others find them. The address under the Service’s name is its **cluster IP**, which lasts as long as the Service does. Requests to it follow the line to a Pod with the label `app=cart`. That condition is the Service’s **selector**.
+          ko: Deployment가 Pod를 유지한다면, **Service**(서비스)는 그 Pod를 찾아가게 해 줍니다. Service 이름 아래의 주소가 **클러스터 IP**이고, Service를 지우기 전에는 바뀌지 않습니다. 여기로 보낸 요청은 선을 따라 `app=cart` 레이블이 붙은 Pod로 갑니다. 이 조건을 **셀렉터**라고 합니다.
+
+      - id: endpoints
+        kind: do
+        view: service
+        select: Service/default/cart
+        do:
+          - run: kubectl scale deployment cart --replicas=2
+          - wait: 8s
+          - run: kubectl get endpointslices -l app=cart
+        output: { columns: [NAME, ENDPOINTS] }
+        until:
+          get: endpointslices
+          labels: { app: cart }
+          cel: 'items[0].endpoints.filter(e, e.conditions.ready).size() == 2'
+        text:
+          en: '**Endpoints are the Pods behind a Service.** A controller keeps the list current.'
+          ko: '**Service 뒤의 Pod가 엔드포인트입니다.** 목록은 컨트롤러가 갱신합니다.'
+        prose:
+          en: We add a second Pod, and a second line appears. Each Pod’s address is an **endpoint**, and a controller lists them in an object called an **EndpointSlice**. Every new connection goes to one ready endpoint, so the Pods share the load.
+          ko: Pod를 2개로 늘리자 선도 하나 늘었습니다. 각 Pod의 주소를 **엔드포인트**라고 하며, 컨트롤러가 **EndpointSlice**(엔드포인트슬라이스)라는 오브젝트에 모아 둡니다. 연결할 때마다 준비된 엔드포인트 중 하나로 가므로 부하가 분산됩니다.
+
+      - id: labels
+        kind: question
+        view: application
+        select: Service/default/cart
+        focus: [Service/default/cart]
+        takes: 90s
+        do:
+          - run: kubectl run test --image=gcr.io/google-samples/hello-app:1.0 --labels=app=cart
+          - wait: 6s
+        observe:
+          get: endpointslices
+          labels: { app: cart }
+          cel: "items[0].endpoints.exists(e, e.targetRef.name == 'test' && e.conditions.ready)"
+        text:
+          en: Can a Pod outside the Deployment get the Service’s requests?
+          ko: Deployment에 속하지 않은 Pod도 Service의 요청을 받을까요?
+        prose:
+          en: We made this Service with `kubectl expose deployment`, and both of its Pods are in the Deployment’s box. Now a colleague starts a separate Pod, `test`, and copies the label `app=cart`.
+          ko: 이 Service는 `kubectl expose deployment`로 만들었고, Pod 2개도 모두 Deployment 상자 안에 있습니다. 그런데 동료가 `test`라는 Pod를 따로 만들면서 `app=cart` 레이블을 그대로 붙입니다.
+        options:
+          - { value: 'true', text: { en: 'Yes', ko: 받음 } }
+          - { value: 'false', text: { en: 'No', ko: 받지 않음 } }
+        after:
+          en: A Service selects Pods by label, whoever owns them.
+          ko: Service는 소유자와 상관없이 레이블로 Pod를 고릅니다.
+        explanation:
+          en: A third line leads to `test`, so about a third of all connections now go there. The Service knows nothing about the Deployment. `expose` merely copied its selector.
+          ko: 세 번째 선이 `test`로 이어집니다. 이제 연결 3개 중 하나꼴로 시험용 Pod가 받습니다. Service는 Deployment를 전혀 모릅니다. `expose`는 셀렉터를 복사해 주었을 뿐입니다.
+
+      - id: unlabel
+        kind: do
+        view: application
+        select: Service/default/cart
+        focus: [Service/default/cart, Pod/default/test]
+        takes: 30s
+        do:
+          - run: kubectl label pod test app-
+          - wait: 2s
+        until:
+          get: endpointslices
+          labels: { app: cart }
+          cel: "items[0].endpoints.all(e, e.targetRef.name != 'test')"
+        text:
+          en: '**Remove the label, and the Pod leaves the Service.** It keeps running.'
+          ko: '**레이블을 떼면 Service에서 빠집니다.** Pod는 계속 실행됩니다.'
+        prose:
+          en: The minus sign in `app-` removes the label. `test` is still running, but its line is gone. This is also how you take a misbehaving Pod away from customers while you examine it.
+          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 선이 사라졌습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다.'
+
+      - id: no-endpoints
+        kind: do
+        view: application
+        select: Service/default/cart
+        focus: [Service/default/cart]
+        do:
+          - run: kubectl set selector service cart app=card
+          - wait: 6s
+        until: { request: 'http://cart', from: front, fails: true }
+        text:
+          en: '**A wrong selector means no endpoints.** The Pods are healthy, but requests fail.'
+          ko: '**셀렉터가 틀리면 엔드포인트가 빕니다.** Pod는 정상인데 요청이 실패합니다.'
+        prose:
+          en: The opposite accident is just as easy. We mistype the selector as `app=card`. Both Pods are ready, but the Service is unplugged from them. kubectl reports no error, because matching Pods might appear later. When a Service fails, first look for its endpoints with `kubectl describe service`.
+          ko: 반대의 실수도 흔합니다. 이번에는 셀렉터를 `app=card`로 잘못 적었습니다. Pod 2개는 멀쩡한데 Service와 이어진 선이 끊겼습니다. 맞는 Pod가 나중에 생길 수도 있으니 kubectl은 오류를 내지 않습니다. Service에 접속이 안 되면 `kubectl describe service`로 엔드포인트부터 확인하세요.
+
+  - title: { en: Ports, ko: 포트 }
+    start:
+      steps:
+        - run: kubectl run front --image=nginx:1.27
+        - apply: cart
+        - wait: 8s
+    steps:
+      - id: ports
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/cart
+        until: { request: 'http://cart:80', from: front }
+        text:
+          en: '**`port` belongs to the Service, and `targetPort` to the Pod.** They can differ.'
+          ko: '**`port`는 Service의 포트, `targetPort`는 Pod의 포트입니다.** 서로 달라도 됩니다.'
+        prose:
+          en: 'The selector is fixed, so let’s look inside the Service. `front` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the cart’s program **listens** on 8080: it waits for connections there. `front` gets 200 OK, the web’s code for success. The callers outside the cluster can wait.'
+          ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `front`는 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
+
+      - id: container-port
+        kind: question
+        view: application
+        show: service
+        subject: Service/default/cart
+        takes: 90s
+        do:
+          - apply: cart-9090
+          - wait: 12s
+        until: { ready: deployment/cart }
+        observe: { request: 'http://cart', from: front, cel: ok }
+        text:
+          en: Does `containerPort` open a port?
+          ko: '`containerPort`를 적으면 포트가 열릴까요?'
+        prose:
+          en: We want to move the cart from 8080 to 9090. A Pod’s template has a field called `containerPort`, so we set both that and `targetPort` to 9090. Does `front` still get 200 OK?
+          ko: '`cart`의 포트를 8080에서 9090으로 옮기려 합니다. Pod 템플릿에 `containerPort`라는 필드가 있으니, 이 값과 `targetPort`를 모두 9090으로 바꿉니다. `front`는 여전히 200 OK를 받을까요?'
+        options:
+          - { value: 'true', text: { en: 'Yes, 9090 opens', ko: 9090이 열림 } }
+          - { value: 'false', text: { en: 'No, the request fails', ko: 열리지 않아 실패 } }
+        after:
+          en: Connection refused. Only the program can open a port.
+          ko: 연결이 거부됩니다. 포트는 프로그램만 열 수 있습니다.
+        explanation:
+          en: The plug says 9090, but the program still listens on 8080. `containerPort` only describes a port, and the program never reads it. To move the port, change the program’s own settings.
+          ko: 플러그는 9090인데 프로그램은 여전히 8080에서 리슨합니다. `containerPort`는 포트를 알려 주는 안내문일 뿐, 프로그램은 이 값을 읽지 않습니다. 포트를 옮기려면 프로그램 자체의 설정을 바꿔야 합니다.
+
+      - id: debug
+        kind: do
+        view: application
+        inside: Pod/default/${{ pod }}
+        let:
+          pod: { get: pods, labels: { app: cart }, jsonpath: '{.items[0].metadata.name}' }
+        do:
+          - run: kubectl debug ${{ pod }} --image=busybox -c tools -- sleep 1h
+          - wait: 5s
+          - run: kubectl exec ${{ pod }} -c tools -- netstat -tln
+        output: { lines: [3] }
+        until: { run: 'kubectl exec ${{ pod }} -c tools -- netstat -tln', contains: ':8080' }
+        text:
+          en: '**Which port does my app listen on?** Read its logs, or use `kubectl debug`.'
+          ko: '**앱이 리슨하는 포트는 어떻게 찾을까요?** 로그를 읽거나 `kubectl debug`를 씁니다.'
+        prose:
+          en: 'Try `kubectl logs` first: the cart’s last line names its port. For a quieter app, even one whose image has no shell, `kubectl debug` adds an **ephemeral container** with tools of its own. Ours is the box named `tools`. There, `netstat` lists the open ports, and finds only 8080.'
+          ko: 먼저 `kubectl logs`를 보세요. `cart`는 마지막 줄에 포트를 적어 두었습니다. 로그에 단서가 없고 이미지에 셸도 없다면, `kubectl debug`로 도구가 든 **임시 컨테이너**를 붙입니다. 그림의 `tools` 상자입니다. 여기서 열린 포트를 보여 주는 `netstat`을 실행하니 8080만 나옵니다.
+
+      - id: localhost
+        kind: question
+        view: application
+        inside: Pod/default/${{ pod }}
+        takes: 90s
+        do:
+          - run: kubectl exec ${{ pod }} -c tools -- wget -qO- localhost:8080
+          - run: kubectl exec front -- curl -sS localhost:8080
+            mayFail: true
+        output: { lines: [1] }
+        observe: { request: 'http://localhost:8080', from: front, cel: "ok ? 'both' : 'tools'" }
+        text:
+          en: Who can reach the cart at `localhost:8080`?
+          ko: '`localhost:8080`으로 `cart`에 접속할 수 있는 쪽은 어디일까요?'
+        prose:
+          en: On your laptop, programs call each other at **localhost**, which means “this computer.” We try that from `tools`, in the cart’s Pod, and from `front`, in another.
+          ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. `cart`와 같은 Pod에 있는 `tools`에서, 그리고 다른 Pod인 `front`에서 각각 시도해 보겠습니다.
+        options:
+          - { value: neither, text: { en: Neither, ko: 둘 다 안 됨 } }
+          - { value: tools, text: { en: Only tools, ko: tools만 } }
+          - { value: both, text: { en: tools and front, ko: 둘 다 됨 } }
+        after:
+          en: In a Pod, `localhost` means that Pod.
+          ko: Pod 안에서 `localhost`는 그 Pod 자신입니다.
+        explanation:
+          en: The two containers in this Pod share one IP address, so `tools` gets through, and the cart logs “Serving request.” `front` calls only itself, and fails to connect. Between Pods, use the Service’s name.
+          ko: 그림의 두 컨테이너는 IP 주소 하나를 함께 쓰므로 `tools`는 접속되고, `cart`의 로그에 “Serving request”가 남습니다. `front`는 자기 자신을 호출한 셈이어서 실패합니다. 다른 Pod를 부를 때는 Service의 이름을 쓰세요.
+
+      - id: loopback
+        kind: tour
+        view: application
+        show: service
+        subject: Service/default/cart
+        do:
+          - run: kubectl delete deployment cart
+          - run: kubectl create deployment cart --image=hashicorp/http-echo:1.0 -- /http-echo -text=cart -listen=127.0.0.1:9090
+          - wait: 35s
+        until: { request: 'http://cart', from: front, fails: true }
+        text:
+          en: '**Make your app listen on 0.0.0.0.** On 127.0.0.1, other Pods cannot reach it.'
+          ko: '**앱은 0.0.0.0에서 리슨해야 합니다.** 127.0.0.1이면 다른 Pod가 접속하지 못합니다.'
+        prose:
+          en: A new version of the cart really does listen on 9090, and `front` is still refused. The Pod is marked “127.0.0.1 only.” That is the address of `localhost`, and the default of many development servers. Tell yours to listen on `0.0.0.0`, which means all of the Pod’s addresses.
+          ko: 새 버전의 `cart`는 정말로 9090에서 리슨하는데도 연결이 거부됩니다. Pod에 적힌 “127.0.0.1 전용”을 보세요. `localhost`의 주소이고, 많은 개발용 서버의 기본값입니다. Pod의 모든 주소를 뜻하는 `0.0.0.0`에서 리슨하도록 앱을 설정하세요.
+
+  - title: { en: Names and namespaces, ko: 이름과 네임스페이스 }
+    parts: []
+    start:
+      steps:
+        - run: kubectl run front --image=nginx:1.27
+        - apply: cart
+        - wait: 8s
+    steps:
+      - id: dns
+        kind: scene
+        scene: lookup
+        beat: answer
+        let:
+          address: { get: service/cart, jsonpath: '{.spec.clusterIP}' }
+        do:
+          - run: kubectl exec front -- curl -s cart
+        until: { run: kubectl exec front -- getent hosts cart, contains: '${{ address }}' }
+        text:
+          en: '**DNS turns a Service’s name into its IP.** Your code only needs to say `cart`.'
+          ko: '**DNS가 Service 이름을 IP로 바꿔 줍니다.** 코드에는 `cart`만 적으면 됩니다.'
+        prose:
+          en: 'With the cart repaired, one puzzle remains: how does `front` learn the cluster IP? **DNS** is a phone book for networks, and the cluster’s DNS server, **CoreDNS**, has an entry for every Service. One arrow carries the name there, and the other brings the address back.'
+          ko: '`cart`는 원래대로 고쳐 두었습니다. 그런데 `front`는 클러스터 IP를 어떻게 알까요? **DNS**는 네트워크의 전화번호부이고, 클러스터의 DNS 서버인 **CoreDNS**에는 모든 Service가 올라 있습니다. 두 화살표를 보세요. 이름을 보내면 주소가 돌아옵니다.'
+
+      - id: headless
+        kind: scene
+        scene: lookup
+        beat: answer
+        do:
+          - run: kubectl expose deployment cart --name=peers --cluster-ip=None
+          - wait: 2s
+          - run: kubectl exec front -- curl -s peers:8080
+        until: { run: kubectl exec front -- getent hosts peers, contains: 10.244. }
+        text:
+          en: '**A headless Service has no cluster IP.** DNS returns the Pods’ own addresses.'
+          ko: '**헤드리스 Service에는 클러스터 IP가 없습니다.** DNS가 Pod의 주소를 직접 알려 줍니다.'
+        prose:
+          en: 'Some clients must choose a Pod themselves, such as database members in a StatefulSet. For them, `clusterIP: None` makes a **headless Service**. We look up ours, `peers`, and the response now says “Pod IP,” with one address for each ready Pod.'
+          ko: 'StatefulSet으로 실행한 데이터베이스처럼 상대 Pod를 직접 골라야 할 때도 있습니다. 이럴 때 `clusterIP: None`을 적으면 **헤드리스 Service**가 됩니다. 그렇게 만든 `peers`를 조회하니 응답이 “Pod IP”로 바뀌었습니다. 준비된 Pod의 주소가 모두 돌아옵니다.'
+
+      - id: namespaces
+        kind: do
+        view: profiles
+        remarks:
+          default: { en: our shop, ko: 우리 쇼핑몰 }
+          billing: { en: the payments team, ko: 결제 팀 }
+          kube-system: { en: the cluster’s own programs, ko: 클러스터 자체의 프로그램 }
+        do:
+          - run: kubectl create namespace billing
+          - wait: 1s
+        until: { get: namespace/billing }
+        text:
+          en: '**A namespace is a folder for objects.** Choose one with `-n`.'
+          ko: '**네임스페이스는 오브젝트를 담는 폴더입니다.** `-n`으로 고릅니다.'
+        prose:
+          en: A payments team arrives, and gets its own **Namespace**, `billing`. It can reuse our names without a clash. Our shop is in `default`, where kubectl looks unless you add `-n billing`, or `-A` for all namespaces. Deleting a namespace deletes everything in it.
+          ko: 새로 합류한 결제 팀에 `billing`이라는 **Namespace**(네임스페이스)를 만들어 줍니다. 그 안에서는 우리와 같은 이름을 써도 됩니다. kubectl은 기본으로 쇼핑몰이 있는 `default`만 보므로, 다른 곳은 `-n billing`, 전체는 `-A`를 붙여서 봅니다. 네임스페이스를 지우면 안에 든 것도 모두 지워집니다.
+
+      - id: same-cluster
+        kind: question
+        show: workers
+        takes: 90s
+        let:
+          ours: { get: pods, jsonpath: '{.items[*].spec.nodeName}' }
+        do:
+          - run: kubectl -n billing create deployment pay --image=nginx:1.27 --replicas=3
+          - wait: 8s
+        observe:
+          get: pods
+          namespace: billing
+          cel: "items.exists(p, !has(p.spec.nodeName)) ? 'waits' : items.all(p, vars.ours.contains(p.spec.nodeName)) ? 'shared' : 'own'"
+        text:
+          en: Where do another namespace’s Pods run?
+          ko: 다른 네임스페이스의 Pod는 어디서 실행될까요?
+        prose:
+          en: Is a namespace a separate cluster? All three workers already run a Pod from `default`. Now the new team starts three `pay` Pods in `billing`.
+          ko: 네임스페이스는 별개의 클러스터일까요? 워커 3대에는 이미 `default`의 Pod가 하나씩 있습니다. 이제 결제 팀이 `billing`에 `pay` Pod 3개를 만듭니다.
+        options:
+          - { value: own, text: { en: On new nodes, ko: 새 노드에서 } }
+          - { value: waits, text: { en: Nowhere yet, ko: 노드가 없어 대기 } }
+          - { value: shared, text: { en: On our nodes, ko: 같은 노드에서 } }
+        after:
+          en: All namespaces share one cluster’s nodes.
+          ko: 모든 네임스페이스가 한 클러스터의 노드를 함께 씁니다.
+        explanation:
+          en: The `pay` Pods share the workers with `front` and `cart`. Nodes belong to no namespace, so if one fails, both teams lose a Pod.
+          ko: '`pay` Pod가 `front`, `cart`와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 노드 하나가 고장 나면 두 팀 모두 Pod를 잃습니다.'
+
+      - id: short-name
+        kind: scene
+        scene: lookup
+        beat: fail
+        do:
+          - run: kubectl -n billing expose deployment pay --port=80
+          - wait: 2s
+          - run: kubectl exec front -- curl -sS pay
+            mayFail: true
+        until:
+          request: 'http://pay'
+          from: front
+          cel: "output.contains('Could not resolve host')"
+        text:
+          en: '**A short name works only in its own namespace.** Elsewhere: “Could not resolve host.”'
+          ko: '**짧은 이름은 같은 네임스페이스에서만 찾습니다.** 다른 곳에서는 조회에 실패합니다.'
+        prose:
+          en: 'The team adds a Service, and `front` calls `pay`. A Pod completes a short name by trying a list of endings, its **search domains**. The first one says `default`, and none says `billing`. So CoreDNS responds with NXDOMAIN: no such name.'
+          ko: 결제 팀이 Service를 만들었으니 `front`에서 `pay`를 호출해 봅니다. Pod는 짧은 이름 뒤에 **검색 도메인**을 하나씩 붙여 가며 조회합니다. 첫 번째는 `default`로 시작하고, `billing`은 목록에 없습니다. 그래서 그런 이름이 없다는 뜻의 NXDOMAIN만 돌아옵니다.
+
+      - id: full-name
+        kind: scene
+        scene: lookup
+        beat: answer
+        do:
+          - run: kubectl exec front -- curl -s pay.billing
+        until: { request: 'http://pay.billing.svc.cluster.local', from: front }
+        text:
+          en: '**To call a Service in another namespace, name both.** `pay.billing` works everywhere in the cluster.'
+          ko: '**다른 네임스페이스의 Service는 소속까지 적습니다.** `pay.billing`은 클러스터 어디서나 쓸 수 있습니다.'
+        prose:
+          en: 'With `pay.billing`, the first try misses, but the second returns an address. It spells out the full name, `pay.billing.svc.cluster.local`: the Service, its namespace, `svc` for Service, and the cluster’s domain.'
+          ko: '`pay.billing`으로 호출하니 첫 시도는 빗나가지만 두 번째에 주소를 받습니다. 이때 완성된 `pay.billing.svc.cluster.local`이 전체 이름입니다. Service 이름, 네임스페이스, Service를 뜻하는 `svc`, 클러스터의 도메인 순서입니다.'
+
+      - id: no-dns
+        kind: scene
+        scene: lookup
+        beat: fail
+        do:
+          - run: kubectl -n kube-system scale deployment coredns --replicas=0
+          - wait: 10s
+          - run: kubectl exec front -- curl -sS cart
+            mayFail: true
+        until:
+          run: "kubectl exec front -- sh -c 'curl -s cart || echo unresolved; curl -s ${{ address }}'"
+          matches: 'unresolved\s+Hello'
+        text:
+          en: '**If IPs work but names don’t, check CoreDNS.** It runs in Pods too.'
+          ko: '**IP로는 되고 이름으로는 안 되면 CoreDNS를 봅니다.** CoreDNS도 Pod로 실행됩니다.'
+        prose:
+          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends at a cross. The cart’s cluster IP still works, so calling it tells you whether the name or the Service is broken.
+          ko: CoreDNS는 `kube-system`에 있는 평범한 Deployment입니다. 0개로 줄이자 `cart` 조회마저 가위표에서 막힙니다. 그래도 클러스터 IP로는 접속됩니다. IP로 호출해 보면 DNS 문제인지 Service 문제인지 가릴 수 있습니다.
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: Pod IPs change. A **Service** keeps its name and address.
+            ko: Pod의 IP는 바뀌어도 **Service**의 이름과 주소는 그대로입니다.
+          - en: The **selector** picks endpoints by label alone.
+            ko: '**셀렉터**는 레이블만 보고 엔드포인트를 고릅니다.'
+          - en: '**targetPort** must be the port that the program listens on.'
+            ko: '**targetPort**는 프로그램이 리슨하는 포트여야 합니다.'
+          - en: '**DNS** finds `cart` in your namespace, and `pay.billing` from any.'
+            ko: '**DNS** 이름은 같은 네임스페이스면 `cart`, 다르면 `pay.billing`입니다.'
+          - en: '**Namespaces** separate names, and share the nodes.'
+            ko: '**네임스페이스**는 이름을 나누고, 노드는 함께 씁니다.'
+        prose:
+          en: 'When a request fails, check the name, the endpoints, and the port, in that order. One case is left for you to predict: a client calls a Service’s cluster IP with the app’s own port number.'
+          ko: 요청이 실패하면 이름, 엔드포인트, 포트 순서로 확인하세요. 아직 보지 않은 경우가 하나 있습니다. Service의 클러스터 IP에 앱이 리슨하는 포트 번호를 붙여 호출하면 어떻게 될까요? 직접 예측해 보세요.
+        reading:
+          - text: { en: Service, ko: 서비스 }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/service/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/service/
+          - text: { en: DNS for Services and Pods, ko: Service와 Pod의 DNS }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/dns-pod-service/
+          - text: { en: Namespaces, ko: 네임스페이스 }
+            url:
+              en: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
+              ko: https://kubernetes.io/ko/docs/concepts/overview/working-with-objects/namespaces/
+          - text: { en: Debug Services, ko: Service 디버깅 }
+            url:
+              en: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+              ko: https://kubernetes.io/ko/docs/tasks/debug/debug-application/debug-service/
+files:
+  cart: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: cart}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: cart}}
+      template:
+        metadata: {labels: {app: cart}}
+        spec:
+          containers:
+            - name: cart
+              image: gcr.io/google-samples/hello-app:1.0
+              ports:
+                - containerPort: 8080
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: cart}
+    spec:
+      clusterIP: 10.109.33.191
+      selector: {app: cart}
+      ports:
+        - port: 80
+          targetPort: 8080
+  cart-9090: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: cart}
+    spec:
+      replicas: 2
+      selector: {matchLabels: {app: cart}}
+      template:
+        metadata: {labels: {app: cart}}
+        spec:
+          containers:
+            - name: cart
+              image: gcr.io/google-samples/hello-app:1.0
+              ports:
+                - containerPort: 9090
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata: {name: cart}
+    spec:
+      clusterIP: 10.109.33.191
+      selector: {app: cart}
+      ports:
+        - port: 80
+          targetPort: 9090
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .struck { text-decoration: line-through }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="card" x="0" y="76" width="464" height="232" rx="12"/>
+      <path class="water" d="M8 120q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="168" cy="270" r="3.5"/><circle class="panel" cx="158" cy="261" r="2"/>
+      <path class="lit" d="M28 4h212q14 0 14 14v26q0 14-14 14H96L76 168 68 58H28q-14 0-14-14V18q0-14 14-14z"/>
+      <text class="middle" x="134" y="37" font-size="18">“Where is cart now?”</text>
+      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">front</text>
+      <circle class="green" cx="76" cy="226" r="8"/><path class="tick" d="M72 226l3 3 5-6"/>
+      <path class="wire" d="M132 213h54"/>
+      <path class="wire" stroke-dasharray="2 6" d="M208 213v-27q0-14 14-14h66M208 213v27q0 14 14 14h66"/>
+      <circle class="kernel" cx="208" cy="213" r="22"/><text class="middle blue" x="208" y="222" font-size="26">?</text>
+      <rect class="gone" x="292" y="139" width="152" height="66" rx="10"/>
+      <text class="middle dim" x="368" y="166">cart · deleted</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
+      <rect class="running" x="292" y="221" width="152" height="66" rx="10"/>
+      <text class="middle" x="368" y="248">cart · new</text><text class="middle green" x="368" y="272">10.244.2.3</text>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .gone { fill: var(--panel); stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .struck { text-decoration: line-through }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+      </style>
+      <rect class="card" x="0" y="76" width="464" height="232" rx="12"/>
+      <path class="water" d="M8 120q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <circle class="panel" cx="168" cy="270" r="3.5"/><circle class="panel" cx="158" cy="261" r="2"/>
+      <path class="lit" d="M28 4h212q14 0 14 14v26q0 14-14 14H96L76 168 68 58H28q-14 0-14-14V18q0-14 14-14z"/>
+      <text class="middle" x="134" y="37" font-size="18">“cart가 어디 갔지?”</text>
+      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">front</text>
+      <circle class="green" cx="76" cy="226" r="8"/><path class="tick" d="M72 226l3 3 5-6"/>
+      <path class="wire" d="M132 213h54"/>
+      <path class="wire" stroke-dasharray="2 6" d="M208 213v-27q0-14 14-14h66M208 213v27q0 14 14 14h66"/>
+      <circle class="kernel" cx="208" cy="213" r="22"/><text class="middle blue" x="208" y="222" font-size="26">?</text>
+      <rect class="gone" x="292" y="139" width="152" height="66" rx="10"/>
+      <text class="middle dim" x="368" y="166">cart · 삭제됨</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
+      <rect class="running" x="292" y="221" width="152" height="66" rx="10"/>
+      <text class="middle" x="368" y="248">cart · 새 Pod</text><text class="middle green" x="368" y="272">10.244.2.3</text>
+    </svg>
