@@ -208,6 +208,7 @@ chapters:
         ko: 톨러레이션이 있으면 Pod가 그 노드로 갑니다.
       - en: Pods are rebalanced later.
         ko: 한쪽에 몰린 Pod는 나중에 고르게 옮겨집니다.
+    understand: [lecture/chapter-scheduling]
     predict: [experiment/scheduling, experiment/pending]
     practice: [lesson/scheduler, lesson/affinity, lesson/daemon-sets]
     fix: [lesson/taint]
@@ -351,6 +352,7 @@ chapters:
         ko: PodDisruptionBudget이 있으면 장애가 나지 않습니다.
       - en: An etcd backup includes volumes.
         ko: etcd 백업에는 볼륨의 데이터도 들어 있습니다.
+    understand: [lecture/chapter-nodes]
     predict: [experiment/dead-node, experiment/drain]
     practice: [lesson/drain, lesson/join, lesson/etcd-restore, lesson/upgrade]
     fix: [lesson/broken-kubelet]

@@ -82,6 +82,7 @@ cases:
 lead:
   en: The node that runs your Pod loses power. Two other nodes have room for it.
   ko: Pod가 실행 중인 노드의 전원이 꺼집니다. 다른 노드 2개에는 자리가 있습니다.
+background: chapter-nodes/five-minutes
 start:
   steps:
     - apply: web.yaml

@@ -16,6 +16,7 @@ search:
 lead:
   en: The app runs on worker-1 and keeps its data on a cloud disk in zone-a. Its next Pod prefers worker-2.
   ko: 앱은 worker-1에서 실행되며 zone-a의 클라우드 디스크에 데이터를 저장합니다. 다음 Pod는 가능하면 worker-2에 배정됩니다.
+background: chapter-storage/follows
 start:
   nodes:
     - { name: worker-1, zone: zone-a }

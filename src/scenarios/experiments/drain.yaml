@@ -42,6 +42,7 @@ cases:
 lead:
   en: You drain a node for maintenance. The app on it has a PodDisruptionBudget.
   ko: 점검하려고 노드를 드레인합니다. 그 노드의 앱에는 PodDisruptionBudget(PDB)이 있습니다.
+background: chapter-nodes/budget
 start:
   steps:
     - { image: 'shop/web:v1', description: start=8s }

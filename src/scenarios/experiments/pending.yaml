@@ -55,6 +55,7 @@ cases:
 lead:
   en: The Pod needs a node with an SSD. Each of the three workers has a different reason to reject it.
   ko: 이 Pod에는 SSD가 있는 노드가 필요합니다. 워커 3개가 저마다 다른 이유로 Pod를 받지 못합니다.
+background: chapter-scheduling/pending
 start:
   nodes:
     - { cpu: 3, labels: { disk: ssd } }

@@ -5,6 +5,7 @@ question:
 lead:
   en: Other Pods have already requested part of each node's four CPUs.
   ko: 노드마다 CPU 4개 중 일부를 다른 Pod가 이미 요청했습니다.
+background: chapter-scheduling/filter
 start:
   steps:
     - apply: tenants.yaml

@@ -50,6 +50,7 @@ cases:
 lead:
   en: The workers have 4, 6, and 8 CPUs. The first two have SSDs, and a database runs on the third.
   ko: 워커의 CPU는 4개, 6개, 8개입니다. 앞의 두 노드에는 SSD가 있고, 세 번째 노드에서는 데이터베이스가 실행 중입니다.
+background: chapter-scheduling/score
 start:
   nodes:
     - { cpu: 4, memory: 8Gi, labels: { disk: ssd } }

@@ -5,6 +5,7 @@ title:
 minutes: 6
 domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
+background: chapter-nodes/manifest
 about:
   en: When kubectl is unavailable, troubleshoot the control plane with the kubelet's journal and crictl.
   ko: kubectl을 쓸 수 없을 때는 kubelet의 저널과 crictl로 원인을 찾습니다.

@@ -5,6 +5,7 @@ title:
 minutes: 6
 domains: [cka/troubleshooting]
 causes: hidden
+background: chapter-nodes/kubelet
 about:
   en: Troubleshoot three nodes that have the same symptom but different causes, using systemctl and journalctl.
   ko: 증상은 같은데 원인은 셋입니다. API에는 보이지 않고 systemd와 저널에만 보입니다.

@@ -4,6 +4,7 @@ title:
   ko: etcd 백업과 복원
 minutes: 6
 domains: [cka/architecture]
+background: chapter-nodes/backup
 about:
   en: Restore an etcd snapshot to recover a deleted object, and see how that reverts every other object too.
   ko: 클러스터의 오브젝트는 모두 etcd에 있습니다. 스냅샷은 삭제된 것을 되살리지만 나머지도 함께 그 시점으로 되돌립니다.

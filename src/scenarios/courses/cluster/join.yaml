@@ -4,6 +4,7 @@ title:
   ko: 노드 추가와 제거
 minutes: 5
 domains: [cka/architecture]
+background: chapter-nodes/join
 about:
   en: Add a node with a token and kubeadm join, then remove another node in three steps.
   ko: 머신은 토큰과 명령 하나로 노드가 되고, 세 단계를 거쳐 클러스터에서 빠집니다.

@@ -4,6 +4,7 @@ title:
   ko: kubeadm으로 업그레이드
 minutes: 6
 domains: [cka/architecture]
+background: chapter-nodes/upgrade
 about:
   en: 'Upgrade a running cluster from 1.35 to 1.36: first the control plane, then one kubelet at a time.'
   ko: 애플리케이션을 실행한 채 1.35에서 1.36으로 올립니다. 컨트롤 플레인이 먼저이고, kubelet은 그다음에 하나씩 올립니다.

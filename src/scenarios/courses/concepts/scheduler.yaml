@@ -4,6 +4,7 @@ title:
   ko: Pod가 Pending인 이유
 minutes: 2
 domains: [kcna/fundamentals, cka/workloads]
+background: chapter-scheduling/node-selector
 about:
   en: A Pod stays Pending until a node has the label that it requires.
   ko: 필요한 레이블이 붙은 노드가 생길 때까지 Pod는 Pending 상태로 남습니다.

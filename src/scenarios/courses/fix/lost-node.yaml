@@ -5,6 +5,7 @@ title:
 minutes: 4
 domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
+background: chapter-nodes/out-of-service
 about:
   en: A node has failed permanently, and its StatefulSet Pod is not replaced.
   ko: 노드가 완전히 고장 났는데도 그 노드에 있던 StatefulSet의 Pod가 교체되지 않습니다.

@@ -5,6 +5,7 @@ title:
 minutes: 4
 domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
+background: chapter-scheduling/dedicated
 about:
   en: A Pod stays Pending instead of running on the node that is dedicated to it.
   ko: Pod가 전용 노드에서 실행되지 않고 Pending 상태로 남아 있습니다.

@@ -5,6 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, cka/workloads]
 causes: hidden
+background: chapter-scheduling/requests
 about:
   en: Pods cannot be scheduled, even though the nodes are empty.
   ko: 노드가 비어 있는데도 Pod가 배정되지 않습니다.

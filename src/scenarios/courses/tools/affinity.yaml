@@ -4,6 +4,7 @@ title:
   ko: 어피니티와 분산
 minutes: 5
 domains: [cka/workloads]
+background: chapter-scheduling/affinity
 about:
   en: Run Pods on suitable nodes, and spread them across zones to survive an outage.
   ko: Pod를 알맞은 노드에만 두고, 존 하나에 장애가 나도 버티도록 분산합니다.

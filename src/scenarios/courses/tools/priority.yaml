@@ -4,6 +4,7 @@ title:
   ko: 우선순위와 선점
 minutes: 3
 domains: [cka/workloads]
+background: chapter-scheduling/priority
 about:
   en: In a full cluster, the scheduler removes less important Pods to make room for an urgent one.
   ko: 클러스터가 가득 차면 스케줄러는 덜 중요한 Pod를 내보내고 급한 Pod의 자리를 만듭니다.

@@ -4,7 +4,7 @@ title:
   ko: '노드마다 하나씩: DaemonSet'
 minutes: 3
 domains: [ckad/design, cka/workloads]
-background: chapter-controllers/daemon-set
+background: chapter-scheduling/dedicated
 about:
   en: Use labels and tolerations to control which nodes a DaemonSet runs on.
   ko: 레이블과 톨러레이션으로 DaemonSet이 실행될 노드를 정합니다.

@@ -4,6 +4,7 @@ title:
   ko: PDB를 지키는 드레인
 minutes: 5
 domains: [cka/architecture, cka/workloads]
+background: chapter-nodes/budget
 about:
   en: Use a PodDisruptionBudget to keep an application available during node maintenance.
   ko: PodDisruptionBudget으로 노드 점검 중에도 애플리케이션의 가용성을 유지합니다.

@@ -1,0 +1,5 @@
+not-ready: 'true'
+dead-node: 'false'
+terminating: 'true'
+outage: '0'
+restore: 'false'

@@ -1,0 +1,5 @@
+pending: 'Pending'
+usage: 'false'
+toleration: '1'
+too-strict: '3'
+rebalance: 'false'
