@@ -77,13 +77,14 @@ const acting = {
 
 const pictured = { ...common, ...acting, ...drawing };
 
-const MEASURES = ['working', 'receivers', 'survives', 'retries'];
+const MEASURES = ['working', 'receivers', 'survives', 'retries', 'fastest'];
 const measure = v.pipe(
   v.strictObject({
     working: v.optional(v.picklist(PROGRAMS)),
     receivers: v.optional(v.picklist(PROGRAMS)),
     survives: v.optional(whole(1, 6)),
     retries: v.optional(words),
+    fastest: drawing.services,
   }),
   v.check((m) => Object.keys(m).length === 1, `oneOf ${MEASURES.join(', ')}`),
 );

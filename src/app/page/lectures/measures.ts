@@ -2,6 +2,7 @@ import type { Measure } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
+import { FIRST_SCREEN } from '../../base/screen/screenFields.ts';
 import { binaryOf } from '../../base/story/actors.ts';
 import { readLosses, survivedBy } from '../../views/controlplane/members/losses.ts';
 
@@ -18,12 +19,16 @@ function listed(names: readonly string[]): string {
 
 /** Reads the answer to a question from the engine. */
 export async function readMeasure(measure: Measure, sources: Sources): Promise<string> {
-  const { working, receivers, survives, retries } = measure;
+  const { working, receivers, survives, retries, fastest } = measure;
   const { order, rows, requests } = sources;
   if (survives) return String(survivedBy((await readLosses([survives], order))[0]!));
   if (receivers) {
     const sent = rows.filter((r) => r.kind !== 'work' && binaryOf(r.from) === receivers);
     return listed(sent.map((r) => binaryOf(r.to)));
+  }
+  if (fastest) {
+    const { runners, winners } = await import('../../views/traffic/race/runners.ts');
+    return listed(winners(runners(fastest, FIRST_SCREEN.backend)));
   }
   if (retries) {
     const again = requests.filter((r) => r.setting.service.name === retries && r.dials.length > 1);

@@ -1,4 +1,5 @@
 import { use, useLayoutEffect } from 'react';
+import { byMode } from '../../../../engine/api/ProxyMode.ts';
 import { type FramedLayout, PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { Card } from '../../../base/kit/Card.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
@@ -6,6 +7,7 @@ import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { IsCopied } from '../../../base/stores/motion.ts';
 import { setServices, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { SettingFacts } from '../readSetting.ts';
+import type { Faults } from './faults.ts';
 import { Race } from './Race.tsx';
 import '../runTraffic.css';
 
@@ -23,9 +25,12 @@ const ROWS: readonly FramedLayout[] = [
 /** During a lecture, the slider can be moved. */
 const UNPINNED = [[useTrafficTab.getState, useTrafficTab] as const];
 
+/** A question withholds the times until its answer. */
+const UNTRIED: Faults = { service: '', policy: '', byMode: byMode(() => 'untried' as const) };
+
 /** The race with a number of Services. A run has only the rows, and its action starts them. */
 export function RunRace(props: DrawingProps<SettingFacts>) {
-  const { picture, facts, isAlone, box, plays = 0, onPlayEnd } = props;
+  const { picture, facts, isAlone, isBefore, box, plays = 0, onPlayEnd } = props;
   const { services } = picture;
   const hasSlider = !use(IsCopied) && isAlone;
   useLayoutEffect(() => {
@@ -39,7 +44,7 @@ export function RunRace(props: DrawingProps<SettingFacts>) {
       {isAlone ? (
         <Card className="slide-card grow slide-race">
           <Pinned pins={hasSlider ? UNPINNED : []}>
-            <Race key={services} />
+            <Race key={`${services} ${isBefore}`} faults={isBefore ? UNTRIED : undefined} />
           </Pinned>
         </Card>
       ) : (

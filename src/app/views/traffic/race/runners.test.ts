@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { axisEnd, rungsFor, runners, verdictOf } from './runners.ts';
+import { axisEnd, rungsFor, runners, verdictOf, winners } from './runners.ts';
 import { nextCount } from '../services/serviceCount.ts';
 import { SERVICES_MAX } from '../../../base/stores/trafficTab.ts';
 
@@ -10,6 +10,11 @@ it('only the modes with a list of rules grow with the Services', () => {
   expect(grown).toEqual([true, true, false, false]);
   expect([verdictOf(few).key, verdictOf(many).key]).toEqual(['tie', 'grown']);
   expect(few.filter((r) => r.basis === 'assumed').map((r) => r.mode)).toEqual(['ipvs']);
+});
+
+it('iptables shares the win only with few Services', () => {
+  expect(winners(runners(3, 'iptables-legacy'))).toEqual(['iptables', 'ipvs', 'nftables']);
+  expect(winners(runners(10_000, 'iptables-legacy'))).toEqual(['ipvs', 'nftables']);
 });
 
 it.each([

@@ -40,6 +40,12 @@ export function runners(services: number, backEnd: BackEnd): readonly Runner[] {
   });
 }
 
+/** Returns the modes that win the race or tie with the winner. */
+export function winners(all: readonly Runner[]): readonly ProxyMode[] {
+  const least = Math.min(...all.map((r) => r.total));
+  return all.filter((r) => r.total < TIE * least).map((r) => r.mode);
+}
+
 /** Returns the end of the time axis, µs. It fits the slowest kernel mode at the slider's end. */
 export function axisEnd(backEnd: BackEnd): number {
   const kernel = runners(SERVICES_MAX, backEnd).filter((r) => r.proxy === 0);
