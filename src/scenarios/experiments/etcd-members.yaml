@@ -3,6 +3,7 @@ question:
   en: Are four etcd members safer than three?
   ko: etcd 멤버는 3개보다 4개가 더 안전할까요?
 topic: cluster
+background: chapter-control-plane/quorum
 search:
   en:
     - why does etcd need an odd number of members

@@ -3,6 +3,7 @@ question:
   en: Why does one Pod get all the traffic?
   ko: 왜 Pod 하나에만 트래픽이 몰릴까요?
 topic: network
+background: chapter-proxy/keep-alive
 search:
   en:
     - Service does not load balance

@@ -3,6 +3,7 @@ question:
   en: Which kube-proxy mode retries a refused connection?
   ko: 연결이 거부되면 어느 kube-proxy 모드가 재시도할까요?
 topic: network
+background: chapter-proxy/retry
 search:
   en:
     - does kube-proxy retry another Pod

@@ -3,6 +3,7 @@ question:
   en: Which kube-proxy mode is faster, and when?
   ko: 어느 kube-proxy 모드가 언제 더 빠를까요?
 topic: network
+background: chapter-proxy/many-services
 search:
   en:
     - which kube-proxy mode should I use

@@ -4,6 +4,7 @@ title:
   ko: 리더 선출과 Lease
 minutes: 2
 domains: [kcna/fundamentals, cka/architecture]
+background: chapter-control-plane/lease
 about:
   en: Power off the active scheduler and watch a standby take over its Lease.
   ko: 리더 스케줄러가 있는 머신의 전원을 끄고, 대기하던 스케줄러가 Lease를 넘겨받는 과정을 봅니다.

@@ -4,6 +4,7 @@ title:
   ko: kube-proxy의 네 가지 모드
 minutes: 4
 domains: [kcna/fundamentals, cka/networking, ckne/services]
+background: chapter-proxy/rules
 about:
   en: Follow the same request to a Service in iptables, IPVS, nftables, and userspace modes.
   ko: 같은 요청을 iptables, userspace, ipvs, nftables 모드로 보내 봅니다.

@@ -4,6 +4,7 @@ title:
   ko: etcd와 과반수
 minutes: 3
 domains: [kcna/fundamentals, cka/architecture]
+background: chapter-control-plane/election
 about:
   en: Watch etcd elect a leader, lose its majority, and recover.
   ko: etcd가 리더를 선출하고, 과반수를 잃었다가 복구됩니다.

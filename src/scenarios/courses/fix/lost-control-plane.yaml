@@ -5,6 +5,7 @@ title:
 minutes: 4
 domains: [cka/troubleshooting, cka/architecture]
 causes: hidden
+background: chapter-control-plane/kubectl-fails
 about:
   en: The application keeps running, but every kubectl command fails.
   ko: 애플리케이션은 계속 실행되는데 kubectl 명령은 모두 실패합니다.

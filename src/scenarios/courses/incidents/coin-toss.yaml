@@ -5,6 +5,7 @@ title:
 minutes: 6
 domains: [cka/troubleshooting, cka/networking, ckne/services]
 causes: hidden
+background: chapter-proxy/stale
 about:
   en: For some customers, the book list hangs. The shop’s own manifests are all correct.
   ko: 일부 고객에게만 도서 목록이 뜨지 않습니다. 서점의 매니페스트에는 잘못이 없습니다.

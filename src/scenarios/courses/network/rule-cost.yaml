@@ -4,6 +4,7 @@ title:
   ko: 프록시 모드와 규칙의 비용
 minutes: 5
 domains: [cka/networking, ckne/services, ckne/core]
+background: chapter-proxy/many-services
 about:
   en: See how the rules on each node grow with the number of endpoints and Services.
   ko: 엔드포인트가 늘 때마다 모든 노드에 규칙이 추가됩니다.

@@ -4,6 +4,7 @@ title:
   ko: 세션 어피니티
 minutes: 3
 domains: [ckne/services, cka/networking]
+background: chapter-proxy/affinity
 about:
   en: Use sticky sessions to send all requests from a client to the same Pod.
   ko: 한 클라이언트의 요청이 모두 같은 Pod로 가도록 설정합니다.

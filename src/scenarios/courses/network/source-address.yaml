@@ -4,6 +4,7 @@ title:
   ko: 클라이언트의 출발지 주소
 minutes: 4
 domains: [ckne/services, cka/networking]
+background: chapter-proxy/source-address
 about:
   en: Make a Pod see the real IP address of an external client.
   ko: Pod가 외부 클라이언트의 실제 IP 주소를 볼 수 있게 합니다.

@@ -1,0 +1,6 @@
+power-off: 'true'
+slow-member: 'true'
+quorum-lost: 'neither'
+members: '0'
+three-schedulers: '1'
+failover: 'true'

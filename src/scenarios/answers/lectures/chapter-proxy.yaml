@@ -1,0 +1,4 @@
+no-proxy: '12'
+keep-alive: '1'
+retry: 'none'
+modes: 'iptables ipvs nftables'
