@@ -14,10 +14,16 @@ const CHAINS_MAX = 3;
 function Link({ of }: { of: string }) {
   const { t } = useTranslation('runPicture');
   const { kind, namespace, name } = parseKey(of);
+  // Below a person's name, "cluster-wide" would read as a permission.
+  const hasScope = kind !== 'User' && kind !== 'Group';
   return (
     <span className="surface">
       {kind} <b translate="no">{name}</b>{' '}
-      <span className="dim">{namespace ? t('access.in', { namespace }) : t('access.cluster')}</span>
+      {hasScope && (
+        <span className="dim">
+          {namespace ? t('access.in', { namespace }) : t('access.cluster')}
+        </span>
+      )}
     </span>
   );
 }

@@ -6,13 +6,16 @@ import { StoragePicture } from './StoragePicture.tsx';
 
 /** Where the data lives, on a slide or at the end of a run. */
 export function RunStorage({
-  facts,
+  facts: read,
   other,
   box,
+  isBefore,
   picture: { choices },
 }: DrawingProps<StorageFacts>) {
   const { t } = useTranslation('storage');
   const worded = useWorded();
+  // A rule such as "lost on restart" would answer the slide's question.
+  const facts = isBefore ? { ...read, isUnexplained: true } : read;
   const whatIf = facts.whatIf.find(({ event }) => event === choices?.whatIf);
   return (
     <StoragePicture

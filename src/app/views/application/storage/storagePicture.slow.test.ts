@@ -106,6 +106,11 @@ it.each(['en', 'ko'] as const)(
   },
 );
 
+it('heads the columns of claims and volumes only if it draws one', () => {
+  expect(wordsOf(widePlanOf(tell('places')))).toContain('Volume (PV)');
+  expect(wordsOf(widePlanOf(tell('containers')))).not.toContain('(PV');
+});
+
 it('encloses a disk in its own node, and in no place that it outlives', () => {
   for (const facts of Object.values(states)) {
     const { lanes } = chooseLanes(facts, { most: 5 });

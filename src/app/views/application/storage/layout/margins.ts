@@ -16,9 +16,10 @@ import {
 const COLUMNS = ['path', 'claim', 'volume', 'disk'] as const;
 const NODES_NAMED = 3;
 
-/** Draws the heads of as many columns as there are positions, and returns their height. */
-export function columnHeads(lefts: readonly number[], { t, isDense }: Setting) {
+/** Draws the heads of the columns that have a position, and returns their height. */
+export function columnHeads(lefts: readonly (number | undefined)[], { t, isDense }: Setting) {
   const shapes = lefts.flatMap((x, i) => {
+    if (x === undefined) return [];
     const column = COLUMNS[i]!;
     const tone = column === 'claim' || column === 'volume' ? 'api' : 'ink-1';
     const head = label([x, 12], t(`head.${column}`), Infinity, {

@@ -55,7 +55,9 @@ class WideLayout {
     this.#sizes = setting.isDense
       ? { width: 940, title: 23, piece: 66, margin: 4, verdict: 144 }
       : { width: 970, title: 30, piece: 76, margin: 9, verdict: 170 };
-    this.#heads = columnHeads([X.path, X.claim + 10, X.volume + 29, X.disk + 12], setting);
+    // Below these heads, a lone emptyDir or hostPath would read as a PersistentVolume.
+    const [claim, volume] = this.#things.pairs.length > 0 ? [X.claim + 10, X.volume + 29] : [];
+    this.#heads = columnHeads([X.path, claim, volume, X.disk + 12], setting);
     this.#placed = placeLanes(lanes, {
       start: this.#heads.height,
       head: (kind, _, isArm) => this.#sizes.title + (kind === 'pod' && !isArm ? LINE + 2 : 0),
