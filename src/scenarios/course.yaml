@@ -256,6 +256,7 @@ chapters:
         ko: ReadWriteOnce 볼륨은 Pod 1개만 쓸 수 있습니다.
       - en: A StatefulSet copies data.
         ko: StatefulSet이 데이터를 복제해 줍니다.
+    understand: [lecture/chapter-storage]
     predict: [experiment/volumes, experiment/access-modes]
     practice: [lesson/claims, lesson/static-volume, lesson/stateful-sets]
     fix: [lesson/cloud-disk]
@@ -279,6 +280,7 @@ chapters:
         ko: 네임스페이스가 다르면 트래픽이 차단됩니다.
       - en: Setting `runAsNonRoot` changes the user.
         ko: 실행 사용자는 `runAsNonRoot`로 바꿉니다.
+    understand: [lecture/chapter-security]
     predict: [experiment/access, experiment/network-policy]
     practice: [lesson/service-account, lesson/policy-ingress, lesson/security-context]
     fix: [lesson/who-may]

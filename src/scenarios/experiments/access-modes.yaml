@@ -14,6 +14,7 @@ search:
     - 접근 모드 RWO RWX
     - PVC 하나를 여러 레플리카에 마운트
     - NFS로 노드 간 파일 공유
+background: chapter-storage/read-write-once
 lead:
   en: The Pod `writer` saves a file on worker-1. Then the Pod `reader` mounts the same claim.
   ko: worker-1에서 `writer` Pod가 파일을 저장합니다. 이어서 `reader` Pod가 같은 PVC를 마운트합니다.

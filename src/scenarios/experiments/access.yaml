@@ -60,6 +60,7 @@ cases:
         - 특정 네임스페이스로 권한 제한
         - 읽기 전용 권한 부여
         - 접근 제어와 최소 권한
+background: chapter-security/binding
 lead:
   en: The ServiceAccount `ci` is in the namespace `dev`, and it needs to list the Pods in `prod`.
   ko: '`dev` 네임스페이스의 ServiceAccount `ci`가 `prod`의 Pod 목록을 조회하려고 합니다.'

@@ -67,6 +67,7 @@ cases:
       ko:
         - ingress와 egress 규칙 차이
         - NetworkPolicy 적용 후 DNS가 안 돼요
+background: chapter-security/network-policy
 lead:
   en: '`web` calls `api`, and `api` calls `db`. A NetworkPolicy should keep `web` away from `db`.'
   ko: '`web`은 `api`를, `api`는 `db`를 호출합니다. NetworkPolicy로 `web`이 `db`에 접근하지 못하게 하려고 합니다.'

@@ -14,6 +14,7 @@ search:
     - PVC가 Pending에서 안 넘어가요
     - PV와 PVC가 바인딩되지 않아요
     - PVC 용량이 요청한 것보다 커요
+background: chapter-storage/pending
 lead:
   en: An administrator has created four volumes. You create a claim and a Pod that uses it.
   ko: 관리자가 PV 4개를 만들어 두었습니다. 여기에 PVC와 이를 사용할 Pod를 만듭니다.

@@ -65,6 +65,7 @@ cases:
         - what happens to storage when a Pod moves to another node
       ko:
         - Pod가 다른 노드로 옮겨 가면 데이터는 어떻게 되나요
+background: chapter-storage/volume
 lead:
   en: The app has written two files, `/data/orders.db` and `/tmp/cache`.
   ko: 앱이 `/data/orders.db`와 `/tmp/cache`, 두 파일을 저장해 두었습니다.

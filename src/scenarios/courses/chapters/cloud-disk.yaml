@@ -5,6 +5,7 @@ title:
 minutes: 6
 domains: [cka/storage, cka/troubleshooting]
 captions: state
+background: chapter-storage/attach
 about:
   en: Keep a database running through a full disk, a stuck rollout, and a node failure.
   ko: 디스크가 가득 차고, 롤아웃이 멈추고, 노드가 고장 난 데이터베이스를 차례로 복구합니다.

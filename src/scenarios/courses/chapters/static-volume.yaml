@@ -5,6 +5,7 @@ title:
 minutes: 6
 domains: [cka/storage, ckad/design]
 captions: state
+background: chapter-storage/persistent-volume
 about:
   en: Describe a file server as a volume, share it between nodes, and get its files back after the claim is deleted.
   ko: 파일 서버를 PV로 등록해 여러 노드에서 함께 쓰고, PVC를 삭제한 뒤에 파일을 되찾아 봅니다.

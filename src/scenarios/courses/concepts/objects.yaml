@@ -4,6 +4,7 @@ title:
   ko: DaemonSet, StatefulSet, Job
 minutes: 4
 domains: [kcna/fundamentals, ckad/design]
+background: chapter-storage/stateful-set
 about:
   en: Compare how three kinds of workloads create their Pods.
   ko: 세 종류의 워크로드가 Pod를 만드는 방식을 비교합니다.

@@ -4,6 +4,7 @@ title:
   ko: PVC와 PV
 minutes: 4
 domains: [cka/storage, ckad/design]
+background: chapter-storage/storage-class
 about:
   en: See when a PersistentVolumeClaim gets its volume, and what happens when you delete the claim.
   ko: PVC에 볼륨이 언제 생기는지, PVC를 삭제하면 어떻게 되는지 알아봅니다.

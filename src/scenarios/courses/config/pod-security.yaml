@@ -4,6 +4,7 @@ title:
   ko: Pod 보안 수준
 minutes: 4
 domains: [ckad/configuration, cka/architecture]
+background: chapter-security/pod-security
 about:
   en: Enforce a Pod Security level and see how it affects privileged Pods.
   ko: Pod 보안 수준을 적용하고, 특권 Pod에 어떤 영향이 있는지 봅니다.

@@ -4,6 +4,7 @@ title:
   ko: root 없이 실행하기
 minutes: 4
 domains: [ckad/configuration, cka/workloads]
+background: chapter-security/non-root
 about:
   en: Use a securityContext to run a container as a non-root user with a read-only file system.
   ko: securityContext를 써서 root가 아닌 사용자와 읽기 전용 파일 시스템으로 컨테이너를 실행합니다.

@@ -4,6 +4,7 @@ title:
   ko: ServiceAccount와 Role
 minutes: 5
 domains: [ckad/configuration, cka/architecture]
+background: chapter-security/service-account
 about:
   en: Give a Pod its own identity and grant it permissions with RBAC.
   ko: Pod에 고유한 신원을 주고 RBAC으로 권한을 부여합니다.

@@ -4,6 +4,7 @@ title:
   ko: 남는 데이터와 사라지는 데이터
 minutes: 4
 domains: [cka/storage, ckad/design]
+background: chapter-storage/volume
 about:
   en: Compare how long files last in a container, in an emptyDir, and on a PersistentVolume.
   ko: 컨테이너, emptyDir, PersistentVolume에 쓴 파일이 각각 언제까지 남는지 비교합니다.

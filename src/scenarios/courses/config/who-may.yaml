@@ -4,6 +4,7 @@ title:
   ko: RBAC 권한 추적하기
 minutes: 5
 domains: [cka/architecture, ckad/configuration]
+background: chapter-security/no-deny
 about:
   en: Trace a user's permission to the rule that grants it, then revoke it.
   ko: 사용자의 권한이 어느 규칙에서 오는지 찾아 회수합니다.

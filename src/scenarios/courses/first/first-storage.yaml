@@ -6,6 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
+background: chapter-storage/bound
 about:
   en: Give the shop a database with a disk.
   ko: 쇼핑몰에 디스크가 있는 데이터베이스를 더합니다.

@@ -5,6 +5,7 @@ title:
 minutes: 5
 domains: [cka/troubleshooting, cka/networking, ckad/networking, ckne/policy]
 causes: hidden
+background: chapter-security/both-ends
 about:
   en: The front page loads immediately, but the book list times out.
   ko: 첫 페이지는 바로 열리는데 도서 목록은 끝내 열리지 않습니다.

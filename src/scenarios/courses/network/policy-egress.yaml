@@ -4,6 +4,7 @@ title:
   ko: 'NetworkPolicy: 나가는 트래픽'
 minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
+background: chapter-security/egress
 about:
   en: Restrict a Pod's outgoing traffic without breaking the connections that it needs.
   ko: 필요한 연결은 유지하면서 Pod에서 나가는 트래픽을 제한합니다.

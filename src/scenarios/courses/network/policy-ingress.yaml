@@ -4,6 +4,7 @@ title:
   ko: 'NetworkPolicy: 차단과 허용'
 minutes: 5
 domains: [cka/networking, ckad/networking, ckne/policy]
+background: chapter-security/ingress
 about:
   en: Block all incoming traffic to a set of Pods, then allow a single client.
   ko: Pod로 들어오는 트래픽을 모두 차단한 뒤, 클라이언트 하나만 허용합니다.

@@ -4,6 +4,7 @@ title:
   ko: '고유한 신원: StatefulSet'
 minutes: 3
 domains: [ckad/design, cka/workloads, cka/storage]
+background: chapter-storage/stateful-set
 about:
   en: See what a StatefulSet preserves when you delete a Pod or scale down.
   ko: Pod를 삭제하거나 개수를 줄일 때 StatefulSet이 무엇을 유지하는지 봅니다.

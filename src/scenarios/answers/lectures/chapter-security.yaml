@@ -1,0 +1,4 @@
+no-deny: 'true'
+namespaces: 'true'
+egress: 'false'
+non-root: 'none'

@@ -1,0 +1,6 @@
+restart: 'false'
+other-node: 'empty'
+read-write-many: '2'
+lost-node: 'worker-1'
+reclaim: '0'
+no-copy: 'false'

@@ -1,0 +1,581 @@
+id: chapter-security
+title:
+  en: Three doors to lock
+  ko: 잠가야 할 문 3개
+about:
+  en: Limit who may use the API, which Pods may talk, and what a container may do.
+  ko: API를 쓸 사람, 서로 통신할 Pod, 컨테이너가 할 수 있는 일을 제한해 봅니다.
+chapters:
+  - title: { en: The API, ko: API }
+    steps:
+      - id: start
+        kind: title
+        takes: 30s
+        text:
+          en: Who is allowed to do what?
+          ko: 누가 무엇을 할 수 있을까요?
+        figure:
+          file: { en: cover-en, ko: cover-ko }
+          alt:
+            en: Three doors, each with a keyhole. At the API, someone asks to delete. At the network, someone asks to connect. At the container, someone asks to be root.
+            ko: 열쇠 구멍이 있는 문 3개가 있습니다. API에서는 지워도 되는지, 네트워크에서는 접속해도 되는지, 컨테이너에서는 root여도 되는지 묻습니다.
+        prose:
+          en: So far, you have been the administrator, and could do anything. Now our shop shares its cluster with other people and their apps. Each of these three doors has its own lock. We will try them in turn, starting with the API.
+          ko: 지금까지는 관리자 권한으로 무엇이든 할 수 있었습니다. 이제 쇼핑몰의 클러스터를 다른 사람, 다른 앱과 함께 쓰게 되었습니다. 그림의 문 3개는 자물쇠가 저마다 다릅니다. API부터 하나씩 열어 보겠습니다.
+
+      - id: authentication
+        kind: scene
+        scene: gates
+        beat: who
+        do:
+          - run: kubectl run test --image=nginx:1.27 --as=mina
+            mayFail: true
+        until: { run: kubectl auth whoami --as=mina, contains: mina }
+        text:
+          en: '**Authentication asks who you are.** This request comes from the user `mina`.'
+          ko: '**인증은 누구인지 확인합니다.** 이 요청을 보낸 사용자는 `mina`입니다.'
+        prose:
+          en: 'Mina joins the team and tries to create a Pod. The API server’s first gate, **authentication**, finds out her name. Kubernetes keeps no list of users: the name comes from a certificate or token, set up in kubectl’s **kubeconfig** file. As administrators, we can play her part with `--as=mina`.'
+          ko: 새로 합류한 미나가 Pod를 만들려고 합니다. API 서버의 첫 관문인 **인증**에서 이름을 확인합니다. 쿠버네티스에는 사용자 명단이 없고, kubectl의 **kubeconfig** 파일에 설정한 인증서나 토큰으로 이름을 알아냅니다. 여기서는 관리자인 우리가 `--as=mina`로 미나를 대신합니다.
+
+      - id: forbidden
+        kind: scene
+        scene: gates
+        beat: refused
+        takes: 30s
+        until: { run: 'kubectl run test --image=nginx:1.27 --as=mina 2>&1 | grep Forbidden' }
+        text:
+          en: '**Authorization asks what you may do.** Without permission, you get 403 Forbidden.'
+          ko: '**인가는 권한이 있는지 확인합니다.** 없으면 403 Forbidden입니다.'
+        prose:
+          en: The request stops at the second gate, **authorization**. Whatever nobody has allowed is forbidden. Here, 403 Forbidden means that you lack a permission. 401 Unauthorized, despite its name, means that you failed at the first gate.
+          ko: 요청이 두 번째 관문인 **인가**에서 막혔습니다. 허용한 적 없는 일은 모두 거부됩니다. 여기서 403 Forbidden은 권한이 없다는 뜻이고, 헷갈리기 쉬운 401 Unauthorized는 첫 관문인 인증에 실패했다는 뜻입니다.
+
+      - id: role
+        kind: do
+        view: application
+        show: access
+        subject: User/mina
+        access: { verb: list, resource: pods }
+        yaml: true
+        do:
+          - apply: reader
+        until: { run: kubectl auth can-i list pods --as=mina, fails: true }
+        text:
+          en: '**In RBAC, a Role lists permissions.** By itself, it gives them to nobody.'
+          ko: '**RBAC의 Role은 권한의 목록입니다.** 만들기만 해서는 누구의 권한도 아닙니다.'
+        prose:
+          en: 'Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the resources that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention Mina, and every cell in her table still says “denied.”'
+          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 리소스에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 미나의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
+
+      - id: binding
+        kind: do
+        view: application
+        show: access
+        subject: User/mina
+        access: { verb: list, resource: pods }
+        do:
+          - run: kubectl create rolebinding team --role=reader --user=mina
+        until:
+          run: for verb in get list delete; do kubectl auth can-i $verb pods --as=mina; done | xargs
+          equals: yes yes no
+        text:
+          en: '**A RoleBinding gives a Role to someone.** Mina can now read Pods in `default`.'
+          ko: '**RoleBinding이 Role을 사용자에게 줍니다.** 이제 미나는 `default`의 Pod를 읽을 수 있습니다.'
+        prose:
+          en: Follow the chain from `mina` through the **RoleBinding** to the Role. The Role says what, and the binding says who and where. Two cells turn green, in the binding’s namespace, `default`. To check a cell yourself, run `kubectl auth can-i list pods --as=mina`.
+          ko: '`mina`에서 **RoleBinding**(롤바인딩)을 거쳐 Role까지 이어졌습니다. Role은 “무엇을”, 바인딩은 “누가, 어디서”를 정합니다. 바인딩이 속한 네임스페이스 `default`에서 두 칸이 “허용”으로 바뀌었습니다. 직접 확인하려면 `kubectl auth can-i list pods --as=mina`를 실행하세요.'
+
+      - id: no-deny
+        kind: question
+        view: application
+        show: access
+        subject: User/mina
+        access: { verb: delete, resource: pods }
+        takes: 90s
+        do:
+          - run: kubectl create clusterrolebinding on-call --clusterrole=edit --user=mina
+        observe: { run: kubectl auth can-i delete pods --as=mina, cel: ok }
+        text:
+          en: Can a read-only Role deny what a broader role allows?
+          ko: 다른 역할이 허용한 일을 읽기 전용 Role로 막을 수 있을까요?
+        prose:
+          en: For a night on call, Mina will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Will she be able to delete Pods in `default`?
+          ko: 당직을 맡은 미나에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `default`의 Pod를 지울 수 있게 될까요?
+        options:
+          - { value: 'false', text: { en: Deleting stays denied, ko: 삭제는 계속 거부됨 } }
+          - { value: 'true', text: { en: Deleting is allowed, ko: 삭제도 허용됨 } }
+        after:
+          en: Permissions only add up. RBAC has no deny rules.
+          ko: 권한은 더해지기만 합니다. RBAC에는 거부 규칙이 없습니다.
+        explanation:
+          en: There are two chains now, and every cell is green. `reader` never prohibited deleting. It only left it out, and a Role has no way to say “no.” To take a permission away, remove every binding that grants it.
+          ko: 연결이 두 줄이 되었고 모든 칸이 “허용”입니다. `reader`는 삭제를 금지한 적이 없습니다. 적지 않았을 뿐이고, Role에는 금지를 적을 방법도 없습니다. 권한을 회수하려면 그 권한을 주는 바인딩을 모두 없애야 합니다.
+
+      - id: cluster-role
+        kind: do
+        view: application
+        show: access
+        subject: User/mina
+        access: { verb: list, resource: pods, namespace: '' }
+        do:
+          - run: kubectl delete clusterrolebinding/on-call rolebinding/team
+          - run: kubectl create clusterrolebinding viewers --clusterrole=view --user=mina
+        until:
+          run: (kubectl auth can-i list pods -A --as=mina; kubectl auth can-i delete pods --as=mina) | xargs
+          equals: yes no
+        text:
+          en: '**Role or ClusterRole?** A Role belongs to one namespace, and a ClusterRole to none.'
+          ko: '**Role과 ClusterRole의 차이는 소속입니다.** ClusterRole은 네임스페이스에 속하지 않습니다.'
+        prose:
+          en: Next morning, we replace both bindings with one for `view`. Like `edit`, it is a **ClusterRole**, a role that belongs to no namespace. You also need one for resources such as nodes. A **ClusterRoleBinding** grants it everywhere, so Mina can read in the “cluster-wide” row too. Deleting is denied again.
+          ko: 다음 날 두 바인딩을 지우고 `view`만 줍니다. `view`와 `edit`은 네임스페이스에 속하지 않는 역할인 **ClusterRole**(클러스터롤)입니다. 노드 같은 리소스의 권한도 ClusterRole에 적습니다. **ClusterRoleBinding**(클러스터롤바인딩)으로 주면 어디서나 적용되어 “클러스터 전체” 줄에서도 읽을 수 있습니다. 삭제는 다시 거부됩니다.
+
+      - id: service-account
+        kind: do
+        view: application
+        show: access
+        subject: ServiceAccount/default/monitor
+        access: { verb: list, resource: pods }
+        do:
+          - run: kubectl create serviceaccount monitor
+          - run: kubectl create rolebinding monitor --role=reader --serviceaccount=default:monitor
+        until:
+          run: for name in monitor default; do kubectl auth can-i list pods --as=system:serviceaccount:default:$name; done | xargs
+          equals: yes no
+        text:
+          en: '**A ServiceAccount is a user for Pods.** It gets its permissions in the same way.'
+          ko: '**ServiceAccount는 Pod가 쓰는 계정입니다.** 권한을 주는 방법은 사용자와 같습니다.'
+        prose:
+          en: Programs call the API too. Our monitoring app needs to list Pods, so this chain starts at a **ServiceAccount**, `monitor`. A Pod names its account in `serviceAccountName`, and receives a token as a file. Otherwise it uses the account `default`, which cannot even list Pods.
+          ko: 프로그램도 API를 호출합니다. Pod 목록이 필요한 모니터링 앱을 위해 이번에는 **ServiceAccount**(서비스 어카운트) `monitor`에 Role을 연결했습니다. Pod의 `serviceAccountName`에 계정을 적으면 토큰이 파일로 들어옵니다. 적지 않으면 `default` 계정을 쓰는데, 이 계정은 Pod 목록도 볼 수 없습니다.
+
+  - title: { en: The network, ko: 네트워크 }
+    start:
+      steps:
+        - run: kubectl create deployment web --image=nginx:1.27 --port=80
+        - run: kubectl run orders --image=nginx:1.27 --port=80 --labels=app=orders
+        - run: kubectl expose pod orders
+        - run: kubectl create namespace test
+        - wait: 1s
+        - run: kubectl run stranger -n test --image=nginx:1.27
+        - wait: 12s
+    steps:
+      - id: namespaces
+        kind: question
+        view: application
+        stop: 9
+        focus: [Pod/default/orders, Pod/test/stranger]
+        takes: 90s
+        do:
+          - run: kubectl exec -n test stranger -- curl -sS -m 2 orders.default
+        observe: { run: kubectl exec -n test stranger -- curl -sSf -m 2 orders.default, cel: ok }
+        text:
+          en: Does a namespace block traffic from other namespaces?
+          ko: 네임스페이스가 다르면 트래픽이 차단될까요?
+        prose:
+          en: On to the second door. The app `orders` holds our customers’ addresses. Another team runs the Pod `stranger` in the namespace `test`, and has no Role in ours. What if it calls `orders` anyway?
+          ko: 두 번째 문입니다. `orders` 앱에는 고객의 주소가 들어 있습니다. `test` 네임스페이스의 `stranger`는 다른 팀의 Pod이고, 우리 쪽 Role은 하나도 받지 않았습니다. 이 Pod가 `orders`를 호출하면 어떻게 될까요?
+        options:
+          - { value: 'true', text: { en: The call gets through, ko: 그대로 접속됨 } }
+          - { value: 'false', text: { en: The call is blocked, ko: 차단됨 } }
+        after:
+          en: Neither namespaces nor RBAC stop traffic between Pods.
+          ko: 네임스페이스도 RBAC도 Pod 사이의 트래픽은 막지 않습니다.
+        explanation:
+          en: The request goes from `stranger` all the way to the `orders` Pod. It never passes through the API server, so RBAC has no say. A namespace separates names and permissions, but all Pods share one network.
+          ko: '`stranger`의 요청이 `orders` Pod까지 도착했습니다. API 서버를 거치지 않는 요청이라 RBAC와는 상관이 없습니다. 네임스페이스는 이름과 권한을 나눌 뿐, 네트워크는 모든 Pod가 함께 씁니다.'
+
+      - id: open
+        kind: tour
+        view: application
+        show: matrix
+        namespace: default
+        takes: 30s
+        until: { run: kubectl exec deploy/web -- curl -sSf -m 2 orders }
+        text:
+          en: '**By default, every Pod can reach every Pod.** All of these connections are open.'
+          ko: '**기본적으로 모든 Pod는 서로 통신할 수 있습니다.** 모든 연결이 열려 있습니다.'
+        prose:
+          en: Each row is a caller, and each column a destination. `stranger` counts among “Other Pods.” Read down the `orders` column. It is open to everyone, although only our storefront, `web`, needs it.
+          ko: 표의 행은 보내는 쪽, 열은 받는 쪽입니다. `stranger`는 “그 밖의 Pod”에 들어갑니다. `orders` 열을 보세요. 쇼핑몰 화면인 `web`만 접속하면 되는데 모두에게 열려 있습니다.
+
+      - id: network-policy
+        kind: do
+        view: application
+        show: matrix
+        namespace: default
+        do:
+          - apply: only-web
+          - wait: 1s
+        until:
+          run: kubectl exec deploy/web -- curl -sSf -m 1 orders && ! kubectl exec -n test stranger -- curl -m 1 orders.default
+        text:
+          en: '**A NetworkPolicy is a firewall for Pods.** Now only `web` may call `orders`.'
+          ko: '**NetworkPolicy는 Pod의 방화벽입니다.** 이제 `web`만 `orders`에 접속할 수 있습니다.'
+        prose:
+          en: A **NetworkPolicy** selects Pods by label, and lists the connections that they accept. Ours selects `orders` and allows `web`. Only the `orders` column changes, because Pods that no policy selects stay open. A Pod can also always reach itself. The cluster’s network plugin does the blocking, and some plugins silently ignore policies, so always test yours.
+          ko: '**NetworkPolicy**(네트워크 정책)는 보호할 Pod를 레이블로 고르고, 허용할 연결을 적습니다. `orders`를 골라 `web`을 허용하자 `orders` 열만 바뀌었습니다. 정책이 고르지 않은 Pod와 자기 자신으로 가는 연결은 그대로 열려 있습니다. 실제 차단은 네트워크 플러그인이 하는데, 정책을 무시하는 플러그인도 있으니 꼭 시험해 보세요.'
+
+      - id: ingress
+        kind: tour
+        view: application
+        show: matrix
+        namespace: default
+        cell: { from: others, to: Pod/default/orders }
+        until:
+          {
+            run: "kubectl exec -n test stranger -- curl -sS -m 1 orders.default 2>&1 | grep 'timed out'",
+          }
+        text:
+          en: '**Ingress rules say who may come in.** A blocked connection times out.'
+          ko: '**ingress 규칙은 들어오는 연결을 정합니다.** 차단된 연결은 타임아웃으로 끝납니다.'
+        prose:
+          en: 'Here is the stranger’s call up close. The policy puts a fence around `orders`, and each rule opens a gate. Incoming traffic is called **ingress**, which is unrelated to the Ingress object. Our one rule admits `app=web` from this namespace, so the call stops at the fence. Its packets are dropped without a response, and the caller waits until it times out.'
+          ko: '`stranger`의 호출을 자세히 보겠습니다. 정책은 `orders`에 울타리를 치고, 규칙은 거기에 출입구를 냅니다. 이렇게 들어오는 방향을 **ingress**라고 하는데, Ingress 오브젝트와는 별개입니다. 하나뿐인 규칙이 같은 네임스페이스의 `app=web`만 허용하므로 호출은 울타리에서 막힙니다. 패킷이 응답 없이 버려져, 보낸 쪽은 타임아웃까지 기다립니다.'
+
+      - id: egress
+        kind: question
+        view: application
+        show: matrix
+        namespace: default
+        takes: 90s
+        let:
+          ip: { get: service/orders, jsonpath: '{.spec.clusterIP}' }
+        do:
+          - apply: only-orders
+          - wait: 1s
+        until: { run: 'kubectl exec deploy/web -- curl -sSf -m 1 ${{ ip }}' }
+        observe: { run: kubectl exec deploy/web -- curl -sSf -m 2 orders, cel: ok }
+        text:
+          en: An egress policy lets `web` call only `orders`. Does `curl orders` work?
+          ko: egress 정책으로 `orders`만 허용하면 `web`에서 `curl orders`가 될까요?
+        prose:
+          en: Outgoing traffic is called **egress**. The `web` row shows that it can still call anything, even outside the cluster. Let’s add a policy that lets it call `orders` and nothing else.
+          ko: 나가는 방향은 **egress**라고 합니다. `web` 행을 보면 아직 클러스터 외부까지 어디로든 접속할 수 있습니다. `orders`로 나가는 연결만 허용하는 정책을 추가해 보겠습니다.
+        options:
+          - { value: 'true', text: { en: It works, ko: 성공 } }
+          - { value: 'false', text: { en: It fails, ko: 실패 } }
+        after:
+          en: The policy blocks DNS too.
+          ko: DNS 조회까지 차단됩니다.
+        explanation:
+          en: In the `web` row, `orders` is allowed, but DNS is dropped. Looking up a name is outgoing traffic too. A call to the IP address would work, but `web` can no longer find it.
+          ko: '`web` 행에서 `orders`는 “허용”이지만 DNS가 “차단”입니다. 이름을 조회하는 것도 나가는 트래픽이기 때문입니다. IP 주소로는 접속할 수 있는데, 그 주소를 알아낼 방법이 없어졌습니다.'
+
+      - id: both-ends
+        kind: do
+        view: application
+        show: matrix
+        namespace: default
+        cell: { from: Deployment/default/web, to: Pod/default/orders }
+        do:
+          - apply: allow-dns
+          - wait: 1s
+        until: { run: kubectl exec deploy/web -- curl -sSf -m 1 orders }
+        text:
+          en: '**Both egress and ingress must allow a connection.** Responses need no rule.'
+          ko: '**egress와 ingress가 모두 허용해야 연결됩니다.** 응답에는 규칙이 필요 없습니다.'
+        prose:
+          en: 'Policies add up, as Roles do, so one more for DNS on port 53 fixes the shop. The call now passes two gates: out of `web`, and into `orders`. When a connection times out, ask both of the questions in the picture.'
+          ko: 정책도 Role처럼 더해지므로, DNS의 53번 포트를 허용하는 정책을 추가하면 해결됩니다. 이제 호출은 `web`에서 나갈 때와 `orders`에 들어갈 때 출입구를 하나씩 지납니다. 연결이 타임아웃으로 끝난다면 그림의 두 질문을 모두 확인하세요.
+
+  - title: { en: The container, ko: 컨테이너 }
+    steps:
+      - id: root
+        kind: do
+        view: application
+        inside: Pod/default/mailer
+        do:
+          - apply: mailer
+          - wait: 6s
+        until: { run: kubectl logs deploy/mailer, contains: uid=0(root) }
+        text:
+          en: '**Containers run as root by default.** The image chooses the user.'
+          ko: '**컨테이너는 기본적으로 root로 실행됩니다.** 사용자는 이미지가 정합니다.'
+        prose:
+          en: The last door matters once someone has broken into an app. Our `mailer` logs which Linux user it runs as, and the line says `uid=0`. That is **root**, the administrator, which you get unless the image names another user. An intruder could rewrite the programs in this container.
+          ko: 마지막 문은 앱이 뚫렸을 때의 피해를 줄여 줍니다. 메일을 보내는 `mailer`는 자신을 실행한 리눅스 사용자를 로그에 남깁니다. 그림의 `uid=0`은 관리자인 **root**입니다. 이미지에 사용자를 따로 정하지 않으면 root가 되고, 침입자는 컨테이너 안의 프로그램을 마음대로 바꿀 수 있습니다.
+
+      - id: non-root
+        kind: question
+        view: application
+        inside: Pod/default/mailer
+        takes: 90s
+        do:
+          - apply: non-root
+          - wait: 8s
+        until: { run: kubectl get pods, contains: CreateContainerConfigError }
+        observe:
+          run: kubectl exec deploy/mailer -- id -u
+          cel: "!ok ? 'none' : output == '0' ? 'root' : 'other'"
+        text:
+          en: 'Which user does it run as with `runAsNonRoot: true`?'
+          ko: '`runAsNonRoot: true`를 적으면 어떤 사용자로 실행될까요?'
+        prose:
+          en: 'A container’s **securityContext** holds its security settings. Let’s add `runAsNonRoot: true` there. What will the next Pod log in place of `uid=0`?'
+          ko: '컨테이너의 보안 설정은 **securityContext**에 적습니다. 여기에 `runAsNonRoot: true`를 넣어 Pod를 교체합니다. 새 Pod의 로그에는 `uid=0` 대신 무엇이 찍힐까요?'
+        options:
+          - { value: other, text: { en: An ordinary user, ko: 일반 사용자 } }
+          - { value: root, text: { en: Still root, ko: 여전히 root } }
+          - { value: none, text: { en: It does not start, ko: 시작되지 않음 } }
+        after:
+          en: '`runAsNonRoot` only checks the user.'
+          ko: '`runAsNonRoot`는 사용자를 검사만 합니다.'
+        explanation:
+          en: There is no log, and the status is CreateContainerConfigError. The setting tells the kubelet never to start this container as root. The image still asks for root, so the kubelet does not start it at all.
+          ko: 로그는 없고 상태는 CreateContainerConfigError입니다. 이 설정은 kubelet에게 “root라면 시작하지 말라”고 할 뿐입니다. 이미지의 사용자가 여전히 root이므로 컨테이너는 아예 시작되지 않습니다.
+
+      - id: run-as-user
+        kind: do
+        view: application
+        inside: Pod/default/mailer
+        yaml: true
+        takes: 30s
+        do:
+          - apply: as-user
+          - wait: 8s
+        until: { run: kubectl logs deploy/mailer, contains: uid=1000 }
+        text:
+          en: '**`runAsUser` changes the user.** Now the check passes.'
+          ko: '**사용자는 `runAsUser`로 바꿉니다.** 이제 검사를 통과합니다.'
+        prose:
+          en: 'We add `runAsUser: 1000`. The container runs, and its log says `uid=1000`. If you build the image yourself, `USER 1000` in its Dockerfile does the same.'
+          ko: '`runAsUser: 1000`을 추가하자 컨테이너가 실행되고 로그에 `uid=1000`이 찍힙니다. 직접 만드는 이미지라면 Dockerfile에 `USER 1000`을 적어도 됩니다.'
+
+      - id: permission-denied
+        kind: do
+        view: terminal
+        lines: [2]
+        do:
+          - run: kubectl exec deploy/mailer -- touch /bin/backdoor
+            mayFail: true
+        until:
+          {
+            run: "kubectl exec deploy/mailer -- touch /bin/backdoor 2>&1 | grep 'Permission denied'",
+          }
+        text:
+          en: '**“Permission denied” comes from Linux.** An ordinary user cannot write to root’s folders.'
+          ko: '**“Permission denied”는 리눅스가 내는 오류입니다.** 일반 사용자는 root의 폴더에 쓸 수 없습니다.'
+        prose:
+          en: 'We play the intruder, and try to add a program to `/bin`. The highlighted line shows the lock holding. If your own app gets this error, no Role will help: give it a folder that its user may write to. `readOnlyRootFilesystem: true` goes further, and makes all of the image’s folders read-only.'
+          ko: '침입자가 되어 `/bin`에 프로그램을 심어 봅니다. 강조된 줄처럼 거부됩니다. 내 앱에서 이 오류가 난다면 Role로는 해결되지 않습니다. 그 사용자가 쓸 수 있는 폴더를 마련해 주세요. `readOnlyRootFilesystem: true`까지 적으면 이미지의 모든 폴더가 읽기 전용이 됩니다.'
+
+      - id: pod-security
+        kind: scene
+        scene: gates
+        beat: refused
+        do:
+          - run: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
+          - wait: 1s
+          - run: kubectl run tool --image=busybox:1.36 --privileged
+            mayFail: true
+        until:
+          {
+            run: "kubectl run tool --image=busybox:1.36 --privileged 2>&1 | grep 'violates PodSecurity'",
+          }
+        text:
+          en: '**Pod Security rejects unsafe Pods.** One label sets the level for a whole namespace.'
+          ko: '**Pod Security는 위험한 Pod를 거부합니다.** 레이블 하나로 네임스페이스 전체에 적용합니다.'
+        prose:
+          en: Anyone who may create Pods could still ask for a **privileged** container, which can take over its node. So we label the namespace with the **Pod Security** level `baseline`. Our privileged Pod passes authorization, but stops at **admission**, the gate that inspects what a request contains. The stricter level `restricted` also requires `runAsNonRoot`.
+          ko: Pod를 만들 권한이 있으면 노드까지 장악할 수 있는 **특권**(privileged) 컨테이너도 요청할 수 있습니다. 그래서 네임스페이스에 레이블을 붙여 **Pod Security** 수준을 `baseline`으로 정합니다. 특권 Pod는 인가를 통과하고도, 요청의 내용을 살피는 **어드미션** 관문에서 거부됩니다. 더 엄격한 `restricted`는 `runAsNonRoot`도 요구합니다.
+
+      - id: recap
+        kind: recap
+        text:
+          en: What to remember
+          ko: 이것만 기억하세요
+        points:
+          - en: A **Role** says what, and a **binding** says who and where. Permissions only add up.
+            ko: '**Role**은 “무엇을”, **바인딩**은 “누가, 어디서”를 정합니다. 권한은 더해지기만 합니다.'
+          - en: A Pod calls the API as its **ServiceAccount**.
+            ko: Pod는 **ServiceAccount**로 API를 호출합니다.
+          - en: A Pod is open to every namespace until a **NetworkPolicy** selects it.
+            ko: '**NetworkPolicy**가 고르지 않은 Pod는 모든 네임스페이스에 열려 있습니다.'
+          - en: '`runAsUser` sets the user, and `runAsNonRoot` checks it.'
+            ko: 사용자는 `runAsUser`로 정하고 `runAsNonRoot`로 검사합니다.
+          - en: '**Pod Security** keeps unsafe Pods out of a namespace.'
+            ko: '**Pod Security**는 위험한 Pod의 생성을 막습니다.'
+        prose:
+          en: Two extremes are left for you to predict. How far does a role reach if it allows every verb? And what does a NetworkPolicy do if it has no rules at all?
+          ko: 극단적인 경우 둘이 남았습니다. 모든 동작을 허용한 역할은 어디까지 효과가 있을까요? 규칙이 하나도 없는 NetworkPolicy는 어떻게 동작할까요? 직접 예측해 보세요.
+        reading:
+          - text: { en: Controlling Access to the API, ko: API 접근 제어 }
+            url:
+              en: https://kubernetes.io/docs/concepts/security/controlling-access/
+              ko: https://kubernetes.io/ko/docs/concepts/security/controlling-access/
+          - text: { en: Using RBAC Authorization, ko: RBAC 인가(영문) }
+            url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+          - text: { en: Network Policies, ko: 네트워크 정책 }
+            url:
+              en: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+              ko: https://kubernetes.io/ko/docs/concepts/services-networking/network-policies/
+          - text: { en: Pod Security Standards, ko: Pod 보안 표준 }
+            url:
+              en: https://kubernetes.io/docs/concepts/security/pod-security-standards/
+              ko: https://kubernetes.io/ko/docs/concepts/security/pod-security-standards/
+files:
+  reader: |
+    apiVersion: rbac.authorization.k8s.io/v1
+    kind: Role
+    metadata:
+      name: reader
+    rules:
+      - apiGroups: ['']
+        resources: [pods]
+        verbs: [get, list]
+  only-web: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: only-web}
+    spec:
+      podSelector: {matchLabels: {app: orders}}
+      policyTypes: [Ingress]
+      ingress:
+        - from:
+            - podSelector: {matchLabels: {app: web}}
+  only-orders: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: only-orders}
+    spec:
+      podSelector: {matchLabels: {app: web}}
+      policyTypes: [Egress]
+      egress:
+        - to:
+            - podSelector: {matchLabels: {app: orders}}
+  allow-dns: |
+    apiVersion: networking.k8s.io/v1
+    kind: NetworkPolicy
+    metadata: {name: allow-dns}
+    spec:
+      podSelector: {matchLabels: {app: web}}
+      policyTypes: [Egress]
+      egress:
+        - to:
+            - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+          ports:
+            - {port: 53, protocol: UDP}
+            - {port: 53, protocol: TCP}
+  mailer: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: mailer}
+    spec:
+      selector: {matchLabels: {app: mailer}}
+      template:
+        metadata: {labels: {app: mailer}}
+        spec:
+          containers:
+            - name: app
+              image: busybox:1.36
+              command: [sh, -c, 'id | cut -d " " -f 1; trap "exit 0" TERM; sleep infinity & wait']
+      strategy: {type: Recreate}
+  non-root: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: mailer}
+    spec:
+      selector: {matchLabels: {app: mailer}}
+      template:
+        metadata: {labels: {app: mailer}}
+        spec:
+          containers:
+            - name: app
+              image: busybox:1.36
+              command: [sh, -c, 'id | cut -d " " -f 1; trap "exit 0" TERM; sleep infinity & wait']
+              securityContext:
+                runAsNonRoot: true
+      strategy: {type: Recreate}
+  as-user: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: mailer}
+    spec:
+      selector: {matchLabels: {app: mailer}}
+      template:
+        metadata: {labels: {app: mailer}}
+        spec:
+          containers:
+            - name: app
+              image: busybox:1.36
+              command: [sh, -c, 'id | cut -d " " -f 1; trap "exit 0" TERM; sleep infinity & wait']
+              securityContext:
+                runAsNonRoot: true
+                runAsUser: 1000
+      strategy: {type: Recreate}
+  cover-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --amber: #f9dba6 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --amber: #705a2f } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .door { fill: var(--tint); stroke: var(--blue) }
+        .disk { fill: var(--amber); stroke: var(--dim) }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .ink { fill: var(--ink) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="lit" d="M16 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="72" y="33" font-size="18">“May I</text><text class="middle" x="72" y="56" font-size="18">delete it?”</text>
+      <rect class="card" x="0" y="100" width="144" height="208" rx="12"/><text class="middle" x="72" y="129">API</text>
+      <path class="water" d="M8 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="124" cy="182" r="3.5"/><circle class="panel" cx="115" cy="172" r="2"/>
+      <path class="lit" d="M32 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M40 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="72" cy="240" r="18"/><circle class="ink" cx="72" cy="235" r="5"/><path class="ink" d="M70 237h4l3 13h-10z"/>
+      <path class="lit" d="M176 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="232" y="33" font-size="18">“May I</text><text class="middle" x="232" y="56" font-size="18">connect?”</text>
+      <rect class="card" x="160" y="100" width="144" height="208" rx="12"/><text class="middle" x="232" y="129">network</text>
+      <path class="water" d="M168 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="284" cy="182" r="3.5"/><circle class="panel" cx="275" cy="172" r="2"/>
+      <path class="lit" d="M192 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M200 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="232" cy="240" r="18"/><circle class="ink" cx="232" cy="235" r="5"/><path class="ink" d="M230 237h4l3 13h-10z"/>
+      <path class="lit" d="M336 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="392" y="33" font-size="18">“May I</text><text class="middle" x="392" y="56" font-size="18">be root?”</text>
+      <rect class="card" x="320" y="100" width="144" height="208" rx="12"/><text class="middle" x="392" y="129">container</text>
+      <path class="water" d="M328 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="444" cy="182" r="3.5"/><circle class="panel" cx="435" cy="172" r="2"/>
+      <path class="lit" d="M352 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M360 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="392" cy="240" r="18"/><circle class="ink" cx="392" cy="235" r="5"/><path class="ink" d="M390 237h4l3 13h-10z"/>
+    </svg>
+  cover-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --amber: #f9dba6 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --amber: #705a2f } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .door { fill: var(--tint); stroke: var(--blue) }
+        .disk { fill: var(--amber); stroke: var(--dim) }
+        .middle { text-anchor: middle }
+        .panel { fill: var(--panel) }
+        .ink { fill: var(--ink) }
+        .water { fill: var(--water) }
+      </style>
+      <path class="lit" d="M16 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="72" y="33" font-size="18">“지워도</text><text class="middle" x="72" y="56" font-size="18">되나요?”</text>
+      <rect class="card" x="0" y="100" width="144" height="208" rx="12"/><text class="middle" x="72" y="129">API</text>
+      <path class="water" d="M8 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="124" cy="182" r="3.5"/><circle class="panel" cx="115" cy="172" r="2"/>
+      <path class="lit" d="M32 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M40 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="72" cy="240" r="18"/><circle class="ink" cx="72" cy="235" r="5"/><path class="ink" d="M70 237h4l3 13h-10z"/>
+      <path class="lit" d="M176 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="232" y="33" font-size="18">“접속해도</text><text class="middle" x="232" y="56" font-size="18">되나요?”</text>
+      <rect class="card" x="160" y="100" width="144" height="208" rx="12"/><text class="middle" x="232" y="129">네트워크</text>
+      <path class="water" d="M168 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="284" cy="182" r="3.5"/><circle class="panel" cx="275" cy="172" r="2"/>
+      <path class="lit" d="M192 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M200 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="232" cy="240" r="18"/><circle class="ink" cx="232" cy="235" r="5"/><path class="ink" d="M230 237h4l3 13h-10z"/>
+      <path class="lit" d="M336 4h112q12 0 12 12v44q0 12-12 12h-44l-12 14-12-14h-44q-12 0-12-12V16q0-12 12-12z"/>
+      <text class="middle" x="392" y="33" font-size="18">“root여도</text><text class="middle" x="392" y="56" font-size="18">되나요?”</text>
+      <rect class="card" x="320" y="100" width="144" height="208" rx="12"/><text class="middle" x="392" y="129">컨테이너</text>
+      <path class="water" d="M328 152q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
+      <circle class="panel" cx="444" cy="182" r="3.5"/><circle class="panel" cx="435" cy="172" r="2"/>
+      <path class="lit" d="M352 299v-84a40 40 0 0 1 80 0v84z"/><path class="door" d="M360 299v-84a32 32 0 0 1 64 0v84z"/>
+      <circle class="disk" cx="392" cy="240" r="18"/><circle class="ink" cx="392" cy="235" r="5"/><path class="ink" d="M390 237h4l3 13h-10z"/>
+    </svg>
