@@ -99,8 +99,11 @@ export function PathPicture(props: PathProps) {
   // In a low place, scrolling with the packet leaves out the rest.
   const { layout, scale, overflows } = useFit(room, LAYOUTS[size], dropsUnlit || size === 'large');
   const d = new Drawing({ ...props, size: layout.size });
-  const packetY = d.quick ? undefined : travelled(d).at(-1)?.leg.end[1];
-  useFollowingScroll(figure, packetY && packetY * scale, room.height);
+  const last = d.quick ? undefined : travelled(d).at(-1);
+  // The rewritten address may be on a flag at the kernel's border, far from the packet.
+  const focusY =
+    last?.step.kind === 'dnat' ? (d.plan.border + last.leg.end[1]) / 2 : last?.leg.end[1];
+  useFollowingScroll(figure, focusY && focusY * scale, room.height);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
   // The box is measured in whole pixels, so the size is rounded up.

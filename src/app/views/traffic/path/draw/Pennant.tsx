@@ -1,6 +1,7 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Point } from '../../../../base/kit/geometry.ts';
-import { Text } from '../../../../base/draw/shapes.tsx';
+import { LeastType, Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import type { Flag, FlagRow } from '../flags.ts';
 import type { Drawn } from './marks.tsx';
@@ -35,7 +36,8 @@ export function Pennant({ d: { plan }, flag, end, tone, changed }: Props) {
   const { t } = useTranslation('path');
   const { name, text, note } = plan.type;
   const lines = flag.rows.flatMap((row) => linesOf(row, row.key && t(row.key), changed));
-  const indent = Math.max(...lines.map((l) => (l.key ? textWidth(l.key, note) + 8 : 0)));
+  const keySize = Math.max(note, use(LeastType));
+  const indent = Math.max(...lines.map((l) => (l.key ? textWidth(l.key, keySize) + 8 : 0)));
   const widthAt = (size: number) => Math.max(...lines.map((l) => textWidth(l.value, size, 'mono')));
   const fitting = Math.floor(((flag.room ?? Infinity) - indent - 2 * PAD) / widthAt(1));
   const size = Math.min(plan.upright ? text : name, Math.max(note, fitting));
