@@ -173,7 +173,7 @@ chapters:
       cluster: spare
       steps:
         - apply: shop
-        - wait: 19s
+        - wait: 27s
     steps:
       - id: join
         kind: tour
@@ -218,7 +218,7 @@ chapters:
         subject: Deployment/default/shop
         do:
           - run: kubectl drain worker-1 --ignore-daemonsets
-          - wait: 16s
+          - wait: 26s
         until:
           { ready: pods, cel: "items.size() == 3 && items.all(p, p.spec.nodeName == 'node-a')" }
         text:
@@ -437,7 +437,7 @@ files:
               image: nginx:1.27
               readinessProbe:
                 httpGet: {port: 80}
-                initialDelaySeconds: 12
+                initialDelaySeconds: 20
                 periodSeconds: 2
   orders: |
     apiVersion: v1
