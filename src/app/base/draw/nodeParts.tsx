@@ -42,6 +42,10 @@ const isSoft = (taint: string): boolean => taint.endsWith(':PreferNoSchedule');
 export function Lids({ node: { isCordoned, taints } }: { node: NodeModel }) {
   const { t } = useTranslation('canvas');
   const isOpen = taints.every(isSoft);
+  // The prefix of Kubernetes' own taints would fill the lid.
+  const shown = taints
+    .toSorted((a, b) => +isSoft(a) - +isSoft(b))
+    .map((taint) => taint.replace(/^node\.kubernetes\.io\//, ''));
   return (
     <>
       {isCordoned && (
@@ -58,7 +62,7 @@ export function Lids({ node: { isCordoned, taints } }: { node: NodeModel }) {
         >
           {isOpen ? <LockOpen aria-hidden /> : <Lock aria-hidden />}
           <b className="node-word">{t('node.taint')}</b>
-          <FirstOf list={taints.toSorted((a, b) => +isSoft(a) - +isSoft(b))} />
+          <FirstOf list={shown} />
         </span>
       )}
     </>
