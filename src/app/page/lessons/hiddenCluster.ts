@@ -11,6 +11,7 @@ const ACTION_US = 1e6;
 export function hiddenCluster(hidden: number): Pick<LessonPort, 'order' | 'hurried' | 'passive'> {
   let now = 0;
   let calledAt = -Infinity;
+  let turns: Promise<unknown> = Promise.resolve();
   const order: LessonPort['order'] = async (given: Order) => {
     const result = await session.askHidden({ type: 'order', order: given, hidden });
     if (given.ask === 'advance' || given.ask === 'now') now = Math.round(Number(result) * 1000);
@@ -33,6 +34,18 @@ export function hiddenCluster(hidden: number): Pick<LessonPort, 'order' | 'hurri
         }),
       ),
   });
-  const sleep = async (us: number): Promise<void> => void (await order({ ask: 'advance', us }));
-  return { order, passive: requests(false), hurried: { ...requests(true), now: () => now, sleep } };
+  // Each of these runs the clock. If they overlapped, as a drain's do, real time would decide the result.
+  const inTurn = <T>(work: () => Promise<T>): Promise<T> => {
+    const turn = turns.then(work);
+    turns = turn.catch(() => undefined);
+    return turn;
+  };
+  const running = requests(true);
+  const hurried: LessonPort['hurried'] = {
+    ...running,
+    request: (request) => inTurn(() => running.request(request)),
+    now: () => now,
+    sleep: async (us) => void (await inTurn(() => order({ ask: 'advance', us }))),
+  };
+  return { order, passive: requests(false), hurried };
 }
