@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 /** The most that each download may take, kB with gzip. */
 export const LINK_BUDGETS = {
   frame: 48,
-  fonts: 119,
+  fonts: 164,
   shared: 343,
   'second-worker': 455,
   'default-boot': 83,

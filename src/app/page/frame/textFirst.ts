@@ -1,5 +1,4 @@
 // An article and the course page need no cluster, so their text gets the network before the engine does.
-import i18next from 'i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { namesArticle, queryParameters } from '../../base/link/address.ts';
@@ -46,9 +45,6 @@ export function hasTextFirst(): boolean {
 
 /** Prepares that text for the first render. If that fails, the link is opened as usual, which explains why. */
 export async function prepareText(): Promise<void> {
-  // Prose has many syllables that the first font lacks.
-  if (i18next.language === 'ko')
-    fetchLate(() => import('../../base/kit/hangul.css')).catch(() => undefined);
   await fetchLate(namesArticle(window.location) ? showArticle : showCoursePage).catch(
     () => undefined,
   );
