@@ -242,7 +242,6 @@ chapters:
           - wait: 5s
           - run: kubectl get configmap sale
             mayFail: true
-        output: true
         until: { cel: "!('etcd' in leaders)" }
         observe:
           run: kubectl create configmap test >/dev/null 2>&1 && echo both || { kubectl get configmap sale >/dev/null 2>&1 && echo read || echo neither; }
@@ -250,8 +249,8 @@ chapters:
           en: What can kubectl still do when etcd loses quorum?
           ko: etcd가 과반수를 잃으면 kubectl로 무엇을 할 수 있을까요?
         prose:
-          en: With `cp-2` stopped, “Majority” counts two of three, just enough. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
-          ko: '`cp-2`가 빠져서 지금은 3개 중 2개로 간신히 과반수입니다. 여기서 `cp-1`의 네트워크 케이블까지 뽑아 보겠습니다. 남은 두 멤버는 서로 통신하지 못할 뿐, 계속 실행되고 데이터도 전부 갖고 있습니다.'
+          en: Look at “Majority”: even without `cp-2`, the two needed seats are filled. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
+          ko: '`cp-2`가 빠졌어도 그림의 “과반수”에 필요한 두 칸은 채워져 있습니다. 여기서 `cp-1`의 네트워크 케이블까지 뽑아 보겠습니다. 남은 두 멤버는 서로 통신하지 못할 뿐, 계속 실행되고 데이터도 전부 갖고 있습니다.'
         options:
           - { value: both, text: { en: Read and write, ko: 읽기와 쓰기 } }
           - { value: read, text: { en: Only read, ko: 읽기만 } }
@@ -260,8 +259,8 @@ chapters:
           en: Without a majority, even `kubectl get` fails.
           ko: 과반수가 없으면 `kubectl get`도 실패합니다.
         explanation:
-          en: The count drops to one, and there is no leader. For all that `cp-3` knows, the other two are carrying on without it, so it will not vouch for its copy. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
-          ko: 이제 3개 중 1개뿐이고 리더도 없습니다. `cp-3`으로서는 나머지 둘이 자기만 빼고 기록을 이어 가는지 알 수 없어, 가진 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
+          en: Only one of the two needed seats is filled, and requests time out. For all that `cp-3` knows, the other two are carrying on without it, so it will not vouch for its copy. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
+          ko: 필요한 두 칸 중 한 칸만 남았고, 요청은 타임아웃됩니다. `cp-3`으로서는 나머지 둘이 자기만 빼고 기록을 이어 가는지 알 수 없어, 가진 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
 
       - id: split-brain
         kind: scene
