@@ -66,6 +66,7 @@ chapters:
         view: application
         show: time
         subject: Deployment/default/shop
+        lane: config
         let:
           pod: { get: pods }
         do:
@@ -116,6 +117,8 @@ chapters:
         yaml: true
         do:
           - run: kubectl create configmap pages --from-literal=index.html=Welcome --from-literal=sale.html=Sale
+          # Without this, the changed lines are read from the stored object, with its defaults.
+          - apply: with-settings
           - apply: with-pages
           - wait: 15s
         until: { run: kubectl exec deploy/shop -- ls /www, matches: '^index.html\s+sale.html$' }
@@ -154,7 +157,7 @@ chapters:
           - run: kubectl create secret generic db-login --from-literal=password=example
         until: { ready: 'pod/${{ waiting }}' }
         text:
-          en: '**ConfigMap or Secret?** Passwords, tokens, and private keys belong in a Secret.'
+          en: '**The difference between a ConfigMap and a Secret.** A Secret is for passwords, tokens, and private keys.'
           ko: '**ConfigMap과 Secret의 차이는 담는 내용입니다.** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
         prose:
           en: 'We create `db-login`, and the same Pod starts on the kubelet’s next try. Pods use both kinds in the same way, as variables or files. The difference is who gets to look: with two kinds, you can let a colleague read the settings without showing them the passwords.'
@@ -211,10 +214,10 @@ chapters:
         until: { ready: pod/pay }
         text:
           en: '**A private registry needs a Secret too.** The Pod lists it under `imagePullSecrets`.'
-          ko: '**프라이빗 레지스트리에도 Secret이 필요합니다.** Pod의 `imagePullSecrets`에 적습니다.'
+          ko: '**비공개(프라이빗) 레지스트리에도 Secret이 필요합니다.** Pod의 `imagePullSecrets`에 적습니다.'
         prose:
           en: The shop’s payment code is in a private registry, drawn with a lock. `docker login` unlocks it only for your own computer. So we store the login in `regcred`, a Secret made with `kubectl create secret docker-registry`. The kubelet uses it to pull the image, and the container never sees it.
-          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 프라이빗 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담았습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
+          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 비공개 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담았습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
 
   - title: { en: Helm charts, ko: Helm 차트 }
     start: { cluster: small }
@@ -237,22 +240,39 @@ chapters:
       - id: release
         kind: tour
         view: application
+        command: helm install test ./shop
+        do:
+          - run: helm create shop && helm install test ./shop
+          - wait: 10s
+        until: { run: kubectl get service/test-shop deployment/test-shop, contains: 1/1 }
+        text:
+          en: '**`helm install` makes a release.** One command creates all of the chart’s objects.'
+          ko: '**`helm install`로 릴리스를 만듭니다.** 차트의 오브젝트가 명령 한 줄로 모두 생깁니다.'
+        prose:
+          en: '`helm create shop` writes a starter chart, and we install it under the name `test`. An installed copy of a chart is a **release**. Its Service and Deployment are both named after it, `test-shop`. We gave no values, so we get the default of one Pod.'
+          ko: '`helm create shop`으로 기본 차트를 만들어 `test`라는 이름으로 설치했습니다. 이렇게 설치한 것을 **릴리스**라고 합니다. Service와 Deployment의 이름 `test-shop`도 릴리스 이름에서 왔습니다. 값을 따로 주지 않았으니 Pod는 기본값대로 1개입니다.'
+
+      - id: values
+        kind: tour
+        takes: 30s
+        view: application
         command: helm install live ./shop --set replicaCount=2
         do:
-          - run: helm create shop && helm install test ./shop && helm install live ./shop --set replicaCount=2
-          - wait: 10s
+          - run: helm create shop && helm install live ./shop --set replicaCount=2
+          - wait: 5s
         until: { ready: deployments, jsonpath: '{.items[*].status.readyReplicas}', equals: 2 1 }
         text:
-          en: '**Each `helm install` makes a release.** One chart gives us both shops.'
-          ko: '**`helm install` 한 번에 릴리스가 하나 생깁니다.** 같은 차트로 쇼핑몰 2개를 설치합니다.'
+          en: '**Give each environment its own values.** `--set` overrides the chart’s `values.yaml`.'
+          ko: '**환경마다 값만 다르게 줍니다.** `--set`이 차트의 `values.yaml`보다 우선합니다.'
         prose:
-          en: '`helm create shop` writes a starter chart, and we install it twice. Each installed copy is a **release**, with its own Service and Deployment. `test` took the defaults and has one Pod, while `live` has two. For more than a few values, write them in a file and pass it with `-f`.'
-          ko: '`helm create shop`으로 기본 차트를 만들어 2번 설치했습니다. 설치한 것 하나하나를 **릴리스**라고 합니다. 릴리스마다 Service와 Deployment가 따로 생겼습니다. 기본값을 쓴 `test`는 Pod가 1개, `live`는 2개입니다. 바꿀 값이 많으면 파일에 적어 `-f`로 넘깁니다.'
+          en: We install the same chart again as `live`, with one value changed, and `live-shop` gets two Pods. For more than a few values, keep a file for each environment and pass it with `-f`. To read the manifests without installing them, use `helm template`.
+          ko: 같은 차트를 값 하나만 바꿔 `live`로 또 설치하자 `live-shop`에는 Pod가 2개 생겼습니다. 바꿀 값이 많으면 환경마다 파일에 적어 두고 `-f`로 넘깁니다. 설치하기 전에 매니페스트를 미리 보려면 `helm template`을 쓰세요.
 
       - id: helm-runs
         kind: question
         takes: 90s
         view: application
+        focus: [Service/default/live-shop, Deployment/default/live-shop]
         hide: [all]
         do:
           - run: kubectl delete deployment live-shop
@@ -346,7 +366,7 @@ chapters:
           matches: '(?s)name: live-shop.*replicas: 2'
         text:
           en: '**Helm or Kustomize?** Kustomize changes plain manifests, without templates.'
-          ko: '**Helm 대신 Kustomize를 쓰기도 합니다.** 템플릿 없이 달라지는 부분만 적습니다.'
+          ko: '**Helm 대신 Kustomize를 쓰기도 합니다.** 템플릿을 쓰지 않고, 달라지는 부분만 적습니다.'
         prose:
           en: '**Kustomize** is built into kubectl, as `kubectl apply -k`. You keep ordinary manifests in a **base**, and list each environment’s changes in an **overlay** like this one: a prefix for names, and two replicas. It keeps no releases or history. It suits your own apps, while charts suit apps that others install.'
           ko: '**Kustomize**는 kubectl에 들어 있어 `kubectl apply -k`로 씁니다. 평범한 매니페스트를 **베이스**에 두고, 환경마다 다른 점만 이런 **오버레이**에 적습니다. 여기서는 이름의 접두사와 레플리카 수입니다. 릴리스나 이력은 남기지 않습니다. 우리 팀 앱에는 Kustomize가, 남에게 배포할 앱에는 차트가 편합니다.'

@@ -81,7 +81,7 @@ chapters:
           en: '“Created” means that the object was stored.'
           ko: '“created”는 저장했다는 뜻입니다.'
         explanation:
-          en: 'The response `201` means “created,” yet `shop` is outside all three workers. It is **Pending**: accepted, but not started. The API server has finished with our request, and it has not even picked a node.'
+          en: 'The response `201` means “created,” yet `shop` is outside the workers. It is **Pending**: accepted, but not started. The API server has finished with our request, and it has not even picked a node.'
           ko: '“만들었다”는 뜻의 응답 `201`이 왔지만 `shop`은 어느 워커에도 들어가 있지 않습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다. API 서버는 노드도 고르지 않은 채 요청 처리를 마쳤습니다.'
 
       - id: scheduler
@@ -252,8 +252,8 @@ chapters:
           en: '**Nodes pull images from a registry.** Each node keeps its own copy.'
           ko: '**노드는 레지스트리에서 이미지를 받습니다.** 받은 이미지는 노드마다 따로 보관합니다.'
         prose:
-          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another host. Here, the shop runs as two Pods. Follow the lines: each worker downloaded, or **pulled**, the image into its own cache.'
-          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
+          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another host. Here, the shop runs as two Pods. Follow the lines: each worker downloaded, or **pulled**, the image, drawn as a crate, into its own cache.'
+          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
 
       - id: tags
         kind: tour
@@ -275,40 +275,40 @@ chapters:
         takes: 90s
         parts: [kube-apiserver, kube-scheduler, kubelet]
         do:
-          - run: kubectl run cache --image=redis:777
+          - run: kubectl run cart --image=redis:777
           - wait: 20s
-        until: { run: kubectl get pod cache, contains: ImagePullBackOff }
+        until: { run: kubectl get pod cart, contains: ImagePullBackOff }
         observe:
           {
             get: events,
-            cel: "items.filter(e, e.involvedObject.name == 'cache' && e.type == 'Warning')[0].source.component",
+            cel: "items.filter(e, e.involvedObject.name == 'cart' && e.type == 'Warning')[0].source.component",
           }
         text:
           en: We mistype an image’s tag. Who notices?
           ko: 이미지 태그에 오타를 내면 누가 알아챌까요?
         prose:
-          en: We ask for a `cache` Pod with `redis:777`, when we meant `redis:7`. Three components on the map will handle it in turn.
-          ko: '`cache` Pod를 만들면서 `redis:7`을 `redis:777`로 잘못 적었습니다. 그림의 세 구성 요소가 이 Pod를 차례로 넘겨받습니다.'
+          en: We ask for a `cart` Pod with `redis:777`, when we meant `redis:7`. Three components on the map will handle it in turn.
+          ko: '`cart` Pod를 만들면서 `redis:7`을 `redis:777`로 잘못 적었습니다. 그림의 세 구성 요소가 이 Pod를 차례로 넘겨받습니다.'
         options:
           - { value: kubelet, text: { en: The kubelet, ko: kubelet } }
           - { value: default-scheduler, text: { en: The scheduler, ko: 스케줄러 } }
           - { value: kube-apiserver, text: { en: The API server, ko: API 서버 } }
         after:
-          en: Nobody looks for the image until the Pod has a node.
-          ko: 이미지는 노드가 정해진 뒤에야 찾습니다.
+          en: Only the node looks for the image, and reports ImagePullBackOff.
+          ko: 이미지는 노드에 가서야 찾고, 없으면 ImagePullBackOff가 됩니다.
         explanation:
-          en: '`cache` got all the way to a worker before it failed. A failed pull is reported as **ErrImagePull**, and the wait before the next try as **ImagePullBackOff**.'
-          ko: '`cache`는 워커까지 가서야 실패했습니다. pull에 실패한 직후에는 **ErrImagePull**, 다음 시도를 기다리는 동안에는 **ImagePullBackOff**가 표시됩니다.'
+          en: '`cart` got all the way to a worker before it failed. A failed pull is reported as **ErrImagePull**, and the wait before the next try as **ImagePullBackOff**.'
+          ko: '`cart`는 워커까지 가서야 실패했습니다. pull에 실패한 직후에는 **ErrImagePull**, 다음 시도를 기다리는 동안에는 **ImagePullBackOff**가 표시됩니다.'
 
       - id: describe
         kind: do
         view: terminal
         lines: [4]
         do:
-          - run: kubectl describe pod cache | grep -E 'Events|assigned|Failed to'
+          - run: kubectl describe pod cart | grep -E 'Events|assigned|Failed to'
         until:
           {
-            run: kubectl describe pod cache,
+            run: kubectl describe pod cart,
             matches: '(?s)Successfully assigned.*kubelet.*Failed to pull.*not found',
           }
         text:
@@ -398,7 +398,7 @@ chapters:
             ko: 시작되지 않으면 **이벤트**를, 시작한 뒤 죽으면 **로그**를 읽습니다.
         prose:
           en: The three question marks were the API server, the scheduler, and the kubelet. Two cases are left for you to predict. Does forbidding restarts keep a container running? And is it enough to upload, or **push**, your image to a registry?
-          ko: 물음표 3개는 API 서버, 스케줄러, kubelet이었습니다. 이제 두 가지가 남았습니다. 재시작을 금지하면 컨테이너가 계속 실행될까요? 내 이미지는 레지스트리에 올리기만(**push**) 하면 될까요? 직접 예측해 보세요.
+          ko: 물음표 3개는 API 서버, 스케줄러, kubelet이었습니다. 이제 두 가지가 남았습니다. 재시작을 금지하면 컨테이너가 계속 실행될까요? 내 이미지는 레지스트리에 올리기만 하면(**push**) 될까요? 직접 예측해 보세요.
         reading:
           - text: { en: Kubernetes components, ko: 쿠버네티스 컴포넌트 }
             url:
