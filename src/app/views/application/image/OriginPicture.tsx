@@ -7,6 +7,7 @@ import { clamp, rectAt, rectStyle, type Size } from '../../../base/kit/geometry.
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import { type Content, contentOf, crateOf } from './contentOf.ts';
 import { type Plan, type Slot, tagAround } from './layout/Plan.ts';
+import { shortPlan } from './layout/shortPlan.ts';
 import { tallPlan } from './layout/tallPlan.ts';
 import { widePlan } from './layout/widePlan.ts';
 import { OriginDrawing } from './OriginDrawing.tsx';
@@ -139,16 +140,18 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     return { name, plan, above, width, height: height + above, ...labels };
   };
   if (room.width < WIDE_FROM && !(isRun && Number.isFinite(room.height))) {
-    const plan = tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t);
+    const plans = [tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t)];
+    // The short plan cannot show how a loaded image reached the nodes.
+    if (isOnSlide && !content.computer?.isLoaded) plans.push(shortPlan(content, t));
     const height = isOnSlide ? room.height - TALL_HEAD_MAX : Infinity;
     return (
       <div className="origin-picture" data-layout="tall">
         {head}
         <PictureFrame
           box={{ ...room, height }}
-          layouts={[{ ...layoutOf('tall', plan), scaleMax: 1 }]}
+          layouts={plans.map((plan) => ({ ...layoutOf('tall', plan), scaleMax: 1 }))}
         >
-          <Planned {...{ plan, content, controls, head }} />
+          {({ layout: { plan } }) => <Planned {...{ plan, content, controls, head }} />}
         </PictureFrame>
       </div>
     );

@@ -187,7 +187,7 @@ export function ContainerBox({ pod, container: c }: Props) {
                   <>
                     {' · '}
                     <OverTimeLink subject={pod.workload} row={pod.name}>
-                      {t('restarts', { count: c.restarts })}
+                      <b className="inside-restarts">{t('restarts', { count: c.restarts })}</b>
                     </OverTimeLink>
                   </>
                 )}

@@ -16,6 +16,7 @@ import ko from '../origin.ko.json';
 import { originCaption, type Say } from '../sentences.ts';
 import { lowPlan } from './lowPlan.ts';
 import { type Plan, SMALL } from './Plan.ts';
+import { shortPlan } from './shortPlan.ts';
 import { tallPlan } from './tallPlan.ts';
 import { widePlan } from './widePlan.ts';
 
@@ -83,6 +84,7 @@ function expectLegible(origin: ImageOrigin): void {
     return [
       widePlan(content, t),
       lowPlan(content, t),
+      shortPlan(content, t),
       tallPlan(content, 360, t),
       tallPlan(content, 560, t),
     ].flatMap((plan) => faultsOf(plan).map((fault) => `${plan.size.width}: ${fault}`));

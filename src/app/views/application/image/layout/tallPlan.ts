@@ -89,6 +89,16 @@ function addPod(plan: Plan, group: PodGroup, [x, top]: Point, width: number): nu
   return rect.h;
 }
 
+/** Stacks a node's Pods from the top of a column. Returns their bottom. */
+export function addPods(plan: Plan, group: NodeGroup, column: Rect, t: Say): number {
+  const x = column.x + column.w / 2;
+  let { y } = column;
+  for (const pods of group.pods) y += addPod(plan, pods, [x, y], column.w - 4) + 4;
+  if (group.omitted === 0) return y;
+  plan.label(t('morePods', { n: group.omitted }), [x, y + LINE / 2], QUIET);
+  return y + LINE + 4;
+}
+
 /** Fills a node's cache, and the water below it. Returns the bottom of its Pods. */
 function fillNode(plan: Plan, group: NodeGroup, cache: Rect, t: Say): number {
   const x = cache.x + cache.w / 2;
@@ -96,11 +106,7 @@ function fillNode(plan: Plan, group: NodeGroup, cache: Rect, t: Say): number {
   for (const [i, crate] of [group.cached, group.other].entries())
     if (crate) plan.crate(crate, rectAround([x, cache.y + 82 + i * SHELF], 96, CRATE.h));
   plan.label(t('pods'), [x, bottomOf(cache) + 18], QUIET);
-  let y = bottomOf(cache) + 32;
-  for (const pods of group.pods) y += addPod(plan, pods, [x, y], cache.w - 4) + 4;
-  if (group.omitted === 0) return y;
-  plan.label(t('morePods', { n: group.omitted }), [x, y + LINE / 2], QUIET);
-  return y + LINE + 4;
+  return addPods(plan, group, { ...cache, y: bottomOf(cache) + 32 }, t);
 }
 
 function addCluster(plan: Plan, { nodes, footnotes }: Content, top: number, t: Say): void {
@@ -120,8 +126,8 @@ function addCluster(plan: Plan, { nodes, footnotes }: Content, top: number, t: S
   plan.places.cluster = rectAt(0, top, width, bottomOf(plan.slots.pods) + 6 - top);
 }
 
-function addRequests(plan: Plan): void {
-  const start: Point = [plan.size.width / 2, bottomOf(plan.places.registry!)];
+/** Adds the lines from a point on the registry down to the nodes. */
+export function addRequests(plan: Plan, start: Point): void {
   const fork = start[1] + 32;
   for (const { group, rect } of plan.nodes) {
     if (!group.request) continue;
@@ -172,7 +178,7 @@ export function tallPlan(content: Content, width: number, t: Say): Plan {
   const gap = isUnasked ? 70 : requests.some(({ badge }) => badge) ? 148 : 112;
   addCluster(plan, content, top + gap, t);
   if (isUnasked) plan.label(t('unasked'), [box.x + box.w / 2, top + 24], QUIET);
-  else addRequests(plan);
+  else addRequests(plan, [width / 2, top]);
   if (computer?.hasLoadLine) addLoad(plan, computer, isUnasked && (isLoaded || !computer.isLoaded));
   const end = bottomOf(plan.places.cluster!) + 8;
   plan.size = { width, height: end + plan.legend(legend, [0, end], { size: SMALL, t }) };
