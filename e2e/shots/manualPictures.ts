@@ -147,7 +147,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     link: 'lecture=chapter-controllers&read=1&step=replace',
     hasKorean: true,
     parts: ['body'],
-    viewport: { width: 1080, height: 640 },
+    viewport: { width: 1080, height: 680 },
     act: (page) =>
       page.locator('.reader-picture[data-step^="replace"][aria-busy="false"]').waitFor(),
   },
