@@ -10,6 +10,13 @@ const TYPE = { least: 12, most: 30 };
 const COLUMNS = [Infinity, 112, 96, 80, 64, 48];
 const LINE_HEIGHT = 1.4;
 
+/** A command starts at a prompt, and a backslash continues it on the next line. */
+function isCommand(lines: readonly string[], index: number): boolean {
+  let first = index;
+  while (lines[first - 1]?.endsWith('\\')) first--;
+  return lines[first]!.startsWith('$ ');
+}
+
 /** Commands and what they printed, as large as they fit. */
 export function TerminalCard({
   facts: output,
@@ -37,7 +44,7 @@ export function TerminalCard({
       {[...lines.entries()].map(([i, line]) => (
         <span
           key={i}
-          className={line.startsWith('$ ') ? 'command' : lit.includes(i + 1) ? 'lit' : undefined}
+          className={isCommand(lines, i) ? 'command' : lit.includes(i + 1) ? 'lit' : undefined}
         >
           {line}
           {'\n'}
