@@ -168,8 +168,8 @@ chapters:
           jsonpath: "{.status.containerStatuses[0].lastState.terminated['reason','exitCode']}"
           equals: OOMKilled 137
         text:
-          en: '**OOMKilled, exit code 137.** A container that needs more than its memory limit is killed.'
-          ko: '**OOMKilled, 종료 코드 137.** 메모리 제한을 넘기면 강제 종료됩니다.'
+          en: '**What does OOMKilled (exit code 137) mean?** A container that needs more than its memory limit is killed.'
+          ko: '**OOMKilled(종료 코드 137)는 왜 생길까요?** 메모리 제한을 넘기면 강제 종료됩니다.'
         prose:
           en: This Pod loads all of today’s orders for a report. Waiting would not free any memory, so at `400Mi`, the kernel kills it. The status is **OOMKilled**, for “out of memory.” After the restart, the same climb begins. Raise the limit if the app really needs more, or fix the app if it grows forever.
           ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. 메모리는 기다린다고 생기지 않으므로 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 재시작해도 똑같이 차오릅니다. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
@@ -222,8 +222,8 @@ chapters:
           en: The node runs low on memory. Which Pod is evicted?
           ko: 노드의 메모리가 부족하면 어느 Pod가 축출(Evicted)될까요?
         prose:
-          en: These three Pods share one small node, and its memory is running out. To protect the node, the kubelet will evict one of them. `db` uses the most memory.
-          ko: 이 Pod 3개가 함께 쓰는 작은 노드에 메모리가 바닥나고 있습니다. kubelet은 노드를 지키려고 Pod 하나를 축출합니다. 메모리를 가장 많이 쓰는 것은 `db`입니다.
+          en: These three Pods share one small node, and its memory is running out. To protect the node, the kubelet will evict one of them. `db` uses the most, `900Mi`.
+          ko: 이 Pod 3개가 함께 쓰는 작은 노드에 메모리가 바닥나고 있습니다. kubelet은 노드를 지키려고 Pod 하나를 축출합니다. 메모리를 가장 많이 쓰는 것은 `900Mi`를 쓰는 `db`입니다.
         options: [value: db, value: shop, value: report]
         after:
           en: Pods that use more than they requested go first.
@@ -268,7 +268,7 @@ chapters:
           en: '**A ResourceQuota caps a whole namespace.** A LimitRange looks at one Pod, and a quota at the total.'
           ko: '**ResourceQuota는 네임스페이스의 총량을 제한합니다.** LimitRange는 하나씩, 쿼터는 합계를 봅니다.'
         prose:
-          en: Many small Pods can still fill a cluster. A **ResourceQuota** gives the namespace a budget. Our two Pods have requested all of its `512Mi`, however little they really use, so we raise it to `768Mi`. A quota can also count CPU, or objects such as Pods.
+          en: Many small Pods can still fill a cluster. A **ResourceQuota** gives the namespace a budget. The two `report` cells add up to `512Mi` of requests, however little the Pods really use. That was the whole budget, so we raise it to `768Mi`. A quota can also count CPU, or objects such as Pods.
           ko: 작은 Pod도 많이 만들면 클러스터가 가득 찹니다. **ResourceQuota**(리소스쿼터)는 네임스페이스의 예산입니다. 실제 사용량과 상관없이 요청량을 더하므로 Pod 2개만으로 `512Mi`가 다 찼습니다. 그래서 `768Mi`로 올렸습니다. CPU나 Pod 개수에도 쿼터를 걸 수 있습니다.
 
       - id: over-quota
@@ -369,8 +369,8 @@ chapters:
           en: '**How the HPA calculates replicas.** Pods × utilization ÷ target, rounded up.'
           ko: '**HPA는 레플리카 수를 이렇게 계산합니다.** Pod 개수 × 사용률 ÷ 목표를 올림합니다.'
         prose:
-          en: One Pod × 85 ÷ 50 is 1.7, which rounds up to two. The two Pods share the visitors, and their average falls back under the target. Notice how long the first Pod had to cope alone. Measuring and starting take time, so a target well below 100% leaves room for that wait.
-          ko: 1개 × 85 ÷ 50은 1.7이고, 올림하면 2개입니다. 둘이 방문자를 나눠 받자 평균 사용률이 목표선 아래로 내려옵니다. 두 번째 막대가 시작되기 전까지는 첫 Pod 혼자 버텼습니다. 측정하고 Pod를 띄우는 데 시간이 걸리므로 목표는 100%보다 넉넉히 낮게 잡습니다.
+          en: The formula is Pods × utilization ÷ target. Here, 1 × 85 ÷ 50 is 1.7, which rounds up to two. The two Pods share the visitors, and their average falls back under the target. Notice how long the first Pod had to cope alone. Measuring and starting take time, so a target well below 100% leaves room for that wait.
+          ko: 계산식은 Pod 개수 × 사용률 ÷ 목표입니다. 1 × 85 ÷ 50은 1.7이고, 올림하면 2개입니다. 둘이 방문자를 나눠 받자 평균 사용률이 목표선 아래로 내려옵니다. 두 번째 막대가 시작되기 전까지는 첫 Pod 혼자 버텼습니다. 측정하고 Pod를 띄우는 데 시간이 걸리므로 목표는 100%보다 넉넉히 낮게 잡습니다.
 
       - id: maximum
         kind: tour
@@ -401,7 +401,7 @@ chapters:
           # A node's heartbeat serves as the clock.
           ended: { get: lease/worker-1, namespace: kube-node-lease, jsonpath: '{.spec.renewTime}' }
         do:
-          - stopLoad: true
+          - { load: 'http://10.96.0.80', from: client, perSecond: 1 }
           - wait: 350s
         observe:
           get: hpa/shop
@@ -409,11 +409,11 @@ chapters:
             object.status.desiredReplicas > 1 ? 'never' :
             timestamp(object.status.lastScaleTime) - timestamp(vars.ended) >= duration('5m') ? 'minutes' : 'seconds'
         text:
-          en: The traffic is gone. When does the HPA scale down?
-          ko: 트래픽이 없어지면 HPA는 언제 Pod를 줄일까요?
+          en: The traffic drops. When does the HPA scale down?
+          ko: 트래픽이 줄면 HPA는 언제 Pod를 줄일까요?
         prose:
-          en: The sale ends, and all the visitors leave at once. These four Pods will have nothing to do.
-          ko: 세일이 끝나 방문자가 한꺼번에 빠져나갑니다. 그림의 Pod 4개는 이제 할 일이 없습니다.
+          en: The sale is about to end. One of these four Pods will be enough for the few visitors who remain.
+          ko: 곧 세일이 끝납니다. 남는 방문자는 그림의 Pod 4개 중 1개로도 충분히 받을 수 있습니다.
         options:
           - { value: seconds, text: { en: Within a minute, ko: 1분 이내 } }
           - { value: minutes, text: { en: After 5 minutes, ko: 5분쯤 뒤 } }
@@ -434,7 +434,7 @@ chapters:
             ko: HPA는 Pod 1개를 3개로 늘리고, VPA는 작은 Pod를 크게 키우고, 노드 오토스케일러는 노드를 추가합니다.
         text:
           en: '**HPA, VPA, or Cluster Autoscaler?** They give you more Pods, larger Pods, or more nodes.'
-          ko: '**HPA, VPA, Cluster Autoscaler의 차이.** 각각 Pod 개수, Pod 크기, 노드 수를 조절합니다.'
+          ko: '**HPA, VPA, Cluster Autoscaler는 어떻게 다를까요?** 각각 Pod 개수, Pod 크기, 노드 수를 조절합니다.'
         prose:
           en: Adding Pods, as in the first row, is horizontal scaling. A **VerticalPodAutoscaler** (VPA) adjusts each Pod’s requests instead. Neither adds machines. When Pods stay Pending for lack of room, a **node autoscaler**, such as Cluster Autoscaler or Karpenter, orders another node. Only the HPA is built into Kubernetes, and Kubarium does not simulate the other two.
           ko: 첫 줄처럼 개수를 늘리는 것이 수평(horizontal) 확장입니다. **VerticalPodAutoscaler**(VPA)는 Pod의 요청량을 조절합니다. 자리가 없어 Pod가 Pending일 때 서버를 늘리는 일은 Cluster Autoscaler나 Karpenter 같은 **노드 오토스케일러**가 맡습니다. 쿠버네티스에 내장된 것은 HPA뿐이고, 나머지 둘은 Kubarium에서 시뮬레이션하지 않습니다.

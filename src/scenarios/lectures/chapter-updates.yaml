@@ -103,7 +103,7 @@ chapters:
           ko: '**Running인데 READY는 0/1입니다.** readiness 프로브가 실패한 Pod는 Service에서 빠집니다.'
         prose:
           en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and from the third failure in a row, the Service sends it no requests. `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
-          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 3번째부터는 Service가 요청을 보내지 않습니다. `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
+          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 세 번째부터는 Service가 요청을 보내지 않습니다. `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
 
       - id: liveness
         kind: scene
@@ -113,9 +113,10 @@ chapters:
           - run: kubectl scale deployment shop --replicas=1
           - run: |
               kubectl patch deployment shop -p 'spec: {template: {spec: {containers: [{name: nginx, readinessProbe: null,
-                livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5}}]}}}'
-          - wait: 25s
+                livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5, initialDelaySeconds: 8}}]}}}'
+          - wait: 22s
           - run: kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html
+          - wait: 30s
         until:
           ready: pods
           labels: { app: shop }
@@ -124,7 +125,7 @@ chapters:
           en: '**A liveness probe restarts the container.** Readiness only stops its traffic.'
           ko: '**liveness 프로브는 컨테이너를 재시작합니다.** 요청만 끊는 readiness와 다른 점입니다.'
         prose:
-          en: Here is the same accident with a **liveness probe**. After three failures, the kubelet starts a new container in the same Pod, and the image brings the page back. Test only what a restart can fix. If this probe checked the database, one outage there would restart all your containers.
+          en: We make the same check a **liveness probe**, and delete the page again. After three failures, the kubelet starts a new container in the same Pod, and the image brings the page back. Test only what a restart can fix. If this probe checked the database, one outage there would restart all your containers.
           ko: 같은 검사를 **liveness 프로브**(활성 프로브)로 걸고 페이지를 지워 봅니다. 3번 실패하자 kubelet이 같은 Pod에 새 컨테이너를 띄웠고, 이미지에 있던 페이지도 돌아옵니다. 재시작으로 고칠 수 있는 것만 검사하세요. 데이터베이스까지 검사하면 그쪽 장애 한 번에 모든 컨테이너가 재시작됩니다.
 
       - id: startup
@@ -234,7 +235,7 @@ chapters:
         takes: 90s
         text:
           en: '**RollingUpdate or Recreate?** Recreate never mixes versions, but causes downtime.'
-          ko: '**RollingUpdate와 Recreate의 차이.** Recreate는 버전이 섞이지 않는 대신 앱이 중단됩니다.'
+          ko: '**RollingUpdate와 Recreate는 어떻게 다를까요?** Recreate는 버전이 섞이지 않는 대신 앱이 중단됩니다.'
         prose:
           en: If two versions must never run together, the **Recreate** strategy stops all the old Pods first. Here it updates an app with four Pods, and in the red part of the chart, none is ready. Switch back to `RollingUpdate`, and see what a higher `surge` does.
           ko: 버전이 섞이면 안 될 때는 기존 Pod부터 모두 종료하는 **Recreate** 전략을 씁니다. Pod가 4개인 앱에 적용해 보면, 그래프의 빨간 구간에는 준비된 Pod가 하나도 없습니다. `RollingUpdate`로 되돌리고 `surge`도 높여 보세요.
@@ -272,8 +273,8 @@ chapters:
           get: deployment/shop
           cel: "object.spec.template.spec.containers[0].image.endsWith('v2') ? 'undone' : object.status.updatedReplicas == 1 ? 'stuck' : 'replaced'"
         text:
-          en: Does a failed rollout roll back automatically?
-          ko: 롤아웃이 실패하면 자동으로 롤백될까요?
+          en: Version 3 is broken. Does a failed rollout roll back automatically?
+          ko: 버그가 있는 v3의 롤아웃이 실패하면 자동으로 롤백될까요?
         prose:
           en: These three Pods are about to get `v3`, which responds to every request with an error. A rollout counts as failed after ten minutes without progress, or just one in our shop. What happens then?
           ko: 이 Pod 3개를 `v3`으로 바꾸려는데, 모든 요청에 오류를 내는 버그가 있습니다. 롤아웃은 10분 동안 진전이 없으면 실패로 판정됩니다. 여기서는 1분으로 줄여 두었습니다. 그 시간이 지나면 어떻게 될까요?
@@ -361,20 +362,21 @@ chapters:
           en: Requests fail just as the old Pods stop.
           ko: 기존 Pod가 종료되는 순간에 요청이 실패합니다.
         explanation:
-          en: This time, the failures come at the end of the old Pods’ bars. The probe protects only a Pod’s arrival. Let’s zoom in on a departure.
-          ko: 이번에는 실패 표시가 기존 Pod의 막대 끝에 몰려 있습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 그 순간을 확대해 보겠습니다.
+          en: This time, the failures come at the end of the old Pods’ bars. The probe protects only a Pod’s arrival. Behind a proxy, visitors would see these as 502 errors.
+          ko: 이번에는 실패 표시가 기존 Pod의 막대 끝에 몰려 있습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 앞단에 프록시가 있다면 방문자에게 502 오류로 보입니다.
 
       - id: shutdown
         kind: tour
         show: time
         subject: Deployment/default/shop
+        closeup: 4.8~6.3
         until: { load: 203.0.113.10, fails: true }
         text:
           en: '**A terminating Pod still gets traffic.** SIGTERM arrives before the nodes have caught up.'
           ko: '**종료 중인 Pod에도 요청이 갑니다.** 노드의 규칙이 바뀌기 전에 SIGTERM이 도착합니다.'
         prose:
-          en: Deleting a Pod starts two things at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, kube-proxy must take the Pod out of each node’s forwarding rules. In the hatched stretch, the port is already closed, but the rules still send visitors there.
-          ko: Pod를 지우면 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, kube-proxy는 노드의 요청 전달 규칙에서 이 Pod를 뺍니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
+          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, kube-proxy must take the Pod out of each node’s forwarding rules. In the hatched stretch, the port is already closed, but the rules still send visitors there.
+          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, kube-proxy는 노드의 요청 전달 규칙에서 이 Pod를 뺍니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
 
       - id: pre-stop
         kind: tour
