@@ -111,7 +111,7 @@ chapters:
       - id: forwarded
         kind: scene
         scene: network
-        beat: arrive
+        beat: wire
         until:
           get: node/worker-2
           jsonpath: '{.status.addresses[*].address}'
@@ -167,6 +167,7 @@ chapters:
       - id: many
         kind: tour
         view: application
+        focus: [Service/default/front, Service/default/blog]
         takes: 30s
         until:
           get: services
@@ -304,16 +305,24 @@ chapters:
           en: "The host is now the IP address, which no rule mentions, so the request stops at the Ingress. To test without DNS, add `-H 'Host: shop.example'` to `curl`."
           ko: "호스트 자리에 IP 주소가 들어갔는데 그런 규칙은 없으므로 요청이 Ingress에서 끝납니다. DNS 없이 시험하려면 `curl`에 `-H 'Host: shop.example'`을 붙이세요."
 
+  - title: { en: Paths and HTTPS, ko: 경로와 HTTPS }
+    start:
+      steps:
+        - run: kubectl create deployment front --image=nginx:1.27
+        - run: kubectl create deployment blog --image=nginx:1.27
+        - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
+        - run: kubectl expose deployment front blog --port=80
+        - run: kubectl expose deployment cart --port=80 --target-port=8080
+        - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule=shop.example/cart=cart:80
+        - run: minikube addons enable ingress
+        - wait: 25s
+    steps:
       - id: paths
         kind: tour
         view: application
         stop: 99
-        hide: [ingress-no-rule]
+        focus: [Service/default/front, Service/default/cart]
         do:
-          - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
-          - run: kubectl expose deployment cart --port=80 --target-port=8080
-          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='shop.example/cart=cart:80' --rule='blog.example/*=blog:80' --dry-run=client -o yaml | kubectl apply -f -
-          - wait: 10s
           - run: curl -sf shop.example/cart
         until: { run: curl -s shop.example/cart, contains: cart- }
         text:
@@ -327,7 +336,6 @@ chapters:
         kind: do
         view: application
         stop: 99
-        hide: [ingress-no-rule]
         takes: 30s
         do:
           - run: kubectl scale deployment cart --replicas=0
@@ -370,21 +378,16 @@ chapters:
           en: 'This time the line reaches the Pod, so the 404 comes from the blog itself: it has no page called `/blog`. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.'
           ko: 이번에는 선이 Pod까지 이어집니다. `/blog`라는 페이지가 없어서 블로그가 직접 404를 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
 
-  - title: { en: HTTPS and Gateways, ko: HTTPS와 Gateway }
-    start:
-      steps:
-        - run: minikube addons enable ingress
-        - run: kubectl create deployment front --image=nginx:1.27
-        - run: kubectl expose deployment front --port=80
-        - run: openssl req -x509 -nodes -newkey rsa:2048 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example && kubectl create secret tls shop-tls --cert=/tmp/tls.crt --key=/tmp/tls.key
-        - wait: 20s
-    steps:
       - id: https
         kind: tour
         view: application
         stop: 99
+        focus: [Service/default/front]
+        hide: [all]
         do:
-          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80,tls=shop-tls'
+          - run: kubectl scale deployment cart --replicas=1
+          - run: openssl req -x509 -nodes -newkey rsa:2048 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example && kubectl create secret tls shop-tls --cert=/tmp/tls.crt --key=/tmp/tls.key
+          - run: kubectl patch ingress shop -p '{"spec":{"tls":[{"hosts":["shop.example"],"secretName":"shop-tls"}]}}'
           - wait: 5s
           - run: curl -sfk https://shop.example
         until: { run: 'curl -sk https://shop.example', contains: Welcome to nginx }
@@ -395,24 +398,29 @@ chapters:
           en: 'HTTPS needs a **TLS certificate**, which proves who owns a host. We keep ours in `shop-tls`, a **Secret** (an object for confidential data), and name it under `tls` in the Ingress. See the padlock: the controller decrypts each request there, and passes it to port 80 as before.'
           ko: HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠를 보세요. 컨트롤러가 여기서 암호를 풀어 전과 같이 80번 포트로 전달합니다.
 
+  - title: { en: Gateway API, ko: Gateway API }
+    start:
+      steps:
+        - run: minikube addons enable gateway
+        - run: kubectl create deployment front --image=nginx:1.27
+        - run: kubectl expose deployment front --port=80
+        - apply: edge
+        - wait: 20s
+    steps:
       - id: gateway
         kind: tour
         view: application
         stop: 99
         focus: [Gateway/default/edge]
         do:
-          - run: kubectl delete ingress shop
-          - run: minikube addons enable gateway
-          - apply: edge
-          - wait: 20s
-          - run: curl -sfk https://shop.example
-        until: { run: 'curl -sk https://shop.example', contains: Welcome to nginx }
+          - run: curl -sf shop.example
+        until: { run: curl -s shop.example, contains: Welcome to nginx }
         text:
           en: '**The Gateway API is the successor to Ingress.** It separates the door from the rules.'
-          ko: '**Gateway API는 Ingress의 후속입니다.** 입구와 규칙을 따로 관리합니다.'
+          ko: '**Gateway API는 Ingress의 뒤를 잇습니다.** 입구와 규칙을 따로 관리합니다.'
         prose:
-          en: 'Here, two objects replace the Ingress. The cluster’s operator owns the **Gateway**, with its ports and certificates, and each team attaches an **HTTPRoute** with its paths. They need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
-          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 포트와 인증서는 운영자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 컨트롤러는 여기에도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
+          en: 'Here, two objects replace the Ingress. The cluster’s operator owns the **Gateway**, with its address and ports, and each team attaches an **HTTPRoute** with its paths. They need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
+          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 주소와 포트는 운영자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 컨트롤러는 여기에도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
 
       - id: recap
         kind: recap
@@ -471,10 +479,9 @@ files:
     spec:
       gatewayClassName: kubarium
       listeners:
-        - name: https
-          protocol: HTTPS
-          port: 443
-          tls: {certificateRefs: [{name: shop-tls}]}
+        - name: http
+          protocol: HTTP
+          port: 80
     ---
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute

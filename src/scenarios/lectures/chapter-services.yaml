@@ -143,8 +143,8 @@ chapters:
           en: '**Remove the label, and the Pod leaves the Service.** It keeps running.'
           ko: '**레이블을 떼면 Service에서 빠집니다.** Pod는 계속 실행됩니다.'
         prose:
-          en: The minus sign in `app-` removes the label. `test` is still running, but its line is gone. This is also how you take a misbehaving Pod away from customers while you examine it.
-          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 선이 사라졌습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다.'
+          en: The minus sign in `app-` removes the label. `test` is still running, but its line is gone. This is also how you take a misbehaving Pod away from customers while you examine it. To leave a note on a Pod, use an **annotation**. It is a key and a value like a label, but selectors ignore it.
+          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 선이 사라졌습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 키와 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
 
       - id: no-endpoints
         kind: do
