@@ -41,8 +41,8 @@ chapters:
           en: '**Every Pod has its own IP address.** Pods can talk directly, even across nodes.'
           ko: '**Pod마다 IP 주소가 있습니다.** 노드가 달라도 Pod끼리 바로 통신합니다.'
         prose:
-          en: Follow the thick line from `front` to `cart`, on another node. The request needs only the cart’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.
-          ko: '`front`에서 다른 노드의 `cart`까지 굵은 선을 따라가 보세요. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 요청이 도착합니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
+          en: '`front` calls from another node, and the thick line arrives at `cart`. The request needs only the cart’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.'
+          ko: '`cart`에 도착하는 굵은 선은 다른 노드의 `front`가 보낸 요청입니다. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 됩니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
 
       - id: old-ip
         kind: do
@@ -123,8 +123,8 @@ chapters:
           en: A Service selects Pods by label, whoever owns them.
           ko: Service는 소유자와 상관없이 레이블로 Pod를 고릅니다.
         explanation:
-          en: A third line leads to `test`, so about a third of all connections now go there. The Service knows nothing about the Deployment. `expose` merely copied its selector.
-          ko: 세 번째 선이 `test`로 이어집니다. 이제 연결 3개 중 하나꼴로 시험용 Pod가 받습니다. Service는 Deployment를 전혀 모릅니다. `expose`는 셀렉터를 복사해 주었을 뿐입니다.
+          en: A new line leads to `test`, so about a third of all connections now go there. The Service knows nothing about the Deployment. `expose` merely copied its selector.
+          ko: 새로 생긴 선이 `test`로 이어집니다. 이제 연결 3개 중 하나꼴로 시험용 Pod가 받습니다. Service는 Deployment를 전혀 모릅니다. `expose`는 셀렉터를 복사해 주었을 뿐입니다.
 
       - id: unlabel
         kind: do
@@ -143,8 +143,8 @@ chapters:
           en: '**Remove the label, and the Pod leaves the Service.** It keeps running.'
           ko: '**레이블을 떼면 Service에서 빠집니다.** Pod는 계속 실행됩니다.'
         prose:
-          en: The minus sign in `app-` removes the label. `test` is still running, but its line is gone. This is also how you take a misbehaving Pod away from customers while you examine it. To leave a note on a Pod, use an **annotation**. It is a key and a value like a label, but selectors ignore it.
-          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 선이 사라졌습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 키와 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
+          en: The minus sign in `app-` removes the label. `test` is still running, but no longer matches the selector. This is also how you take a misbehaving Pod away from customers while you examine it. To leave a note on a Pod, use an **annotation**. It is a key and a value like a label, but selectors ignore it.
+          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 더는 셀렉터에 맞지 않습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 키와 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
 
       - id: no-endpoints
         kind: do
@@ -157,7 +157,7 @@ chapters:
         until: { request: 'http://cart', from: front, fails: true }
         text:
           en: '**A wrong selector means no endpoints.** The Pods are healthy, but requests fail.'
-          ko: '**셀렉터가 틀리면 엔드포인트가 빕니다.** Pod는 정상인데 요청이 실패합니다.'
+          ko: '**셀렉터가 틀리면 엔드포인트가 없습니다.** Pod는 정상인데 요청이 실패합니다.'
         prose:
           en: The opposite accident is just as easy. We mistype the selector as `app=card`. Both Pods are ready, but the Service is unplugged from them. kubectl reports no error, because matching Pods might appear later. When a Service fails, first look for its endpoints with `kubectl describe service`.
           ko: 반대의 실수도 흔합니다. 이번에는 셀렉터를 `app=card`로 잘못 적었습니다. Pod 2개는 멀쩡한데 Service와 이어진 선이 끊겼습니다. 맞는 Pod가 나중에 생길 수도 있으니 kubectl은 오류를 내지 않습니다. Service에 접속이 안 되면 `kubectl describe service`로 엔드포인트부터 확인하세요.
@@ -194,8 +194,8 @@ chapters:
         until: { ready: deployment/cart }
         observe: { request: 'http://cart', from: front, cel: ok }
         text:
-          en: Does `containerPort` open a port?
-          ko: '`containerPort`를 적으면 포트가 열릴까요?'
+          en: 'Does `containerPort: 9090` open that port?'
+          ko: '`containerPort: 9090`이라고 적으면 포트가 열릴까요?'
         prose:
           en: We want to move the cart from 8080 to 9090. A Pod’s template has a field called `containerPort`, so we set both that and `targetPort` to 9090. Does `front` still get 200 OK?
           ko: '`cart`의 포트를 8080에서 9090으로 옮기려 합니다. Pod 템플릿에 `containerPort`라는 필드가 있으니, 이 값과 `targetPort`를 모두 9090으로 바꿉니다. `front`는 여전히 200 OK를 받을까요?'
@@ -246,9 +246,9 @@ chapters:
           en: On your laptop, programs call each other at **localhost**, which means “this computer.” We try that from `tools`, in the cart’s Pod, and from `front`, in another.
           ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. `cart`와 같은 Pod에 있는 `tools`에서, 그리고 다른 Pod인 `front`에서 각각 시도해 보겠습니다.
         options:
-          - { value: neither, text: { en: Neither, ko: 둘 다 안 됨 } }
+          - { value: neither, text: { en: Nobody, ko: 아무도 못 함 } }
           - { value: tools, text: { en: Only tools, ko: tools만 } }
-          - { value: both, text: { en: tools and front, ko: 둘 다 됨 } }
+          - { value: both, text: { en: tools and front, ko: tools와 front } }
         after:
           en: In a Pod, `localhost` means that Pod.
           ko: Pod 안에서 `localhost`는 그 Pod 자신입니다.
@@ -294,8 +294,8 @@ chapters:
           en: '**DNS turns a Service’s name into its IP.** Your code only needs to say `cart`.'
           ko: '**DNS가 Service 이름을 IP로 바꿔 줍니다.** 코드에는 `cart`만 적으면 됩니다.'
         prose:
-          en: 'With the cart repaired, one puzzle remains: how does `front` learn the cluster IP? **DNS** is a phone book for networks, and the cluster’s DNS server, **CoreDNS**, has an entry for every Service. One arrow carries the name there, and the other brings the address back.'
-          ko: '`cart`는 원래대로 고쳐 두었습니다. 그런데 `front`는 클러스터 IP를 어떻게 알까요? **DNS**는 네트워크의 전화번호부이고, 클러스터의 DNS 서버인 **CoreDNS**에는 모든 Service가 올라 있습니다. 두 화살표를 보세요. 이름을 보내면 주소가 돌아옵니다.'
+          en: 'With the cart repaired, one puzzle remains: how does `front` learn the cluster IP? **DNS** is a phone book for networks, and the cluster’s DNS server, **CoreDNS**, has an entry for every Service. `front` asks for `cart`, and gets back the address marked “ClusterIP.”'
+          ko: '`cart`는 원래대로 고쳐 두었습니다. 그런데 `front`는 클러스터 IP를 어떻게 알까요? **DNS**는 네트워크의 전화번호부이고, 클러스터의 DNS 서버인 **CoreDNS**에는 모든 Service가 올라 있습니다. `cart`라는 이름을 물으니 “ClusterIP”라고 표시된 주소가 돌아옵니다.'
 
       - id: headless
         kind: scene
@@ -411,8 +411,8 @@ chapters:
           en: '**If IPs work but names don’t, check CoreDNS.** It runs in Pods too.'
           ko: '**IP로는 되고 이름으로는 안 되면 CoreDNS를 봅니다.** CoreDNS도 Pod로 실행됩니다.'
         prose:
-          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends at a cross. The cart’s cluster IP still works, so calling it tells you whether the name or the Service is broken.
-          ko: CoreDNS는 `kube-system`에 있는 평범한 Deployment입니다. 0개로 줄이자 `cart` 조회마저 가위표에서 막힙니다. 그래도 클러스터 IP로는 접속됩니다. IP로 호출해 보면 DNS 문제인지 Service 문제인지 가릴 수 있습니다.
+          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends in REJECT. The cart’s cluster IP still works, so calling it tells you whether the name or the Service is broken.
+          ko: CoreDNS는 `kube-system`에 있는 평범한 Deployment입니다. 0개로 줄이자 `cart` 조회마저 REJECT로 거부됩니다. 그래도 클러스터 IP로는 접속됩니다. IP로 호출해 보면 DNS 문제인지 Service 문제인지 가릴 수 있습니다.
 
       - id: recap
         kind: recap

@@ -5,6 +5,7 @@ import { Plate, Text } from '../../../base/draw/shapes.tsx';
 import { type Point, rectAround, rectAt, type Size } from '../../../base/kit/geometry.ts';
 import { Backend, isPlugged, Plug, plugPlace } from './Backend.tsx';
 import { Caller, placeOf, PLACES } from './Caller.tsx';
+import { causeOf } from './causeOf.ts';
 import { Controller, Door, hasDoor, Hatch, HatchNote, WALLS } from './doors.tsx';
 import { droppedAt, MorePods, PolicyFence, ServiceTitle, Walls } from './places.tsx';
 import { StopForward } from './StopForward.tsx';
@@ -176,14 +177,19 @@ function ForwardWay({ access }: Props) {
 
 const WAYS = { service: ServiceWay, entrance: EntranceWay, forward: ForwardWay };
 
-/** Returns the size of a way's picture, which leaves out the internet if nobody calls from there. */
-export function narrowSize(access: ServiceAccess, way: Way): Size {
+/** Returns the sizes of a way's picture, the fullest first. A lower one leaves out places from which nobody calls. */
+export function narrowSizes(access: ServiceAccess, way: Way): Size[] {
+  const within = (wall: number): Size => ({ ...NARROW, height: NARROW.height - wall + 4 });
   const hasInternet = way === 'service' || placeOf(access, way) === 'internet';
-  return hasInternet ? NARROW : { ...NARROW, height: NARROW.height - INTERNET.wall + 4 };
+  if (!hasInternet) return [within(INTERNET.wall)];
+  const { visitor, you } = access.callers;
+  // The closed doors matter less than the fault, whose callout takes their room.
+  const hasFaultInside = way === 'service' && !visitor && !you && causeOf(access);
+  return hasFaultInside ? [NARROW, within(NODES.wall)] : [NARROW];
 }
 
 /** One way into a Service, running downward to one Pod. */
-export function NarrowPicture({ access, way }: Props & { way: Way }) {
+export function NarrowPicture({ access, way, height }: Props & { way: Way; height: number }) {
   const { t } = useTranslation('serviceAccess');
   const { backends, callers } = access;
   const isDirect = way === 'forward';
@@ -203,7 +209,7 @@ export function NarrowPicture({ access, way }: Props & { way: Way }) {
     plug,
   ];
   const ShownWay = WAYS[way];
-  const size = narrowSize(access, way);
+  const size = { ...NARROW, height };
   const top = NARROW.height - size.height;
   return (
     <svg

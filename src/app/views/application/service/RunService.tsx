@@ -1,9 +1,13 @@
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
 import { lowLayout, LowPicture } from './WidePicture.tsx';
 import { captionOf } from './wording.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import { pin } from '../../../base/kit/pinnable.ts';
+import { Pinned } from '../../../base/picture/Pinned.tsx';
+import { useProblems } from '../../../base/stores/problemStore.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
@@ -21,6 +25,9 @@ export function RunService({
 }: DrawingProps<ServiceAccess>) {
   const { t } = useTranslation('serviceAccess');
   const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
+  const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);
+  // The callout takes its number from the store.
+  const pins = useMemo(() => [pin(useProblems, problems)], [problems]);
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
   const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);
@@ -31,13 +38,14 @@ export function RunService({
       </PictureFrame>
     );
   const way = picture.choices?.way ?? (access.callers.entrance ? 'entrance' : 'service');
-  const problems = found === 'unexamined' ? [] : (found ?? []);
   return (
-    <ServicePicture
-      {...{ access, problems }}
-      way={isNarrow ? way : undefined}
-      room={box}
-      isOnSlide={isAlone || size !== 'phone'}
-    />
+    <Pinned pins={pins}>
+      <ServicePicture
+        {...{ access, problems }}
+        way={isNarrow ? way : undefined}
+        room={box}
+        isOnSlide={isAlone || size !== 'phone'}
+      />
+    </Pinned>
   );
 }

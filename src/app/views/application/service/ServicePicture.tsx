@@ -5,7 +5,7 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { Callout } from './Callout.tsx';
 import { causeOf } from './causeOf.ts';
-import { NarrowPicture, narrowSize } from './NarrowPicture.tsx';
+import { NarrowPicture, narrowSizes } from './NarrowPicture.tsx';
 import { croppedSize, lowLayout, LowPicture, WIDE, WidePicture } from './WidePicture.tsx';
 import { seenAlong, type Way } from './wording.ts';
 import './service.css';
@@ -34,13 +34,13 @@ export function ServicePicture({ access, problems, room, way, tools, isOnSlide }
   const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
   if (way) {
     const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
-    const layout = { ...narrowSize(access, way), ...LABELS, scaleMax };
+    const narrow = narrowSizes(access, way).map((one) => ({ ...one, ...LABELS, scaleMax }));
     const height = isOnSlide ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>
         {callout}
-        <PictureFrame box={{ ...room, height }} layouts={[layout]}>
-          <NarrowPicture {...{ access, way }} />
+        <PictureFrame box={{ ...room, height }} layouts={isOnSlide ? narrow : narrow.slice(0, 1)}>
+          {({ layout }) => <NarrowPicture {...{ access, way }} height={layout.height} />}
         </PictureFrame>
         {tools}
       </>
