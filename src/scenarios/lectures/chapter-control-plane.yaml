@@ -249,7 +249,7 @@ chapters:
           en: What can kubectl still do when etcd loses quorum?
           ko: etcd가 과반수를 잃으면 kubectl로 무엇을 할 수 있을까요?
         prose:
-          en: Look at “Majority”: even without `cp-2`, the two needed seats are filled. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
+          en: Look at “Majority.” Even without `cp-2`, the two needed seats are filled. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
           ko: '`cp-2`가 빠졌어도 그림의 “과반수”에 필요한 두 칸은 채워져 있습니다. 여기서 `cp-1`의 네트워크 케이블까지 뽑아 보겠습니다. 남은 두 멤버는 서로 통신하지 못할 뿐, 계속 실행되고 데이터도 전부 갖고 있습니다.'
         options:
           - { value: both, text: { en: Read and write, ko: 읽기와 쓰기 } }
