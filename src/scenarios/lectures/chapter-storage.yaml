@@ -58,7 +58,7 @@ chapters:
           ko: 재시작하면 이미지에서 컨테이너를 새로 만듭니다.
         explanation:
           en: '`orders` is crossed out. Unlike `docker restart`, Kubernetes starts a new container from the image. Here is the rule for all of these pictures: a file lasts only as long as the box around it.'
-          ko: '`orders`에 줄이 그어졌습니다. `docker restart`와 달리 쿠버네티스는 이미지에서 컨테이너를 새로 만들기 때문입니다. 앞으로 나올 그림도 읽는 법은 같습니다. 파일의 수명은 그 파일을 둘러싼 상자의 수명과 같습니다.'
+          ko: '`orders`에 줄이 그어졌습니다. `docker restart`와 달리 쿠버네티스는 이미지에서 컨테이너를 새로 만들기 때문입니다. 앞으로 나올 그림도 읽는 법은 같습니다. 파일의 수명은 그 파일을 둘러싼 상자보다 길 수 없습니다.'
 
       - id: volume
         kind: do
@@ -178,7 +178,7 @@ chapters:
           ko: '**맞는 PV가 없으면 PVC는 Pending입니다.** 10Gi를 요청했는데 5Gi뿐입니다.'
         prose:
           en: 'An app asks for storage with a **PersistentVolumeClaim**, or claim. Kubernetes looks for a free PV that is large enough and matches in two ways: its **class**, a name for the type of storage, and its **access mode**, how it may be shared. `shared` is too small, and nothing here can make a new PV, so our claim waits.'
-          ko: 앱은 **PersistentVolumeClaim**(퍼시스턴트볼륨클레임), 줄여서 PVC로 저장 공간을 요청합니다. 쿠버네티스는 주인 없는 PV 중에서 용량이 충분하고, 저장소의 종류인 **클래스**와 공유 방식인 **접근 모드**가 맞는 것을 찾습니다. `shared`는 용량이 모자라고 새 PV를 만들어 줄 곳도 없어, PVC가 기다리고 있습니다.
+          ko: 앱은 필요한 저장 공간을 **PersistentVolumeClaim**(퍼시스턴트볼륨클레임), 줄여서 PVC로 요청합니다. 쿠버네티스는 주인 없는 PV 중에서 용량이 충분하고, 저장소의 종류인 **클래스**와 공유 방식인 **접근 모드**가 맞는 것을 찾습니다. `shared`는 용량이 모자라고 새 PV를 만들어 줄 곳도 없어, PVC가 기다리고 있습니다.
 
       - id: bound
         kind: do
@@ -350,7 +350,7 @@ chapters:
           - { value: worker-1, text: { en: 'No, it keeps waiting', ko: 계속 기다림 } }
         after:
           en: ReadWriteOnce counts nodes, and the dead node still has the disk.
-          ko: ReadWriteOnce는 노드를 셉니다. 디스크는 아직 고장 난 노드에 있습니다.
+          ko: ReadWriteOnce는 노드를 셉니다. 고장 난 노드에 아직 연결되어 있습니다.
         explanation:
           en: '`worker-1` has no Pod, yet it still has the cable. “Once” means one node. A silent node might still be writing, so Kubernetes waits six minutes after the Pod is gone before it pulls the plug.'
           ko: '`worker-1`에는 Pod가 없는데도 케이블이 꽂혀 있습니다. “Once”는 노드 1대라는 뜻입니다. 응답 없는 노드가 아직 디스크에 쓰고 있을지도 모르므로, 쿠버네티스는 Pod가 삭제되고도 6분을 기다린 뒤에야 강제로 분리합니다.'
@@ -385,7 +385,7 @@ chapters:
           ko: PVC를 삭제하면 데이터는 어떻게 될까요?
         prose:
           en: Someone is tidying up, and is about to delete the Deployment and the claim `data`. They won’t touch the PV or the disk that holds `orders`.
-          ko: 누군가 정리를 하다가 Deployment와 PVC `data`를 지우려 합니다. PV나 `orders`가 든 디스크는 건드리지 않습니다.
+          ko: 누군가 정리를 하다가 Deployment와 PVC `data`를 지우려 합니다. `orders`가 든 디스크와 PV는 건드리지 않습니다.
         options:
           - { value: 0, text: { en: It is deleted too, ko: 함께 삭제됨 } }
           - { value: 1, text: { en: It stays on the disk, ko: 디스크에 남음 } }
