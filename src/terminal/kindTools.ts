@@ -3,6 +3,7 @@ import { readOperand } from '../engine/shell/tools/input.ts';
 import type { AsyncPrograms } from './AsyncPrograms.ts';
 import { delegating } from './delegating.ts';
 import { KIND_PREFIX, readKindName } from './kindNodes.ts';
+import { PROGRAM_CODE } from './programCode.ts';
 import { unloaded } from './unloaded.ts';
 import type { Workstation } from './Workstation.ts';
 
@@ -17,7 +18,7 @@ function configurationOf(c: ToolContext): string {
 export function kindTool(w: Workstation, programs: AsyncPrograms): Tool {
   return delegating(programs, (c) => {
     const line = { args: c.args, env: c.env, configuration: configurationOf(c) };
-    return import('./kind/kind.ts').then(({ kind }) => kind(w, line), unloaded);
+    return PROGRAM_CODE.kind().then((kind) => kind(w, line));
   });
 }
 

@@ -16,7 +16,7 @@ import { eitherSignal } from './eitherSignal.ts';
 import { missingNodeHint } from './missingNodeHint.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { ENABLE_GATEWAY } from '../engine/api/gateway/unmodelled.ts';
-import { unloaded } from './unloaded.ts';
+import { PROGRAM_CODE } from './programCode.ts';
 import { readBinary } from '../engine/shell/binaries.ts';
 import { missingKubeconfigHint, withKubeconfig } from './withKubeconfig.ts';
 import { execInControlPlane } from './node/controlPlaneExec.ts';
@@ -185,12 +185,12 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
         files: access.files,
         isPodman: name === 'podman',
       };
-      return import('./docker/docker.ts').then(({ docker }) => docker(run), unloaded);
+      return PROGRAM_CODE.docker().then((docker) => docker(run));
     }
     const hinted = (run: (own: Env) => Promise<number>) => (own: Env) =>
       keyboard.isAttended() ? withCreationHints(w, own, run) : run(own);
     if (name === 'helm')
-      return import('./helm/helm.ts').then(async ({ helm }) => {
+      return PROGRAM_CODE.helm().then(async (helm) => {
         const code = await withKubeconfig(
           w,
           args,
@@ -199,7 +199,7 @@ export function kubectlProgram(w: Workstation, keyboard: Keyboard): AsyncProgram
         );
         if (code !== 0) env.err(notNeededHint(args.join(' ')));
         return code;
-      }, unloaded);
+      });
     const binary = w.node && env.readFile?.('/usr/bin/kubectl');
     if (w.node && binary === undefined) {
       env.err('bash: kubectl: command not found\n');

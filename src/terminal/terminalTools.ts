@@ -12,6 +12,7 @@ import { NODE_TOOLS, nodeProgram } from './node/nodeTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { networkTools } from './networkTools.ts';
 import { sshKeygen } from './sshKeygen.ts';
+import { PROGRAM_CODE, timeoutAfterDownload } from './programCode.ts';
 import { unloaded } from './unloaded.ts';
 import { yq } from './yq.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
@@ -159,8 +160,8 @@ function installers(w: Workstation, keyboard: Keyboard, programs: AsyncPrograms)
         return localBuild(w, { name, args, cwd, user, now }, io);
       },
     ),
-    kubeadm: tool(async () => (await import('./node/kubeadm/kubeadm.ts')).kubeadm),
-    'apt apt-get apt-cache apt-mark': tool(async () => (await import('./node/apt/apt.ts')).apt),
+    kubeadm: tool(PROGRAM_CODE.kubeadm),
+    'apt apt-get apt-cache apt-mark': tool(PROGRAM_CODE.apt),
   };
 }
 
@@ -191,6 +192,7 @@ export function terminalTools(
       return c.exec(['kubectl', 'kustomize', ...c.args.slice(1)]);
     },
     ...installers(w, keyboard, programs),
+    timeout: timeoutAfterDownload(programs),
     wait,
     yq,
     'ssh-keygen': sshKeygen,

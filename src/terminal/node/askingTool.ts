@@ -1,7 +1,6 @@
 import type { Tool } from '../../engine/shell/Tool.ts';
 import { readLine } from '../../engine/shell/tools/input.ts';
 import type { AsyncPrograms } from '../AsyncPrograms.ts';
-import { unloaded } from '../unloaded.ts';
 import type { Keyboard, Workstation } from '../Workstation.ts';
 import { NodeFiles } from './NodeFiles.ts';
 import type { NodeRun } from './NodeTool.ts';
@@ -43,7 +42,7 @@ export function askingTool(
       return (typed ?? piped)?.trim();
     };
     return nodeProgram(w, async (run) => {
-      const program = await load().catch(unloaded);
+      const program = await load();
       try {
         return await program({ ...run, name, ask, random: () => c.random() });
       } finally {

@@ -3,20 +3,18 @@ import { late } from '../../base/kit/late.tsx';
 import type { Verdict } from '../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { useRejections } from '../../base/stores/rejections.ts';
+import { ownWarning } from './ownWarning.ts';
 
 const Rejections = late(async () => (await import('./notes/Rejections.tsx')).Rejections);
-
-/** Kubarium's own warning, which unlike those of Kubernetes is shown in the page's language. */
-const UNRUN_CODE = /the code of container "(.+?)" \((.+?)\) does not run/;
 
 /** A long name continues on the next line after its kind. */
 function Answer({ message }: { message: string }) {
   const { t } = useTranslation('editor');
-  const [, container, program] = UNRUN_CODE.exec(message) ?? [];
-  if (container)
+  const warning = ownWarning(message, t);
+  if (warning)
     return (
       <span className="own-words" translate="yes">
-        {t('unrunCode', { container, program })}
+        {warning}
       </span>
     );
   const at = message.indexOf('/') + 1;

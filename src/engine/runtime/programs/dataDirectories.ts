@@ -20,6 +20,8 @@ interface DataDirectory {
   readonly setting?: string;
   /** Another setting that may move the data or turn it off, and that is not read. */
   readonly movedBy?: RegExp;
+  /** Whether it needs the directory, given its options, variables and files as lines. */
+  readonly isNeeded?: (settings: string) => boolean;
   /** It starts without writing, if the directory exists. */
   readonly onlyCreates?: true;
   /** It stays up without the directory, and its requests fail. */
@@ -33,9 +35,9 @@ interface DataDirectory {
 
 const MKDIR = "mkdir: cannot create directory '%': #";
 const CONFLUENT = 'Command [/usr/local/bin/dub path % writable] FAILED !';
-const ELASTIC_PATH = /path[._]data|TAKE_FILE_OWNERSHIP|^\s*path:/im;
+const ELASTIC_PATH = /path[._](?:data|home)|TAKE_FILE_OWNERSHIP|^\s*path:/im;
 
-/** `docs/containers.md` names the sources. The messages are shortened. */
+/** `dataDirectories.md` names the sources. The messages are shortened. */
 const DATA_DIRECTORIES: readonly DataDirectory[] = [
   {
     image: /jenkins\/jenkins$/,
@@ -65,15 +67,29 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
   { image: /\/alertmanager$/, setting: '--storage.path', onlyCreates: true },
   {
     image: /\/thanos$/,
-    oldTags: /^v0\.(?:[12]?\d|3[01])\b/,
+    oldTags: /^v0\.(?:[12]?\d|3[01])\b|^ma(?:in|ster)-/,
     setting: '--data-dir',
     onlyCreates: true,
   },
   {
     image: /\/loki$/,
-    oldTags: /^v?(?:0|1\.[0-4])\b/,
+    oldTags: /^v?(?:0|1\.[0-4])\b|^master/,
     path: '/loki',
     movedBy: /path.prefix(?!: \/loki\s)|^-+config/,
+  },
+  {
+    image: /\/tempo$/,
+    oldTags: /^(?:[01]|2\.[0-4])\b|^main-/,
+    path: '/var/tempo',
+    isNeeded: (settings) =>
+      /path[:= ]+\/var\/tempo\//.test(settings) && !/\btarget\b/.test(settings),
+  },
+  {
+    image: /jaegertracing\/all-in-one$/,
+    oldTags: /^1\.(?:[1-4]?\d|5[01])\b/,
+    setting: 'BADGER_DIRECTORY_KEY',
+    isNeeded: (settings) =>
+      settings.includes('SPAN_STORAGE_TYPE=badger') && /badger.ephemeral=false/i.test(settings),
   },
   {
     image: /\/elasticsearch$/,
@@ -92,19 +108,21 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
   },
   {
     image: /\/kibana$/,
-    oldTags: /^[4-6]\b/,
+    oldTags: /^(?:[4-6]|7\.[0-5])\b/,
     path: '/usr/share/kibana/data',
     setting: 'PATH_DATA',
     movedBy: /path\.data|^\s*path:|server.uuid/im,
   },
   {
     image: /\/logstash$/,
+    oldTags: /^[1-5]\b/,
     path: '/usr/share/logstash/data',
     setting: '--path.data',
     movedBy: ELASTIC_PATH,
   },
   {
     image: /\/filebeat$/,
+    oldTags: /^5\b/,
     path: '/usr/share/filebeat/data',
     setting: '--path.data',
     movedBy: ELASTIC_PATH,
@@ -123,7 +141,12 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     setting: 'SONAR_PATH_DATA',
     movedBy: ELASTIC_PATH,
   },
-  { image: /\/nexus3$/, path: '/nexus-data', movedBy: /karaf\.data/ },
+  {
+    image: /\/nexus3$/,
+    oldTags: /^3\.(?:[1-3]?\d|40)\b/,
+    path: '/nexus-data',
+    movedBy: /karaf\.data/,
+  },
   {
     image: /\/keycloak$/,
     oldTags: /^(?:\d|1[0-6])\b|legacy/,
@@ -135,8 +158,8 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     image: /\/cp-kafka$/,
     oldTags: /^[3-5]\b/,
     path: '/var/lib/kafka/data',
-    setting: 'KAFKA_DATA_DIRS',
-    movedBy: /^KAFKA_LOG_DIRS=(?!\/var\/lib\/kafka\/data)/,
+    setting: 'KAFKA_LOG_DIRS',
+    movedBy: /^KAFKA_(?:DATA_DIRS|LOG_DIR)=/,
     error: CONFLUENT,
   },
   {
@@ -145,7 +168,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     path: '/var/lib/zookeeper/data',
     error: CONFLUENT,
   },
-  { image: /\/emqx$/, path: '/opt/emqx/data', movedBy: /data_dir/i },
+  { image: /\/emqx$/, oldTags: /^4\b/, path: '/opt/emqx/data', movedBy: /data_dir/i },
   {
     image: /\/pgadmin4$/,
     path: '/var/lib/pgadmin',
@@ -160,7 +183,7 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
   },
   {
     image: /\/fluentd$/,
-    oldTags: /^v?(?:0|1\.[0-3])\b|^(?:latest|stable|debian)/,
+    oldTags: /^v?(?:0|1\.[0-3])\b|^(?:latest|stable|debian|onbuild)/,
     path: '/fluentd/log',
     movedBy: /<match|<source|@include|^FLUENTD_|^(?:-c|--config)/,
     error: 'config error: out_file: `%` is not writable',
@@ -175,35 +198,56 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
     image: /\/n8n$/,
     oldTags: /^0\b/,
     path: '/home/node/.n8n',
-    movedBy: /^N8N_USER_FOLDER=(?!\/home\/node$)/,
+    movedBy: /^N8N_USER_FOLDER=(?!\/home\/node$)|^HOME=\/(?!home\/node$|$)/,
   },
-  { image: /\/git-sync$/, setting: '--root' },
+  {
+    image: /\/mailhog$/,
+    setting: 'MH_MAILDIR_PATH',
+    isNeeded: (settings) => settings.includes('MH_STORAGE=maildir'),
+    onlyCreates: true,
+  },
+  {
+    image: /\/git-sync$/,
+    setting: '--root',
+    isNeeded: (settings) => !/max.(?:sync.)?failures/i.test(settings),
+  },
   {
     image: /bitnami\w*\/postgresql$/,
+    oldTags: /^(?:9|10)\b/,
     path: '/bitnami/postgresql/data',
     setting: 'POSTGRESQL_DATA_DIR',
     movedBy: /_VOLUME_DIR=|^PGDATA=/,
     error: MKDIR,
   },
-  { image: /bitnami\w*\/mysql$/, path: '/bitnami/mysql/data', movedBy: /datadir/, error: MKDIR },
+  {
+    image: /bitnami\w*\/mysql$/,
+    oldTags: /^5\b/,
+    path: '/bitnami/mysql/data',
+    movedBy: /datadir/,
+    error: MKDIR,
+  },
   {
     image: /bitnami\w*\/mongodb$/,
+    oldTags: /^3\b/,
     path: '/bitnami/mongodb/data',
-    movedBy: /dbpath/i,
+    movedBy: /dbpath|^MONGODB_(?:DATA|VOLUME)_DIR=/i,
     error: MKDIR,
   },
   {
     image: /bitnami\w*\/kafka$/,
+    oldTags: /^[01]\b/,
     path: '/bitnami/kafka/data',
     setting: 'KAFKA_CFG_LOG_DIRS',
-    movedBy: /log\.dir/,
+    movedBy: /logs?[._]dir/i,
     error: MKDIR,
   },
   {
     image: /bitnami\w*\/redis$/,
+    oldTags: /^[2-4]\b/,
     path: '/bitnami/redis/data',
     setting: 'REDIS_DATA_DIR',
-    movedBy: /AOF_ENABLED=no|appendonly|^dir /m,
+    movedBy: /(?:^|--)dir /m,
+    isNeeded: (settings) => !/AOF_ENABLED=no|appendonly/.test(settings),
     error: "Can't open the append-only file: #",
   },
 ];
@@ -211,15 +255,19 @@ const DATA_DIRECTORIES: readonly DataDirectory[] = [
 /** Returns the row for a container's image. */
 export function dataServerOf({ image, spec }: ProgramHost): DataDirectory | undefined {
   const server = image.user && DATA_DIRECTORIES.find((row) => row.image.test(image.repository));
-  return server?.oldTags?.test(parseImageName(spec.image).tag) ? undefined : server;
+  if (!server?.oldTags) return server;
+  const { tag } = parseImageName(spec.image);
+  // A digest alone may be any release.
+  return tag === '' || server.oldTags.test(tag) ? undefined : server;
 }
 
-/** Returns a server's data directory; undefined if a setting that is not read may have moved it. */
+/** Returns a server's data directory; undefined if it needs none, or a setting that is not read may have moved it. */
 export function directoryOf(
-  { path, setting = '', movedBy }: Omit<DataDirectory, 'image'>,
+  { path, setting = '', movedBy, isNeeded }: Omit<DataDirectory, 'image'>,
   command: Command,
   host: ProgramHost,
 ): string | undefined {
+  if (isNeeded?.(settingsOf(command, host).join('\n')) === false) return undefined;
   const given = setting.startsWith('--')
     ? flagOf(command.argv, setting.slice(2))
     : command.env[setting];

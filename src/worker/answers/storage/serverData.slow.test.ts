@@ -9,9 +9,19 @@ const env = ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD', 'ACCEPT_EULA'].map((nam
 }));
 
 function server(name: string, line: string, source: object | string = name) {
-  const [image, mountPath, ...args] = line.split(' ');
+  const [image, mountPath, ...words] = line.split(' ');
+  const args = words.filter((word) => word.startsWith('-'));
+  const own = words
+    .filter((word) => !args.includes(word))
+    .map((word) => ({ name: word.split('=')[0], value: word.split('=')[1] }));
   const containers = [
-    { name: 'app', image, args, env, volumeMounts: [{ name: 'disk', mountPath }] },
+    {
+      name: 'app',
+      image,
+      args,
+      env: [...env, ...own],
+      volumeMounts: [{ name: 'disk', mountPath }],
+    },
   ];
   return pod(name, { disk: source }, { containers });
 }
@@ -33,7 +43,19 @@ const CORRECT = {
   inner: 'jenkins/jenkins /var/jenkins_home/jobs',
   input: 'logstash:8.15.0 /data',
 };
+const JAEGER =
+  'jaegertracing/all-in-one:1.60 /b SPAN_STORAGE_TYPE=badger BADGER_DIRECTORY_KEY=/b/key';
 const UNWRITABLE = {
+  badger: `${JAEGER} BADGER_EPHEMERAL=false`,
+  ephemeral: JAEGER,
+  cache: 'bitnami/redis /d REDIS_PASSWORD=a REDIS_DATA_DIR=/d REDIS_AOF_ENABLED=no',
+  digest: `grafana/grafana@sha256:${'ab'.repeat(32)} /var/lib/grafana`,
+  kafka: 'confluentinc/cp-kafka:7.6.1 /d KAFKA_LOG_DIRS=/d',
+  mailhog: 'mailhog/mailhog /d MH_STORAGE=maildir MH_MAILDIR_PATH=/d/mail',
+  n8n: 'n8nio/n8n /home/node/.n8n',
+  home: 'n8nio/n8n /home/node/.n8n HOME=/tmp',
+  percona: 'percona:8 /var/lib/mysql',
+  tempo: 'grafana/tempo:2.6.0 /var/tempo -storage.trace.wal.path=/var/tempo/wal',
   fluentd: 'fluentd:v1.16-1 /fluentd/log',
   odoo: 'odoo:18 /var/lib/odoo',
   root: 'mcr.microsoft.com/mssql/server:2017-latest /var/opt/mssql',
@@ -75,7 +97,9 @@ it.each(['PersistentVolumeClaim', 'Pod'])('shows from a %s that the data would b
 });
 
 it('ends only the servers that really exit without their directory', async () => {
-  expect(podsWith('container-crashes')).toEqual(['fluentd', 'user']);
+  expect(podsWith('container-crashes')).toEqual(
+    'badger fluentd kafka mailhog n8n percona tempo user'.split(' '),
+  );
   expect(await lab.type('kubectl describe pod odoo')).toContain(
     'cannot write to its data directory',
   );

@@ -5,6 +5,7 @@ import { Explained } from '../../../base/kit/Explained.tsx';
 import { revealLine } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
+import { ownWarning } from '../ownWarning.ts';
 import type { DocumentDiff } from './diffOf.ts';
 import type { ObjectOutlook, Outcome } from './outcomeOf.ts';
 import { PodsAhead } from './PodsAhead.tsx';
@@ -14,6 +15,12 @@ const SIGN = { same: ' ', added: '+', removed: '−', folded: '⋯' } as const;
 
 /** Lines of a diff that are drawn: a manifest may hold a megabyte. */
 const LINES_MAX = 2000;
+
+function Warning({ message }: { message: string }) {
+  const { t } = useTranslation('editor');
+  const own = ownWarning(message, t);
+  return own ? <p>{own}</p> : <p className="mono">Warning: {message}</p>;
+}
 
 function Changes({ diff }: { diff: DocumentDiff }) {
   const { t } = useTranslation('preview');
@@ -84,9 +91,7 @@ export function DocumentPreview({ diff, ahead, outcome, open: first, onClose }: 
               </p>
             )}
             {diff.warnings.map((w) => (
-              <p key={w} className="mono">
-                Warning: {w}
-              </p>
+              <Warning key={w} message={w} />
             ))}
             {foresees && ahead && <PodsAhead ahead={ahead} />}
             {foresees && pod && (
