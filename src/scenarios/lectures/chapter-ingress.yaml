@@ -111,7 +111,7 @@ chapters:
       - id: forwarded
         kind: scene
         scene: network
-        beat: wire
+        beat: arrive
         until:
           get: node/worker-2
           jsonpath: '{.status.addresses[*].address}'
@@ -120,8 +120,8 @@ chapters:
           en: '**Any node passes the request on.** But the caller depends on that one node.'
           ko: '**어느 노드든 요청을 Pod로 넘겨줍니다.** 다만 그 노드가 살아 있어야 합니다.'
         prose:
-          en: Follow that request. It enters `worker-2`, is readdressed to the Pod at the stop marked “Service,” and crosses to `worker-3`. But if `worker-2` fails, this address fails with it. And no customer wants to type `:30080`.
-          ko: 방금 보낸 요청을 따라가 보세요. `worker-2`로 들어와 “Service”라고 적힌 곳에서 목적지가 Pod로 바뀌고, `worker-3`으로 건너갑니다. 하지만 `worker-2`가 고장 나면 이 주소는 못 씁니다. 손님에게 `:30080`까지 입력하라고 할 수도 없습니다.
+          en: Follow that request. It enters `worker-2`, which readdresses it to the Pod, and crosses the wire to `worker-3`. But if `worker-2` fails, this address fails with it. And no customer wants to type `:30080`.
+          ko: 방금 보낸 요청을 따라가 보세요. `worker-2`로 들어와 목적지가 Pod로 바뀌고, 회선을 타고 `worker-3`으로 건너갑니다. 하지만 `worker-2`가 고장 나면 이 주소는 못 씁니다. 손님에게 `:30080`까지 입력하라고 할 수도 없습니다.
 
       - id: pending
         kind: do
@@ -169,6 +169,9 @@ chapters:
         view: application
         focus: [Service/default/front, Service/default/blog]
         takes: 30s
+        do:
+          - run: kubectl get services front blog
+        output: { columns: [NAME, EXTERNAL-IP] }
         until:
           get: services
           cel: 'items.filter(s, has(s.status.loadBalancer.ingress)).size() == 2'
@@ -355,7 +358,7 @@ chapters:
         stop: 99
         focus: [Service/default/blog]
         do:
-          - run: kubectl create ingress blog --rule=shop.example/blog=blog:80
+          - run: kubectl create ingress shop-blog --rule=shop.example/blog=blog:80
           - wait: 5s
           - run: curl -s shop.example/blog
         until: { run: kubectl logs deployment/blog, contains: '404' }
