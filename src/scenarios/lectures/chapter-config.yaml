@@ -66,7 +66,6 @@ chapters:
         view: application
         show: time
         subject: Deployment/default/shop
-        lane: config
         let:
           pod: { get: pods }
         do:

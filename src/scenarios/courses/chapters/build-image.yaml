@@ -1,7 +1,7 @@
 id: build-image
 title:
-  en: Build, push, and run your own image
-  ko: 내 이미지를 빌드해서 실행하기
+  en: Build your own image
+  ko: 내 이미지 빌드하기
 minutes: 5
 domains: [ckad/design]
 captions: state
