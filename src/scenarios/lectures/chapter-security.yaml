@@ -28,22 +28,22 @@ chapters:
         scene: gates
         beat: who
         do:
-          - run: kubectl run test --image=nginx:1.27 --as=mina
+          - run: kubectl run test --image=nginx:1.27 --as=intern
             mayFail: true
-        until: { run: kubectl auth whoami --as=mina, contains: mina }
+        until: { run: kubectl auth whoami --as=intern, contains: intern }
         text:
-          en: '**Authentication asks who you are.** This request comes from the user `mina`.'
-          ko: '**인증은 누구인지 확인합니다.** 이 요청을 보낸 사용자는 `mina`입니다.'
+          en: '**Authentication asks who you are.** This request comes from the user `intern`.'
+          ko: '**인증은 누구인지 확인합니다.** 이 요청을 보낸 사용자는 `intern`입니다.'
         prose:
-          en: 'Mina joins the team and tries to create a Pod. The API server’s first gate, **authentication**, finds out her name. Kubernetes keeps no list of users: the name comes from a certificate or token, set up in kubectl’s **kubeconfig** file. As administrators, we can play her part with `--as=mina`.'
-          ko: 새로 합류한 미나가 Pod를 만들려고 합니다. API 서버의 첫 관문인 **인증**에서 이름을 확인합니다. 쿠버네티스에는 사용자 명단이 없고, kubectl의 **kubeconfig** 파일에 설정한 인증서나 토큰으로 이름을 알아냅니다. 여기서는 관리자인 우리가 `--as=mina`로 미나를 대신합니다.
+          en: 'An intern joins the team and tries to create a Pod. The API server’s first gate, **authentication**, finds out who is asking. Kubernetes keeps no list of users: the name comes from a certificate or token, set up in kubectl’s **kubeconfig** file. As administrators, we can play the part with `--as=intern`.'
+          ko: 새로 합류한 인턴이 Pod를 만들려고 합니다. API 서버의 첫 관문인 **인증**에서 이름을 확인합니다. 쿠버네티스에는 사용자 명단이 없고, kubectl의 **kubeconfig** 파일에 설정한 인증서나 토큰으로 이름을 알아냅니다. 여기서는 관리자인 우리가 `--as=intern`으로 인턴을 대신합니다.
 
       - id: forbidden
         kind: scene
         scene: gates
         beat: refused
         takes: 30s
-        until: { run: 'kubectl run test --image=nginx:1.27 --as=mina 2>&1 | grep Forbidden' }
+        until: { run: 'kubectl run test --image=nginx:1.27 --as=intern 2>&1 | grep Forbidden' }
         text:
           en: '**Authorization asks what you may do.** Without permission, you get 403 Forbidden.'
           ko: '**인가는 권한이 있는지 확인합니다.** 없으면 403 Forbidden입니다.'
@@ -55,53 +55,53 @@ chapters:
         kind: do
         view: application
         show: access
-        subject: User/mina
+        subject: User/intern
         access: { verb: list, resource: pods }
         yaml: true
         do:
           - apply: reader
-        until: { run: kubectl auth can-i list pods --as=mina, fails: true }
+        until: { run: kubectl auth can-i list pods --as=intern, fails: true }
         text:
           en: '**In RBAC, a Role lists permissions.** By itself, it gives them to nobody.'
           ko: '**RBAC의 Role은 권한의 목록입니다.** 만들기만 해서는 누구의 권한도 아닙니다.'
         prose:
-          en: 'Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the resources that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention Mina, and every cell in her table still says “denied.”'
-          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 리소스에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 미나의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
+          en: 'Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the resources that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention the intern, and every cell in the table still says “denied.”'
+          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 리소스에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 인턴의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
 
       - id: binding
         kind: do
         view: application
         show: access
-        subject: User/mina
+        subject: User/intern
         access: { verb: list, resource: pods }
         do:
-          - run: kubectl create rolebinding team --role=reader --user=mina
+          - run: kubectl create rolebinding team --role=reader --user=intern
         until:
-          run: for verb in get list delete; do kubectl auth can-i $verb pods --as=mina; done | xargs
+          run: for verb in get list delete; do kubectl auth can-i $verb pods --as=intern; done | xargs
           equals: yes yes no
         text:
-          en: '**A RoleBinding gives a Role to someone.** Mina can now read Pods in `default`.'
-          ko: '**RoleBinding이 Role을 사용자에게 줍니다.** 이제 미나는 `default`의 Pod를 읽을 수 있습니다.'
+          en: '**A RoleBinding gives a Role to someone.** The intern can now read Pods in `default`.'
+          ko: '**RoleBinding이 Role을 사용자에게 줍니다.** 이제 인턴은 `default`의 Pod를 읽을 수 있습니다.'
         prose:
-          en: Follow the chain from `mina` through the **RoleBinding** to the Role. The Role says what, and the binding says who and where. Two cells turn green, in the binding’s namespace, `default`. To check a cell yourself, run `kubectl auth can-i list pods --as=mina`.
-          ko: '`mina`에서 **RoleBinding**(롤바인딩)을 거쳐 Role까지 이어졌습니다. Role은 “무엇을”, 바인딩은 “누가, 어디서”를 정합니다. 바인딩이 속한 네임스페이스 `default`에서 두 칸이 “허용”으로 바뀌었습니다. 직접 확인하려면 `kubectl auth can-i list pods --as=mina`를 실행하세요.'
+          en: Follow the chain from `intern` through the **RoleBinding** to the Role. The Role says what, and the binding says who and where. Two cells turn green, in the binding’s namespace, `default`. To check a cell yourself, run `kubectl auth can-i list pods --as=intern`.
+          ko: '`intern`에서 **RoleBinding**(롤바인딩)을 거쳐 Role까지 이어졌습니다. Role은 “무엇을”, 바인딩은 “누가, 어디서”를 정합니다. 바인딩이 속한 네임스페이스 `default`에서 두 칸이 “허용”으로 바뀌었습니다. 직접 확인하려면 `kubectl auth can-i list pods --as=intern`을 실행하세요.'
 
       - id: no-deny
         kind: question
         view: application
         show: access
-        subject: User/mina
+        subject: User/intern
         access: { verb: delete, resource: pods }
         takes: 90s
         do:
-          - run: kubectl create clusterrolebinding on-call --clusterrole=edit --user=mina
-        observe: { run: kubectl auth can-i delete pods --as=mina, cel: ok }
+          - run: kubectl create clusterrolebinding editors --clusterrole=edit --user=intern
+        observe: { run: kubectl auth can-i delete pods --as=intern, cel: ok }
         text:
           en: Can a read-only Role deny what a broader role allows?
           ko: 다른 역할이 허용한 일을 읽기 전용 Role로 막을 수 있을까요?
         prose:
-          en: For a night on call, Mina will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Will she be able to delete Pods in `default`?
-          ko: 당직을 맡은 미나에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `default`의 Pod를 지울 수 있게 될까요?
+          en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Will that allow deleting Pods in `default`?
+          ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `default`의 Pod를 지울 수 있게 될까요?
         options:
           - { value: 'false', text: { en: Deleting stays denied, ko: 삭제는 계속 거부됨 } }
           - { value: 'true', text: { en: Deleting is allowed, ko: 삭제도 허용됨 } }
@@ -116,20 +116,20 @@ chapters:
         kind: do
         view: application
         show: access
-        subject: User/mina
+        subject: User/intern
         access: { verb: list, resource: pods, namespace: '' }
         do:
-          - run: kubectl delete clusterrolebinding/on-call rolebinding/team
-          - run: kubectl create clusterrolebinding viewers --clusterrole=view --user=mina
+          - run: kubectl delete clusterrolebinding/editors rolebinding/team
+          - run: kubectl create clusterrolebinding viewers --clusterrole=view --user=intern
         until:
-          run: (kubectl auth can-i list pods -A --as=mina; kubectl auth can-i delete pods --as=mina) | xargs
+          run: (kubectl auth can-i list pods -A --as=intern; kubectl auth can-i delete pods --as=intern) | xargs
           equals: yes no
         text:
           en: '**Role or ClusterRole?** A Role belongs to one namespace, and a ClusterRole to none.'
           ko: '**Role과 ClusterRole의 차이는 소속입니다.** ClusterRole은 네임스페이스에 속하지 않습니다.'
         prose:
-          en: Next morning, we replace both bindings with one for `view`. Like `edit`, it is a **ClusterRole**, a role that belongs to no namespace. You also need one for resources such as nodes. A **ClusterRoleBinding** grants it everywhere, so Mina can read in the “cluster-wide” row too. Deleting is denied again.
-          ko: 다음 날 두 바인딩을 지우고 `view`만 줍니다. `view`와 `edit`은 네임스페이스에 속하지 않는 역할인 **ClusterRole**(클러스터롤)입니다. 노드 같은 리소스의 권한도 ClusterRole에 적습니다. **ClusterRoleBinding**(클러스터롤바인딩)으로 주면 어디서나 적용되어 “클러스터 전체” 줄에서도 읽을 수 있습니다. 삭제는 다시 거부됩니다.
+          en: Afterward, we replace both bindings with one for `view`. Like `edit`, it is a **ClusterRole**, a role that belongs to no namespace. You also need one for resources such as nodes. A **ClusterRoleBinding** grants it everywhere, so the intern can read in the “cluster-wide” row too. Deleting is denied again.
+          ko: 작업이 끝나면 두 바인딩을 지우고 `view`만 줍니다. `view`와 `edit`은 네임스페이스에 속하지 않는 역할인 **ClusterRole**(클러스터롤)입니다. 노드 같은 리소스의 권한도 ClusterRole에 적습니다. **ClusterRoleBinding**(클러스터롤바인딩)으로 주면 어디서나 적용되어 “클러스터 전체” 줄에서도 읽을 수 있습니다. 삭제는 다시 거부됩니다.
 
       - id: service-account
         kind: do
