@@ -36,7 +36,7 @@ import { plainSlides } from './plainSlides.ts';
 import type { Slide } from './Slide.ts';
 import { ChapterNames } from './ChapterNames.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
-import { loadEntry } from '../pictures/pictureTable.ts';
+import { loadEntry, pictureName } from '../pictures/pictureTable.ts';
 
 const SECOND = 1e6;
 /** Time before a step's actions, so that a seek to the slide before does not replay them, µs. */
@@ -259,7 +259,8 @@ export class Rehearsal {
       coming = coming.slice(coming.indexOf(hop) + 1);
       return { hop, text };
     });
-    const heads = step.view === 'cluster' ? coming.filter((h) => h.role === 'head') : [];
+    const isMap = pictureName(step) === 'view:cluster';
+    const heads = isMap ? coming.filter((h) => h.role === 'head') : [];
     const hops = chosen ?? heads.slice(0, HOPS_MAX).map((hop) => ({ hop, text: undefined }));
     if (hops.length === 0 && !step.after) return [after];
     return [

@@ -446,6 +446,13 @@ describe('a lecture of a teacher', () => {
     expect(slides['delete']![1]!.answer).toBe('3');
   });
 
+  it('gets no hops of the map in a step that only names another picture', async () => {
+    const source = MANUAL.match(/(?<=^```yaml\n).*?(?=^```)/ms)![0];
+    const picture = 'inside: Pod/default/web';
+    const slides = await rehearse(entryOf(source.replace(/hops: .*/, picture)));
+    expect(slides['create']!.map(({ error }) => error)).toEqual([undefined]);
+  });
+
   it('runs as the manual prints it', async () => {
     const examples = MANUAL.match(/(?<=^```yaml\n).*?(?=^```)/gms)!;
     expect(examples).toHaveLength(1);
