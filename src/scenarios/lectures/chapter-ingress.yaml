@@ -169,9 +169,6 @@ chapters:
         view: application
         focus: [Service/default/front, Service/default/blog]
         takes: 30s
-        do:
-          - run: kubectl get services front blog
-        output: { columns: [NAME, EXTERNAL-IP] }
         until:
           get: services
           cel: 'items.filter(s, has(s.status.loadBalancer.ingress)).size() == 2'

@@ -215,6 +215,7 @@ export function NarrowPicture({ access, way, height }: Props & { way: Way; heigh
     <svg
       className="expose-picture"
       data-narrow
+      style={top > INTERNET.wall ? { overflow: 'hidden' } : undefined}
       {...size}
       viewBox={`0 ${top} ${size.width} ${size.height}`}
     >
