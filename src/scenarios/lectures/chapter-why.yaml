@@ -109,8 +109,8 @@ chapters:
           en: '**Visitors come in through a port.** Port 8080 of the machine leads to port 80 of the container.'
           ko: '**손님은 포트로 들어옵니다.** 서버의 8080번 포트를 컨테이너의 80번 포트에 연결합니다.'
         prose:
-          en: Now for the shop. A **port** is a numbered door on the network, and nginx waits behind port 80 of its container. In the first line, `-p 8080:80` connects the machine’s port 8080 to it. Docker prints the container’s ID. Then `curl` requests the page, as a browser would. The welcome in the last line means that we are open.
-          ko: 이제 쇼핑몰을 엽니다. **포트**는 번호가 붙은 네트워크 출입문이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 이 문에 이어 줍니다. 그 아래의 긴 문자열은 컨테이너의 ID입니다. 브라우저 대신 `curl`로 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다.
+          en: Now for the shop. A **port** is a numbered door on the network, and nginx waits behind port 80 of its container. In the first line, `-p 8080:80` connects the machine’s port 8080 to it. Docker prints the container’s ID. Then `curl` requests the page from `localhost`, meaning this machine, as a browser would. The welcome in the last line means that we are open.
+          ko: 이제 쇼핑몰을 엽니다. **포트**는 번호가 붙은 네트워크 출입문이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 이 문에 이어 줍니다. 그 아래의 긴 문자열은 컨테이너의 ID입니다. 브라우저 대신 `curl`로 이 컴퓨터(`localhost`)에 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다.
 
       - id: by-hand
         kind: do
@@ -141,7 +141,7 @@ chapters:
           ko: '**쿠버네티스는 여러 서버를 하나처럼 다룹니다.** 컨트롤 플레인이 결정하고, 워커가 실행합니다.'
         prose:
           en: Here are four machines. Each is a **node**, and together they form a **cluster**. The three workers will run our containers. The node at the top runs the **control plane**, which decides what goes where. You send it your requests with a tool called **kubectl**. The other names can wait.
-          ko: 서버(머신) 4대가 보입니다. 하나하나를 **노드**, 전체를 **클러스터**라고 합니다. 컨테이너는 아래쪽의 워커 3대에서 실행됩니다. 무엇을 어디서 실행할지는 위쪽의 **컨트롤 플레인**이 정합니다. 우리는 **kubectl**이라는 도구로 컨트롤 플레인에만 말하면 됩니다. 나머지 이름은 아직 몰라도 됩니다.
+          ko: 서버 4대가 보입니다. 이런 머신 하나하나를 **노드**, 전체를 **클러스터**라고 합니다. 컨테이너는 아래쪽의 워커 3대에서 실행됩니다. 무엇을 어디서 실행할지는 위쪽의 **컨트롤 플레인**이 정합니다. 우리는 **kubectl**이라는 도구로 컨트롤 플레인에만 말하면 됩니다. 나머지 이름은 아직 몰라도 됩니다.
 
       - id: desired-state
         kind: do
