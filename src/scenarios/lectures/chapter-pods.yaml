@@ -22,7 +22,7 @@ chapters:
             ko: shop.yaml 파일에서 출발한 길이 물음표 3개를 지나 노드에서 실행 중인 Pod에 닿습니다.
         prose:
           en: You apply a few lines of text, and seconds later your shop is running on another machine. Each question mark in the picture is a program that helps along the way. Once you know them, you can tell where a Pod got stuck.
-          ko: 몇 줄짜리 파일을 적용했을 뿐인데 잠시 뒤 다른 서버에서 쇼핑몰이 실행됩니다. 그림의 물음표마다 일을 넘겨받는 프로그램이 하나씩 있습니다. 이들을 알고 나면 Pod가 뜨지 않을 때 어디서 막혔는지 찾을 수 있습니다.
+          ko: 몇 줄짜리 파일을 적용했을 뿐인데 잠시 뒤 다른 머신에서 쇼핑몰이 실행됩니다. 그림의 물음표마다 일을 넘겨받는 프로그램이 하나씩 있습니다. 이들을 알고 나면 Pod가 뜨지 않을 때 어디서 막혔는지 찾을 수 있습니다.
 
       - id: manifest
         kind: file
@@ -38,7 +38,7 @@ chapters:
           en: '**A YAML manifest describes what you want.** This one asks for a Pod named `shop`.'
           ko: '**원하는 것을 YAML 매니페스트에 적습니다.** `shop`이라는 Pod를 요청하는 파일입니다.'
         prose:
-          en: Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. In its format, YAML, indentation groups lines and a dash starts a list item. Most manifests have the four highlighted fields. Notice that no line says where the Pod should run.
+          en: Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. It is written in YAML, where indentation shows what belongs together and a dash starts a list item. Most manifests have the four highlighted fields. Notice that no line says where the Pod should run.
           ko: Pod, Deployment, Service 같은 것을 통틀어 **오브젝트**, 이를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML이어서 들여쓰기로 소속을, `-`로 목록을 나타냅니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다. 어느 노드에서 실행할지는 어디에도 적지 않았습니다.
 
       - id: api-server
@@ -124,8 +124,8 @@ chapters:
           en: '**Now the Pod is Running.** You write its `spec`, and the kubelet reports its `status`.'
           ko: '**이제야 Running입니다.** `spec`은 내가 적고, `status`는 kubelet이 보고합니다.'
         prose:
-          en: 'One more message travels from the kubelet to the API server: the container has started. It is stored in the Pod’s **status**, the part of an object that says how things really are. `kubectl get pods` shows you this report.'
-          ko: kubelet에서 API 서버로 메시지가 하나 더 갑니다. 컨테이너가 시작되었다는 보고입니다. 이 내용은 오브젝트에서 실제 상태를 적는 칸인 **status**에 저장됩니다. `kubectl get pods`가 보여 주는 것이 바로 이 보고입니다.
+          en: 'One more message travels from the kubelet to the API server: the container has started. It is stored in the Pod’s **status**. The `spec` that you wrote says what you want, and the status says how things really are. `kubectl get pods` shows you this report.'
+          ko: kubelet에서 API 서버로 메시지가 하나 더 갑니다. 컨테이너가 시작되었다는 보고입니다. 이 내용은 Pod의 **status**에 저장됩니다. 내가 적은 `spec`이 원하는 상태라면, status는 실제 상태입니다. `kubectl get pods`가 보여 주는 것이 바로 이 보고입니다.
 
       - id: components
         kind: tour
@@ -144,8 +144,8 @@ chapters:
           en: '**Four more components complete the cluster’s architecture.** Each has one job.'
           ko: '**클러스터의 구성 요소는 4개가 더 있습니다.** 저마다 맡은 일이 다릅니다.'
         prose:
-          en: 'You will meet the highlighted ones again. The **controller manager** creates and replaces a Deployment’s Pods. On each node, **kube-proxy** sets up the routes from Services to Pods. The other two are **add-ons**, which are installed separately: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
-          ko: 강조된 것들은 앞으로 다시 만납니다. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 채웁니다. **kube-proxy**는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 따로 설치하는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
+          en: 'For now, you only need to recognize the highlighted ones. The **controller manager** creates and replaces a Deployment’s Pods. On each node, **kube-proxy** sets up the routes from Services to Pods. The other two are **add-ons**, which are installed separately: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
+          ko: 강조된 것들은 일단 이름만 익혀 두세요. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 개수를 유지합니다. **kube-proxy**는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 따로 설치하는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
 
   - title: { en: Inside the Pod, ko: Pod의 내부 }
     start:
@@ -165,11 +165,11 @@ chapters:
             matches: '(?s)2/2.*PONG',
           }
         text:
-          en: '**The difference between a Pod and a container.** A Pod’s containers share one node and one IP address.'
-          ko: '**Pod와 컨테이너는 이렇게 다릅니다.** 한 Pod의 컨테이너들은 노드와 IP 주소를 함께 씁니다.'
+          en: '**What is the difference between a Pod and a container?** A Pod’s containers share one node and one IP address.'
+          ko: '**Pod와 컨테이너는 어떻게 다를까요?** 한 Pod의 컨테이너들은 노드와 IP 주소를 함께 씁니다.'
         prose:
-          en: 'Most Pods hold one container, but this version of the shop has two: `nginx` and `cache`. The frame around them is the Pod, with a single IP address, so they can reach each other at `localhost`. Both are ready, which `kubectl get pods` prints as `READY 2/2`.'
-          ko: Pod에는 보통 컨테이너가 1개지만, 이번 쇼핑몰에는 `nginx`와 `cache` 2개를 넣었습니다. 둘을 감싼 테두리가 Pod입니다. IP 주소는 Pod에 하나뿐이고, 컨테이너끼리는 `localhost`로 통신합니다. `kubectl get pods`에 나오는 `READY 2/2`는 컨테이너 2개 중 2개가 준비되었다는 뜻입니다.
+          en: 'Most Pods hold one container, but this version of the shop has two: `nginx` and `cache`. The frame around them is the Pod. Its containers always run on the same node, and share one **IP address**, their number on the network. Both are ready for work, which `kubectl get pods` prints as `READY 2/2`.'
+          ko: Pod에는 보통 컨테이너가 1개지만, 이번 쇼핑몰에는 `nginx`와 `cache` 2개를 넣었습니다. 둘을 감싼 테두리가 Pod입니다. 한 Pod의 컨테이너는 늘 같은 노드에서 실행되고, 네트워크상의 번호인 **IP 주소**도 하나를 함께 씁니다. `kubectl get pods`에 나오는 `READY 2/2`는 컨테이너 2개 중 2개가 준비되었다는 뜻입니다.
 
       - id: restart
         kind: question
@@ -198,7 +198,7 @@ chapters:
           en: The kubelet restarts that container, inside the same Pod.
           ko: kubelet이 같은 Pod 안에서 그 컨테이너만 재시작합니다.
         explanation:
-          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container whatever made it exit.'
+          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container no matter why it exited.'
           ko: '`nginx`만 1번 재시작되었고 `cache`와 IP 주소는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다.'
 
       - id: crash-loop
@@ -219,8 +219,8 @@ chapters:
           en: '**CrashLoopBackOff is the wait between restarts.** It doubles each time, up to five minutes.'
           ko: '**CrashLoopBackOff는 재시작을 기다리는 상태입니다.** 대기 시간은 최대 5분까지 2배씩 늘어납니다.'
         prose:
-          en: We add a database, but it exits as soon as it starts. The red marks on the timeline are its exits, and the gaps between them keep growing. After one immediate restart, the kubelet waits at least 10 seconds, then 20, then 40. This waiting is **CrashLoopBackOff**. An **exit code** other than 0 means that the program failed.
-          ko: 데이터베이스를 추가했는데 시작하자마자 종료됩니다. 시간 축의 빨간 눈금이 종료된 순간인데, 간격이 점점 벌어집니다. kubelet은 처음 한 번만 바로 재시작하고, 그 뒤로는 10초, 20초, 40초 이상을 기다립니다. 이 대기 상태가 **CrashLoopBackOff**입니다. **종료 코드**가 0이 아니면 프로그램이 실패했다는 뜻입니다.
+          en: We add a database, but it fails as soon as it starts. Each red mark on the timeline is an exit with an **exit code** other than 0, a program’s way of reporting failure. Notice the growing gaps. After one immediate restart, the kubelet waits at least 10 seconds, then 20, then 40, up to five minutes. While it waits, kubectl shows **CrashLoopBackOff**.
+          ko: 데이터베이스를 추가했는데 시작하자마자 실패합니다. 실패한 프로그램은 0이 아닌 **종료 코드**를 남기고 끝납니다. 시간 축의 빨간 눈금이 그 순간인데, 간격이 점점 벌어집니다. kubelet이 처음 한 번만 바로 재시작하고, 그 뒤로는 대기 시간을 10초, 20초, 40초 순으로 최대 5분까지 늘리기 때문입니다. 이 대기 상태가 **CrashLoopBackOff**입니다.
 
       - id: logs
         kind: do
@@ -233,8 +233,8 @@ chapters:
           en: '**If a container crashes, read its logs.** `kubectl logs` shows what the program printed.'
           ko: '**컨테이너가 죽으면 로그를 읽습니다.** `kubectl logs`는 프로그램이 출력한 내용을 보여 줍니다.'
         prose:
-          en: 'The highlighted line gives the reason: the database needs a password, and no restart will fix that. Logs stay on the node, and the API server fetches them from the kubelet for you. If the container is already running again, add `--previous` to read the run that crashed.'
-          ko: 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 로그는 노드에 있고, API 서버가 kubelet에서 받아 전해 줍니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+          en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, the text that it printed. The highlighted line gives the reason: the database needs a password, and no restart will fix that. If the container is already running again, add `--previous` to read the run that crashed.'
+          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
 
   - title: { en: Images, ko: 이미지 }
     start:
@@ -252,7 +252,7 @@ chapters:
           en: '**Nodes pull images from a registry.** Each node keeps its own copy.'
           ko: '**노드는 레지스트리에서 이미지를 받습니다.** 받은 이미지는 노드마다 따로 보관합니다.'
         prose:
-          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another host. Here, the shop runs as two Pods. Follow the lines: each worker downloaded, or **pulled**, the image, drawn as a crate, into its own cache.'
+          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another server. Here, the shop runs as two Pods. Follow the lines: each worker has downloaded, or **pulled**, the image. The crate in its cache is the copy that it keeps for next time.'
           ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
 
       - id: tags
@@ -267,7 +267,7 @@ chapters:
           en: '**A tag names a version of an image.** `imagePullPolicy` decides whether a node asks for it again.'
           ko: '**태그는 이미지의 버전 이름입니다.** 다시 받을지는 `imagePullPolicy`가 정합니다.'
         prose:
-          en: 'The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the **pull policy** `IfNotPresent`. Without a tag you get `latest`, whose content can change any day, so its default policy is `Always`: check at every start.'
+          en: The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the usual **pull policy**, `IfNotPresent`. If you leave out the tag, you get `latest`, whose content can change any day. The policy then defaults to `Always`, and the node asks at every start.
           ko: 콜론 뒤의 `1.27`이 **태그**입니다. Pod 2개를 교체했는데, 이번에는 두 노드 모두 레지스트리에 묻지 않았습니다. 같은 태그가 캐시에 있으면 그대로 쓰는 **pull 정책**인 `IfNotPresent` 때문입니다. 태그를 생략하면 `latest`가 됩니다. 내용이 언제든 바뀔 수 있어, 이때는 시작할 때마다 확인하는 `Always`가 기본값입니다.
 
       - id: typo
@@ -351,7 +351,7 @@ chapters:
           en: '**A digest identifies exactly one image.** A tag can move to another build.'
           ko: '**다이제스트는 이미지의 지문입니다.** 태그는 다른 빌드로 옮겨 붙을 수 있습니다.'
         prose:
-          en: The new image is the crate on your computer, tagged `v1`. The four characters on it begin its **digest**, a fingerprint of its content. Change the page and build `v1` again, and the tag moves to a different digest. To avoid that confusion, give every build a new tag.
+          en: The new image is the crate on your computer, tagged `v1`. The four characters on it are the start of its **digest**, a fingerprint of its content. Change the page and build `v1` again, and the tag moves to a different digest. To avoid that confusion, give every build a new tag.
           ko: 내 컴퓨터에 생긴 상자가 새 이미지이고, 태그 `v1`이 달려 있습니다. 상자의 네 글자는 내용으로 계산한 지문인 **다이제스트**의 앞부분입니다. 페이지를 고쳐 다시 `v1`로 빌드하면 태그는 같은데 다이제스트가 달라집니다. 헷갈리지 않도록 빌드마다 새 태그를 붙이세요.
 
       - id: local-image
@@ -397,7 +397,7 @@ chapters:
           - en: If it never starts, read the **events**. If it crashes, read the **logs**.
             ko: 시작되지 않으면 **이벤트**를, 시작한 뒤 죽으면 **로그**를 읽습니다.
         prose:
-          en: The three question marks were the API server, the scheduler, and the kubelet. Two cases are left for you to predict. Does forbidding restarts keep a container running? And is it enough to upload, or **push**, your image to a registry?
+          en: The three question marks were the API server, the scheduler, and the kubelet. Now put them to the test. Does forbidding restarts keep a container running? And is it enough to upload, or **push**, your image to a registry?
           ko: 물음표 3개는 API 서버, 스케줄러, kubelet이었습니다. 이제 두 가지가 남았습니다. 재시작을 금지하면 컨테이너가 계속 실행될까요? 내 이미지는 레지스트리에 올리기만 하면(**push**) 될까요? 직접 예측해 보세요.
         reading:
           - text: { en: Kubernetes components, ko: 쿠버네티스 컴포넌트 }
