@@ -34,8 +34,8 @@ chapters:
           en: '**You write down a number.** The Deployment gets a ReplicaSet to hold it.'
           ko: '**원하는 개수만 적습니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
         prose:
-          en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server, where the cluster’s programs look up what you want.'
-          ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자는 클러스터의 기록을 관리하는 API 서버인데, 여기에 기록 2개가 생겼을 뿐입니다.'
+          en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server.'
+          ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다.'
 
       - id: count
         kind: scene
@@ -79,8 +79,8 @@ chapters:
           en: '**Your Pod did not come back.** This is a new Pod, with a new name.'
           ko: '**지운 Pod가 돌아온 것은 아닙니다.** 이름부터 다른 새 Pod입니다.'
         prose:
-          en: Look at the name in the last row. This is a new Pod, made from the same template. It gets its own IP address and remembers nothing of the old one. Pods are never revived, only replaced.
-          ko: 맨 아랫줄의 이름을 보세요. 같은 템플릿으로 만든 새 Pod입니다. IP 주소도 새로 받고, 이전 Pod가 하던 일은 전혀 모릅니다. Pod는 되살아나지 않고 교체될 뿐입니다.
+          en: Look at the name in the last row. This is a new Pod, made from the same **Pod template**, the part of the Deployment that describes its Pods. It gets its own IP address and remembers nothing of the old one. Pods are never revived, only replaced.
+          ko: 맨 아랫줄의 이름을 보세요. Deployment에 적어 둔 틀인 **Pod 템플릿**으로 찍어 낸 새 Pod입니다. IP 주소도 새로 받고, 이전 Pod가 하던 일은 전혀 모릅니다. Pod는 되살아나지 않고 교체될 뿐입니다.
 
       - id: delete-owner
         kind: question
@@ -164,8 +164,8 @@ chapters:
           en: We stop the scheduler and ask for a third Pod. Is it created?
           ko: 스케줄러를 중지하고 3개로 늘리면 Pod가 생길까요?
         prose:
-          en: Two programs in the control plane are easy to confuse. The **controller manager** runs the controllers, and the **scheduler** picks a node for each Pod. Let’s see how far we get without the scheduler.
-          ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. **컨트롤러 매니저**는 컨트롤러들을 실행하고, **스케줄러**는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
+          en: Two programs in the control plane are easy to confuse. The controller manager runs the controllers, and the scheduler picks a node for each Pod. Let’s see how far we get without the scheduler.
+          ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. 컨트롤러 매니저는 컨트롤러들을 실행하고, 스케줄러는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
         options:
           - { value: none, text: { en: 'No', ko: 생기지 않음 } }
           - { value: waits, text: { en: 'Yes, but it waits', ko: 생기지만 대기 } }
@@ -256,8 +256,8 @@ chapters:
           en: '**A DaemonSet runs one Pod on each node.** The loop is the same, but the rule is different.'
           ko: '**DaemonSet은 노드마다 Pod를 하나씩 둡니다.** 루프는 같고 규칙만 다릅니다.'
         prose:
-          en: 'We swap the Deployment for a **DaemonSet**, and all three workers have a collector. There is no number to write down. This controller asks a different question: is any node missing its Pod?'
-          ko: Deployment를 **DaemonSet**(데몬셋)으로 바꾸자 워커 3대 모두에 수집기가 생겼습니다. 개수는 적지 않습니다. 이 컨트롤러는 Pod가 빠진 노드가 있는지를 확인하기 때문입니다.
+          en: 'We swap the Deployment for a **DaemonSet**, and all three workers have a collector. There is no number to write down. This controller asks a different question: is any node missing its Pod? You can even add a kind of your own, a **custom resource**, and write a controller that asks your question.'
+          ko: Deployment를 **DaemonSet**(데몬셋)으로 바꾸자 워커 3대 모두에 수집기가 생겼습니다. 개수는 적지 않습니다. 이 컨트롤러는 Pod가 빠진 노드가 있는지를 확인하기 때문입니다. 원하는 규칙이 없다면 **커스텀 리소스**로 새로운 종류를 정의하고 컨트롤러를 직접 만들 수도 있습니다.
 
       - id: kinds
         kind: do
@@ -301,8 +301,8 @@ chapters:
           en: A Job counts successes, and one is enough.
           ko: Job은 성공한 횟수를 셉니다. 1번이면 충분합니다.
         explanation:
-          en: 'The bar ends, and no other follows. A program that ends leaves an **exit code**: 0 for success, anything else for failure. This one left 0, so the Job is complete.'
-          ko: 막대가 끝난 뒤로 새 막대가 없습니다. 프로그램은 끝날 때 **종료 코드**를 남기는데, 0이면 성공이고 나머지는 실패입니다. 이번에는 0이었으므로 Job이 완료되었습니다.
+          en: The bar ends, and no other follows. The backup ended with exit code 0, which means success, so the Job is complete.
+          ko: 막대가 끝난 뒤로 새 막대가 없습니다. 백업이 성공을 뜻하는 종료 코드 0으로 끝났으므로 Job이 완료되었습니다.
 
       - id: retries
         kind: do
@@ -337,8 +337,8 @@ chapters:
           en: '**A CronJob creates Jobs on a schedule.** Five stars mean every minute.'
           ko: '**CronJob은 일정에 맞춰 Job을 만듭니다.** 별표 5개는 매분이라는 뜻입니다.'
         prose:
-          en: 'These three runs started a minute apart. Each is a new Job, created by a **CronJob**. Its schedule has five fields: minute, hour, day, month, and weekday. A star means “every,” so ours runs every minute, and `0 3 * * *` would run daily at 3:00. The program to run comes after `--`.'
-          ko: 막대 3개가 1분 간격으로 시작됩니다. 하나하나가 **CronJob**(크론잡)이 만든 Job입니다. 일정은 분, 시, 일, 월, 요일의 다섯 칸으로 적고, 별표는 “매번”을 뜻합니다. 모두 별표면 매분, `0 3 * * *`이면 매일 3시입니다. 실행할 프로그램은 `--` 뒤에 적습니다.
+          en: 'These three runs started a minute apart. Each is a new Job, created by a **CronJob**. Its schedule has five fields: minute, hour, day, month, and weekday. A star means “every,” so ours runs every minute, and `0 3 * * *` would run daily at 3:00. If a run lasts too long, the next one starts anyway, unless you change `concurrencyPolicy`.'
+          ko: 막대 3개가 1분 간격으로 시작됩니다. 하나하나가 **CronJob**(크론잡)이 만든 Job입니다. 일정은 분, 시, 일, 월, 요일의 다섯 칸으로 적고, 별표는 “매번”을 뜻합니다. 모두 별표면 매분, `0 3 * * *`이면 매일 3시입니다. `concurrencyPolicy`를 바꾸지 않으면 앞의 Job이 끝나지 않았어도 다음 Job이 시작됩니다.
 
   - title: { en: Helpers in a Pod, ko: 보조 컨테이너 }
     start:
@@ -421,7 +421,7 @@ chapters:
           - en: An **init container** runs before the app, and a **sidecar** beside it.
             ko: '**초기화 컨테이너**는 앱보다 먼저, **사이드카**는 앱 옆에서 실행됩니다.'
         prose:
-          en: One case is left for you to predict. Nobody deletes a Deployment’s Pod, but the program inside it exits. Take these ideas with you.
+          en: One case is left for you to predict. Nobody deletes a Deployment’s Pod, but the program inside it exits. Who steps in this time?
           ko: 아직 보지 않은 경우가 하나 있습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 어떻게 될까요? 배운 내용을 정리하고 직접 예측해 보세요.
         reading:
           - text: { en: Controllers, ko: 컨트롤러 }
