@@ -59,7 +59,7 @@ chapters:
           en: '**A Pod’s IP changes when it is replaced.** The old address leads nowhere.'
           ko: '**Pod가 교체되면 IP도 바뀝니다.** 이전 주소에는 아무도 없습니다.'
         prose:
-          en: We delete the cart’s Pod. Its replacement is ready, but `front` still calls the old address, the one with the question mark, and times out. Every rollout would break the shop this way.
+          en: We delete the cart’s Pod. Its replacement is ready, but `front` still calls the old address, the one with the question mark, and times out. Every rollout replaces Pods, so each one would break the shop this way.
           ko: '`cart`의 Pod를 지웠습니다. 새 Pod는 준비되었는데, `front`는 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.'
 
       - id: service
@@ -143,8 +143,8 @@ chapters:
           en: '**Remove the label, and the Pod leaves the Service.** It keeps running.'
           ko: '**레이블을 떼면 Service에서 빠집니다.** Pod는 계속 실행됩니다.'
         prose:
-          en: The minus sign in `app-` removes the label. `test` is still running, but no longer matches the selector. This is also how you take a misbehaving Pod away from customers while you examine it. To leave a note on a Pod, use an **annotation**. It is a key and a value like a label, but selectors ignore it.
-          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 더는 셀렉터에 맞지 않습니다. 문제가 있는 Pod를 손님에게서 떼어 놓고 살펴볼 때도 이 방법을 씁니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 키와 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
+          en: The minus sign in `app-` removes the label. `test` is still running, but no longer matches the selector, so it gets no more customers. As you can see, changing a label can redirect traffic. If you only want to leave a note on a Pod, use an **annotation**. It has a name and a value, like a label, but selectors ignore it.
+          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 셀렉터에 맞지 않아 더는 요청을 받지 않습니다. 이렇게 레이블 하나로 트래픽의 흐름이 바뀝니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 이름과 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
 
       - id: no-endpoints
         kind: do
@@ -154,7 +154,8 @@ chapters:
         do:
           - run: kubectl set selector service cart app=card
           - wait: 6s
-        until: { request: 'http://cart', from: front, fails: true }
+        until:
+          run: kubectl get deployment cart | grep 2/2 && ! kubectl exec front -- curl -s -m 2 cart
         text:
           en: '**A wrong selector means no endpoints.** The Pods are healthy, but requests fail.'
           ko: '**셀렉터가 틀리면 엔드포인트가 없습니다.** Pod는 정상인데 요청이 실패합니다.'
@@ -179,7 +180,7 @@ chapters:
           en: '**`port` belongs to the Service, and `targetPort` to the Pod.** They can differ.'
           ko: '**`port`는 Service의 포트, `targetPort`는 Pod의 포트입니다.** 서로 달라도 됩니다.'
         prose:
-          en: 'The selector is fixed, so let’s look inside the Service. `front` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the cart’s program **listens** on 8080: it waits for connections there. `front` gets 200 OK, the web’s code for success. The callers outside the cluster can wait.'
+          en: 'We correct the selector and look inside the Service. `front` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the cart’s program **listens** on 8080: it waits for connections there. `front` gets 200 OK, the web’s code for success. Ignore the outside callers for now.'
           ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `front`는 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
 
       - id: container-port
@@ -225,8 +226,8 @@ chapters:
           en: '**Which port does my app listen on?** Read its logs, or use `kubectl debug`.'
           ko: '**앱이 리슨하는 포트는 어떻게 찾을까요?** 로그를 읽거나 `kubectl debug`를 씁니다.'
         prose:
-          en: 'Try `kubectl logs` first: the cart’s last line names its port. For a quieter app, even one whose image has no shell, `kubectl debug` adds an **ephemeral container** with tools of its own. Ours is the box named `tools`. There, `netstat` lists the open ports, and finds only 8080.'
-          ko: 먼저 `kubectl logs`를 보세요. `cart`는 마지막 줄에 포트를 적어 두었습니다. 로그에 단서가 없고 이미지에 셸도 없다면, `kubectl debug`로 도구가 든 **임시 컨테이너**를 붙입니다. 그림의 `tools` 상자입니다. 여기서 열린 포트를 보여 주는 `netstat`을 실행하니 8080만 나옵니다.
+          en: 'Try `kubectl logs` first: the cart’s last line names its port. If the logs don’t say, you have to look inside, but many images contain no tools for that. So `kubectl debug` adds an **ephemeral container** that brings its own. Ours is the box named `tools`. There, `netstat` lists the open ports, and finds only 8080.'
+          ko: 먼저 `kubectl logs`를 보세요. `cart`는 마지막 줄에 포트를 적어 두었습니다. 로그에 단서가 없으면 안을 들여다봐야 하는데, 진단 도구가 없는 이미지도 많습니다. 그럴 때는 `kubectl debug`로 도구가 든 **임시 컨테이너**를 붙입니다. 그림의 `tools` 상자입니다. 여기서 열린 포트를 보여 주는 `netstat`을 실행하니 8080만 나옵니다.
 
       - id: localhost
         kind: question
@@ -265,7 +266,8 @@ chapters:
           - run: kubectl delete deployment cart
           - run: kubectl create deployment cart --image=hashicorp/http-echo:1.0 -- /http-echo -text=cart -listen=127.0.0.1:9090
           - wait: 35s
-        until: { request: 'http://cart', from: front, fails: true }
+        until:
+          run: kubectl get deployment cart | grep 1/1 && ! kubectl exec front -- curl -s -m 2 cart
         text:
           en: '**Make your app listen on 0.0.0.0.** On 127.0.0.1, other Pods cannot reach it.'
           ko: '**앱은 0.0.0.0에서 리슨해야 합니다.** 127.0.0.1이면 다른 Pod가 접속하지 못합니다.'
@@ -310,7 +312,7 @@ chapters:
           en: '**A headless Service has no cluster IP.** DNS returns the Pods’ own addresses.'
           ko: '**헤드리스 Service에는 클러스터 IP가 없습니다.** DNS가 Pod의 주소를 직접 알려 줍니다.'
         prose:
-          en: 'Some clients must choose a Pod themselves, such as database members in a StatefulSet. For them, `clusterIP: None` makes a **headless Service**. We look up ours, `peers`, and the response now says “Pod IP,” with one address for each ready Pod.'
+          en: 'Sometimes a caller needs one particular Pod, such as one member of a database, and a shared address gets in the way. Setting `clusterIP: None` makes a **headless Service**. We look up ours, `peers`, and the response now says “Pod IP,” with one address for each ready Pod.'
           ko: 'StatefulSet으로 실행한 데이터베이스처럼 상대 Pod를 직접 골라야 할 때도 있습니다. 이럴 때 `clusterIP: None`을 적으면 **헤드리스 Service**가 됩니다. 그렇게 만든 `peers`를 조회하니 응답이 “Pod IP”로 바뀌었습니다. 준비된 Pod의 주소가 모두 돌아옵니다.'
 
       - id: namespaces
@@ -328,7 +330,7 @@ chapters:
           en: '**A namespace is a folder for objects.** Choose one with `-n`.'
           ko: '**네임스페이스는 오브젝트를 담는 폴더입니다.** `-n`으로 고릅니다.'
         prose:
-          en: A payments team arrives, and gets its own **Namespace**, `billing`. It can reuse our names without a clash. Our shop is in `default`, where kubectl looks unless you add `-n billing`, or `-A` for all namespaces. Deleting a namespace deletes everything in it.
+          en: A payments team arrives, and gets its own **namespace**, `billing`. Names only have to be unique within a namespace, so the team can reuse ours. Our shop is in `default`, where kubectl looks unless you add `-n billing`, or `-A` for all namespaces. Deleting a namespace deletes everything in it.
           ko: 새로 합류한 결제 팀에 `billing`이라는 **Namespace**(네임스페이스)를 만들어 줍니다. 그 안에서는 우리와 같은 이름을 써도 됩니다. kubectl은 기본으로 쇼핑몰이 있는 `default`만 보므로, 다른 곳은 `-n billing`, 전체는 `-A`를 붙여서 봅니다. 네임스페이스를 지우면 안에 든 것도 모두 지워집니다.
 
       - id: same-cluster
@@ -411,7 +413,7 @@ chapters:
           en: '**If IPs work but names don’t, check CoreDNS.** It runs in Pods too.'
           ko: '**IP로는 되고 이름으로는 안 되면 CoreDNS를 봅니다.** CoreDNS도 Pod로 실행됩니다.'
         prose:
-          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends in REJECT. The cart’s cluster IP still works, so calling it tells you whether the name or the Service is broken.
+          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends in REJECT. The cart’s cluster IP still works, because it needs no lookup. So when a name fails, try the IP address. If that works, the problem is in DNS.
           ko: CoreDNS는 `kube-system`에 있는 평범한 Deployment입니다. 0개로 줄이자 `cart` 조회마저 REJECT로 거부됩니다. 그래도 클러스터 IP로는 접속됩니다. IP로 호출해 보면 DNS 문제인지 Service 문제인지 가릴 수 있습니다.
 
       - id: recap
@@ -431,8 +433,8 @@ chapters:
           - en: '**Namespaces** separate names, and share the nodes.'
             ko: '**네임스페이스**는 이름을 나누고, 노드는 함께 씁니다.'
         prose:
-          en: 'When a request fails, check the name, the endpoints, and the port, in that order. One case is left for you to predict: a client calls a Service’s cluster IP with the app’s own port number.'
-          ko: 요청이 실패하면 이름, 엔드포인트, 포트 순서로 확인하세요. 아직 보지 않은 경우가 하나 있습니다. Service의 클러스터 IP에 앱이 리슨하는 포트 번호를 붙여 호출하면 어떻게 될까요? 직접 예측해 보세요.
+          en: 'When a request fails, check the name, the endpoints, and the port, in that order. Try that on the next case: a client calls a Service by name, but with the app’s own port number. How far does it get?'
+          ko: 요청이 실패하면 이름, 엔드포인트, 포트 순서로 확인하세요. 그렇다면 Service의 이름에 앱이 리슨하는 포트 번호를 붙여 호출한 요청은 어디까지 갈까요? 이 순서대로 따져 보세요.
         reading:
           - text: { en: Service, ko: 서비스 }
             url:
