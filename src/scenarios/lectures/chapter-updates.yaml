@@ -83,7 +83,7 @@ chapters:
           en: '**A readiness probe holds back traffic.** The Pod gets requests only after it passes this health check.'
           ko: '**readiness 프로브를 통과해야 요청을 받습니다.** 앱이 준비되었는지 확인하는 헬스 체크입니다.'
         prose:
-          en: 'We try again with a **readiness probe**: the kubelet requests the front page every two seconds. While that fails, the new Pod’s bar is striped and gets no dots. The first Pod serves everyone, and no request is lost. A probe can also open a connection or run a command.'
+          en: We try again with a **readiness probe**, a health check that the kubelet runs. Ours requests the front page every two seconds. While that fails, the new Pod’s bar is striped and gets no dots. The first Pod serves everyone, and no request is lost. A probe can also open a connection or run a command.
           ko: 이번에는 **readiness 프로브**(준비성 프로브)를 넣어 kubelet이 2초마다 첫 페이지를 요청하게 했습니다. 검사가 실패하는 빗금 구간에는 점이 없습니다. 그동안 첫 Pod가 요청을 도맡아 하나도 실패하지 않습니다. HTTP 요청 대신 포트 연결이나 명령 실행으로 검사할 수도 있습니다.
 
       - id: not-ready
@@ -102,8 +102,8 @@ chapters:
           en: '**Running, but not ready: 0/1.** The Service skips a Pod whose readiness probe fails.'
           ko: '**Running인데 READY는 0/1입니다.** readiness 프로브가 실패한 Pod는 Service에서 빠집니다.'
         prose:
-          en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and from the third failure in a row, the Service sends it no requests. `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
-          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 세 번째부터는 Service가 요청을 보내지 않습니다. `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
+          en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and from the third failure in a row, the Service sends it no requests. Nothing tries to repair the Pod, so `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
+          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 세 번째부터는 Service가 요청을 보내지 않습니다. 요청만 끊을 뿐 고쳐 주지는 않으므로 `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
 
       - id: liveness
         kind: scene
@@ -125,8 +125,8 @@ chapters:
           en: '**A liveness probe restarts the container.** Readiness only stops its traffic.'
           ko: '**liveness 프로브는 컨테이너를 재시작합니다.** 요청만 끊는 readiness와 다른 점입니다.'
         prose:
-          en: We make the same check a **liveness probe**, and delete the page again. After three failures, the kubelet starts a new container in the same Pod, and the image brings the page back. Test only what a restart can fix. If this probe checked the database, one outage there would restart all your containers.
-          ko: 같은 검사를 **liveness 프로브**(활성 프로브)로 걸고 페이지를 지워 봅니다. 3번 실패하자 kubelet이 같은 Pod에 새 컨테이너를 띄웠고, 이미지에 있던 페이지도 돌아옵니다. 재시작으로 고칠 수 있는 것만 검사하세요. 데이터베이스까지 검사하면 그쪽 장애 한 번에 모든 컨테이너가 재시작됩니다.
+          en: To have such a Pod repaired, we make the same check a **liveness probe**, and delete the page again. After three failures, the kubelet starts a new container in the same Pod, and the image brings the page back. Test only what a restart can fix. If this probe checked the database, one outage there would restart all your containers.
+          ko: 저절로 복구되게 하려면 어떻게 할까요? 같은 검사를 **liveness 프로브**(활성 프로브)로 걸고 페이지를 지워 봅니다. 3번 실패하자 kubelet이 같은 Pod에 새 컨테이너를 띄웠고, 이미지에 있던 페이지도 돌아옵니다. 재시작으로 고칠 수 있는 것만 검사하세요. 데이터베이스까지 검사하면 그쪽 장애 한 번에 모든 컨테이너가 재시작됩니다.
 
       - id: startup
         kind: tour
@@ -152,8 +152,8 @@ chapters:
           en: '**A startup probe gives a slow app time.** The other probes wait until it passes.'
           ko: '**시작이 느린 앱에는 startup 프로브를 씁니다.** 통과할 때까지 다른 프로브는 기다립니다.'
         prose:
-          en: Suppose that the shop needs half a minute to start. To a liveness probe, that looks like a broken app. So we add a **startup probe** that allows twelve tries, five seconds apart. The `liveness` row waits until the `startup` row has its first success.
-          ko: 시작하는 데 30초쯤 걸리는 앱이라면 liveness 프로브가 고장으로 오해합니다. 그래서 5초 간격으로 12번까지 기회를 주는 **startup 프로브**(시작 프로브)를 추가했습니다. `startup` 줄에서 처음 성공한 뒤에야 `liveness` 줄의 검사가 시작됩니다.
+          en: Suppose that the shop needs half a minute to start. The liveness probe would take it for broken, and restart it before it ever finished. So we add a **startup probe** that allows twelve tries, five seconds apart. The `liveness` row waits until the `startup` row has its first success.
+          ko: 시작하는 데 30초쯤 걸리는 앱이라면 liveness 프로브가 고장으로 오해해, 다 뜨기도 전에 재시작해 버립니다. 그래서 5초 간격으로 12번까지 기회를 주는 **startup 프로브**(시작 프로브)를 추가했습니다. `startup` 줄에서 처음 성공한 뒤에야 `liveness` 줄의 검사가 시작됩니다.
 
   - title: { en: Rollouts, ko: 롤아웃 }
     start:
@@ -209,8 +209,8 @@ chapters:
           en: '**A rolling update replaces Pods gradually.** `maxSurge` allows extra Pods, and `maxUnavailable` missing ones.'
           ko: '**롤링 업데이트는 Pod를 조금씩 교체합니다.** 개수의 상한은 `maxSurge`로, 하한은 `maxUnavailable`로 정합니다.'
         prose:
-          en: 'Changing the tag to `v2` starts a **rolling update**. Find the two lines in the chart. `maxSurge: 1` allows a fourth Pod, which is starting now. `maxUnavailable: 0` means that three must stay ready, so no old Pod can leave yet. Both settings default to 25%.'
-          ko: '태그를 `v2`로 바꾸자 **롤링 업데이트**가 시작됩니다. 그래프의 두 선을 보세요. `maxSurge: 1`이라 Pod를 1개 더 띄울 수 있습니다. `maxUnavailable: 0`이라 준비된 Pod는 3개를 지켜야 하므로 기존 Pod는 아직 그대로입니다. 기본값은 둘 다 25%입니다.'
+          en: 'Changing the tag to `v2` starts a **rolling update**. Find the two lines in the chart. `maxSurge: 1` allows a fourth Pod, which is starting now. `maxUnavailable: 0` means that three must stay ready, so no old Pod can leave yet. Both settings default to 25% of the replicas.'
+          ko: '태그를 `v2`로 바꾸자 **롤링 업데이트**가 시작됩니다. 그래프의 두 선을 보세요. `maxSurge: 1`이라 Pod를 1개 더 띄울 수 있습니다. `maxUnavailable: 0`이라 준비된 Pod는 3개를 지켜야 하므로 기존 Pod는 아직 그대로입니다. 기본값은 둘 다 레플리카 수의 25%입니다.'
 
       - id: replace
         kind: scene
@@ -248,7 +248,9 @@ chapters:
         takes: 30s
         do:
           - wait: 20s
-        until: { ready: deployment/shop }
+        until:
+          run: kubectl get replicasets -o wide | grep -cE ' 3 +3 +3 .*:v2| 0 +0 +0 .*:v1'
+          equals: 2
         text:
           en: '**The rollout is complete.** The old ReplicaSet stays, with no Pods.'
           ko: '**롤아웃이 끝났습니다.** 이전 ReplicaSet은 Pod 없이 남습니다.'
@@ -276,12 +278,12 @@ chapters:
           en: Version 3 is broken. Does a failed rollout roll back automatically?
           ko: 버그가 있는 v3의 롤아웃이 실패하면 자동으로 롤백될까요?
         prose:
-          en: These three Pods are about to get `v3`, which responds to every request with an error. A rollout counts as failed after ten minutes without progress, or just one in our shop. What happens then?
+          en: These three Pods are about to get `v3`, which responds to every request with an error. By default, a rollout counts as failed after ten minutes without progress. We have shortened that deadline to one minute. What happens when it passes?
           ko: 이 Pod 3개를 `v3`으로 바꾸려는데, 모든 요청에 오류를 내는 버그가 있습니다. 롤아웃은 10분 동안 진전이 없으면 실패로 판정됩니다. 여기서는 1분으로 줄여 두었습니다. 그 시간이 지나면 어떻게 될까요?
         options:
-          - { value: undone, text: { en: It returns to v2, ko: v2로 돌아감 } }
-          - { value: replaced, text: { en: All Pods get v3, ko: 모두 v3으로 바뀜 } }
-          - { value: stuck, text: { en: It stays stuck, ko: 막힌 채로 남음 } }
+          - { value: undone, text: { en: 'Yes, back to v2', ko: v2로 돌아감 } }
+          - { value: replaced, text: { en: 'No, all get v3', ko: 모두 v3으로 바뀜 } }
+          - { value: stuck, text: { en: 'No, it stays stuck', ko: 막힌 채로 남음 } }
         after:
           en: Kubernetes reports the failure and keeps waiting.
           ko: 쿠버네티스는 실패를 알리기만 하고 계속 기다립니다.
@@ -323,8 +325,8 @@ chapters:
           en: '**A canary tries a version on some of the traffic.** One Service selects the Pods of two Deployments.'
           ko: '**카나리 배포는 일부 요청으로 새 버전을 시험합니다.** Service 하나가 두 Deployment의 Pod를 고릅니다.'
         prose:
-          en: Some bugs pass every probe. So we try `v4` as a **canary**, a second, small Deployment whose Pod also has the label `app=shop`. As one Pod of four, it gets about a quarter of the connections. A **blue-green** release would run a full second set, then switch the Service’s selector.
-          ko: 프로브에 걸리지 않는 버그도 있습니다. 그래서 `v4`는 작은 Deployment로 먼저 내보냅니다. 이것이 **카나리** 배포입니다. 레이블이 똑같이 `app=shop`이어서 연결의 약 4분의 1을 받습니다. 새 버전을 한 벌 다 띄워 놓고 셀렉터를 한 번에 바꾸는 방식은 **블루-그린** 배포라고 합니다.
+          en: Some bugs pass every probe. So we try `v4` as a **canary**, a second, small Deployment whose Pod also has the label `app=shop`. As one Pod of four, it gets about a quarter of the connections. A bug now affects only that share. A **blue-green** release instead runs a full second set, then switches the Service’s selector.
+          ko: 프로브에 걸리지 않는 버그도 있습니다. 그래서 `v4`는 작은 Deployment로 먼저 내보냅니다. 이것이 **카나리** 배포입니다. 레이블이 똑같이 `app=shop`이어서 연결의 약 4분의 1을 받고, 버그가 있어도 피해는 그만큼에 그칩니다. 새 버전을 한 벌 다 띄워 놓고 셀렉터를 한 번에 바꾸는 방식은 **블루-그린** 배포라고 합니다.
 
   - title: { en: Shutdown, ko: 종료 }
     start:
@@ -356,14 +358,14 @@ chapters:
           en: These two Pods are busy with visitors. We replace them with `kubectl rollout restart`, which rolls out the same version again. The readiness probe is in place, and two Pods will be ready throughout.
           ko: Pod 2개에 요청이 쉴 새 없이 들어옵니다. 같은 버전을 다시 롤아웃하는 `kubectl rollout restart`로 이 둘을 교체하겠습니다. readiness 프로브도 있고, 준비된 Pod도 항상 2개 이상입니다.
         options:
-          - { value: 'true', text: { en: None fail, ko: 모두 성공 } }
-          - { value: 'false', text: { en: Some fail, ko: 일부 실패 } }
+          - { value: 'true', text: { en: 'No, none fail', ko: 모두 성공 } }
+          - { value: 'false', text: { en: 'Yes, some fail', ko: 일부 실패 } }
         after:
           en: Requests fail just as the old Pods stop.
           ko: 기존 Pod가 종료되는 순간에 요청이 실패합니다.
         explanation:
-          en: This time, the failures come at the end of the old Pods’ bars. The probe protects only a Pod’s arrival. Behind a proxy, visitors would see these as 502 errors.
-          ko: 이번에는 실패 표시가 기존 Pod의 막대 끝에 몰려 있습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 앞단에 프록시가 있다면 방문자에게 502 오류로 보입니다.
+          en: This time, the failures come at the end of the old Pods’ bars. The probe protects only a Pod’s arrival. If another web server relays the requests, visitors see these failures as 502 Bad Gateway.
+          ko: 이번에는 실패 표시가 기존 Pod의 막대 끝에 몰려 있습니다. 프로브로 시작할 때의 문제는 막았지만 종료할 때의 문제가 남은 것입니다. 앞단에서 다른 웹 서버가 요청을 중계한다면 방문자에게는 502 Bad Gateway 오류로 보입니다.
 
       - id: shutdown
         kind: tour
@@ -375,8 +377,8 @@ chapters:
           en: '**A terminating Pod still gets traffic.** SIGTERM arrives before the nodes have caught up.'
           ko: '**종료 중인 Pod에도 요청이 갑니다.** 노드의 규칙이 바뀌기 전에 SIGTERM이 도착합니다.'
         prose:
-          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, kube-proxy must take the Pod out of each node’s forwarding rules. In the hatched stretch, the port is already closed, but the rules still send visitors there.
-          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, kube-proxy는 노드의 요청 전달 규칙에서 이 Pod를 뺍니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
+          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, kube-proxy must take the Pod out of each node’s forwarding rules. That takes longer. In the striped stretch, the port is already closed, but the rules still send visitors there.
+          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, kube-proxy는 노드의 요청 전달 규칙에서 이 Pod를 뺍니다. 그런데 규칙 쪽이 한발 늦습니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
 
       - id: pre-stop
         kind: tour
@@ -400,8 +402,8 @@ chapters:
           en: '**A preStop hook closes the gap.** The Pod keeps serving until its traffic has stopped.'
           ko: '**preStop 훅으로 빈틈을 메웁니다.** 요청이 끊길 때까지 Pod가 계속 응답합니다.'
         prose:
-          en: A **preStop hook** is an action that the kubelet runs before it sends the signal. Ours just sleeps for three seconds. In the next rollout, each old Pod’s bar outlasts its dots, and no request fails. That is an update without downtime.
-          ko: '**preStop 훅**은 kubelet이 시그널을 보내기 전에 실행하는 동작입니다. 3초 동안 기다리기만 하는 훅을 넣고 다시 롤아웃했습니다. 기존 Pod의 막대가 마지막 점보다 길게 이어지고, 실패한 요청은 없습니다. 드디어 무중단 배포입니다.'
+          en: A **preStop hook** is an action that the kubelet runs before it sends the signal. Ours just sleeps for three seconds, so the app keeps serving while the rules catch up. In the next rollout, each old Pod’s bar outlasts its dots, and no request fails. That is an update without downtime.
+          ko: '**preStop 훅**은 kubelet이 시그널을 보내기 전에 실행하는 동작입니다. 규칙이 바뀔 시간을 벌도록 3초 동안 기다리기만 하는 훅을 넣고 다시 롤아웃했습니다. 기존 Pod의 막대가 마지막 점보다 길게 이어지고, 실패한 요청은 없습니다. 드디어 무중단 배포입니다.'
 
       - id: grace-period
         kind: tour
@@ -421,7 +423,7 @@ chapters:
           en: '**Why does deleting a Pod take 30 seconds?** If it ignores SIGTERM, it stays Terminating for its whole grace period.'
           ko: '**Pod 삭제는 왜 30초나 걸릴까요?** SIGTERM을 무시하면 유예 기간 내내 Terminating입니다.'
         prose:
-          en: On SIGTERM, an app should finish its requests and exit. That is a **graceful shutdown**. This Pod’s program ignores the signal, so the gray bar lasts for the whole **grace period**, until **SIGKILL** ends it by force. `terminationGracePeriodSeconds` is 30 by default, and includes the time for preStop.
+          en: On SIGTERM, an app should finish its requests and exit. That is a **graceful shutdown**. This Pod’s program ignores the signal, so the gray bar lasts for the whole **grace period**, the time that it is given to finish. Then a second signal, **SIGKILL**, ends it by force. The period is 30 seconds, including preStop, unless you set `terminationGracePeriodSeconds`.
           ko: SIGTERM을 받은 앱은 처리하던 요청을 마치고 끝나야 합니다. 이것이 **그레이스풀 셧다운**입니다. 그림의 Pod는 시그널을 무시해서 회색 막대가 **유예 기간** 내내 이어지다가 **SIGKILL**로 강제 종료됩니다. 이 기간은 `terminationGracePeriodSeconds`로 정하며, 기본값은 preStop 시간을 포함해 30초입니다.
 
       - id: recap
