@@ -57,8 +57,8 @@ chapters:
           en: '**A ConfigMap keeps settings out of the Deployment.** `envFrom` turns its keys into variables.'
           ko: '**ConfigMap으로 설정을 Deployment에서 분리합니다.** `envFrom`이 키를 환경 변수로 넣어 줍니다.'
         prose:
-          en: We move `MODE` into a **ConfigMap**, an object that holds values under names called **keys**. The Deployment now only points to `settings`, so the same manifest works for both shops. `envFrom` imports every key. To pick just one, use `valueFrom` in an `env` entry.
-          ko: '`MODE`를 **ConfigMap**(컨피그맵)으로 옮깁니다. 값마다 **키**라는 이름을 붙여 보관하는 오브젝트입니다. Deployment는 그림의 `settings`를 가리키기만 하므로, 같은 매니페스트를 테스트와 운영에 모두 쓸 수 있습니다. `envFrom`은 키를 전부 가져오고, 하나만 고를 때는 `env`에 `valueFrom`을 적습니다.'
+          en: We move `MODE` into a **ConfigMap**, an object that holds values under names called **keys**. The Deployment now only points to `settings`, so the same manifest works for both shops. `envFrom` imports every key. To pick just one, use `valueFrom` in an `env` entry. A ConfigMap is meant for small settings, and holds about a megabyte (1 MiB) at most.
+          ko: '`MODE`를 **ConfigMap**(컨피그맵)으로 옮깁니다. 값마다 **키**라는 이름을 붙여 보관하는 오브젝트입니다. Deployment는 그림의 `settings`를 가리키기만 하므로, 같은 매니페스트를 테스트와 운영에 모두 쓸 수 있습니다. `envFrom`은 키를 전부 가져오고, 하나만 고를 때는 `env`에 `valueFrom`을 적습니다. 설정을 담는 용도여서 크기는 1MiB(약 1MB)까지입니다.'
 
       - id: edit
         kind: question
@@ -107,8 +107,8 @@ chapters:
           en: '**To apply a changed variable, replace the Pods.** `kubectl rollout restart` does that.'
           ko: '**바뀐 환경 변수를 반영하려면 Pod를 교체합니다.** `kubectl rollout restart`를 쓰면 됩니다.'
         prose:
-          en: The old bar ends, and a new Pod starts with `live`. Despite its name, the command replaces Pods. It writes the current time into the template, and that small change starts an ordinary rolling update.
-          ko: 이전 막대가 끝나고 새 Pod가 `live`로 시작합니다. 이름은 재시작이지만 실제로는 Pod를 교체하는 명령입니다. 템플릿에 현재 시각을 적어 넣어 평소와 같은 롤링 업데이트를 일으킵니다.
+          en: 'The old bar ends, and a new Pod starts with `live`. Only a change to the Pod template starts a rollout, so `kubectl rollout restart` makes one: it writes the current time into the template. An ordinary rolling update does the rest.'
+          ko: 이전 막대가 끝나고 새 Pod가 `live`로 시작합니다. 롤아웃은 Pod 템플릿이 바뀌어야 시작되므로, `kubectl rollout restart`는 템플릿에 현재 시각을 적어 넣어 평소와 같은 롤링 업데이트를 일으킵니다.
 
       - id: files
         kind: tour
@@ -122,11 +122,11 @@ chapters:
           - wait: 15s
         until: { run: kubectl exec deploy/shop -- ls /www, matches: '^index.html\s+sale.html$' }
         text:
-          en: '**Mount a ConfigMap as files.** Each key becomes a file in the directory.'
+          en: '**Mount a ConfigMap as files.** Each key becomes a file in the folder.'
           ko: '**ConfigMap을 파일로 마운트할 수도 있습니다.** 키 하나가 파일 하나가 됩니다.'
         prose:
-          en: Some programs read files instead. A **volume** is a directory that the Pod supplies, and a **mount** puts it at a path in the container. Here, the two keys of `pages` appear as files in `/www`. A mount hides whatever the image had there; `subPath` mounts a single file. A ConfigMap holds at most 1 MiB.
-          ko: 설정을 파일로 읽는 프로그램도 있습니다. Pod가 마련해 주는 디렉터리를 **볼륨**, 이를 컨테이너의 경로에 연결하는 것을 **마운트**라고 합니다. `pages`의 키 2개가 `/www`의 파일이 되었습니다. 그 경로에 원래 있던 파일은 가려지므로, 하나만 끼워 넣으려면 `subPath`를 씁니다. ConfigMap에는 1MiB까지 담을 수 있습니다.
+          en: Some programs read their settings from files. A **volume** is a folder that the Pod supplies, and to **mount** it is to make it appear at a path in the container. Here, the two keys of the ConfigMap `pages` appear as files in `/www`. The volume hides whatever the image had in that folder. To add one file and keep the rest, use `subPath`.
+          ko: 설정을 파일로 읽는 프로그램도 있습니다. Pod가 마련해 주는 폴더를 **볼륨**, 이를 컨테이너의 경로에 연결하는 것을 **마운트**라고 합니다. ConfigMap `pages`의 키 2개가 `/www`의 파일이 되었습니다. 그 경로에 원래 있던 파일은 가려지므로, 하나만 끼워 넣으려면 `subPath`를 씁니다.
 
   - title: { en: Secrets, ko: 비밀번호 }
     start:
@@ -156,8 +156,8 @@ chapters:
           - run: kubectl create secret generic db-login --from-literal=password=example
         until: { ready: 'pod/${{ waiting }}' }
         text:
-          en: '**The difference between a ConfigMap and a Secret.** A Secret is for passwords, tokens, and private keys.'
-          ko: '**ConfigMap과 Secret의 차이는 담는 내용입니다.** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
+          en: '**What is the difference between a ConfigMap and a Secret?** A Secret is for passwords, tokens, and private keys.'
+          ko: '**ConfigMap과 Secret의 차이는 무엇일까요?** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
         prose:
           en: 'We create `db-login`, and the same Pod starts on the kubelet’s next try. Pods use both kinds in the same way, as variables or files. The difference is who gets to look: with two kinds, you can let a colleague read the settings without showing them the passwords.'
           ko: '`db-login`을 만들자 kubelet이 다시 시도해, 기다리던 Pod가 그대로 시작됩니다. 환경 변수나 파일로 쓰는 방법은 ConfigMap과 같습니다. 종류를 나눈 덕분에 읽기 권한을 따로 줄 수 있습니다. 동료에게 설정은 보여 주고 비밀번호는 가리는 식입니다.'
@@ -186,15 +186,15 @@ chapters:
           - run: echo ZXhhbXBsZQ== | base64 --decode
         observe: { run: echo ZXhhbXBsZQ== | base64 --decode }
         text:
-          en: Is a Secret encrypted? What does this command print?
-          ko: Secret은 암호화된 걸까요? 이 명령은 무엇을 출력할까요?
+          en: Is a Secret’s base64 value encrypted?
+          ko: base64로 적힌 Secret의 값은 암호화된 걸까요?
         prose:
-          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and tries to decode it.
+          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and tries to decode it with this command.
           ko: 이 매니페스트가 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 화면의 명령으로 풀어 봅니다.
         options:
-          - { value: example, text: { en: The password, ko: 비밀번호 } }
-          - { value: key, text: { en: A request for a key, ko: 키를 묻는 메시지 } }
-          - { value: noise, text: { en: Gibberish, ko: 깨진 문자 } }
+          - { value: example, text: { en: 'No, anyone can read it', ko: 누구나 읽을 수 있음 } }
+          - { value: key, text: { en: 'Yes, it needs a key', ko: 키가 있어야 풀림 } }
+          - { value: noise, text: { en: 'Yes, irreversibly', ko: 되돌릴 수 없음 } }
         after:
           en: Base64 is not encryption. Anyone can reverse it.
           ko: base64는 암호화가 아닙니다. 누구나 되돌릴 수 있습니다.
@@ -233,7 +233,7 @@ chapters:
             en: A chart holds a template with a blank for replicas, and the default value 1. Helm combines it with your value, 2, into a manifest with 2 replicas.
             ko: 차트에는 replicas가 빈칸인 템플릿과 기본값 1이 있습니다. Helm이 내가 준 값 2를 채워 레플리카가 2개인 매니페스트를 만듭니다.
         prose:
-          en: 'The live shop also needs more replicas, and a ConfigMap cannot set those. **Helm** saves you from copying every manifest. Its package, a **chart**, holds **templates**, with blanks in double braces, and default **values** for them. Follow the arrows: your `2` overrides the default `1`, and out comes an ordinary manifest.'
+          en: 'The live shop also needs more replicas, and a ConfigMap cannot set those. **Helm** saves you from copying every manifest. Its package is called a **chart**. A chart holds **templates**, which are manifests with blanks in double braces, and default **values** for those blanks. Follow the arrows: your `2` overrides the default `1`, and out comes an ordinary manifest.'
           ko: 운영용 쇼핑몰은 레플리카도 더 필요한데, 이것은 ConfigMap으로 바꿀 수 없습니다. **Helm**(헬름)을 쓰면 매니페스트를 통째로 복사하지 않아도 됩니다. Helm의 패키지인 **차트**에는 이중 중괄호로 빈칸을 낸 **템플릿**과 기본 **값**이 들어 있습니다. 화살표를 따라가면 기본값 `1` 대신 내가 준 `2`가 채워진 매니페스트가 나옵니다.
 
       - id: release
@@ -307,7 +307,7 @@ chapters:
           en: '**`helm upgrade` applies the chart again.** Each change is a numbered revision.'
           ko: '**`helm upgrade`는 차트를 다시 적용합니다.** 바꿀 때마다 리비전 번호가 올라갑니다.'
         prose:
-          en: 'We run Helm again, and `live` is back, now with three Pods. This is **revision** 2 of the release. Take care with `--set`: the upgrade starts from the chart’s defaults, so repeat your earlier values or add `--reuse-values`.'
+          en: 'We run Helm again, and `live` is back, now with three Pods. This is **revision** 2 of the release. Take care: when you upgrade with `--set`, every other value returns to the chart’s default. To keep your earlier values, repeat them or add `--reuse-values`.'
           ko: Helm을 다시 실행하자 `live`가 Pod 3개로 돌아왔습니다. 이것이 릴리스의 **리비전** 2입니다. `--set`을 붙여 업그레이드하면 나머지 값은 차트의 기본값으로 돌아갑니다. 전에 준 값을 다시 적거나 `--reuse-values`를 붙이세요.
 
       - id: rollback
@@ -342,7 +342,7 @@ chapters:
           matches: 'appVersion: .?1\.28'
         text:
           en: '**A chart repository offers other people’s charts.** The chart and its app have separate versions.'
-          ko: '**남이 만든 차트는 차트 저장소에서 받습니다.** 차트 버전과 앱 버전은 별개입니다.'
+          ko: '**공개된 차트는 차트 저장소에서 받습니다.** 차트 버전과 앱 버전은 별개입니다.'
         prose:
           en: 'For common software, someone has already published a chart in a **repository**. Kubarium has small practice copies. Compare the two columns: `CHART VERSION` numbers the templates, and `APP VERSION` is the nginx that they install. Helm’s `--version` option takes the first.'
           ko: 널리 쓰는 소프트웨어는 이미 **저장소**에 차트가 공개되어 있습니다. Kubarium에서는 연습용 차트가 대신 나옵니다. 두 열을 비교해 보세요. `CHART VERSION`은 템플릿의 버전, `APP VERSION`은 설치되는 nginx의 버전입니다. `--version` 옵션에는 차트 버전을 적습니다.
@@ -367,8 +367,8 @@ chapters:
           en: '**Helm or Kustomize?** Kustomize changes plain manifests, without templates.'
           ko: '**Helm 대신 Kustomize를 쓰기도 합니다.** 템플릿을 쓰지 않고, 달라지는 부분만 적습니다.'
         prose:
-          en: '**Kustomize** is built into kubectl, as `kubectl apply -k`. You keep ordinary manifests in a **base**, and list each environment’s changes in an **overlay** like this one: a prefix for names, and two replicas. It keeps no releases or history. It suits your own apps, while charts suit apps that others install.'
-          ko: '**Kustomize**는 kubectl에 들어 있어 `kubectl apply -k`로 씁니다. 평범한 매니페스트를 **베이스**에 두고, 환경마다 다른 점만 이런 **오버레이**에 적습니다. 여기서는 이름의 접두사와 레플리카 수입니다. 릴리스나 이력은 남기지 않습니다. 우리 팀 앱에는 Kustomize가, 남에게 배포할 앱에는 차트가 편합니다.'
+          en: '**Kustomize** solves the same problem without templates, and is built into kubectl as `kubectl apply -k`. You keep ordinary manifests in a **base**, and list each environment’s changes in an **overlay** like this one: a prefix for names, and two replicas. It keeps no releases or history. It suits your own apps, while charts suit apps that others install.'
+          ko: '**Kustomize**(커스터마이즈)는 같은 문제를 템플릿 없이 해결합니다. kubectl에 들어 있어 `kubectl apply -k`로 씁니다. 평범한 매니페스트를 **베이스**에 두고, 환경마다 다른 점만 이런 **오버레이**에 적습니다. 여기서는 이름의 접두사와 레플리카 수입니다. 릴리스나 이력은 남기지 않습니다. 우리 팀 앱에는 Kustomize가, 외부에 배포할 앱에는 차트가 편합니다.'
 
       - id: recap
         kind: recap
@@ -388,7 +388,7 @@ chapters:
             ko: '**Helm**은 명령을 실행할 때만 동작합니다.'
         prose:
           en: One image now serves both shops. We edited a ConfigMap that a Pod used for variables. What if the Pod mounts it as files instead? That case is yours to predict.
-          ko: 이제 이미지 하나로 두 쇼핑몰을 운영할 수 있습니다. 앞에서는 환경 변수로 쓰는 ConfigMap을 고쳐 보았습니다. 파일로 마운트한 ConfigMap을 고치면 어떻게 될까요? 직접 예측해 보세요.
+          ko: 이제 이미지 하나로 두 쇼핑몰을 운영할 수 있습니다. 앞에서는 환경 변수로 쓰는 ConfigMap을 고쳐 보았습니다. 파일로 마운트한 ConfigMap을 고치면 결과가 달라질까요?
         reading:
           - text: { en: ConfigMaps, ko: ConfigMap 개념 }
             url:
