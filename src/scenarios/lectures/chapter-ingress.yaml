@@ -40,7 +40,7 @@ chapters:
           - run: kubectl exec client -- wget -qO- front
         until: { request: 'http://${{ inner }}', fails: true }
         text:
-          en: '**A ClusterIP works only inside the cluster.** Your browser cannot open it.'
+          en: '**A ClusterIP Service works only inside the cluster.** Your browser cannot open it.'
           ko: '**ClusterIP는 클러스터 안에서만 쓸 수 있습니다.** 내 브라우저로는 접속하지 못합니다.'
         prose:
           en: 'Three callers want the Service `front`: a visitor on the internet, you on the nodes’ network, and a Pod. Only the Pod gets 200 OK. A Service’s **type** decides which doors it has, and the default, **ClusterIP**, has none to the outside. That is just right for a database.'
@@ -120,7 +120,7 @@ chapters:
           en: '**Any node passes the request on.** But the caller depends on that one node.'
           ko: '**어느 노드든 요청을 Pod로 넘겨줍니다.** 다만 그 노드가 살아 있어야 합니다.'
         prose:
-          en: Follow that request. It enters `worker-2`, which readdresses it to the Pod, and crosses the wire to `worker-3`. But if `worker-2` fails, this address fails with it. And no customer wants to type `:30080`.
+          en: Follow that request. It enters `worker-2`, which readdresses it to the Pod, and crosses the wire to `worker-3`. This works, but it is a poor entrance for a shop. If `worker-2` fails, its address fails with it, and no customer wants to type `:30080`.
           ko: 방금 보낸 요청을 따라가 보세요. `worker-2`로 들어와 목적지가 Pod로 바뀌고, 회선을 타고 `worker-3`으로 건너갑니다. 하지만 `worker-2`가 고장 나면 이 주소는 못 씁니다. 손님에게 `:30080`까지 입력하라고 할 수도 없습니다.
 
       - id: pending
@@ -136,8 +136,8 @@ chapters:
           en: '**Why is EXTERNAL-IP pending?** Someone else has to supply the load balancer.'
           ko: '**EXTERNAL-IP는 왜 pending일까요?** 로드 밸런서는 다른 곳에서 만들어 줘야 합니다.'
         prose:
-          en: A **load balancer** has one address, and spreads requests over the healthy nodes. The type **LoadBalancer** orders one from your cloud provider, and the Service says `<pending>` while it waits. Without a cloud, it waits forever, unless you install an add-on such as MetalLB or run `minikube tunnel`.
-          ko: '**로드 밸런서**는 주소 하나로 요청을 받아 정상인 노드들에 나눠 줍니다. 타입을 **LoadBalancer**로 바꾸면 클라우드에 이 장비를 주문하고, 기다리는 동안 그림처럼 `<pending>`이 표시됩니다. 클라우드가 아니라면 MetalLB 같은 애드온을 설치하거나 `minikube tunnel`을 실행해야 주소가 생깁니다.'
+          en: 'A **load balancer** solves both problems: it has one address, and spreads connections over the healthy nodes. The type **LoadBalancer** orders one from your cloud provider, and the Service says `<pending>` while it waits. Without a cloud, it waits forever, unless you install an add-on such as MetalLB. On minikube, a cluster for laptops, run `minikube tunnel`.'
+          ko: 그래서 주소 하나로 연결을 받아 정상인 노드에 나눠 주는 **로드 밸런서**를 둡니다. 타입을 **LoadBalancer**로 바꾸면 클라우드에 이 장비를 주문하고, 기다리는 동안 그림처럼 `<pending>`이 표시됩니다. 클라우드가 아니라면 MetalLB 같은 애드온을 설치해야 주소가 생깁니다. 노트북용 클러스터인 minikube에서는 `minikube tunnel`을 실행합니다.
 
       - id: load-balancer
         kind: tour
@@ -153,8 +153,8 @@ chapters:
           en: '**A LoadBalancer Service gets an external IP.** It keeps its NodePort and ClusterIP.'
           ko: '**LoadBalancer Service는 외부 IP를 받습니다.** NodePort와 ClusterIP도 그대로 있습니다.'
         prose:
-          en: 'Our simulated cloud delivers an **external IP**, and the visitor gets 200 OK on the web’s usual port, 80. Count the doors: LoadBalancer, NodePort, ClusterIP. Each type adds one to those of the type before it. The shop is open.'
-          ko: 시뮬레이션 속 클라우드가 **외부 IP**를 내주자, 방문자가 웹의 기본 포트인 80으로 들어와 200 OK를 받습니다. 문을 세어 보세요. LoadBalancer, NodePort, ClusterIP의 3개입니다. 타입마다 앞 타입에 문을 하나씩 더하는 것입니다. 드디어 쇼핑몰을 열었습니다.
+          en: 'Our simulated cloud delivers an **external IP**, and the visitor gets 200 OK on the web’s usual port, 80. Count the doors: LoadBalancer, NodePort, ClusterIP. The types build on each other, so the two earlier doors still work. The shop is open.'
+          ko: 시뮬레이션 속 클라우드가 **외부 IP**를 내주자, 방문자가 웹의 기본 포트인 80으로 들어와 200 OK를 받습니다. 문을 세어 보세요. LoadBalancer, NodePort, ClusterIP까지 모두 3개입니다. 타입마다 앞 타입에 문을 하나씩 더하는 것입니다. 드디어 쇼핑몰을 열었습니다.
 
   - title: { en: One door for many apps, ko: 여러 앱이 함께 쓰는 입구 }
     start:
@@ -216,7 +216,7 @@ chapters:
           ko: 로드 밸런서는 모두 반납해서 `front`는 다시 ClusterIP Service입니다. Pod는 준비되어 있고 규칙에도 틀린 곳이 없습니다. `shop.example`을 열어 보겠습니다.
         options:
           - { value: shop, text: { en: The shop, ko: 쇼핑몰 } }
-          - { value: error, text: { en: A 404 page, ko: 404 페이지 } }
+          - { value: error, text: { en: An error page, ko: 오류 페이지 } }
           - { value: nothing, text: { en: No connection, ko: 접속 실패 } }
         after:
           en: An Ingress does nothing without a controller.
@@ -256,7 +256,7 @@ chapters:
           en: '**`ingressClassName` chooses the controller.** With the wrong class, the Ingress is ignored.'
           ko: '**컨트롤러는 `ingressClassName`으로 고릅니다.** 클래스가 틀린 Ingress는 무시됩니다.'
         prose:
-          en: A cluster can have several controllers, each known by an **IngressClass**. Ours is `nginx`. We ask for `traefik` instead, and no controller handles the Ingress. When a new Ingress never gets an ADDRESS, compare its class with `kubectl get ingressclass`. If you name no class, you get the default, provided that there is one.
+          en: A cluster can have several controllers, each known by an **IngressClass**. Ours is `nginx`. We ask for `traefik` instead, and no controller handles the Ingress. When a new Ingress never gets an ADDRESS, compare its class with `kubectl get ingressclass`. An Ingress that names no class gets the cluster’s default, if it has one.
           ko: 컨트롤러는 여러 개일 수 있어서 **IngressClass**(인그레스클래스)로 구분합니다. 이 클러스터에는 `nginx`뿐인데 `traefik`이라고 적으니 맡아 줄 컨트롤러가 없습니다. 새 Ingress의 ADDRESS가 계속 비어 있다면 클래스를 `kubectl get ingressclass`의 목록과 비교하세요. 클래스를 생략하면, 기본 클래스가 있을 때만 그 값이 채워집니다.
 
       - id: hosts
@@ -330,7 +330,7 @@ chapters:
           ko: '**한 사이트를 경로별로 나눠 맡깁니다.** 비교하는 방법은 `pathType`이 정합니다.'
         prose:
           en: A new rule sends `/cart` to the Service `cart`. Its **pathType** is `Exact`, which compares the whole path. `Prefix` splits the path at its slashes, and compares the leading parts. When several rules match, the longest path wins, so `/cart` beats the rule for `/`.
-          ko: 새 규칙이 `/cart`를 Service `cart`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 빗금 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/cart` 규칙이 우선합니다.
+          ko: 새 규칙이 `/cart`를 Service `cart`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 슬래시(`/`) 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/cart` 규칙이 우선합니다.
 
       - id: unavailable
         kind: do
@@ -395,8 +395,8 @@ chapters:
           en: '**Set up HTTPS once, at the Ingress.** The apps behind it keep using plain HTTP.'
           ko: '**HTTPS는 Ingress에서 한 번만 설정합니다.** 뒤쪽의 앱은 그대로 HTTP를 씁니다.'
         prose:
-          en: 'HTTPS needs a **TLS certificate**, which proves who owns a host. We keep ours in `shop-tls`, a **Secret** (an object for confidential data), and name it under `tls` in the Ingress. See the padlock: the controller decrypts each request there, and passes it to port 80 as before.'
-          ko: HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠를 보세요. 컨트롤러가 여기서 암호를 풀어 전과 같이 80번 포트로 전달합니다.
+          en: 'Customers expect HTTPS, which encrypts their traffic. It needs a **TLS certificate**, which proves who owns a host. We keep ours in `shop-tls`, a **Secret** (an object for confidential data), and name it under `tls` in the Ingress. See the padlock: the controller decrypts each request there, and passes it to port 80 as before.'
+          ko: 통신을 암호화하는 HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠를 보세요. 컨트롤러가 여기서 요청을 복호화해 전과 같이 80번 포트로 전달합니다.
 
   - title: { en: Gateway API, ko: Gateway API }
     start:
@@ -419,8 +419,8 @@ chapters:
           en: '**The Gateway API is the successor to Ingress.** It separates the door from the rules.'
           ko: '**Gateway API는 Ingress의 뒤를 잇습니다.** 입구와 규칙을 따로 관리합니다.'
         prose:
-          en: 'Here, two objects replace the Ingress. The cluster’s operator owns the **Gateway**, with its address and ports, and each team attaches an **HTTPRoute** with its paths. They need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
-          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 주소와 포트는 운영자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 컨트롤러는 여기에도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
+          en: 'Here, two objects replace the Ingress. The cluster’s administrator owns the **Gateway**, with its address and ports, and each team attaches an **HTTPRoute** with its paths. They need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
+          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 주소와 포트는 관리자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 컨트롤러는 여기에도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
 
       - id: recap
         kind: recap
@@ -439,8 +439,8 @@ chapters:
           - en: A **Gateway** with **HTTPRoutes** is the newer way to do the same.
             ko: '**Gateway**와 **HTTPRoute**는 같은 일을 하는 새 방식입니다.'
         prose:
-          en: Two cases are left for you to predict. Which of our three callers can connect when a Service has only a NodePort? And what happens when a visitor’s path is longer than the rule’s?
-          ko: 아직 보지 않은 경우가 둘 있습니다. 타입이 NodePort일 때는 처음의 3곳 중 어디서 접속할 수 있을까요? 방문자가 연 경로가 규칙의 경로보다 길면 어떻게 될까요? 직접 예측해 보세요.
+          en: Now predict who gets in. Which of our three callers can connect when a Service has only a NodePort? And what happens when a visitor’s path is longer than the rule’s?
+          ko: 이제 어떤 요청이 문을 통과할지 맞혀 볼 차례입니다. 타입이 NodePort일 때는 처음의 3곳 중 어디서 접속할 수 있을까요? 방문자가 연 경로가 규칙의 경로보다 길면 어떻게 될까요?
         reading:
           - text: { en: Service, ko: 서비스 }
             url:
