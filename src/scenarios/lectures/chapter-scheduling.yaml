@@ -27,7 +27,7 @@ chapters:
             ko: 크기가 서로 다른 노드 3개 위에서 새 Pod가 기다립니다. 노드마다 물음표가 붙어 있습니다.
         prose:
           en: Our shop now shares a cluster with other teams, and the machines come in different sizes. The new Pod in the picture could go three ways. Let’s watch the scheduler decide, and then learn to steer it.
-          ko: 이제 쇼핑몰은 다른 팀과 클러스터를 함께 씁니다. 서버의 크기도 제각각입니다. 그림의 새 Pod는 셋 중 어디로 가게 될까요? 스케줄러가 결정하는 과정을 지켜본 뒤, 원하는 곳으로 보내는 방법도 알아보겠습니다.
+          ko: 이제 쇼핑몰은 다른 팀과 클러스터를 함께 씁니다. 머신의 크기도 제각각입니다. 그림의 새 Pod는 셋 중 어디로 가게 될까요? 스케줄러가 결정하는 과정을 지켜본 뒤, 원하는 곳으로 보내는 방법도 알아보겠습니다.
 
       - id: requests
         kind: do
@@ -43,8 +43,8 @@ chapters:
           en: '**A request reserves CPU, and `500m` is half a CPU.** 1000m make one core.'
           ko: '**CPU는 요청량만큼 예약됩니다. `500m`은 0.5코어입니다.** 1000m이 1코어입니다.'
         prose:
-          en: 'A container’s **request** says how much CPU or memory to reserve for it, like booking seats. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. `worker-3` now has 0.8 of its 8 CPUs reserved: 0.5 for `shop`, and the rest for the cluster’s own Pods.'
-          ko: 컨테이너에 필요한 CPU와 메모리는 좌석을 예약하듯 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. `worker-3`은 8코어 중 0.8코어가 예약되었습니다. 0.5는 `shop`, 나머지는 시스템 Pod의 몫입니다.
+          en: 'To find room for a Pod, the scheduler needs its size. A container’s resource **request** says how much CPU or memory to reserve for it. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. `worker-3` now has 0.8 of its 8 CPUs reserved: 0.5 for `shop`, and the rest for the cluster’s own Pods.'
+          ko: 자리를 찾으려면 Pod의 크기부터 알아야 합니다. 그래서 컨테이너에 예약해 줄 CPU와 메모리를 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. `worker-3`은 8코어 중 0.8코어가 예약되었습니다. 0.5는 `shop`, 나머지는 시스템 Pod의 몫입니다.
 
       - id: filter
         kind: scene
@@ -72,8 +72,8 @@ chapters:
           en: '**Then it scores the nodes that are left.** The highest total gets the Pod.'
           ko: '**남은 노드에는 점수를 매깁니다.** 합계가 가장 높은 노드에 Pod를 배정합니다.'
         prose:
-          en: 'Two nodes would do, so each gets a **score**. Compare their points for “free room”: `worker-3` would have the larger share left, and it wins. A tie is settled at random. Nearly every rule that follows is either a filter or a score.'
-          ko: 후보가 둘이니 **점수**로 가립니다. “남은 자원” 항목을 비교해 보세요. Pod를 받고도 여유 비율이 더 높은 `worker-3`이 뽑혔습니다. 동점이면 무작위로 고릅니다. 앞으로 나올 규칙도 대부분 필터 아니면 점수입니다.
+          en: 'Two nodes would do, so each gets a **score**. Compare their points for “free room”: `worker-3` would have the larger share left, and it wins. In a tie, either node may win. Nearly every rule that follows is either a filter or a score.'
+          ko: 후보가 둘이니 **점수**로 가립니다. “남은 자원” 항목을 비교해 보세요. Pod를 받고도 여유 비율이 더 높은 `worker-3`이 뽑혔습니다. 동점이면 어느 쪽이든 뽑힐 수 있습니다. 앞으로 나올 규칙도 대부분 필터 아니면 점수입니다.
 
       - id: pending
         kind: question
@@ -93,8 +93,8 @@ chapters:
           en: About 11 CPUs are free. Does a Pod that requests 6 run?
           ko: 모두 합쳐 11코어쯤 남았습니다. 6코어를 요청한 Pod는 실행될까요?
         prose:
-          en: Each large cell on a worker is one CPU, and most are empty. For a big sale, we create `pay`, with a request of 6 CPUs.
-          ko: 워커의 큰 칸 하나가 1코어인데, 대부분 비어 있습니다. 할인 행사에 대비해 6코어를 요청하는 결제 앱 `pay`를 만들겠습니다.
+          en: Each large cell on a worker is one CPU, and most are empty. We create the payment app, `pay`, with a request of 6 CPUs.
+          ko: 워커의 큰 칸 하나가 1코어인데, 대부분 비어 있습니다. 여기에 6코어를 요청하는 결제 앱 `pay`를 만들겠습니다.
         options:
           - { value: Running, text: { en: It runs, ko: 실행됨 } }
           - { value: Pending, text: { en: It waits, ko: 대기함 } }
@@ -104,7 +104,7 @@ chapters:
           ko: 노드 하나에 다 들어가야 하므로 Pending 상태로 기다립니다.
         explanation:
           en: 'A Pod cannot be split, and no single worker has 6 CPUs free. `kubectl describe pod` gives the reason: `Insufficient cpu`. The scheduler will try again when room appears.'
-          ko: Pod는 쪼갤 수 없는데, 혼자서 6코어가 남는 워커는 없습니다. `kubectl describe pod`에는 이유가 `Insufficient cpu`로 나옵니다. 자리가 나면 스케줄러가 다시 시도합니다.
+          ko: Pod는 쪼갤 수 없는데, 어느 워커에도 6코어가 남아 있지 않습니다. `kubectl describe pod`에는 이유가 `Insufficient cpu`로 나옵니다. 자리가 나면 스케줄러가 다시 시도합니다.
 
       - id: priority
         kind: do
@@ -120,7 +120,7 @@ chapters:
           en: '**A Pod with a higher priority can push others out.** This is called preemption.'
           ko: '**우선순위가 높은 Pod는 다른 Pod를 밀어냅니다.** 이것을 선점이라고 합니다.'
         prose:
-          en: 'Payments cannot wait. We recreate `pay` with a **PriorityClass**, a name for a number: here 1000, where ordinary Pods have 0. The scheduler deletes `report` to make room on `worker-3`. This is **preemption**, and it happens only when no node fits.'
+          en: Payments cannot wait. We recreate `pay` with a **PriorityClass**, which says how important a Pod is. Ours gives it a priority of 1000, while ordinary Pods have 0. The scheduler deletes `report` to make room on `worker-3`. This is **preemption**, and it happens only when no node fits.
           ko: 결제는 미룰 수 없으니 `pay`에 **PriorityClass**(프라이어리티클래스)를 지정해 다시 만듭니다. 우선순위 값에 이름을 붙인 것으로, 보통 Pod는 0이고 이번에는 1000입니다. 스케줄러가 `report`를 지워 `worker-3`에 자리를 냈습니다. 이런 **선점**은 맞는 노드가 없을 때만 일어납니다.
 
       - id: busy
@@ -138,8 +138,8 @@ chapters:
           en: '**A Pod without a request reserves nothing.** It can still use plenty.'
           ko: '**요청량이 없는 Pod는 아무것도 예약하지 않습니다.** 그래도 CPU는 얼마든지 씁니다.'
         prose:
-          en: Another team starts a video `encoder` on `worker-2`, and forgets its request. `kubectl top` measures actual usage, and finds that node at 100%. Yet its cells are still almost empty.
-          ko: 다른 팀이 요청량을 적지 않은 채 `worker-2`에서 동영상 변환기 `encoder`를 실행했습니다. 실제 사용량을 보여 주는 `kubectl top`에는 100%로 나옵니다. 그런데도 이 노드의 칸은 거의 비어 있습니다.
+          en: Another team starts a video `encoder` on `worker-2`, and forgets its request. `kubectl top` measures actual usage, and finds that node at 100%. Yet its cells are still almost empty, because they show only what is reserved.
+          ko: 다른 팀이 요청량을 적지 않은 채 `worker-2`에서 동영상 변환기 `encoder`를 실행했습니다. 실제 사용량을 보여 주는 `kubectl top`에는 100%로 나옵니다. 그런데도 이 노드의 칸은 거의 비어 있습니다. 칸에는 예약된 양만 표시되기 때문입니다.
 
       - id: usage
         kind: question
@@ -200,7 +200,7 @@ chapters:
           en: '**Node affinity can require a label, or only prefer it.** A preference adds points.'
           ko: '**노드 어피니티로는 필수 조건도, 선호 조건도 적습니다.** 선호 조건은 점수를 더합니다.'
         prose:
-          en: '`cache` likes an SSD, but can do without. **Node affinity** is a more flexible nodeSelector: a `required` rule is a filter, and a `preferred` rule is a score. All three workers stay in the race, and the points for “node labels” put `worker-1` ahead.'
+          en: '`cache` runs better on an SSD, but can do without one. **Node affinity** is a more flexible nodeSelector: a `required` rule is a filter, and a `preferred` rule is a score. All three workers stay in the race, and the points for “node labels” put `worker-1` ahead.'
           ko: '`cache`는 SSD가 있으면 좋지만 없어도 됩니다. 이럴 때는 nodeSelector보다 유연한 **노드 어피니티**를 씁니다. `required` 규칙은 필터가 되고 `preferred` 규칙은 점수가 됩니다. 워커 3대가 모두 후보로 남았고, “노드 레이블” 점수를 받은 `worker-1`이 앞섭니다.'
 
       - id: taint
@@ -216,8 +216,8 @@ chapters:
           en: '**A taint keeps Pods off a node.** Only Pods with a matching toleration may enter.'
           ko: '**테인트는 Pod가 노드에 오지 못하게 막습니다.** 톨러레이션이 있는 Pod만 들어갈 수 있습니다.'
         prose:
-          en: '`worker-3` has an expensive GPU, and the data team wants the machine to themselves. They add a **taint**, a keep-out sign, so it is ruled out for `shop`. The effect `NoSchedule` turns away new Pods. `NoExecute` would also remove running ones, and `PreferNoSchedule` would only cost points. A taint is also why your Pods never land on the control plane.'
-          ko: 비싼 GPU가 달린 `worker-3`은 데이터 팀만 쓰려고 합니다. 출입 금지 팻말인 **테인트**를 붙이자 `shop`의 후보에서 빠졌습니다. `NoSchedule`은 새로 오는 Pod만 막습니다. `NoExecute`는 실행 중인 Pod도 내보내고, `PreferNoSchedule`은 점수만 깎습니다. 지금까지 컨트롤 플레인에 내 Pod가 배정되지 않은 것도 테인트 때문입니다.
+          en: '`worker-3` has an expensive GPU, and the data team wants the machine to themselves. They add a **taint**, a keep-out sign like the one on the control plane, so the node is ruled out for `shop`. A taint’s **effect** says how strict it is. Ours, `NoSchedule`, turns away new Pods. `NoExecute` also removes running ones, and `PreferNoSchedule` only lowers the node’s score.'
+          ko: 비싼 GPU가 달린 `worker-3`은 데이터 팀만 쓰려고 합니다. 출입 금지 팻말인 **테인트**를 붙이자 `shop`의 후보에서 빠졌습니다. 컨트롤 플레인에 내 Pod가 배정되지 않는 것도 테인트 때문입니다. 얼마나 엄격히 막을지는 **효과**(effect)로 정합니다. 여기서 쓴 `NoSchedule`은 새 Pod만 막습니다. `NoExecute`는 실행 중인 Pod도 내보내고, `PreferNoSchedule`은 점수만 깎습니다.
 
       - id: toleration
         kind: question
@@ -263,7 +263,7 @@ chapters:
           ko: '**전용 노드에는 테인트, 톨러레이션, 셀렉터가 모두 필요합니다.** 셋의 역할이 다릅니다.'
         prose:
           en: We add a nodeSelector for the node’s `gpu` label, and now only `worker-3` fits a trainer. The taint keeps others out, the toleration lets these in, and the selector stops them from going elsewhere. The same rules decide which nodes a DaemonSet covers.
-          ko: 노드의 `gpu` 레이블을 nodeSelector에 적자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 셀렉터는 딴 데로 가지 못하게 합니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
+          ko: 노드의 `gpu` 레이블을 nodeSelector에 적자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 셀렉터는 다른 노드로 가지 못하게 합니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
 
   - title: { en: Spreading and moving, ko: 나누기와 옮기기 }
     parts: []
@@ -284,7 +284,7 @@ chapters:
           en: '**Pod anti-affinity keeps replicas on different nodes.** It looks at the Pods that are already there.'
           ko: '**Pod 안티 어피니티는 레플리카를 서로 다른 노드에 둡니다.** 먼저 와 있는 Pod를 봅니다.'
         prose:
-          en: 'On a fresh cluster, we run two copies of the shop. On one node, they would fail together. Required **Pod anti-affinity** forbids that: `worker-3` has the first replica, so it is ruled out for the second. Its opposite, **Pod affinity**, keeps Pods together.'
+          en: 'On a fresh cluster, we run two copies of the shop. If they shared a node, one failure would take out both. Required **Pod anti-affinity** forbids that: `worker-3` has the first replica, so it is ruled out for the second. Its opposite, **Pod affinity**, keeps Pods together.'
           ko: 새 클러스터에서 쇼핑몰의 레플리카 2개를 실행합니다. 둘이 한 노드에 있으면 장애도 함께 겪습니다. **Pod 안티 어피니티**를 필수 조건으로 걸면 이를 막을 수 있습니다. 첫 레플리카가 간 `worker-3`은 두 번째의 후보에서 빠졌습니다. 반대로 Pod끼리 모아 두는 규칙은 **Pod 어피니티**입니다.
 
       - id: too-strict
@@ -299,8 +299,8 @@ chapters:
           en: With anti-affinity, we scale to four replicas. How many run?
           ko: 안티 어피니티를 둔 채 4개로 늘리면 몇 개가 실행될까요?
         prose:
-          en: Two of the three workers have a `shop` Pod so far, and all have CPUs to spare.
-          ko: 지금은 워커 3대 중 2대에 `shop`이 있습니다. CPU는 어디나 넉넉합니다.
+          en: Two of the three workers have a `shop` Pod so far, and all have CPUs to spare. We keep the required rule, and ask for two more replicas.
+          ko: 지금은 워커 3대 중 2대에 `shop`이 있습니다. CPU는 어디나 넉넉합니다. 필수 조건은 그대로 두고 레플리카를 2개 더 요청하겠습니다.
         options:
           - { value: 2, text: { en: Still 2, ko: 그대로 2개 } }
           - { value: 3, text: { en: 3 of them, ko: 3개 } }
@@ -309,7 +309,7 @@ chapters:
           en: The scheduler never bends a required rule.
           ko: 필수 조건에는 예외가 없습니다.
         explanation:
-          en: Every worker has a `shop` Pod, so the fourth stays Pending. We need a rule that says “evenly.”
+          en: Every worker has a `shop` Pod, so the fourth stays Pending. We said “never two together,” when all we wanted was an even spread.
           ko: 워커마다 `shop`이 하나씩 있어서 네 번째는 Pending 상태로 남습니다. “하나씩만” 대신 “고르게”라고 적을 방법이 필요합니다.
 
       - id: spread
@@ -328,8 +328,8 @@ chapters:
           en: '**Topology spread shares Pods evenly between zones.** Each zone gets two.'
           ko: '**토폴로지 분산 제약은 Pod를 존마다 고르게 나눕니다.** 각 존에 2개씩 배정됩니다.'
         prose:
-          en: 'The frames around the workers are **zones**: machines that can fail together, such as one data center. We switch to a **topology spread constraint**. With `maxSkew: 1`, no zone may get more than one Pod ahead, so `zone-a` and `zone-b` have two each.'
-          ko: '워커를 둘러싼 테두리는 **존**입니다. 데이터 센터 하나처럼 장애를 함께 겪을 수 있는 서버의 묶음입니다. 규칙을 **토폴로지 분산 제약**으로 바꾸고 `maxSkew: 1`을 적으면, 존 사이의 차이를 1개까지만 허용합니다. `zone-a`와 `zone-b`에 2개씩 배정되었습니다.'
+          en: 'The frames around the workers are **zones**: groups of machines that can fail together, such as those in one data center. To survive that, we replace the anti-affinity with a **topology spread constraint**. With `maxSkew: 1`, no zone may get more than one Pod ahead, so `zone-a` and `zone-b` have two each.'
+          ko: '워커를 둘러싼 테두리는 **존**입니다. 데이터 센터 하나처럼 장애를 함께 겪을 수 있는 머신의 묶음입니다. 규칙을 **토폴로지 분산 제약**으로 바꾸고 `maxSkew: 1`을 적으면, 존 사이의 차이를 1개까지만 허용합니다. `zone-a`와 `zone-b`에 2개씩 배정되었습니다.'
 
       - id: cordon
         kind: do
@@ -346,7 +346,7 @@ chapters:
           ko: '**cordon은 노드가 새 Pod를 받지 않게 합니다.** 있던 Pod는 계속 실행됩니다.'
         prose:
           en: '`worker-1` needs a repair, so we **cordon** it. The striped “cordoned” sign means that the scheduler will pass it over. Its `shop` Pod keeps running.'
-          ko: '`worker-1`을 수리해야 해서 먼저 **cordon**합니다. 빗금 친 “스케줄링 차단”은 새 Pod를 배정하지 않는다는 표시입니다. 이미 있던 `shop` Pod는 그대로 실행 중입니다.'
+          ko: '`worker-1`을 수리해야 해서 먼저 **cordon**(코든)으로 통제선을 칩니다. 빗금 친 “스케줄링 차단”은 새 Pod를 배정하지 않는다는 표시입니다. 이미 있던 `shop` Pod는 그대로 실행 중입니다.'
 
       - id: drain
         kind: do
@@ -361,8 +361,8 @@ chapters:
           en: '**Unlike cordon, drain also empties the node.** Controllers replace its Pods elsewhere.'
           ko: '**드레인은 cordon과 달리 노드를 비웁니다.** 대신할 Pod는 다른 노드에 생깁니다.'
         prose:
-          en: 'To **drain** a node is to cordon it and then **evict** its Pods: they are shut down and deleted. Pods never move, so the Pod marked “new” on `worker-2` is a replacement. DaemonSet Pods stay behind, and `--ignore-daemonsets` says that this is fine.'
-          ko: '**드레인**은 노드를 cordon한 뒤 Pod를 **축출**합니다. 정상 종료시키고 삭제한다는 뜻입니다. Pod 자체는 옮길 수 없으니, `worker-2`에 늘어난 것은 새로 만든 Pod입니다. DaemonSet의 Pod는 노드에 남겨 둔다는 뜻으로 `--ignore-daemonsets`를 붙입니다.'
+          en: 'Before the repair, that Pod has to go too. To **drain** a node is to cordon it and then **evict** its Pods: they are shut down and deleted. Pods never move, so the Pod marked “new” on `worker-2` is a replacement. DaemonSet Pods stay behind, and `--ignore-daemonsets` says that this is fine.'
+          ko: 수리하려면 남은 Pod도 내보내야 합니다. **드레인**은 노드를 cordon한 뒤 Pod를 **축출**합니다. 정상 종료시키고 삭제한다는 뜻입니다. Pod 자체는 옮길 수 없으니, `worker-2`에 늘어난 것은 새로 만든 Pod입니다. DaemonSet의 Pod는 노드에 남겨 둔다는 뜻으로 `--ignore-daemonsets`를 붙입니다.
 
       - id: rebalance
         kind: question
@@ -406,7 +406,7 @@ chapters:
           - en: '**Cordon** closes a node, and **drain** empties it.'
             ko: '**cordon**은 새 Pod를 막고, **드레인**은 노드를 비웁니다.'
         prose:
-          en: Now it is your turn to be the scheduler. You will place a Pod when the largest node holds an idle database, and then one that every worker has turned away. Take these rules with you.
+          en: Now it is your turn to be the scheduler. You will place a Pod when the largest node holds an idle database, and then one that every worker has turned away.
           ko: 이제 직접 스케줄러가 되어 볼 차례입니다. 가장 큰 노드에 한가한 데이터베이스가 있다면 Pod는 어디로 갈까요? 모든 워커가 거부한 Pod의 조건을 고치면 어떻게 될까요? 규칙을 정리하고 예측해 보세요.
         reading:
           - text: { en: Kubernetes Scheduler, ko: 쿠버네티스 스케줄러 }
