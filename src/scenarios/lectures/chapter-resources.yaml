@@ -49,7 +49,7 @@ chapters:
           ko: '**CPU와 메모리 사용량부터 확인합니다.** `kubectl top`으로 볼 수 있습니다.'
         prose:
           en: It is a quiet morning. In the CPU row, the dashed line marks the shop’s request of `200m`, and the shaded area is its actual **usage**, about half of that. `kubectl top` gets its numbers from **metrics-server**, an add-on that collects them from every node. Measure like this before you choose a request.
-          ko: 아직은 한가한 아침입니다. CPU 줄에서 점선은 요청량 `200m`이고, 색칠된 부분이 실제 **사용량**입니다. 절반쯤 쓰고 있습니다. `kubectl top`의 숫자는 노드마다 사용량을 모아 오는 애드온인 **metrics-server**가 알려 줍니다. 요청량은 이렇게 측정해 보고 정합니다.
+          ko: 아직은 한가한 아침입니다. CPU 줄의 점선은 요청량 `200m`이고, 색칠된 부분이 실제 **사용량**입니다. 절반쯤 쓰고 있습니다. `kubectl top`의 숫자는 노드마다 사용량을 모아 오는 애드온인 **metrics-server**가 알려 줍니다. 요청량은 이렇게 측정해 보고 정합니다.
 
       - id: above-request
         kind: question
@@ -66,13 +66,13 @@ chapters:
           cel: output.matches(' 4[3-7][0-9]m ')
         text:
           en: The shop needs 450m of CPU. Can it use more than it requests?
-          ko: CPU가 450m 필요해지면 requests보다 많이 쓸 수 있을까요?
+          ko: CPU가 450m 필요해지면 요청량(requests)보다 많이 쓸 수 있을까요?
         prose:
-          en: The sale begins, and serving everyone will take about `450m`. That is well above the line at `200m`. How much CPU does the shop get?
-          ko: 세일이 시작됩니다. 방문자를 모두 받으려면 CPU가 `450m`쯤 필요해, `200m` 선을 훌쩍 넘습니다. 쇼핑몰은 CPU를 얼마나 쓰게 될까요?
+          en: The sale begins, and serving everyone will take about `450m`. That is well above the line at `200m`. Will the shop get more than it reserved?
+          ko: 세일이 시작됩니다. 방문자를 모두 받으려면 CPU가 `450m`쯤 필요해, `200m` 선을 훌쩍 넘습니다. 예약하지 않은 몫까지 쓸 수 있을까요?
         options:
-          - { value: 'false', text: { en: Only 200m, ko: 200m까지만 } }
-          - { value: 'true', text: { en: All that it needs, ko: 필요한 만큼 } }
+          - { value: 'false', text: { en: 'No, only 200m', ko: 200m까지만 } }
+          - { value: 'true', text: { en: 'Yes, all it needs', ko: 필요한 만큼 } }
         after:
           en: A container can use whatever its node has to spare.
           ko: 노드에 남는 만큼은 더 쓸 수 있습니다.
@@ -101,8 +101,8 @@ chapters:
           en: '**Requests reserve, and limits restrict.** A limit is the most that a container may use.'
           ko: '**requests는 예약, limits는 상한입니다.** 컨테이너는 limits까지만 쓸 수 있습니다.'
         prose:
-          en: During a lull, we give the shop a ceiling, a **limit** of `400m`. Now there are two lines. The scheduler reads the request to choose a node, and that node’s kernel enforces the limit. If you set only a limit, the request gets the same value.
-          ko: 잠시 한가해진 틈에 `400m`의 **제한**(limit)을 걸었습니다. 이제 선이 2개입니다. 요청량은 스케줄러가 노드를 고를 때 보고, 제한은 그 노드의 커널이 실행 중에 적용합니다. 제한만 적으면 요청량도 같은 값이 됩니다.
+          en: To stop one app from taking everything, we give the shop a ceiling, a **limit** of `400m`. The crowd has thinned for a moment, and the chart has two lines. The scheduler reads the request to choose a node, and that node’s kernel enforces the limit. If you set a limit without a request, the request gets the same value.
+          ko: 앱 하나가 CPU를 독차지하지 못하도록, 잠시 한가해진 틈에 `400m`의 **제한**(limit)을 걸었습니다. 이제 선이 2개입니다. 요청량은 스케줄러가 노드를 고를 때 보고, 제한은 그 노드의 커널이 실행 중에 적용합니다. 요청량 없이 제한만 적으면 요청량도 같은 값이 됩니다.
 
       - id: throttling
         kind: question
@@ -123,7 +123,7 @@ chapters:
           cel: items[0].status.containerStatuses[0].restartCount > 0
         text:
           en: What happens when a container reaches its CPU limit?
-          ko: CPU limit에 도달한 컨테이너는 어떻게 될까요?
+          ko: CPU 제한(limit)에 도달한 컨테이너는 어떻게 될까요?
         prose:
           en: The crowd returns. The shop needs about `450m` again, and the line marked `limit` allows `400m`.
           ko: 방문자가 다시 몰려옵니다. 이번에도 `450m`쯤 필요한데 `limit` 선은 `400m`에 있습니다.
@@ -134,8 +134,8 @@ chapters:
           en: CPU throttling makes the app slow, but it keeps running.
           ko: CPU 스로틀링으로 느려질 뿐, 계속 실행됩니다.
         explanation:
-          en: Usage flattens at the limit, and responses take longer and longer. This is **throttling**. The container gets 40 milliseconds of CPU in every 100, then waits, even on an idle node. `kubectl get pods` shows nothing wrong.
-          ko: 사용량은 제한에서 평평해지고 응답 시간은 점점 길어집니다. 이것이 **스로틀링**입니다. 100밀리초마다 CPU를 40밀리초만 쓰고, 노드가 한가해도 나머지는 기다립니다. `kubectl get pods`로는 아무 이상도 보이지 않습니다.
+          en: Usage flattens at the limit, and responses take longer and longer. This is **throttling**. With a limit of `400m`, the container runs for 40 milliseconds in every 100, then waits, even on an idle node. `kubectl get pods` shows nothing wrong.
+          ko: 사용량은 제한에서 평평해지고 응답 시간은 점점 길어집니다. 이것이 **스로틀링**입니다. 제한이 `400m`이면 100밀리초마다 CPU를 40밀리초만 쓰고, 노드가 한가해도 나머지는 기다립니다. `kubectl get pods`로는 아무 이상도 보이지 않습니다.
 
       - id: units
         kind: figure
@@ -171,8 +171,8 @@ chapters:
           en: '**What does OOMKilled (exit code 137) mean?** A container that needs more than its memory limit is killed.'
           ko: '**OOMKilled(종료 코드 137)는 왜 생길까요?** 메모리 제한을 넘기면 강제 종료됩니다.'
         prose:
-          en: This Pod loads all of today’s orders for a report. Waiting would not free any memory, so at `400Mi`, the kernel kills it. The status is **OOMKilled**, for “out of memory.” After the restart, the same climb begins. Raise the limit if the app really needs more, or fix the app if it grows forever.
-          ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. 메모리는 기다린다고 생기지 않으므로 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 재시작해도 똑같이 차오릅니다. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
+          en: This Pod loads all of today’s orders for a report. A program can wait for CPU, but waiting frees no memory. So at its `400Mi` limit, the kernel kills it. The status is **OOMKilled**, for “out of memory.” After the restart, the same climb begins. Raise the limit if the app really needs more, or fix the app if it grows forever.
+          ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. CPU와 달리 메모리는 기다린다고 생기지 않으므로, 제한인 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 재시작해도 똑같이 차오릅니다. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
 
   - title: { en: Neighbors, ko: 나눠 쓰기 }
     start:
@@ -203,8 +203,8 @@ chapters:
           en: '**Requests and limits decide the QoS class.** It is Guaranteed, Burstable, or BestEffort.'
           ko: '**requests와 limits에 따라 QoS 클래스가 정해집니다.** Guaranteed, Burstable, BestEffort 중 하나입니다.'
         prose:
-          en: The last column is each Pod’s **quality of service (QoS) class**, a summary of what it has reserved. `db` is **Guaranteed**, because its requests equal its limits, for both memory and CPU. This time, `report` sets nothing, so it is **BestEffort**. Anything in between, like `shop`, is **Burstable**.
-          ko: 표의 마지막 열은 리소스를 얼마나 보장받는지 나타내는 **QoS**(서비스 품질) 클래스입니다. `db`는 메모리와 CPU 모두 요청량과 제한이 같아 **Guaranteed**입니다. 설정을 모두 지운 `report`는 **BestEffort**이고, `shop`처럼 그 사이에 있으면 **Burstable**입니다.
+          en: Now the shop has two neighbors on its node. The last column is each Pod’s **quality of service (QoS) class**, a summary of what it has reserved. `db` is **Guaranteed**, because its requests equal its limits, for both memory and CPU. This time, `report` sets nothing, so it is **BestEffort**. Anything in between, like `shop`, is **Burstable**.
+          ko: 이번에는 Pod 3개가 노드 하나를 나눠 씁니다. 표의 마지막 열은 리소스를 얼마나 보장받는지 나타내는 **QoS**(서비스 품질) 클래스입니다. `db`는 메모리와 CPU 모두 요청량과 제한이 같아 **Guaranteed**입니다. 설정을 모두 지운 `report`는 **BestEffort**이고, `shop`처럼 그 사이에 있으면 **Burstable**입니다.
 
       - id: eviction
         kind: question
@@ -229,7 +229,7 @@ chapters:
           en: Pods that use more than they requested go first.
           ko: 요청량보다 많이 쓰는 Pod부터 축출됩니다.
         explanation:
-          en: Only the bar of `report` ends. The kubelet starts with Pods that use more than they requested, and a BestEffort Pod always does. `db` is larger, but stays within its request.
+          en: Only the `report` bar ends. The kubelet starts with Pods that use more than they requested, and a BestEffort Pod always does. `db` is larger, but stays within its request.
           ko: '`report`의 막대만 끊겼습니다. kubelet은 요청량보다 많이 쓰는 Pod부터 고르는데, 요청량이 없는 BestEffort는 항상 여기에 듭니다. `db`는 더 많이 쓰지만 요청량을 넘지 않았습니다.'
 
   - title: { en: Quotas, ko: 쿼터 }
@@ -296,7 +296,7 @@ chapters:
           en: The API server rejects the fourth Pod.
           ko: 네 번째 Pod는 API 서버가 거부합니다.
         explanation:
-          en: The fourth Pod is only a dotted outline, because the API server rejected it. Our command succeeded, and the error went to the ReplicaSet’s controller. When Pods are missing, read the ReplicaSet’s events.
+          en: The fourth Pod is only a dotted outline, because the API server rejected it. Our command succeeded, and the error went to the ReplicaSet’s controller, which creates the Pods. When Pods are missing, read the ReplicaSet’s events.
           ko: 네 번째 Pod는 API 서버가 거부해서 점선으로만 남았습니다. 입력한 명령은 성공했고, 오류는 Pod를 만들려던 ReplicaSet 컨트롤러가 받았습니다. Pod가 아예 보이지 않으면 ReplicaSet의 이벤트를 확인하세요.
 
   - title: { en: Autoscaling, ko: 오토스케일링 }
@@ -323,7 +323,7 @@ chapters:
           ko: '**오토스케일러(HPA)가 Pod 개수를 정합니다.** 목표와 범위만 알려 주면 됩니다.'
         prose:
           en: Before the next rush, let’s arrange for more Pods to share it. We attach a **HorizontalPodAutoscaler** (HPA) to `shop`, with a target of 50% CPU and one to four Pods. Every 15 seconds, its controller reads metrics-server and adjusts `replicas`. Leave that field out of your manifest, or each apply will reset it.
-          ko: 다음에 방문자가 몰릴 때는 Pod를 늘려 나눠 받겠습니다. `shop`에 **HorizontalPodAutoscaler**(HPA)를 붙이고 목표는 CPU 50%, Pod는 1~4개로 정했습니다. 컨트롤러가 15초마다 metrics-server의 값을 읽고 `replicas`를 고칩니다. 매니페스트에 `replicas`가 있으면 적용할 때마다 덮어쓰므로 빼 두세요.
+          ko: 다음에 방문자가 몰릴 때는 Pod를 늘려 나눠 받겠습니다. `shop`에 **HorizontalPodAutoscaler**(수평 Pod 오토스케일러), 줄여서 HPA를 붙이고 목표는 CPU 50%, Pod는 1~4개로 정했습니다. 컨트롤러가 15초마다 metrics-server의 값을 읽고 `replicas`를 고칩니다. 매니페스트에 `replicas`가 있으면 적용할 때마다 덮어쓰므로 빼 두세요.
 
       - id: percent
         kind: question
@@ -344,7 +344,7 @@ chapters:
           ko: HPA 목표는 CPU 50%입니다. Pod가 노드 CPU의 4%를 쓰면 개수가 늘어날까요?
         prose:
           en: The shop is idle for now, far below the target line. When the visitors return, its Pod will use about `170m` of the node’s four CPUs.
-          ko: 지금은 한가해서 목표선에 한참 못 미칩니다. 방문자가 돌아오면 이 Pod는 CPU가 4개인 노드에서 `170m`쯤을 쓰게 됩니다.
+          ko: 지금은 한가해서 목표선에 한참 못 미칩니다. 방문자가 돌아오면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 쓰게 됩니다.
         options:
           - { value: 'true', text: { en: 'Yes', ko: 늘어남 } }
           - { value: 'false', text: { en: 'No', ko: 그대로임 } }
@@ -352,8 +352,8 @@ chapters:
           en: 50% means half of the Pod’s request.
           ko: 50%는 Pod 요청량의 절반이라는 뜻입니다.
         explanation:
-          en: The curve jumps above the target, and a second Pod appears. The HPA measures **utilization**, which is usage divided by the request. `170m` is 85% of the shop’s `200m`. The size of the node plays no part.
-          ko: 그래프가 목표선을 넘고 두 번째 Pod가 생겼습니다. HPA가 보는 **사용률**은 사용량을 요청량으로 나눈 값입니다. `170m`은 요청량 `200m`의 85%입니다. 노드의 크기와는 상관이 없습니다.
+          en: The curve jumps above the target, and a second Pod appears. The HPA measures **utilization**, which is usage divided by the request. `170m` is 85% of the shop’s `200m`. The size of the node plays no part. Without a request, there is nothing to divide by, and this HPA could not scale at all.
+          ko: 그래프가 목표선을 넘고 두 번째 Pod가 생겼습니다. HPA가 보는 **사용률**은 사용량을 요청량으로 나눈 값입니다. `170m`은 요청량 `200m`의 85%입니다. 노드의 크기와는 상관이 없습니다. 요청량을 적지 않았다면 사용률을 계산할 수 없어 Pod도 늘리지 못합니다.
 
       - id: formula
         kind: tour
@@ -366,11 +366,11 @@ chapters:
           get: hpa/shop
           cel: object.status.currentReplicas == 2 && object.status.currentMetrics[0].resource.current.averageUtilization < 50
         text:
-          en: '**How the HPA calculates replicas.** Pods × utilization ÷ target, rounded up.'
+          en: '**How does the HPA calculate replicas?** Pods × utilization ÷ target, rounded up.'
           ko: '**HPA는 레플리카 수를 이렇게 계산합니다.** Pod 개수 × 사용률 ÷ 목표를 올림합니다.'
         prose:
           en: The formula is Pods × utilization ÷ target. Here, 1 × 85 ÷ 50 is 1.7, which rounds up to two. The two Pods share the visitors, and their average falls back under the target. Notice how long the first Pod had to cope alone. Measuring and starting take time, so a target well below 100% leaves room for that wait.
-          ko: 계산식은 Pod 개수 × 사용률 ÷ 목표입니다. 1 × 85 ÷ 50은 1.7이고, 올림하면 2개입니다. 둘이 방문자를 나눠 받자 평균 사용률이 목표선 아래로 내려옵니다. 두 번째 막대가 시작되기 전까지는 첫 Pod 혼자 버텼습니다. 측정하고 Pod를 띄우는 데 시간이 걸리므로 목표는 100%보다 넉넉히 낮게 잡습니다.
+          ko: 계산식은 Pod 개수 × 사용률 ÷ 목표입니다. 1 × 85 ÷ 50은 1.7이고, 올림하면 2개입니다. 둘이 방문자를 나눠 받자 평균 사용률이 목표선 아래로 내려옵니다. 두 번째 막대가 시작되기 전까지는 첫 Pod 혼자 버텼습니다. 측정하고 Pod를 띄우는 데 시간이 걸리므로 목표는 100%보다 충분히 낮게 잡습니다.
 
       - id: maximum
         kind: tour
@@ -437,7 +437,7 @@ chapters:
           ko: '**HPA, VPA, Cluster Autoscaler는 어떻게 다를까요?** 각각 Pod 개수, Pod 크기, 노드 수를 조절합니다.'
         prose:
           en: Adding Pods, as in the first row, is horizontal scaling. A **VerticalPodAutoscaler** (VPA) adjusts each Pod’s requests instead. Neither adds machines. When Pods stay Pending for lack of room, a **node autoscaler**, such as Cluster Autoscaler or Karpenter, orders another node. Only the HPA is built into Kubernetes, and Kubarium does not simulate the other two.
-          ko: 첫 줄처럼 개수를 늘리는 것이 수평(horizontal) 확장입니다. **VerticalPodAutoscaler**(VPA)는 Pod의 요청량을 조절합니다. 자리가 없어 Pod가 Pending일 때 서버를 늘리는 일은 Cluster Autoscaler나 Karpenter 같은 **노드 오토스케일러**가 맡습니다. 쿠버네티스에 내장된 것은 HPA뿐이고, 나머지 둘은 Kubarium에서 시뮬레이션하지 않습니다.
+          ko: 첫 줄처럼 개수를 늘리는 것이 수평(horizontal) 확장입니다. **VerticalPodAutoscaler**(수직 Pod 오토스케일러, VPA)는 Pod의 요청량을 조절합니다. 자리가 없어 Pod가 Pending일 때 머신을 늘리는 일은 Cluster Autoscaler나 Karpenter 같은 **노드 오토스케일러**가 맡습니다. 쿠버네티스에 내장된 것은 HPA뿐이고, 나머지 둘은 Kubarium에서 시뮬레이션하지 않습니다.
 
       - id: recap
         kind: recap
@@ -456,8 +456,8 @@ chapters:
           - en: An **HPA** compares usage with the request, and adjusts the number of Pods.
             ko: '**HPA**는 요청량 대비 사용량을 보고 Pod 개수를 조절합니다.'
         prose:
-          en: Two cases are left for you to predict with these points. One app has its requests turned into limits. Another has an autoscaler, and gets a very generous request.
-          ko: 직접 예측해 볼 경우가 2가지 남았습니다. 요청량으로 적었던 값을 그대로 제한으로 바꾸면 어떻게 될까요? 오토스케일러가 있는 앱의 요청량을 아주 크게 잡으면 어떻게 될까요?
+          en: 'The shop has survived its sale. Two other apps are about to change their settings: one turns its requests into limits, and the other, which has an autoscaler, gets a very generous request. Predict how each will cope.'
+          ko: 세일은 무사히 끝났습니다. 이번에는 다른 앱의 설정을 바꿔 보겠습니다. 요청량으로 적었던 값을 그대로 제한으로 바꾸면 어떻게 될까요? 오토스케일러가 있는 앱의 요청량을 아주 크게 잡으면 어떻게 될까요?
         reading:
           - text:
               { en: Resource management for Pods and containers, ko: Pod 및 컨테이너 리소스 관리 }
