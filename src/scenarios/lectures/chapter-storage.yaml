@@ -57,7 +57,7 @@ chapters:
           en: A restart makes a new container from the image.
           ko: 재시작하면 이미지에서 컨테이너를 새로 만듭니다.
         explanation:
-          en: '`orders` is crossed out. Unlike `docker restart`, Kubernetes starts a new container from the image. Here is the rule for all of these pictures: a file lasts only as long as the box around it.'
+          en: '`orders` is crossed out. It was stored in the old container, and the kubelet never reuses one, as `docker restart` would. Here is the rule for all of these pictures: a file lasts only as long as the box around it.'
           ko: '`orders`에 줄이 그어졌습니다. `docker restart`와 달리 쿠버네티스는 이미지에서 컨테이너를 새로 만들기 때문입니다. 앞으로 나올 그림도 읽는 법은 같습니다. 파일의 수명은 그 파일을 둘러싼 상자보다 길 수 없습니다.'
 
       - id: volume
@@ -75,8 +75,8 @@ chapters:
           en: '**A volume keeps files outside the container.** It appears at its `mountPath`.'
           ko: '**볼륨은 파일을 컨테이너 밖에 둡니다.** 앱에는 `mountPath`의 폴더로 보입니다.'
         prose:
-          en: A **volume** is storage that a container **mounts**, or sees as a folder. `volumes` says what it is, and `volumeMounts` says where it appears. Ours is an **emptyDir**, a folder that belongs to the Pod. The arrow from `/data` now leaves the container. Other paths, such as `/tmp`, still end inside it.
-          ko: '**볼륨**은 컨테이너에 폴더처럼 붙여 쓰는 저장 공간이고, 이렇게 붙이는 일을 **마운트**라고 합니다. 무엇을 붙일지는 `volumes`에, 어디에 붙일지는 `volumeMounts`에 적습니다. Pod에 딸린 폴더인 **emptyDir**을 붙이자 `/data`의 화살표가 컨테이너를 벗어납니다. `/tmp` 같은 다른 경로는 여전히 컨테이너 안입니다.'
+          en: 'To get the file out of the container, we **mount** a **volume**: outside storage that the app sees as a folder. `volumes` says what it is, and `volumeMounts` says where it appears. Ours is an **emptyDir**, a folder that belongs to the Pod. The arrow from `/data` now leaves the container. Other paths, such as `/tmp`, still end inside it.'
+          ko: 파일을 컨테이너 밖에 두려면 **볼륨**이 필요합니다. 컨테이너에 폴더처럼 붙여 쓰는 저장 공간이고, 이렇게 붙이는 일을 **마운트**라고 합니다. 무엇을 붙일지는 `volumes`에, 어디에 붙일지는 `volumeMounts`에 적습니다. Pod에 딸린 폴더인 **emptyDir**을 붙이자 `/data`의 화살표가 컨테이너를 벗어납니다. `/tmp` 같은 다른 경로는 여전히 컨테이너 안입니다.
 
       - id: empty-dir
         kind: do
@@ -159,10 +159,10 @@ chapters:
         until: { get: pv/shared, jsonpath: '{.status.phase}', equals: Available }
         text:
           en: '**A PersistentVolume (PV) points to storage.** This one describes an NFS file server.'
-          ko: '**PersistentVolume(PV)은 저장소를 가리킵니다.** 이 PV는 NFS 파일 서버의 정보입니다.'
+          ko: '**PersistentVolume(PV)은 스토리지를 가리킵니다.** 이 PV는 NFS 파일 서버의 정보입니다.'
         prose:
-          en: An NFS server shares folders over the network. An administrator tells the cluster about ours with a **PersistentVolume**, the puzzle piece named `shared`. It holds no files, only the server’s location and a size. `5Gi` means 5 × 1024³ bytes, about 7% more than `5G`.
-          ko: NFS 서버는 네트워크로 폴더를 공유해 줍니다. 관리자는 이런 저장소를 **PersistentVolume**(퍼시스턴트볼륨), 줄여서 PV로 클러스터에 등록합니다. 그림의 퍼즐 조각 `shared`입니다. PV에는 파일이 없고 서버의 위치와 용량만 적혀 있습니다. `5Gi`는 5 × 1024³바이트로, `5G`보다 7%쯤 큽니다.
+          en: 'One such place is an NFS server, which shares folders over the network. An administrator tells the cluster about ours with a **PersistentVolume**, the puzzle piece named `shared`. It holds no files, only the server’s location and its size: `5Gi`, a little over five gigabytes.'
+          ko: 네트워크로 폴더를 공유해 주는 NFS 서버가 그런 곳입니다. 관리자는 이런 스토리지를 **PersistentVolume**(퍼시스턴트볼륨), 줄여서 PV로 클러스터에 등록합니다. 그림의 퍼즐 조각 `shared`입니다. PV에는 파일이 없고 서버의 위치와 용량만 적혀 있습니다. 용량 `5Gi`는 5GB가 조금 넘는 크기입니다.
 
       - id: pending
         kind: do
@@ -177,8 +177,8 @@ chapters:
           en: '**A claim (PVC) stays Pending until a PV fits.** We ask for 10Gi, and there is only 5Gi.'
           ko: '**맞는 PV가 없으면 PVC는 Pending입니다.** 10Gi를 요청했는데 5Gi뿐입니다.'
         prose:
-          en: 'An app asks for storage with a **PersistentVolumeClaim**, or claim. Kubernetes looks for a free PV that is large enough and matches in two ways: its **class**, a name for the type of storage, and its **access mode**, how it may be shared. `shared` is too small, and nothing here can make a new PV, so our claim waits.'
-          ko: 앱은 필요한 저장 공간을 **PersistentVolumeClaim**(퍼시스턴트볼륨클레임), 줄여서 PVC로 요청합니다. 쿠버네티스는 주인 없는 PV 중에서 용량이 충분하고, 저장소의 종류인 **클래스**와 공유 방식인 **접근 모드**가 맞는 것을 찾습니다. `shared`는 용량이 모자라고 새 PV를 만들어 줄 곳도 없어, PVC가 기다리고 있습니다.
+          en: An app asks for storage with a **PersistentVolumeClaim** (PVC), or claim. Kubernetes looks for a free PV that is large enough. The **class** (the type of storage) and the **access mode** (how it may be shared) must also match. We ask for 10Gi, so `shared` is too small. Nothing here can make a new PV, and our claim waits.
+          ko: 앱은 필요한 저장 공간을 **PersistentVolumeClaim**(퍼시스턴트볼륨클레임), 줄여서 PVC로 요청합니다. 쿠버네티스는 주인 없는 PV 중에서 용량이 충분하고, 스토리지의 종류인 **클래스**와 공유 방식인 **접근 모드**가 맞는 것을 찾습니다. 10Gi를 요청했더니 `shared`는 용량이 모자라고 새 PV를 만들어 줄 곳도 없어, PVC가 기다리고 있습니다.
 
       - id: bound
         kind: do
@@ -198,7 +198,7 @@ chapters:
           ko: '**PV는 제공하는 쪽, PVC는 요청하는 쪽입니다.** Pod에는 PVC의 이름만 적습니다.'
         prose:
           en: 'We ask for 5Gi instead, and the two pieces join: the claim is **Bound**. Follow `/data` through them to `orders`, which is now outside the Pod and its node. Why two objects? The Pod names only the claim, so the same Deployment works on a cluster with different storage.'
-          ko: 5Gi로 다시 요청하자 두 조각이 맞물렸습니다. 이렇게 바인딩된 상태가 **Bound**입니다. `/data`에서 화살표를 따라가면 Pod와 노드 밖에 있는 `orders`가 나옵니다. 왜 굳이 둘로 나눌까요? Pod는 PVC의 이름만 알면 되므로, 저장소가 다른 클러스터에서도 같은 Deployment를 쓸 수 있습니다.
+          ko: 5Gi로 다시 요청하자 두 조각이 맞물렸습니다. 이렇게 바인딩된 상태가 **Bound**입니다. `/data`에서 화살표를 따라가면 Pod와 노드 밖에 있는 `orders`가 나옵니다. 왜 굳이 둘로 나눌까요? Pod는 PVC의 이름만 알면 되므로, 스토리지가 다른 클러스터에서도 같은 Deployment를 쓸 수 있습니다.
 
       - id: read-write-many
         kind: question
@@ -226,7 +226,7 @@ chapters:
           ko: ReadWriteMany 볼륨은 여러 노드가 함께 마운트합니다.
         explanation:
           en: 'Both lines lead through one claim to one server. This is the access mode **ReadWriteMany** (RWX): many nodes can read and write at once. The storage has to support it, as a file server does.'
-          ko: 두 선이 같은 PVC를 거쳐 같은 서버에 닿습니다. 여러 노드가 동시에 읽고 쓰는 이 접근 모드가 **ReadWriteMany**(RWX)입니다. 파일 서버처럼 이를 지원하는 저장소에서만 쓸 수 있습니다.
+          ko: 두 선이 같은 PVC를 거쳐 같은 서버에 닿습니다. 여러 노드가 동시에 읽고 쓰는 이 접근 모드가 **ReadWriteMany**(RWX)입니다. 파일 서버처럼 이를 지원하는 스토리지에서만 쓸 수 있습니다.
 
   - title: { en: Cloud disks, ko: 클라우드 디스크 }
     start:
@@ -319,7 +319,7 @@ chapters:
           en: '**A ReadWriteOnce disk has one cable.** Asking for another gives a Multi-Attach error.'
           ko: '**ReadWriteOnce 디스크는 케이블이 하나입니다.** 더 연결하려 하면 Multi-Attach 오류가 납니다.'
         prose:
-          en: We try a second replica again. The Pod on `worker-2` is stuck in ContainerCreating, with a Multi-Attach error. This disk’s access mode is **ReadWriteOnce** (RWO), and its only cable is in use.
+          en: A second replica worked with the file server, so we try one here. The Pod on `worker-2` is stuck in ContainerCreating, with a Multi-Attach error. This disk’s access mode is **ReadWriteOnce** (RWO), and its only cable is in use.
           ko: 이번에도 레플리카를 2개로 늘려 봅니다. 그런데 `worker-2`의 Pod가 Multi-Attach 오류를 내며 ContainerCreating에 머뭅니다. 이 디스크의 접근 모드는 **ReadWriteOnce**(RWO)이고, 하나뿐인 케이블은 이미 쓰이고 있습니다.
 
       - id: lost-node
@@ -368,8 +368,8 @@ chapters:
           en: '**A cloud disk follows the Pod within its zone.** First, the old node has to let go.'
           ko: '**클라우드 디스크는 같은 존 안에서 Pod를 따라갑니다.** 먼저 이전 노드에서 분리되어야 합니다.'
         prose:
-          en: 'We know that the node is off, and say so with the `out-of-service` taint. The cable moves to `worker-2`, and `orders` has survived a dead machine. One box remains around it: the disk cannot leave `zone-a`, so its Pod must run there too.'
-          ko: 전원이 꺼진 것을 확인했으니 `out-of-service` 테인트로 알려 줍니다. 케이블이 `worker-2`로 옮겨지고, 서버가 고장 났는데도 `orders`는 무사합니다. 다만 상자가 하나 남아 있습니다. 디스크는 `zone-a`를 벗어날 수 없으므로 Pod도 이 존에서만 실행됩니다.
+          en: 'We can skip the wait, because we know that the node is off. We say so with the `out-of-service` taint. The cable moves to `worker-2`, and `orders` has survived a dead machine. One box remains around it: the disk cannot leave `zone-a`, so its Pod must run there too.'
+          ko: 전원이 꺼진 것이 확실하면 기다릴 필요 없이 `out-of-service` 테인트로 알려 줍니다. 케이블이 `worker-2`로 옮겨지고, 머신이 고장 났는데도 `orders`는 무사합니다. 다만 상자가 하나 남아 있습니다. 디스크는 `zone-a`를 벗어날 수 없으므로 Pod도 이 존에서만 실행됩니다.
 
       - id: reclaim
         kind: question
@@ -434,8 +434,8 @@ chapters:
           en: Does a StatefulSet copy data to a new replica?
           ko: StatefulSet이 새 레플리카에 데이터를 복제해 줄까요?
         prose:
-          en: '`db-0` has `orders` on its disk. To be safer, we add a second replica. What does `db-1` find in `/data`?'
-          ko: '`db-0`의 디스크에 `orders`가 있습니다. 만일에 대비해 레플리카를 2개로 늘립니다. `db-1`의 `/data`에는 무엇이 있을까요?'
+          en: '`db-0` has `orders` on its disk. To be safer, we add a second replica. Will `db-1` have the orders too?'
+          ko: '`db-0`의 디스크에 `orders`가 있습니다. 만일에 대비해 레플리카를 2개로 늘립니다. `db-1`에도 주문 내역이 생길까요?'
         options:
           - { value: 'true', text: { en: It gets a copy, ko: 복제해 줌 } }
           - { value: 'false', text: { en: It starts empty, ko: 빈 채로 시작함 } }
@@ -481,8 +481,8 @@ chapters:
           - en: A **StatefulSet** gives each Pod a claim, and copies nothing.
             ko: '**StatefulSet**은 Pod마다 PVC를 줄 뿐, 데이터를 복제하지 않습니다.'
         prose:
-          en: Two cases are left for you to predict. A container with an emptyDir restarts, and two Pods on the same node want one disk. Think of the boxes and the cable.
-          ko: 아직 보지 않은 경우가 둘 있습니다. emptyDir을 쓰는 컨테이너가 재시작할 때, 그리고 같은 노드의 Pod 2개가 디스크 하나를 쓰려 할 때입니다. 상자와 케이블을 떠올리며 예측해 보세요.
+          en: Now you can tell a file’s fate from its picture. What survives when a container with an emptyDir restarts? And can two Pods on the same node share one disk? Think of the boxes and the cable.
+          ko: emptyDir을 쓰는 컨테이너가 재시작하면 어떤 파일이 남을까요? 같은 노드의 Pod 2개는 디스크 하나를 함께 쓸 수 있을까요? 상자와 케이블을 떠올리며 예측해 보세요.
         reading:
           - text: { en: Volumes, ko: 볼륨 }
             url:
