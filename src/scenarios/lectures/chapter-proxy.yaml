@@ -63,10 +63,10 @@ chapters:
         observe: { run: kubectl logs -l app=web --tail=-1 | grep -c GET }
         text:
           en: If kube-proxy is down, how many requests to a Service succeed?
-          ko: kube-proxy가 죽어도 Service에 접속할 수 있을까요?
+          ko: kube-proxy가 중지되면 Service로 보낸 요청은 몇 개나 성공할까요?
         prose:
           en: A **proxy** is a go-between that receives traffic and passes it on. Let’s test that name. We remove kube-proxy from every node, and send twelve requests, one for each empty slot.
-          ko: '**프록시**는 트래픽을 받아서 대신 전해 주는 중개자라는 뜻입니다. 정말 이름대로인지 시험해 보겠습니다. 모든 노드에서 kube-proxy를 없앤 뒤, 그림의 빈칸마다 하나씩 요청 12개를 보냅니다. 몇 개가 성공할까요?'
+          ko: '**프록시**는 트래픽을 받아서 대신 전해 주는 중개자라는 뜻입니다. 정말 이름대로인지 시험해 보겠습니다. 모든 노드에서 kube-proxy를 없앤 뒤, 그림의 빈칸마다 하나씩 요청 12개를 보냅니다.'
         options:
           - { value: 0, text: { en: None, ko: 모두 실패 } }
           - { value: 4, text: { en: About a third, ko: 3분의 1쯤 성공 } }
@@ -75,7 +75,7 @@ chapters:
           en: Traffic does not pass through kube-proxy.
           ko: 트래픽은 kube-proxy를 거치지 않습니다.
         explanation:
-          en: Twelve check marks. kube-proxy had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool named beside the results.
+          en: All twelve requests get a check mark. kube-proxy had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool named beside the results.
           ko: 12개 모두 체크 표시입니다. kube-proxy가 노드의 커널에 전달 규칙을 미리 적어 두었고, 그 규칙이 남아 있기 때문입니다. 기본 설정에서는 리눅스의 방화벽 도구인 **iptables**로 규칙을 적습니다. 결과에 붙은 이름이 그것입니다.
 
       - id: rules
@@ -90,11 +90,11 @@ chapters:
           run: kubectl exec client -- ping -c 1 -W 1 10.96.0.80 || ssh worker-1 sudo iptables-save
           contains: -A KUBE-SERVICES -d 10.96.0.80/32
         text:
-          en: '**A ClusterIP is a virtual IP address.** It exists only in the kernel’s rules.'
-          ko: '**ClusterIP는 가상 IP 주소입니다.** 커널의 규칙에만 적혀 있습니다.'
+          en: '**A ClusterIP Service has a virtual IP address.** It exists only in the kernel’s rules.'
+          ko: '**ClusterIP Service의 주소는 가상 IP입니다.** 커널의 규칙에만 적혀 있습니다.'
         prose:
-          en: Data travels in small pieces called **packets**. Follow the first one, inside the client’s own node. The kernel compares its destination with one rule after another, until the row for `web` matches. No program listens on this **virtual IP**. The rule covers only TCP port 80, which is why `ping` gets no reply.
-          ko: 데이터는 **패킷**이라는 작은 조각으로 오갑니다. 클라이언트의 노드 안에서 첫 패킷을 따라가 보세요. 커널이 목적지를 규칙과 하나씩 비교하다가 `web` 줄에서 일치합니다. 이 주소는 리슨하는 프로그램이 없는 **가상 IP**입니다. 규칙도 TCP 80번 포트에만 있어서 `ping`에는 응답이 없습니다.
+          en: Data travels in small pieces called **packets**. Follow the first one, inside the client’s own node. The kernel compares its destination with one rule after another, until the row for `web` matches. No program listens on this **virtual IP**. The rule covers only connections to port 80, so `ping`, which uses no port, gets no reply.
+          ko: 데이터는 **패킷**이라는 작은 조각으로 오갑니다. 클라이언트의 노드 안에서 첫 패킷을 따라가 보세요. 커널이 목적지를 규칙과 하나씩 비교하다가 `web` 줄에서 일치합니다. 이 주소는 리슨하는 프로그램이 없는 **가상 IP**입니다. 규칙도 80번 포트에만 있어서, 포트를 쓰지 않는 `ping`에는 응답이 없습니다.
 
       - id: random
         kind: scene
@@ -109,8 +109,8 @@ chapters:
           en: '**iptables picks a Pod at random.** That is all there is to its load balancing.'
           ko: '**iptables는 Pod를 무작위로 고릅니다.** 로드 밸런싱은 이것이 전부입니다.'
         prose:
-          en: Next come the dice. The first Pod is picked 1/3 of the time. Failing that, the second has a chance of 1/2, and the last takes the rest. That works out to a third each, however busy a Pod may be.
-          ko: 다음은 주사위입니다. 1/3의 확률로 첫 번째 Pod, 아니면 1/2의 확률로 두 번째 Pod, 그것도 아니면 마지막 Pod입니다. 계산해 보면 모두 3분의 1씩입니다. 어느 Pod가 바쁜지는 따지지 않습니다.
+          en: The next rules choose a Pod, and the picture draws them as dice. The first Pod is picked 1/3 of the time. Failing that, the second has a chance of 1/2, and the last takes the rest. That works out to a third each, however busy a Pod may be.
+          ko: 다음은 Pod를 고르는 규칙으로, 그림에는 주사위로 나옵니다. 1/3의 확률로 첫 번째 Pod, 아니면 1/2의 확률로 두 번째 Pod, 그것도 아니면 마지막 Pod입니다. 계산해 보면 모두 3분의 1씩입니다. 어느 Pod가 바쁜지는 따지지 않습니다.
 
       - id: dnat
         kind: scene
@@ -123,7 +123,7 @@ chapters:
           en: '**DNAT rewrites the destination.** The Service’s address never leaves the node.'
           ko: '**DNAT가 목적지를 고쳐 씁니다.** Service의 주소는 노드를 벗어나지 않습니다.'
         prose:
-          en: 'Read the packet’s label: `10.96.0.80` is crossed out, and the Pod’s address takes its place, as on a forwarded letter. This is **DNAT**, destination network address translation. From here on, it is an ordinary packet between two Pods.'
+          en: 'Read the address on the packet: `10.96.0.80` is crossed out, and the Pod’s address takes its place, as on a forwarded letter. This is **DNAT**, destination network address translation. From here on, it is an ordinary packet between two Pods.'
           ko: 패킷에 붙은 주소를 보세요. `10.96.0.80`에 줄을 긋고 Pod의 주소를 적었습니다. 이사 간 사람에게 우편물을 전달할 때와 같습니다. 이것이 **DNAT**(목적지 주소 변환)입니다. 이제부터는 Pod끼리 주고받는 평범한 패킷입니다.
 
       - id: stale
@@ -172,7 +172,7 @@ chapters:
           en: A Pod is picked once for each connection.
           ko: Pod는 연결을 맺을 때 한 번만 고릅니다.
         explanation:
-          en: Each dot is a request, and they all land on one Pod. This is why traffic is often uneven with gRPC or WebSockets, which keep connections open for hours. Adding replicas does not move an open connection.
+          en: Each dot is a request, and they all land on one Pod. This is why traffic is often uneven with protocols such as gRPC and WebSocket, which keep connections open for hours. Adding replicas does not move an open connection.
           ko: 점 하나가 요청 하나인데, 모두 한 Pod에 몰렸습니다. gRPC나 WebSocket처럼 연결을 오래 유지하는 앱에서 트래픽이 쏠리는 이유입니다. 레플리카를 늘려도 이미 맺은 연결은 옮겨 가지 않습니다.
 
       - id: conntrack
@@ -228,7 +228,7 @@ chapters:
           en: '**SNAT hides a visitor’s source IP.** The Pod sees an address of the node.'
           ko: '**SNAT를 거치면 클라이언트 IP가 가려집니다.** Pod에는 노드의 주소가 보입니다.'
         prose:
-          en: 'This browser calls from outside, through a LoadBalancer Service. The reply must return through the node that holds the conntrack entry, so that node puts itself down as the sender. That is **SNAT**, next to DNAT. To keep the visitor’s address, set `externalTrafficPolicy: Local`. Each node then uses only its own Pods.'
+          en: 'This browser calls from outside, through a LoadBalancer Service. The reply must return through the node that holds the conntrack entry, so that node puts itself down as the sender. That is **SNAT**, source network address translation, shown after DNAT. To keep the visitor’s address, set `externalTrafficPolicy: Local`. Each node then uses only its own Pods.'
           ko: '이번에는 외부의 브라우저가 LoadBalancer Service로 접속합니다. 응답은 conntrack 기록이 있는 노드로 돌아와야 하므로, 노드가 출발지까지 자기 주소로 바꿉니다. DNAT 다음의 **SNAT**(출발지 주소 변환)입니다. 방문자의 IP가 필요하면 `externalTrafficPolicy: Local`로 설정하세요. 각 노드가 자기 Pod에만 전달하고 출발지는 그대로 둡니다.'
 
       - id: retry
@@ -253,7 +253,7 @@ chapters:
           en: If a Pod refuses a connection, does the Service retry?
           ko: Pod가 연결을 거부하면 Service가 재시도해 줄까요?
         prose:
-          en: We turn affinity off, and swap one Pod for `bad`, which listens on no port. It has no readiness probe, so it counts as ready. The other two Pods are healthy.
+          en: We turn session affinity off, and swap one Pod for `bad`, which listens on no port. It has no readiness probe, so it counts as ready. The other two Pods are healthy.
           ko: 세션 어피니티를 끄고, Pod 하나를 아무 포트도 리슨하지 않는 `bad`로 바꿉니다. readiness 프로브가 없어서 준비된 Pod로 취급됩니다. 나머지 2개는 정상입니다.
         options:
           - { value: iptables, text: { en: 'Yes, with another Pod', ko: 다른 Pod로 재시도 } }
@@ -278,7 +278,7 @@ chapters:
           en: '**In userspace mode, kube-proxy really was a proxy.** Every packet made a detour through it.'
           ko: '**userspace 모드에서는 진짜 프록시였습니다.** 모든 패킷이 kube-proxy를 거쳤습니다.'
         prose:
-          en: iptables is one of several **modes**, or ways to do this job. The oldest, **userspace**, explains the name. The line leaves the kernel and enters kube-proxy, which opens a second connection to a Pod. It could retry, but the detour slowed every packet. Kubernetes 1.26 removed this mode.
+          en: iptables is one of several **modes**, or ways to do this job. The oldest, **userspace**, explains kube-proxy’s name. The line leaves the kernel and enters kube-proxy, which opens a second connection to a Pod. It could retry, but the detour slowed every packet. Kubernetes 1.26 removed this mode.
           ko: kube-proxy가 일하는 방식을 **모드**라고 하며, iptables는 그중 하나입니다. 프록시라는 이름은 최초의 모드인 **userspace**에서 나왔습니다. 선이 커널을 벗어나 kube-proxy로 들어가고, 거기서 Pod로 두 번째 연결이 이어집니다. 재시도는 할 수 있었지만 패킷마다 우회하느라 느렸고, 쿠버네티스 1.26에서 제거되었습니다.
 
       - id: many-services
@@ -340,9 +340,9 @@ chapters:
           matches: '(?s)10\.96\.0\.80 \. tcp \. 80 : goto.*numgen random mod 3'
         text:
           en: '**nftables is the successor to iptables and ipvs.** One map holds every Service.'
-          ko: '**nftables는 iptables와 ipvs의 후속입니다.** 맵 하나에 모든 Service를 담습니다.'
+          ko: '**nftables는 iptables와 ipvs의 뒤를 잇습니다.** 맵 하나에 모든 Service를 담습니다.'
         prose:
-          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 keys, the packet goes straight to ours, and one die picks the Pod. ipvs has been deprecated in its favor since Kubernetes 1.35. In 1.36, the default is still iptables.
+          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and one die picks the Pod. ipvs has been deprecated in its favor since Kubernetes 1.35. In 1.36, the default is still iptables.
           ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. 키가 10,000개여도 패킷은 곧장 우리 Service로 가고, 주사위 한 번으로 Pod가 정해집니다. ipvs는 nftables에 자리를 내주어 1.35부터 사용 중단(deprecated) 상태입니다. 1.36의 기본값은 아직 iptables입니다.
 
       - id: modes
@@ -366,8 +366,8 @@ chapters:
           en: With few Services, only userspace is slower.
           ko: Service가 적으면 userspace만 느립니다.
         explanation:
-          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. Switching to nftables pays off with thousands of Services. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate.
-          ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. nftables로 바꾼 효과는 Service가 수천 개일 때부터 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다.
+          en: Three bars end at the same line, because reading a few rules costs almost nothing. Only userspace pays for its detour. The other modes differ only when the list gets long. These times come from a model fitted to measurements on one machine, and the one for ipvs is an estimate.
+          ko: 막대 3개의 길이가 같습니다. 규칙 몇 개를 비교하는 데는 시간이 거의 들지 않기 때문입니다. kube-proxy를 거치는 userspace만 느립니다. 나머지 모드의 차이는 목록이 길어져야 나타납니다. 그림의 시간은 머신 1대의 실측값에 맞춘 모델로 계산했고, ipvs는 추정값입니다.
 
       - id: ebpf
         kind: figure
@@ -402,8 +402,8 @@ chapters:
           - en: An **eBPF** data plane does the same job without kube-proxy.
             ko: '**eBPF** 데이터 플레인은 같은 일을 kube-proxy 없이 합니다.'
         prose:
-          en: Two cases are left for you to predict. How does the race end with 30,000 Services? And does ipvs, a real load balancer, cope better with a broken Pod?
-          ko: 아직 보지 않은 경우가 둘 있습니다. Service가 30,000개라면 차이가 얼마나 벌어질까요? 로드 밸런서인 ipvs는 고장 난 Pod를 피해 갈까요? 배운 내용을 정리하고 직접 예측해 보세요.
+          en: The race was a tie in our small cluster. How does it end with 30,000 Services? And does ipvs, a real load balancer, cope better with a broken Pod?
+          ko: 작은 클러스터에서는 무승부였습니다. Service가 30,000개라면 차이가 얼마나 벌어질까요? 로드 밸런서인 ipvs는 고장 난 Pod를 피해 갈까요?
         reading:
           - text: { en: Virtual IPs and Service Proxies, ko: 가상 IP 및 서비스 프록시 }
             url:
@@ -413,8 +413,10 @@ chapters:
             url:
               en: https://kubernetes.io/docs/tutorials/services/source-ip/
               ko: https://kubernetes.io/ko/docs/tutorials/services/source-ip/
-          - text: { en: Debug Services, ko: 서비스 디버깅(영문) }
-            url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+          - text: { en: Debug Services, ko: Service 디버깅 }
+            url:
+              en: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+              ko: https://kubernetes.io/ko/docs/tasks/debug/debug-application/debug-service/
 files:
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
