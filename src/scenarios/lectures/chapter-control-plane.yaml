@@ -25,8 +25,8 @@ chapters:
             en: The control plane’s power cord is unplugged. Below it, three workers each hold a shop Pod with a question mark.
             ko: 컨트롤 플레인의 전원 플러그가 뽑혀 있고, 그 아래 워커 3대의 shop Pod에는 물음표가 붙어 있습니다.
         prose:
-          en: Whenever something broke, the control plane repaired it. But the control plane runs on a machine too, and in this picture someone has pulled its plug. Let’s see what becomes of our shop, and then build a control plane that survives the accident.
-          ko: 지금까지는 무언가 고장 나면 컨트롤 플레인이 고쳐 주었습니다. 하지만 컨트롤 플레인도 머신에서 실행됩니다. 그림처럼 누군가 그 플러그를 뽑으면 쇼핑몰은 어떻게 될까요? 직접 뽑아 본 뒤, 이런 사고를 견디는 컨트롤 플레인을 만들어 보겠습니다.
+          en: So far, whenever we lost a Pod, the control plane replaced it. But the control plane runs on a machine too, and in this picture someone has pulled its plug. Let’s see what becomes of our shop, and then build a control plane that survives the accident.
+          ko: 지금까지는 Pod가 사라지면 컨트롤 플레인이 다시 만들어 주었습니다. 하지만 컨트롤 플레인도 머신에서 실행됩니다. 그림처럼 누군가 그 플러그를 뽑으면 쇼핑몰은 어떻게 될까요? 직접 뽑아 본 뒤, 이런 사고를 견디는 컨트롤 플레인을 만들어 보겠습니다.
 
       - id: etcd
         kind: tour
@@ -80,13 +80,14 @@ chapters:
         do:
           - run: kubectl get pods
             mayFail: true
-        until: { run: kubectl scale deployment shop --replicas=4, fails: true }
+        until:
+          run: kubectl get pods 2>&1 | grep refused && ! kubectl scale deployment shop --replicas=4
         text:
           en: '**kubectl cannot connect to the server.** You can neither see nor change anything.'
           ko: '**kubectl은 서버에 연결하지 못합니다.** 조회도 변경도 할 수 없습니다.'
         prose:
           en: 'You notice the outage before your customers do: the connection is refused. kubectl talks only to the API server, so you cannot list, scale, or deploy anything. Stopping etcd alone has much the same effect, because the API server then has no storage. When every command fails, check those two first.'
-          ko: 장애를 먼저 느끼는 쪽은 운영자입니다. 연결이 거부되었다는 오류를 보세요. kubectl의 유일한 창구인 API 서버가 중지되어 조회도, 스케일링도, 배포도 할 수 없습니다. etcd만 중지되어도 API 서버가 저장소를 잃으니 결과는 비슷합니다. 모든 명령이 실패한다면 이 둘부터 확인하세요.
+          ko: 장애를 먼저 느끼는 쪽은 관리자입니다. 연결이 거부되었다는 오류를 보세요. kubectl의 유일한 창구인 API 서버가 중지되어 조회도, 스케일링도, 배포도 할 수 없습니다. etcd만 중지되어도 API 서버가 저장소를 잃으니 결과는 비슷합니다. 모든 명령이 실패한다면 이 둘부터 확인하세요.
 
       - id: no-repairs
         kind: tour
@@ -167,8 +168,8 @@ chapters:
           en: Does a write wait for the slowest etcd member?
           ko: 쓰기는 가장 느린 etcd 멤버까지 기다릴까요?
         prose:
-          en: Every change has to reach all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale. `time` measures how long the command takes. Does kubectl have to wait for `cp-3`?
-          ko: 변경 내용은 멤버 3개에 모두 전해져야 합니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 할인 행사에 쓸 ConfigMap을 만들어 보겠습니다. 앞에 붙인 `time`은 걸린 시간을 잽니다. kubectl은 `cp-3`을 기다려야 할까요?
+          en: Every change is copied to all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale. `time` measures how long the command takes. Does kubectl have to wait for `cp-3`?
+          ko: 변경 내용은 멤버 3개에 모두 복사됩니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 세일에 쓸 ConfigMap을 만들어 보겠습니다. 앞에 붙인 `time`은 걸린 시간을 잽니다. kubectl은 `cp-3`을 기다려야 할까요?
         options:
           - { value: 'true', text: { en: 'No, it returns at once', ko: 바로 끝남 } }
           - { value: 'false', text: { en: 'Yes, it waits', ko: 기다려야 함 } }
@@ -176,7 +177,7 @@ chapters:
           en: The write finishes before it even reaches `cp-3`.
           ko: '`cp-3`에 전해지기도 전에 쓰기가 끝납니다.'
         explanation:
-          en: The line `real` shows the elapsed time, which is far below 0.3 seconds. Let’s replay that moment slowly.
+          en: The `real` line shows the elapsed time, which is far below 0.3 seconds. Let’s replay that moment slowly.
           ko: '`real` 줄이 명령에 걸린 시간입니다. `cp-3`에 걸어 둔 지연보다 훨씬 짧습니다. 이 순간을 천천히 다시 보겠습니다.'
 
       - id: raft
@@ -200,7 +201,7 @@ chapters:
           en: '**A write needs a quorum.** That means more than half of the members.'
           ko: '**과반수가 기록하면 쓰기가 확정됩니다.** 절반을 넘기만 하면 됩니다.'
         prose:
-          en: '`cp-1` confirms, which makes two of three. That is a majority, or **quorum**, so the write is **committed**: it is final, and kubectl gets its response. The log of `cp-3` will catch up later. Whichever machine fails now, another one still has `sale`.'
+          en: '`cp-1` confirms, which makes two of three. That is a majority, or **quorum**, so the write is **committed**: it is final, and kubectl gets its response. `cp-3` will catch up later. Whichever machine fails now, another one still has `sale`.'
           ko: '`cp-1`이 기록을 마쳐 3개 중 2개, 즉 **과반수**(quorum)가 되었습니다. 이렇게 쓰기가 확정되는 것을 **커밋**이라고 하고, kubectl은 이때 응답을 받습니다. `cp-3`의 로그는 나중에 채우면 됩니다. 이제 어느 머신이 고장 나도 `sale`은 다른 머신에 남습니다.'
 
       - id: heartbeats
@@ -218,8 +219,8 @@ chapters:
           en: '**What if the etcd leader fails?** The followers notice the silence.'
           ko: '**etcd 리더에 장애가 나면 어떻게 될까요?** 신호가 끊긴 것을 팔로워가 알아챕니다.'
         prose:
-          en: We remove the delay, and pull the plug on `cp-2`. A leader normally sends a **heartbeat**, a short “I’m here,” ten times a second. Without it, the followers’ timers run down. Each starts from a random value between one and two seconds, so one runs out first.
-          ko: 지연을 없애고, 이번에는 리더인 `cp-2`의 전원을 끕니다. 리더는 평소에 살아 있다는 신호인 **하트비트**를 1초에 10번 보냅니다. 신호가 끊기자 팔로워의 타이머가 줄어듭니다. 타이머는 1~2초 사이에서 무작위로 정하므로 어느 한쪽이 먼저 끝납니다.
+          en: We remove the delay, and pull the plug on `cp-2`. A leader normally sends a **heartbeat**, a short “I’m here,” ten times a second. Each heartbeat resets a timer on the followers, so now those timers run down. They start from random values between one and two seconds, so one runs out first.
+          ko: 지연을 없애고, 이번에는 리더인 `cp-2`의 전원을 끕니다. 리더는 평소에 살아 있다는 신호인 **하트비트**를 1초에 10번 보냅니다. 팔로워는 신호를 받을 때마다 타이머를 되돌리는데, 이제는 줄어들기만 합니다. 타이머는 1~2초 사이에서 무작위로 정하므로 어느 한쪽이 먼저 끝납니다.
 
       - id: election
         kind: scene
@@ -230,7 +231,7 @@ chapters:
           en: '**The members elect a new leader.** Winning takes a majority too.'
           ko: '**남은 멤버가 새 리더를 선출합니다.** 이때도 과반수가 필요합니다.'
         prose:
-          en: '`cp-3` runs out first, and asks for votes. With its own and that of `cp-1`, it has two of three, and begins a new **term** as leader. A member never votes for one whose log is behind its own, so the winner has every committed write, and can accept new ones.'
+          en: The timer on `cp-3` runs out first, so that member asks for votes. With its own vote and one from `cp-1`, it has two of three, and begins a new **term** as leader. A member never votes for a candidate whose log is behind its own, so the winner has every committed write, and can accept new ones.
           ko: 타이머가 먼저 끝난 `cp-3`이 후보로 나섭니다. 자기 표에 `cp-1`의 표를 더해 3표 중 2표를 얻고, 리더로서 새 **임기**(term)를 시작합니다. 자기보다 로그가 뒤처진 후보에게는 표를 주지 않으므로, 커밋된 내용은 새 리더에게도 모두 있습니다. 이제 쓰기가 재개됩니다.
 
       - id: quorum-lost
@@ -259,7 +260,7 @@ chapters:
           en: Without a majority, even `kubectl get` fails.
           ko: 과반수가 없으면 `kubectl get`도 실패합니다.
         explanation:
-          en: Only one of the two needed seats is filled, and requests time out. For all that `cp-3` knows, the other two are carrying on without it, so it will not vouch for its copy. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
+          en: Only one of the two needed seats is filled, and requests time out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
           ko: 필요한 두 칸 중 한 칸만 남았고, 요청은 타임아웃됩니다. `cp-3`으로서는 나머지 둘이 자기만 빼고 기록을 이어 가는지 알 수 없어, 가진 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
 
       - id: split-brain
@@ -284,11 +285,11 @@ chapters:
           en: Are two control plane nodes safer than one?
           ko: 컨트롤 플레인을 2대로 이중화하면 1대보다 안전할까요?
         prose:
-          en: Three machines cost money, so two may look like a bargain. The first row is where we began, with one member and no failure to spare. What will the row for two members say?
-          ko: 머신 3대가 부담스러우면 2대로 타협하고 싶어집니다. 표의 첫 줄은 처음에 본 멤버 1개짜리 클러스터로, 장애를 전혀 견디지 못합니다. 멤버가 2개라면 몇 대의 장애까지 견딜까요?
+          en: Three machines cost money, so two may look like a bargain. The first row is where we began, with one member and no failure to spare. Can two members survive the loss of one?
+          ko: 머신 3대가 부담스러우면 2대로 타협하고 싶어집니다. 표의 첫 줄은 처음에 본 멤버 1개짜리 클러스터로, 장애를 전혀 견디지 못합니다. 멤버가 2개라면 1대가 고장 나도 괜찮을까요?
         options:
-          - { value: 1, text: { en: 'Yes, one may fail', ko: 1대 고장은 견딤 } }
-          - { value: 0, text: { en: 'No, neither may fail', ko: 1대 고장도 못 견딤 } }
+          - { value: 1, text: { en: 'Yes, one can fail', ko: 1대 고장은 견딤 } }
+          - { value: 0, text: { en: 'No, both are needed', ko: 1대 고장도 못 견딤 } }
         after:
           en: More members are not always safer.
           ko: 멤버가 많다고 꼭 안전한 것은 아닙니다.
@@ -313,8 +314,8 @@ chapters:
           en: With three schedulers, how many are working?
           ko: 스케줄러가 3개면 그중 몇 개가 일할까요?
         prose:
-          en: We start over with three healthy control plane nodes. Each has a scheduler, highlighted here. When new Pods arrive, do they share the work, as the API servers do?
-          ko: 컨트롤 플레인 노드 3대가 모두 정상인 상태에서 다시 시작합니다. 강조된 것처럼 스케줄러도 노드마다 하나씩 있습니다. 새 Pod들이 생기면 API 서버처럼 일을 나눠서 할까요?
+          en: We start over with three healthy control plane nodes. Each has a scheduler, highlighted here. The API servers all work at once. When new Pods arrive, how many of the schedulers place them?
+          ko: 컨트롤 플레인 노드 3대가 모두 정상인 상태에서 다시 시작합니다. 강조된 것처럼 스케줄러도 노드마다 하나씩 있습니다. API 서버는 3개가 모두 일했습니다. 새 Pod를 배정하는 스케줄러는 몇 개일까요?
         options:
           - { value: 1, text: { en: Only one, ko: 1개만 } }
           - { value: 2, text: { en: 'Two, a majority', ko: 과반수인 2개 } }
@@ -339,8 +340,8 @@ chapters:
           en: If the active scheduler fails, does a standby take over at once?
           ko: 일하던 스케줄러가 죽으면 다른 스케줄러가 바로 이어받을까요?
         prose:
-          en: The shop has two Pods. We will power off `cp-2`, and ask for a third a few seconds later.
-          ko: 지금 `shop` Pod는 2개입니다. `cp-2`의 전원을 끄고, 몇 초 뒤에 3개로 늘려 보겠습니다.
+          en: The shop has two Pods. We power off `cp-2`, whose scheduler has the key, and ask for a third Pod a few seconds later.
+          ko: 지금 `shop` Pod는 2개입니다. 열쇠를 가진 `cp-2`의 전원을 끄고, 몇 초 뒤에 3개로 늘려 보겠습니다.
         options:
           - { value: 'false', text: { en: 'Yes, the Pod gets a node', ko: Pod가 바로 배정됨 } }
           - { value: 'true', text: { en: 'No, the Pod waits', ko: Pod가 기다림 } }
@@ -383,7 +384,7 @@ chapters:
           en: '**Failover waits for the Lease to expire.** Meanwhile, new Pods stay Pending.'
           ko: '**Lease가 만료되어야 넘겨받을 수 있습니다.** 그동안 새 Pod는 Pending 상태입니다.'
         prose:
-          en: With `cp-2` off, the renewals stop, and the ring around the key runs down. Why wait for it? The standbys cannot tell a dead leader from a slow one. A slow leader quits by itself before its time is up.
+          en: With `cp-2` off, the renewals stop, and the ring around the key runs down. Why wait for it? The standbys cannot tell a dead leader from a slow one. A leader that cannot renew quits before its time is up, so after that, it is safe to take over.
           ko: '`cp-2`의 전원이 꺼지자 갱신이 끊기고, 열쇠를 둘러싼 고리가 줄어듭니다. 왜 바로 넘겨받지 않을까요? 리더가 죽었는지 잠깐 느린 것인지 구별할 수 없기 때문입니다. 갱신에 실패한 리더는 만료 전에 스스로 물러나므로, 그때까지 기다리면 안전합니다.'
 
       - id: takeover
@@ -431,8 +432,8 @@ chapters:
           - en: A scheduler or controller manager works only while it holds the **Lease**.
             ko: 스케줄러와 컨트롤러 매니저는 **Lease**를 가진 하나만 일합니다.
         prose:
-          en: One case is left for you to predict. Three members did not survive two failures, so a colleague suggests buying a fourth machine. Would you?
-          ko: 아직 보지 않은 경우가 하나 있습니다. 멤버 3개로는 2대의 장애를 견디지 못했으니, 머신을 1대 더 사면 어떨까요? 배운 내용을 정리하고 직접 예측해 보세요.
+          en: Three members did not survive two failures, so a colleague suggests buying a fourth machine. Would that help? Make your prediction next.
+          ko: 멤버 3개로는 2대의 장애를 견디지 못했으니, 머신을 1대 더 사면 어떨까요? 주문하기 전에 결과부터 예측해 보세요.
         reading:
           - text: { en: Options for Highly Available Topology, ko: 고가용성 토폴로지 선택 }
             url:
