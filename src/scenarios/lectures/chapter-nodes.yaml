@@ -21,8 +21,8 @@ chapters:
             en: A sign says that the shop is open. Of the three nodes below it, one has lost power, one runs the shop, and one is being upgraded.
             ko: “쇼핑몰 영업 중” 간판 아래에 노드 3개가 있습니다. 하나는 전원이 나갔고, 하나는 쇼핑몰을 실행하고, 하나는 업그레이드 중입니다.
         prose:
-          en: Kubernetes looks after your Pods, but someone has to look after its machines. This week, that is you. Nodes will fail, need repairs, and fall out of date. Your job is to keep the sign in the picture true.
-          ko: Pod는 쿠버네티스가 돌보지만 서버는 사람이 돌봐야 합니다. 이번 주 당번은 여러분입니다. 노드는 고장도 나고, 점검과 업그레이드도 필요합니다. 그동안 그림의 “영업 중” 간판을 내리지 않는 것이 목표입니다.
+          en: Kubernetes looks after your Pods, but someone has to look after its machines. This week, that is you. As in the picture, nodes will lose power and need upgrades, and the shop has to stay open throughout.
+          ko: Pod는 쿠버네티스가 돌보지만 머신은 사람이 돌봐야 합니다. 이번 주 당번은 여러분입니다. 그림처럼 노드는 전원이 나가기도 하고 업그레이드도 필요합니다. 그동안에도 쇼핑몰은 열려 있어야 합니다.
 
       - id: heartbeat
         kind: tour
@@ -35,8 +35,8 @@ chapters:
           en: '**A node stays Ready by sending heartbeats.** Its kubelet reports every 10 seconds.'
           ko: '**노드는 하트비트를 보내 Ready 상태를 유지합니다.** kubelet이 10초마다 보고합니다.'
         prose:
-          en: Follow the line from each worker’s kubelet to the API server. Every 10 seconds, the kubelet renews its node’s Lease over it. This **heartbeat** is how the control plane knows that the machine is still there.
-          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. kubelet은 이 선으로 10초마다 자기 노드의 Lease를 갱신합니다. 컨트롤 플레인은 이 **하트비트**를 보고 서버가 살아 있다고 판단합니다.
+          en: Follow the line from each worker’s kubelet to the API server. Each node has a Lease of its own, and its kubelet renews it every 10 seconds. This **heartbeat** is how the control plane knows that the machine is still there.
+          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. 노드에도 저마다 Lease가 있고, kubelet이 이를 10초마다 갱신합니다. 컨트롤 플레인은 이 **하트비트**를 보고 머신이 살아 있다고 판단합니다.
 
       - id: not-ready
         kind: question
@@ -57,7 +57,7 @@ chapters:
           ko: kubelet이 중지되면 컨테이너도 중지될까요?
         prose:
           en: It is Monday, and someone is about to stop the kubelet on `worker-1`. A minute later, we will log in to that machine with `ssh` and call its `shop` Pod.
-          ko: 월요일, 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 `ssh`로 그 서버에 접속해 `shop` Pod를 호출해 보겠습니다.
+          ko: 월요일, 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 `ssh`로 그 머신에 접속해 `shop` Pod를 호출해 보겠습니다.
         options:
           - { value: 'false', text: { en: They stop, ko: 함께 중지됨 } }
           - { value: 'true', text: { en: They keep running, ko: 계속 실행됨 } }
@@ -65,8 +65,8 @@ chapters:
           en: The node is NotReady, but its containers still run.
           ko: 노드는 NotReady이지만 컨테이너는 계속 실행됩니다.
         explanation:
-          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet nginx still says welcome. From silence alone, the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
-          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그런데 nginx는 여전히 환영 인사를 보냅니다. 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 서버가 죽었는지 컨트롤 플레인이 알 수 없습니다.
+          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the shop still responds, because the container runtime keeps it running. From silence alone, the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
+          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 컨테이너는 런타임이 계속 실행하므로 쇼핑몰은 여전히 응답합니다. 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 컨트롤 플레인이 알 수 없습니다.
 
       - id: kubelet
         kind: do
@@ -79,9 +79,9 @@ chapters:
         until: { ready: node/worker-1 }
         text:
           en: '**To fix a NotReady node, check its kubelet first.** It is a Linux service on the machine.'
-          ko: '**노드가 NotReady이면 kubelet부터 확인합니다.** kubelet은 서버의 리눅스 서비스입니다.'
+          ko: '**노드가 NotReady이면 kubelet부터 확인합니다.** kubelet은 머신에 설치된 리눅스 서비스입니다.'
         prose:
-          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. We start ours, and `worker-1` has its green check again. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
+          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. We start ours, and `worker-1` has its green check mark again. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
           ko: kubelet은 Pod가 아니어서 리눅스의 도구로 관리합니다. 실행 중인지는 `systemctl status kubelet`으로 확인합니다. 다시 시작하자 `worker-1`에 초록색 체크가 돌아왔습니다. 시작해도 자꾸 실패한다면 `journalctl -u kubelet`으로 로그를 읽어 보세요.
 
       - id: dead-node
@@ -97,8 +97,8 @@ chapters:
           en: If a node loses power, is its Pod replaced within two minutes?
           ko: 노드의 전원이 나가면 2분 안에 새 Pod가 생길까요?
         prose:
-          en: It is Tuesday, and `worker-2` is about to die for real. The Deployment wants three replicas, and both other workers have room.
-          ko: 화요일, 이번에는 `worker-2`가 곧 정말로 고장 납니다. Deployment가 원하는 레플리카는 3개이고, 다른 두 워커에는 자리가 넉넉합니다.
+          en: It is Tuesday, and `worker-2` is about to lose power. The Deployment wants three replicas, and both other workers have room.
+          ko: 화요일, 이번에는 `worker-2`가 통째로 고장 납니다. Deployment가 원하는 레플리카는 3개이고, 다른 두 워커에는 자리가 넉넉합니다.
         options:
           - { value: 'false', text: { en: Not yet, ko: 아직 안 생김 } }
           - { value: 'true', text: { en: 'Yes, on another node', ko: 다른 노드에 생김 } }
@@ -123,8 +123,8 @@ chapters:
           en: '**Pods are evicted from a dead node after five more minutes.** A toleration sets that time.'
           ko: '**고장 난 노드의 Pod는 5분을 더 기다린 뒤 축출됩니다.** 이 시간은 톨러레이션이 정합니다.'
         prose:
-          en: 'A silent node gets a taint with the effect `NoExecute`, which evicts even running Pods. By default, Pods tolerate it for 300 seconds, long enough for a reboot. Follow the two waits in the picture: the replacement’s bar begins almost six minutes after the failure.'
-          ko: 소식이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 두 번의 대기를 따라가 보세요. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
+          en: A silent node gets a taint with the effect `NoExecute`, which evicts even running Pods. By default, Pods tolerate it for 300 seconds, long enough for a reboot. Follow the two waits in the picture, first for NotReady and then for this toleration. The replacement’s bar begins almost six minutes after the failure.
+          ko: 소식이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 NotReady가 되기까지 한 번, 톨러레이션이 끝나기까지 또 한 번 기다립니다. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
 
       - id: terminating
         kind: question
@@ -135,7 +135,7 @@ chapters:
         until: { run: kubectl get pods -o wide, matches: Terminating.*worker-2 }
         observe: { get: pods, cel: items.size() == 4 }
         text:
-          en: Does a Terminating Pod on a dead node ever go away?
+          en: Does a Terminating Pod on a dead node go away by itself?
           ko: 고장 난 노드의 Terminating Pod는 저절로 사라질까요?
         prose:
           en: The replacement is running, and the evicted Pod on `worker-2` has the usual grace period of 30 seconds. We let that run out.
@@ -147,8 +147,8 @@ chapters:
           en: It is stuck, because no kubelet confirms that it has stopped.
           ko: 종료를 확인해 줄 kubelet이 없어 계속 남습니다.
         explanation:
-          en: 'The Pod on `worker-2` is still Terminating. It holds on to its name, and any disk, until its kubelet reports back. Remember Monday: for all the control plane knows, it is still running.'
-          ko: '`worker-2`의 Pod는 여전히 Terminating입니다. kubelet이 종료를 보고할 때까지 이름도 디스크도 내놓지 않습니다. 월요일에 본 것처럼 아직 실행 중일 수도 있기 때문입니다.'
+          en: 'The Pod on `worker-2` is still Terminating. Its record stays, and any disk stays attached, until its kubelet reports back. Remember Monday: for all the control plane knows, it is still running.'
+          ko: '`worker-2`의 Pod는 여전히 Terminating입니다. kubelet이 종료를 보고할 때까지 기록이 남고 디스크도 분리되지 않습니다. 월요일에 본 것처럼 아직 실행 중일 수도 있기 때문입니다.'
 
       - id: out-of-service
         kind: do
@@ -164,8 +164,8 @@ chapters:
           en: '**The out-of-service taint says that a node is really off.** Its Pods and disks are released.'
           ko: '**정말 꺼진 노드에는 out-of-service 테인트를 붙입니다.** 묶여 있던 Pod와 디스크가 풀립니다.'
         prose:
-          en: We check the machine and add this taint, and the Pod on `worker-2` is gone. A cloud disk could now attach elsewhere. Deleting the Pod with `--force` also removes its record. Be certain first, or two copies may write the same data.
-          ko: 서버를 직접 확인하고 테인트를 붙이자 `worker-2`의 Pod가 사라졌습니다. 클라우드 디스크가 있었다면 이제 다른 노드에 연결할 수 있습니다. Pod의 기록은 `--force`로 강제 삭제해도 없어집니다. 서버가 살아 있으면 두 Pod가 같은 데이터를 덮어쓸 수 있으니 꼭 먼저 확인하세요.
+          en: 'Only someone who checks the machine can settle that. We find it off, so we add the `out-of-service` taint, the one that also frees a cloud disk. Now the Pod on `worker-2` is gone. Deleting the Pod with `--force` would remove its record too. Either way, be certain first: if the machine is still running, two copies may write the same data.'
+          ko: 정말 꺼졌는지는 사람이 확인해 줘야 합니다. 머신을 확인한 뒤, 클라우드 디스크를 분리할 때도 썼던 `out-of-service` 테인트를 붙이자 `worker-2`의 Pod가 사라졌습니다. Pod의 기록은 `--force`로 강제 삭제해도 없어집니다. 어느 쪽이든 머신이 살아 있으면 두 Pod가 같은 데이터를 덮어쓸 수 있으니 꼭 먼저 확인하세요.
 
   - title: { en: Maintenance, ko: 노드 점검 }
     parts: [kubelet]
@@ -208,8 +208,8 @@ chapters:
           en: '**A PodDisruptionBudget (PDB) limits evictions.** Two of our three Pods must stay ready.'
           ko: '**PodDisruptionBudget(PDB)은 축출을 제한합니다.** 3개 중 2개는 준비 상태여야 합니다.'
         prose:
-          en: 'A drain would evict all three `shop` Pods at once. So we first add a **PodDisruptionBudget** with `minAvailable: 2`. A few seconds into the drain, one Pod has been evicted, and its replacement is not ready yet. The API server rejects further evictions, so two Pods stay on `worker-1`.'
-          ko: '이대로 드레인하면 `shop` Pod 3개가 한꺼번에 축출됩니다. 그래서 `minAvailable: 2`인 **PodDisruptionBudget**(Pod 중단 예산)부터 만듭니다. 그림은 드레인을 시작한 직후입니다. 하나가 축출되었고 새 Pod는 아직 준비 중입니다. API 서버가 더 이상의 축출을 거부해 2개는 `worker-1`에 남았습니다.'
+          en: 'A drain would evict all three `shop` Pods at once. So we first add a **PodDisruptionBudget** with `minAvailable: 2`, which says that two must stay ready. A few seconds into the drain, one Pod has been evicted, and its replacement is not ready yet. The API server rejects further evictions, so two Pods stay on `worker-1`.'
+          ko: '이대로 드레인하면 `shop` Pod 3개가 한꺼번에 축출됩니다. 그래서 2개는 준비 상태로 남기라는 뜻으로 `minAvailable: 2`인 **PodDisruptionBudget**(Pod 중단 예산)부터 만듭니다. 그림은 드레인을 시작한 직후입니다. 하나가 축출되었고 새 Pod는 아직 준비 중입니다. API 서버가 추가 축출을 거부해 2개는 `worker-1`에 남았습니다.'
 
       - id: drain
         kind: do
@@ -249,8 +249,8 @@ chapters:
           - { value: 2, text: { en: 2 Pods, ko: 2개 } }
           - { value: 0, text: { en: None, ko: 하나도 없음 } }
         after:
-          en: A budget limits planned evictions, and cannot prevent an outage.
-          ko: PDB는 미리 허락을 구하는 축출만 막습니다.
+          en: A budget limits only planned evictions.
+          ko: PDB는 계획된 축출만 제한합니다.
         explanation:
           en: All three Pods are lost with their node, and the shop is closed. A drain asks before it evicts. A power failure doesn’t, and neither does `kubectl delete` or a rollout. To survive accidents, spread the replicas across nodes.
           ko: Pod 3개를 노드와 함께 모두 잃어 쇼핑몰이 문을 닫았습니다. 드레인은 축출해도 되는지 먼저 묻지만 정전은 묻지 않습니다. `kubectl delete`와 롤아웃도 마찬가지입니다. 사고에 대비하려면 레플리카를 여러 노드에 나눠 두어야 합니다.
@@ -274,8 +274,8 @@ chapters:
           en: '**The control plane runs as static Pods.** The kubelet starts them from files.'
           ko: '**컨트롤 플레인은 스태틱 Pod로 실행됩니다.** kubelet이 파일을 읽어 시작합니다.'
         prose:
-          en: Thursday is for the control plane. Pods come from the API server, so who starts the API server? The kubelet also runs any manifest in one folder on its machine, as a **static Pod**. Match the four files to the four programs on `cp-1`.
-          ko: 목요일에는 컨트롤 플레인을 살핍니다. Pod를 만들려면 API 서버가 필요한데, API 서버는 누가 시작할까요? kubelet은 자기 서버의 정해진 폴더에 있는 매니페스트도 실행합니다. 이것이 **스태틱 Pod**입니다. 파일 4개를 `cp-1`의 프로그램 4개와 짝지어 보세요.
+          en: Thursday is for the control plane. Pods come from the API server, so who starts the API server? The kubelet does. It watches one folder on its machine, and runs each Pod manifest there as a **static Pod**, without asking anyone. Match the four files to the four programs on `cp-1`.
+          ko: 목요일에는 컨트롤 플레인을 살핍니다. Pod를 만들려면 API 서버가 필요한데, API 서버는 누가 시작할까요? kubelet은 자기 머신의 정해진 폴더에 있는 매니페스트도 실행합니다. 이것이 **스태틱 Pod**입니다. 파일 4개를 `cp-1`의 프로그램 4개와 짝지어 보세요.
 
       - id: manifest
         kind: do
@@ -289,8 +289,8 @@ chapters:
           en: '**To change a static Pod, change its file.** Without the file, the Pod stops.'
           ko: '**스태틱 Pod를 바꾸려면 파일을 고칩니다.** 파일을 치우면 Pod도 중지됩니다.'
         prose:
-          en: 'We move one file away, and the scheduler is down until we put it back. A typo can do the same. If that hits the API server, kubectl stops working, so log in to the node: `crictl` lists its containers and reads their logs directly.'
-          ko: 파일 하나를 치웠더니 스케줄러가 중지되었습니다. 제자리에 돌려놓으면 다시 시작됩니다. 오타 하나로도 이렇게 될 수 있는데, 그것이 API 서버라면 kubectl도 쓸 수 없습니다. 그럴 때는 노드에 접속해 `crictl`로 컨테이너와 로그를 직접 확인합니다.
+          en: We move one file away, and the scheduler is down until we put it back. A typo in the file can do the same. If that happens to the API server, kubectl stops working too. Then log in to the node and use `crictl`, which asks the container runtime directly for containers and their logs.
+          ko: 파일 하나를 치웠더니 스케줄러가 중지되었습니다. 제자리에 돌려놓으면 다시 시작됩니다. 오타 하나로도 이렇게 될 수 있는데, 그것이 API 서버라면 kubectl도 쓸 수 없습니다. 그럴 때는 노드에 접속해 컨테이너 런타임에 직접 묻는 도구인 `crictl`로 컨테이너와 로그를 확인합니다.
 
       - id: backup
         kind: figure
@@ -304,7 +304,7 @@ chapters:
           ko: '**클러스터는 etcd 스냅샷으로 백업합니다.** 파일 하나에 모든 오브젝트가 담깁니다.'
         prose:
           en: 'More etcd members won’t undo an accidental deletion, because they all copy it. For that, you need a **snapshot**: `etcdctl snapshot save` writes every object to one file, here `backup.db`. Keep it on another machine. To restore it, you unpack it into a new folder and point etcd’s static Pod there.'
-          ko: etcd 멤버가 많아도 실수로 지운 것은 되살릴 수 없습니다. 삭제까지 복제되기 때문입니다. 그래서 `etcdctl snapshot save`로 모든 오브젝트를 파일 하나에 담아 다른 서버에 보관합니다. 그림의 `backup.db`가 이 **스냅샷**입니다. 복원할 때는 새 폴더에 풀고, etcd의 스태틱 Pod가 그 폴더를 쓰도록 고칩니다.
+          ko: etcd 멤버가 많아도 실수로 지운 것은 되살릴 수 없습니다. 삭제까지 복제되기 때문입니다. 그래서 `etcdctl snapshot save`로 모든 오브젝트를 파일 하나에 담아 다른 머신에 보관합니다. 그림의 `backup.db`가 이 **스냅샷**입니다. 복원할 때는 새 폴더에 풀고, etcd의 스태틱 Pod가 그 폴더를 쓰도록 고칩니다.
 
       - id: restore
         kind: question
@@ -328,8 +328,8 @@ chapters:
           en: Does an etcd backup bring back the data in a volume?
           ko: etcd 백업으로 볼륨의 데이터도 되살릴 수 있을까요?
         prose:
-          en: We take a snapshot while the file `orders.db` is on this volume. Then a bad script deletes both the file and the `orders` Deployment, and we restore. What comes back?
-          ko: 그림처럼 볼륨에 `orders.db`가 있을 때 스냅샷을 저장합니다. 그 뒤 잘못된 스크립트가 이 파일과 Deployment를 모두 지웁니다. 스냅샷을 복원하면 무엇이 돌아올까요?
+          en: We take a snapshot while the file `orders.db` is on this volume. Then a bad script deletes both the file and the `orders` Deployment, and we restore the snapshot. Does the file come back too?
+          ko: 그림처럼 볼륨에 `orders.db`가 있을 때 스냅샷을 저장합니다. 그 뒤 잘못된 스크립트가 이 파일과 Deployment를 모두 지웁니다. 스냅샷을 복원하면 파일까지 돌아올까요?
         options:
           - { value: 'false', text: { en: 'No, only objects', ko: 오브젝트만 돌아옴 } }
           - { value: 'true', text: { en: 'Yes, files too', ko: 파일도 돌아옴 } }
@@ -365,8 +365,8 @@ chapters:
           en: '**Upgrade the control plane first.** Go one minor version at a time, as from 1.35 to 1.36.'
           ko: '**업그레이드는 컨트롤 플레인부터 합니다.** 1.35에서 1.36처럼 마이너 버전을 하나씩 올립니다.'
         prose:
-          en: Friday is upgrade day, since each **minor version**, such as 1.35, gets fixes for only about a year. On `cp-1`, `kubeadm upgrade apply` rewrites the static Pods’ files, and then we update its kubelet. The workers still say v1.35.7. A kubelet may trail the API server by three minor versions, but must never be ahead.
-          ko: 금요일에는 업그레이드합니다. 1.35 같은 **마이너 버전**은 1년쯤만 패치가 나오기 때문입니다. `cp-1`에서 `kubeadm upgrade apply`로 스태틱 Pod의 파일을 바꾸고 kubelet도 올렸습니다. 워커는 아직 v1.35.7입니다. kubelet은 API 서버보다 마이너 버전 3개까지 낮아도 되지만, 높으면 안 됩니다.
+          en: Friday is upgrade day, since each **minor version**, such as 1.35, gets fixes for only about a year. On `cp-1`, `kubeadm upgrade apply` rewrites the static Pods’ files, and then we update its kubelet. The workers still say v1.35.7. A kubelet may trail the API server by up to three minor versions, but must never be ahead.
+          ko: 금요일에는 업그레이드합니다. 1.35 같은 **마이너 버전**은 패치가 약 1년 동안만 나오기 때문입니다. `cp-1`에서 `kubeadm upgrade apply`로 스태틱 Pod의 파일을 바꾸고 kubelet도 올렸습니다. 워커는 아직 v1.35.7입니다. kubelet은 API 서버보다 마이너 버전 3개까지 낮아도 되지만, 높으면 안 됩니다.
 
       - id: workers
         kind: tour
@@ -384,8 +384,8 @@ chapters:
           en: '**Then upgrade the workers, one by one.** Drain, update the kubelet, and uncordon.'
           ko: '**워커는 그다음에 하나씩 업그레이드합니다.** 드레인, kubelet 교체, uncordon 순서입니다.'
         prose:
-          en: '`worker-1` is drained and now says v1.36.3, while `worker-2` runs both `shop` Pods. Next, we would uncordon it and swap their roles. Managed services such as EKS and GKE automate this, but they drain nodes too, so your replicas and budgets still matter.'
-          ko: 드레인한 `worker-1`이 v1.36.3이 되는 동안 `shop` Pod 2개는 `worker-2`가 맡았습니다. 이제 uncordon하고 역할을 바꾸면 됩니다. EKS나 GKE 같은 관리형 서비스는 이 과정을 대신해 주지만, 노드를 드레인하기는 마찬가지여서 레플리카와 PDB는 직접 챙겨야 합니다.
+          en: '`worker-1` is drained and now says v1.36.3, while `worker-2` runs both `shop` Pods. Next, we would uncordon it and swap their roles. Managed services automate this, but they drain nodes too, so your replicas and budgets still matter.'
+          ko: 드레인한 `worker-1`이 v1.36.3이 되는 동안 `shop` Pod 2개는 `worker-2`가 맡았습니다. 이제 uncordon하고 역할을 바꾸면 됩니다. 관리형 서비스는 이 과정을 대신해 주지만, 노드를 드레인하기는 마찬가지여서 레플리카와 PDB는 직접 챙겨야 합니다.
 
       - id: recap
         kind: recap
@@ -404,8 +404,8 @@ chapters:
           - en: '**Upgrade** the control plane first, then one worker at a time.'
             ko: '**업그레이드**는 컨트롤 플레인부터, 워커는 하나씩 합니다.'
         prose:
-          en: 'You began with one container, and now you can look after the cluster beneath it. Two cases are left for you to predict: a dead node that held a StatefulSet’s Pod, and a drain that is stuck.'
-          ko: 컨테이너 하나에서 시작해 클러스터를 돌보는 데까지 왔습니다. 이제 예측할 것이 둘 남았습니다. 고장 난 노드에 있던 것이 StatefulSet의 Pod라면 어떻게 될까요? 끝나지 않는 드레인은 어떻게 풀 수 있을까요?
+          en: 'You began with one container, and now you can look after the cluster beneath it. Two last calls come in before the weekend: a dead node that held a StatefulSet’s Pod, and a drain that is stuck. Predict how each one ends.'
+          ko: 컨테이너 하나에서 시작해 클러스터를 돌보는 데까지 왔습니다. 당번을 마치기 전에 두 가지만 더 예측해 보세요. 고장 난 노드에 있던 것이 StatefulSet의 Pod라면 어떻게 될까요? 끝나지 않는 드레인은 어떻게 풀 수 있을까요?
         reading:
           - text: { en: Nodes, ko: 노드 }
             url:
@@ -415,7 +415,7 @@ chapters:
             url:
               en: https://kubernetes.io/docs/concepts/workloads/pods/disruptions/
               ko: https://kubernetes.io/ko/docs/concepts/workloads/pods/disruptions/
-          - text: { en: Operating etcd clusters, ko: etcd 클러스터 운영 (영문) }
+          - text: { en: Operating etcd clusters, ko: etcd 클러스터 운영(영문) }
             url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
           - text: { en: Upgrading kubeadm clusters, ko: kubeadm 클러스터 업그레이드 }
             url:
