@@ -82,8 +82,8 @@ chapters:
           en: Does editing a ConfigMap restart its Pods?
           ko: ConfigMap을 수정하면 Pod가 재시작될까요?
         prose:
-          en: It is opening day. The bar is the shop’s Pod, which started with `MODE=test`. We change the value to `live` in the ConfigMap, and wait 90 seconds.
-          ko: 드디어 개업하는 날입니다. 막대는 `MODE=test`로 시작한 쇼핑몰의 Pod입니다. ConfigMap의 값을 `live`로 고치고 90초를 기다려 보겠습니다.
+          en: It is opening day. The bar is the shop’s Pod over time, and a restart would break it in two. We change `MODE` from `test` to `live` in the ConfigMap, and wait 90 seconds.
+          ko: 드디어 개업하는 날입니다. 그림의 막대는 쇼핑몰의 Pod이고, 재시작되면 막대가 끊깁니다. ConfigMap의 `MODE`를 `test`에서 `live`로 고치고 90초를 기다려 보겠습니다.
         options:
           - { value: live, text: { en: 'Yes, with the new value', ko: 새 값으로 재시작됨 } }
           - { value: test, text: { en: 'No, the old value stays', ko: 이전 값 그대로 실행됨 } }

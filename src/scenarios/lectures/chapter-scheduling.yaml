@@ -406,8 +406,8 @@ chapters:
           - en: '**Cordon** closes a node, and **drain** empties it.'
             ko: '**cordon**은 새 Pod를 막고, **드레인**은 노드를 비웁니다.'
         prose:
-          en: Now it is your turn to be the scheduler. You will place a Pod when the largest node holds an idle database, and then one that every worker has turned away.
-          ko: 이제 직접 스케줄러가 되어 볼 차례입니다. 가장 큰 노드에 한가한 데이터베이스가 있다면 Pod는 어디로 갈까요? 모든 워커가 거부한 Pod의 조건을 고치면 어떻게 될까요? 규칙을 정리하고 예측해 보세요.
+          en: Now it is your turn to be the scheduler. You will place a Pod when the largest node holds an idle database, and then one whose affinity points at a tainted node.
+          ko: 이제 직접 스케줄러가 되어 볼 차례입니다. 가장 큰 노드에 한가한 데이터베이스가 있다면 Pod는 어디로 갈까요? 어피니티로 고른 노드에 테인트가 있다면 어떻게 될까요? 규칙을 정리하고 예측해 보세요.
         reading:
           - text: { en: Kubernetes Scheduler, ko: 쿠버네티스 스케줄러 }
             url:

@@ -20,8 +20,8 @@ chapters:
             en: Three doors, each with a keyhole. At the API, someone asks to delete. At the network, someone asks to connect. At the container, someone asks to be root.
             ko: 열쇠 구멍이 있는 문 3개가 있습니다. API에서는 지워도 되는지, 네트워크에서는 접속해도 되는지, 컨테이너에서는 root여도 되는지 묻습니다.
         prose:
-          en: So far, you have been the administrator, and could do anything. Now our shop shares its cluster with other people and their apps. Each of these three doors has its own lock. We will try them in turn, starting with the API.
-          ko: 지금까지는 관리자 권한으로 무엇이든 할 수 있었습니다. 이제 쇼핑몰의 클러스터를 다른 사람, 다른 앱과 함께 쓰게 되었습니다. 그림의 문 3개는 자물쇠가 저마다 다릅니다. API부터 하나씩 열어 보겠습니다.
+          en: So far, you have been the administrator, and could do anything. Nobody else should have that much power, whether they are a colleague, an app, or an intruder. Each of these three doors has its own lock. We start with the API.
+          ko: 지금까지는 관리자 권한으로 무엇이든 할 수 있었습니다. 하지만 동료나 앱, 침입자까지 그럴 수 있어서는 안 됩니다. 그림의 문 3개는 자물쇠가 저마다 다릅니다. API부터 하나씩 잠가 보겠습니다.
 
       - id: authentication
         kind: scene
@@ -35,8 +35,8 @@ chapters:
           en: '**Authentication asks who you are.** This request comes from the user `intern`.'
           ko: '**인증은 누구인지 확인합니다.** 이 요청을 보낸 사용자는 `intern`입니다.'
         prose:
-          en: 'An intern joins the team and tries to create a Pod. The API server’s first gate, **authentication**, finds out who is asking. Kubernetes keeps no list of users: the name comes from a certificate or token, set up in kubectl’s **kubeconfig** file. As administrators, we can play the part with `--as=intern`.'
-          ko: 새로 합류한 인턴이 Pod를 만들려고 합니다. API 서버의 첫 관문인 **인증**에서 이름을 확인합니다. 쿠버네티스에는 사용자 명단이 없고, kubectl의 **kubeconfig** 파일에 설정한 인증서나 토큰으로 이름을 알아냅니다. 여기서는 관리자인 우리가 `--as=intern`으로 인턴을 대신합니다.
+          en: 'An intern joins the team and tries to create a Pod. The API server’s first gate, **authentication**, finds out who is asking. Kubernetes keeps no list of users: it reads the name from a digital ID, such as a certificate or token. kubectl finds yours in its **kubeconfig** file. As administrators, we can play the part with `--as=intern`.'
+          ko: 새로 합류한 인턴이 Pod를 만들려고 합니다. API 서버의 첫 관문인 **인증**에서 이름을 확인합니다. 쿠버네티스에는 사용자 명단이 없고, 신분증 역할을 하는 인증서나 토큰에서 이름을 알아냅니다. kubectl은 이 신분증을 **kubeconfig** 파일에서 찾습니다. 여기서는 관리자인 우리가 `--as=intern`으로 인턴을 대신합니다.
 
       - id: forbidden
         kind: scene
@@ -48,7 +48,7 @@ chapters:
           en: '**Authorization asks what you may do.** Without permission, you get 403 Forbidden.'
           ko: '**인가는 권한이 있는지 확인합니다.** 없으면 403 Forbidden입니다.'
         prose:
-          en: The request stops at the second gate, **authorization**. Whatever nobody has allowed is forbidden. Here, 403 Forbidden means that you lack a permission. 401 Unauthorized, despite its name, means that you failed at the first gate.
+          en: The request stops at the second gate, **authorization**. Whatever nobody has allowed is forbidden. The response, 403 Forbidden, means that the server knows who you are, but you lack a permission. If it rejects your ID at the first gate, you get 401 Unauthorized instead.
           ko: 요청이 두 번째 관문인 **인가**에서 막혔습니다. 허용한 적 없는 일은 모두 거부됩니다. 여기서 403 Forbidden은 권한이 없다는 뜻이고, 헷갈리기 쉬운 401 Unauthorized는 첫 관문인 인증에 실패했다는 뜻입니다.
 
       - id: role
@@ -65,8 +65,8 @@ chapters:
           en: '**In RBAC, a Role lists permissions.** By itself, it gives them to nobody.'
           ko: '**RBAC의 Role은 권한의 목록입니다.** 만들기만 해서는 누구의 권한도 아닙니다.'
         prose:
-          en: 'Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the resources that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention the intern, and every cell in the table still says “denied.”'
-          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 리소스에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 인턴의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
+          en: Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the **resources**, or types of object, that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention the intern, and every cell in the table still says “denied.”
+          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 종류의 오브젝트(**리소스**)에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 인턴의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
 
       - id: binding
         kind: do
@@ -100,11 +100,11 @@ chapters:
           en: Can a read-only Role deny what a broader role allows?
           ko: 다른 역할이 허용한 일을 읽기 전용 Role로 막을 수 있을까요?
         prose:
-          en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Will that allow deleting Pods in `default`?
-          ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `default`의 Pod를 지울 수 있게 될까요?
+          en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Can `reader` still stop the intern from deleting Pods in `default`?
+          ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `reader`가 `default`의 Pod 삭제를 막아 줄까요?
         options:
-          - { value: 'false', text: { en: Deleting stays denied, ko: 삭제는 계속 거부됨 } }
-          - { value: 'true', text: { en: Deleting is allowed, ko: 삭제도 허용됨 } }
+          - { value: 'false', text: { en: 'Yes, it stays denied', ko: 삭제는 계속 거부됨 } }
+          - { value: 'true', text: { en: 'No, it is allowed', ko: 삭제도 허용됨 } }
         after:
           en: Permissions only add up. RBAC has no deny rules.
           ko: 권한은 더해지기만 합니다. RBAC에는 거부 규칙이 없습니다.
@@ -128,8 +128,8 @@ chapters:
           en: '**Role or ClusterRole?** A Role belongs to one namespace, and a ClusterRole to none.'
           ko: '**Role과 ClusterRole의 차이는 소속입니다.** ClusterRole은 네임스페이스에 속하지 않습니다.'
         prose:
-          en: Afterward, we replace both bindings with one for `view`. Like `edit`, it is a **ClusterRole**, a role that belongs to no namespace. You also need one for resources such as nodes. A **ClusterRoleBinding** grants it everywhere, so the intern can read in the “cluster-wide” row too. Deleting is denied again.
-          ko: 작업이 끝나면 두 바인딩을 지우고 `view`만 줍니다. `view`와 `edit`은 네임스페이스에 속하지 않는 역할인 **ClusterRole**(클러스터롤)입니다. 노드 같은 리소스의 권한도 ClusterRole에 적습니다. **ClusterRoleBinding**(클러스터롤바인딩)으로 주면 어디서나 적용되어 “클러스터 전체” 줄에서도 읽을 수 있습니다. 삭제는 다시 거부됩니다.
+          en: Afterward, we replace both bindings with one for `view`. Like `edit`, it is a **ClusterRole**, a role that belongs to no namespace. A **ClusterRoleBinding** grants it everywhere, so the intern can read in the “cluster-wide” row too. Deleting is denied again. Nodes belong to no namespace either, so access to them always takes this pair.
+          ko: 작업이 끝나면 두 바인딩을 지우고 `view`만 줍니다. `view`와 `edit`은 네임스페이스에 속하지 않는 역할인 **ClusterRole**(클러스터롤)입니다. **ClusterRoleBinding**(클러스터롤바인딩)으로 주면 어디서나 적용되어 “클러스터 전체” 줄에서도 읽을 수 있습니다. 삭제는 다시 거부됩니다. 노드처럼 네임스페이스가 없는 리소스의 권한은 이 조합으로만 줄 수 있습니다.
 
       - id: service-account
         kind: do
@@ -147,7 +147,7 @@ chapters:
           en: '**A ServiceAccount is a user for Pods.** It gets its permissions in the same way.'
           ko: '**ServiceAccount는 Pod가 쓰는 계정입니다.** 권한을 주는 방법은 사용자와 같습니다.'
         prose:
-          en: Programs call the API too. Our monitoring app needs to list Pods, so this chain starts at a **ServiceAccount**, `monitor`. A Pod names its account in `serviceAccountName`, and receives a token as a file. Otherwise it uses the account `default`, which cannot even list Pods.
+          en: Programs call the API too. Our monitoring app needs to list Pods, so this chain starts at a **ServiceAccount**, `monitor`. A Pod names its account in `serviceAccountName`, and receives that account’s token as a file. A Pod that names none uses the account `default`, which cannot even list Pods.
           ko: 프로그램도 API를 호출합니다. Pod 목록이 필요한 모니터링 앱을 위해 이번에는 **ServiceAccount**(서비스 어카운트) `monitor`에 Role을 연결했습니다. Pod의 `serviceAccountName`에 계정을 적으면 토큰이 파일로 들어옵니다. 적지 않으면 `default` 계정을 쓰는데, 이 계정은 Pod 목록도 볼 수 없습니다.
 
   - title: { en: The network, ko: 네트워크 }
@@ -177,8 +177,8 @@ chapters:
           en: On to the second door. The app `orders` holds our customers’ addresses. Another team runs the Pod `stranger` in the namespace `test`, and has no Role in ours. What if it calls `orders` anyway?
           ko: 두 번째 문입니다. `orders` 앱에는 고객의 주소가 들어 있습니다. `test` 네임스페이스의 `stranger`는 다른 팀의 Pod이고, 우리 쪽 Role은 하나도 받지 않았습니다. 이 Pod가 `orders`를 호출하면 어떻게 될까요?
         options:
-          - { value: 'true', text: { en: The call gets through, ko: 그대로 접속됨 } }
-          - { value: 'false', text: { en: The call is blocked, ko: 차단됨 } }
+          - { value: 'true', text: { en: 'No, it gets through', ko: 그대로 접속됨 } }
+          - { value: 'false', text: { en: 'Yes, it is blocked', ko: 차단됨 } }
         after:
           en: Neither namespaces nor RBAC stop traffic between Pods.
           ko: 네임스페이스도 RBAC도 Pod 사이의 트래픽은 막지 않습니다.
@@ -231,8 +231,8 @@ chapters:
           en: '**Ingress rules say who may come in.** A blocked connection times out.'
           ko: '**ingress 규칙은 들어오는 연결을 정합니다.** 차단된 연결은 타임아웃으로 끝납니다.'
         prose:
-          en: 'Here is the stranger’s call up close. The policy puts a fence around `orders`, and each rule opens a gate. Incoming traffic is called **ingress**, which is unrelated to the Ingress object. Our one rule admits `app=web` from this namespace, so the call stops at the fence. Its packets are dropped without a response, and the caller waits until it times out.'
-          ko: '`stranger`의 호출을 자세히 보겠습니다. 정책은 `orders`에 울타리를 치고, 규칙은 거기에 출입구를 냅니다. 이렇게 들어오는 방향을 **ingress**라고 하는데, Ingress 오브젝트와는 별개입니다. 하나뿐인 규칙이 같은 네임스페이스의 `app=web`만 허용하므로 호출은 울타리에서 막힙니다. 패킷이 응답 없이 버려져, 보낸 쪽은 타임아웃까지 기다립니다.'
+          en: Here is the stranger’s call up close. The policy puts a fence around `orders`, and each rule opens a gate. Incoming traffic is called **ingress**, which is unrelated to the Ingress object. Our one rule admits `app=web` from this namespace, so the call stops at the fence. It is dropped without a response, and the caller waits until it times out.
+          ko: '`stranger`의 호출을 자세히 보겠습니다. 정책은 `orders`에 울타리를 치고, 규칙은 거기에 출입구를 냅니다. 이렇게 들어오는 방향을 **ingress**라고 하는데, Ingress 오브젝트와는 별개입니다. 하나뿐인 규칙이 같은 네임스페이스의 `app=web`만 허용하므로 호출은 울타리에서 막힙니다. 요청이 응답 없이 버려져, 보낸 쪽은 타임아웃까지 기다립니다.'
 
       - id: egress
         kind: question
@@ -310,21 +310,21 @@ chapters:
           run: kubectl exec deploy/mailer -- id -u
           cel: "!ok ? 'none' : output == '0' ? 'root' : 'other'"
         text:
-          en: 'Which user does it run as with `runAsNonRoot: true`?'
-          ko: '`runAsNonRoot: true`를 적으면 어떤 사용자로 실행될까요?'
+          en: 'What happens to a root container with `runAsNonRoot: true`?'
+          ko: 'root로 실행되던 컨테이너에 `runAsNonRoot: true`를 적으면 어떻게 될까요?'
         prose:
-          en: 'A container’s **securityContext** holds its security settings. Let’s add `runAsNonRoot: true` there. What will the next Pod log in place of `uid=0`?'
-          ko: '컨테이너의 보안 설정은 **securityContext**에 적습니다. 여기에 `runAsNonRoot: true`를 넣어 Pod를 교체합니다. 새 Pod의 로그에는 `uid=0` 대신 무엇이 찍힐까요?'
+          en: 'A container’s **securityContext** holds its security settings. Let’s add `runAsNonRoot: true` there, and replace the Pod. Keep an eye on the line that says `uid=0`.'
+          ko: '컨테이너의 보안 설정은 **securityContext**에 적습니다. 여기에 `runAsNonRoot: true`를 넣어 Pod를 교체합니다. `uid=0`이 찍힌 자리를 지켜보세요.'
         options:
-          - { value: other, text: { en: An ordinary user, ko: 일반 사용자 } }
-          - { value: root, text: { en: Still root, ko: 여전히 root } }
+          - { value: other, text: { en: It gets another user, ko: 사용자가 바뀜 } }
+          - { value: root, text: { en: It stays root, ko: 여전히 root } }
           - { value: none, text: { en: It does not start, ko: 시작되지 않음 } }
         after:
           en: '`runAsNonRoot` only checks the user.'
           ko: '`runAsNonRoot`는 사용자를 검사만 합니다.'
         explanation:
           en: There is no log, and the status is CreateContainerConfigError. The setting tells the kubelet never to start this container as root. The image still asks for root, so the kubelet does not start it at all.
-          ko: 로그는 없고 상태는 CreateContainerConfigError입니다. 이 설정은 kubelet에게 “root라면 시작하지 말라”고 할 뿐입니다. 이미지의 사용자가 여전히 root이므로 컨테이너는 아예 시작되지 않습니다.
+          ko: 로그는 없고 상태는 CreateContainerConfigError입니다. 이 설정은 kubelet에 “root라면 시작하지 말라”고 할 뿐입니다. 이미지의 사용자가 여전히 root이므로 컨테이너는 아예 시작되지 않습니다.
 
       - id: run-as-user
         kind: do
@@ -358,8 +358,8 @@ chapters:
           en: '**“Permission denied” comes from Linux.** An ordinary user cannot write to root’s folders.'
           ko: '**“Permission denied”는 리눅스가 내는 오류입니다.** 일반 사용자는 root의 폴더에 쓸 수 없습니다.'
         prose:
-          en: 'We play the intruder, and try to add a program to `/bin`. The highlighted line shows the lock holding. If your own app gets this error, no Role will help: give it a folder that its user may write to. `readOnlyRootFilesystem: true` goes further, and makes all of the image’s folders read-only.'
-          ko: '침입자가 되어 `/bin`에 프로그램을 심어 봅니다. 강조된 줄처럼 거부됩니다. 내 앱에서 이 오류가 난다면 Role로는 해결되지 않습니다. 그 사용자가 쓸 수 있는 폴더를 마련해 주세요. `readOnlyRootFilesystem: true`까지 적으면 이미지의 모든 폴더가 읽기 전용이 됩니다.'
+          en: 'We play the intruder, and try to add a program to `/bin`. The highlighted line shows that Linux rejects it, because that folder belongs to root. If your own app gets this error, no Role will help: give it a folder that its user may write to. `readOnlyRootFilesystem: true` goes further, and makes all of the image’s folders read-only.'
+          ko: '침입자가 되어 `/bin`에 프로그램을 심어 봅니다. root의 폴더여서 강조된 줄처럼 리눅스가 거부합니다. 내 앱에서 이 오류가 난다면 Role로는 해결되지 않습니다. 그 사용자가 쓸 수 있는 폴더를 마련해 주세요. `readOnlyRootFilesystem: true`까지 적으면 이미지의 모든 폴더가 읽기 전용이 됩니다.'
 
       - id: pod-security
         kind: scene
@@ -378,8 +378,8 @@ chapters:
           en: '**Pod Security rejects unsafe Pods.** One label sets the level for a whole namespace.'
           ko: '**Pod Security는 위험한 Pod를 거부합니다.** 레이블 하나로 네임스페이스 전체에 적용합니다.'
         prose:
-          en: Anyone who may create Pods could still ask for a **privileged** container, which can take over its node. So we label the namespace with the **Pod Security** level `baseline`. Our privileged Pod passes authorization, but stops at **admission**, the gate that inspects what a request contains. The stricter level `restricted` also requires `runAsNonRoot`.
-          ko: Pod를 만들 권한이 있으면 노드까지 장악할 수 있는 **특권**(privileged) 컨테이너도 요청할 수 있습니다. 그래서 네임스페이스에 레이블을 붙여 **Pod Security** 수준을 `baseline`으로 정합니다. 특권 Pod는 인가를 통과하고도, 요청의 내용을 살피는 **어드미션** 관문에서 거부됩니다. 더 엄격한 `restricted`는 `runAsNonRoot`도 요구합니다.
+          en: Anyone who may create Pods could still ask for a **privileged** container, which can take over its node. So we label the namespace with the **Pod Security** level `baseline`, which forbids that. Our privileged Pod passes authorization, but stops at **admission**, the gate that inspects what a request contains. The stricter level `restricted` adds more rules, including `runAsNonRoot`.
+          ko: Pod를 만들 권한이 있으면 노드까지 장악할 수 있는 **특권**(privileged) 컨테이너도 요청할 수 있습니다. 그래서 네임스페이스에 레이블을 붙여 **Pod Security** 수준을 `baseline`으로 정합니다. 특권 Pod는 인가를 통과하고도, 요청의 내용을 살피는 **어드미션** 관문에서 거부됩니다. 더 엄격한 `restricted`는 `runAsNonRoot` 같은 설정까지 요구합니다.
 
       - id: recap
         kind: recap
@@ -398,8 +398,8 @@ chapters:
           - en: '**Pod Security** keeps unsafe Pods out of a namespace.'
             ko: '**Pod Security**는 위험한 Pod의 생성을 막습니다.'
         prose:
-          en: Two extremes are left for you to predict. How far does a role reach if it allows every verb? And what does a NetworkPolicy do if it has no rules at all?
-          ko: 극단적인 경우 둘이 남았습니다. 모든 동작을 허용한 역할은 어디까지 효과가 있을까요? 규칙이 하나도 없는 NetworkPolicy는 어떻게 동작할까요? 직접 예측해 보세요.
+          en: All three doors are locked. Now try two extremes. How far does a role reach if it allows every verb? And what does a NetworkPolicy do if it has no rules at all?
+          ko: 문 3개를 모두 잠갔으니 극단적인 설정도 시험해 보겠습니다. 모든 동작을 허용한 역할은 어디까지 효과가 있을까요? 규칙이 하나도 없는 NetworkPolicy는 어떻게 동작할까요? 직접 예측해 보세요.
         reading:
           - text: { en: Controlling Access to the API, ko: API 접근 제어 }
             url:

@@ -57,7 +57,7 @@ chapters:
           en: A restart makes a new container from the image.
           ko: 재시작하면 이미지에서 컨테이너를 새로 만듭니다.
         explanation:
-          en: '`orders` is crossed out. It was stored in the old container, and the kubelet never reuses one, as `docker restart` would. Here is the rule for all of these pictures: a file lasts only as long as the box around it.'
+          en: '`orders` is crossed out. It was stored in the old container, which the kubelet never starts again. (That differs from `docker restart`.) Here is the rule for all of these pictures: a file lasts only as long as the box around it.'
           ko: '`orders`에 줄이 그어졌습니다. `docker restart`와 달리 쿠버네티스는 이미지에서 컨테이너를 새로 만들기 때문입니다. 앞으로 나올 그림도 읽는 법은 같습니다. 파일의 수명은 그 파일을 둘러싼 상자보다 길 수 없습니다.'
 
       - id: volume
