@@ -62,7 +62,7 @@ cases:
 lead:
   en: The load needs about 280m of CPU. The autoscaler (HPA) aims for 50% utilization.
   ko: 부하를 처리하려면 CPU가 약 280m 필요합니다. HPA의 목표 사용률은 50%입니다.
-background: chapter-resources/formula
+background: chapter-resources/percent
 start:
   steps:
     - control: metrics

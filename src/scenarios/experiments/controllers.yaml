@@ -84,7 +84,7 @@ cases:
 lead:
   en: A web server runs in a Pod, and then goes away. What follows depends on how it ends, and on what manages the Pod.
   ko: Pod에서 실행하던 웹 서버가 사라집니다. 그다음 일은 어떻게 끝났는지, 누가 Pod를 관리하는지에 따라 다릅니다.
-background: chapter-controllers/kinds
+background: chapter-controllers/replace
 start:
   steps:
     - control: creation

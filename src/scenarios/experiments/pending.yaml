@@ -98,19 +98,19 @@ measure:
     en: Assigned to ${{ value }}
     ko: ${{ value }}에 배정
 predict:
-  values: { toleration: gpu, cpu: 500m }
+  values: { affinity: gpu, cpu: 500m }
   lead:
-    en: We lower the request until every node has room, and tolerate the taint of worker-2.
-    ko: 어느 노드에나 들어갈 만큼 요청량을 줄입니다. worker-2의 `gpu` 테인트에 맞는 톨러레이션도 추가합니다.
+    en: We lower the request until every node has room, and add a required node affinity for worker-2, the GPU node.
+    ko: 어느 노드에나 들어갈 만큼 요청량을 줄입니다. GPU 노드인 worker-2를 고르는 노드 어피니티도 필수 조건으로 추가합니다.
   text:
-    en: Does the toleration send the Pod to worker-2?
-    ko: 톨러레이션이 있으면 Pod는 worker-2로 갈까요?
+    en: Where does the Pod go now?
+    ko: 이제 Pod는 어디로 갈까요?
   options:
     - id: worker-2
-      text: { en: 'Yes, it goes to worker-2', ko: worker-2로 감 }
+      text: { en: To worker-2, ko: worker-2로 감 }
       when: { equals: worker-2 }
     - id: worker-1
-      text: { en: 'No, worker-1 can win', ko: worker-1로 갈 수도 있음 }
+      text: { en: To worker-1, ko: worker-1로 감 }
       when: { equals: worker-1 }
     - id: pending
       text: { en: It stays Pending, ko: 계속 Pending }

@@ -51,7 +51,7 @@ cases:
         - Ingress와 Service의 차이
         - Service가 있는데 Ingress는 왜 필요한가요
         - 노드포트나 로드밸런서 대신 인그레스를 쓰는 이유
-background: chapter-ingress/cluster-ip
+background: chapter-ingress/load-balancer
 lead:
   en: Three clients call one Service, from the internet, from the nodes’ network, and from a Pod.
   ko: 인터넷, 노드 네트워크, Pod에 있는 세 클라이언트가 같은 Service를 호출합니다.

@@ -30,7 +30,7 @@ const ANSWERS: Readonly<Record<string, string>> = {
   'local-image': 'both',
   'network-policy': 'neither',
   'one-machine': 'three',
-  pending: 'worker-1',
+  pending: 'pending',
   'pending-claim': 'whole',
   'proxy-retry': 'third',
   'proxy-speed': 'longer',

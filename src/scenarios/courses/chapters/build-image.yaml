@@ -60,7 +60,7 @@ tasks:
       - run: docker push team/shop:v1
     after:
       en: The registry has a copy, but a node pulls it only when a Pod needs it. This registry is simulated. A real one asks for **docker login** first.
-      ko: 레지스트리에 이미지가 올라갔습니다. 노드는 Pod에 필요할 때에야 받아 갑니다. 여기는 시뮬레이션이지만, 실제 레지스트리에는 **docker login**으로 먼저 로그인해야 합니다.
+      ko: 레지스트리에 이미지가 올라갔습니다. 노드는 Pod에 필요할 때에야 받아 갑니다. 여기서는 생략했지만, 실제 레지스트리에는 **docker login**으로 먼저 로그인해야 합니다.
 
   - id: run
     text:

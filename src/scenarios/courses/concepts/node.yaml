@@ -4,7 +4,7 @@ title:
   ko: 노드 장애
 minutes: 3
 domains: [kcna/fundamentals, cka/troubleshooting]
-background: chapter-nodes/heartbeat
+background: chapter-nodes/not-ready
 about:
   en: Power off a node and see why it stays Ready for almost a minute.
   ko: 노드의 전원을 끄고, 그 노드가 1분 가까이 Ready로 남아 있는 이유를 알아봅니다.

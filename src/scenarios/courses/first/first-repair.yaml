@@ -6,7 +6,7 @@ minutes: 4
 domains:
   - kcna/fundamentals
 captions: state
-background: chapter-why/ports
+background: chapter-services/ports
 about:
   en: Find out where a request fails, and fix it.
   ko: 요청이 끊기는 곳을 찾아 한 줄을 고칩니다.

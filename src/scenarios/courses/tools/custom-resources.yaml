@@ -4,7 +4,7 @@ title:
   ko: 커스텀 리소스(CRD) 만들기
 minutes: 4
 domains: [cka/architecture, ckad/configuration]
-background: chapter-controllers/count
+background: chapter-controllers/daemon-set
 about:
   en: A CustomResourceDefinition adds a kind to the API, with a schema that rejects mistakes.
   ko: CustomResourceDefinition은 API에 새 종류를 추가하고, 스키마로 잘못된 값을 걸러 냅니다.
