@@ -219,7 +219,7 @@ chapters:
           en: '**What if the etcd leader fails?** The followers notice the silence.'
           ko: '**etcd 리더에 장애가 나면 어떻게 될까요?** 신호가 끊긴 것을 팔로워가 알아챕니다.'
         prose:
-          en: We remove the delay, and pull the plug on `cp-2`. A leader normally sends a **heartbeat**, a short “I’m here,” ten times a second. Each heartbeat resets a timer on the followers, so now those timers run down. They start from random values between one and two seconds, so one runs out first.
+          en: We remove the delay, and pull the plug on `cp-2`. A leader normally sends a **heartbeat**, a short “I’m here,” ten times a second. Each one resets the followers’ timers. In the silence, those timers run down. They start from random values between one and two seconds, so one runs out first.
           ko: 지연을 없애고, 이번에는 리더인 `cp-2`의 전원을 끕니다. 리더는 평소에 살아 있다는 신호인 **하트비트**를 1초에 10번 보냅니다. 팔로워는 신호를 받을 때마다 타이머를 되돌리는데, 이제는 줄어들기만 합니다. 타이머는 1~2초 사이에서 무작위로 정하므로 어느 한쪽이 먼저 끝납니다.
 
       - id: election

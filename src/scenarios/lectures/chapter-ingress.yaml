@@ -136,7 +136,7 @@ chapters:
           en: '**Why is EXTERNAL-IP pending?** Someone else has to supply the load balancer.'
           ko: '**EXTERNAL-IP는 왜 pending일까요?** 로드 밸런서는 다른 곳에서 만들어 줘야 합니다.'
         prose:
-          en: 'A **load balancer** solves both problems: it has one address, and spreads connections over the healthy nodes. The type **LoadBalancer** orders one from your cloud provider, and the Service says `<pending>` while it waits. Without a cloud, it waits forever, unless you install an add-on such as MetalLB. On minikube, a cluster for laptops, run `minikube tunnel`.'
+          en: A better entrance is a **load balancer**, which has one address and spreads connections over the healthy nodes. The type **LoadBalancer** orders one from your cloud provider, and the Service says `<pending>` while it waits. Without a cloud, it waits forever, unless you install an add-on such as MetalLB. On minikube, a cluster for laptops, run `minikube tunnel`.
           ko: 그래서 주소 하나로 연결을 받아 정상인 노드에 나눠 주는 **로드 밸런서**를 둡니다. 타입을 **LoadBalancer**로 바꾸면 클라우드에 이 장비를 주문하고, 기다리는 동안 그림처럼 `<pending>`이 표시됩니다. 클라우드가 아니라면 MetalLB 같은 애드온을 설치해야 주소가 생깁니다. 노트북용 클러스터인 minikube에서는 `minikube tunnel`을 실행합니다.
 
       - id: load-balancer

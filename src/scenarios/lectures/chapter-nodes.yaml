@@ -65,8 +65,8 @@ chapters:
           en: The node is NotReady, but its containers still run.
           ko: 노드는 NotReady이지만 컨테이너는 계속 실행됩니다.
         explanation:
-          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the shop still responds, because the container runtime keeps it running. From silence alone, the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
-          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 컨테이너는 런타임이 계속 실행하므로 쇼핑몰은 여전히 응답합니다. 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 컨트롤 플레인이 알 수 없습니다.
+          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet its `shop` Pod still responds, because the container runtime keeps it running. From silence alone, the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
+          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 컨테이너는 런타임이 계속 실행하므로 이 노드의 Pod는 여전히 응답합니다. 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 컨트롤 플레인이 알 수 없습니다.
 
       - id: kubelet
         kind: do
@@ -164,7 +164,7 @@ chapters:
           en: '**The out-of-service taint says that a node is really off.** Its Pods and disks are released.'
           ko: '**정말 꺼진 노드에는 out-of-service 테인트를 붙입니다.** 묶여 있던 Pod와 디스크가 풀립니다.'
         prose:
-          en: 'Only someone who checks the machine can settle that. We find it off, so we add the `out-of-service` taint, the one that also frees a cloud disk. Now the Pod on `worker-2` is gone. Deleting the Pod with `--force` would remove its record too. Either way, be certain first: if the machine is still running, two copies may write the same data.'
+          en: 'Someone has to go and check the machine. We find it powered off, so we add the `out-of-service` taint, the one that also frees a cloud disk. Now the Pod on `worker-2` is gone. Deleting the Pod with `--force` would remove its record too. Either way, be certain first: if the machine is still running, two copies may write the same data.'
           ko: 정말 꺼졌는지는 사람이 확인해 줘야 합니다. 머신을 확인한 뒤, 클라우드 디스크를 분리할 때도 썼던 `out-of-service` 테인트를 붙이자 `worker-2`의 Pod가 사라졌습니다. Pod의 기록은 `--force`로 강제 삭제해도 없어집니다. 어느 쪽이든 머신이 살아 있으면 두 Pod가 같은 데이터를 덮어쓸 수 있으니 꼭 먼저 확인하세요.
 
   - title: { en: Maintenance, ko: 노드 점검 }

@@ -101,7 +101,7 @@ chapters:
           en: '**Requests reserve, and limits restrict.** A limit is the most that a container may use.'
           ko: '**requests는 예약, limits는 상한입니다.** 컨테이너는 limits까지만 쓸 수 있습니다.'
         prose:
-          en: To stop one app from taking everything, we give the shop a ceiling, a **limit** of `400m`. The crowd has thinned for a moment, and the chart has two lines. The scheduler reads the request to choose a node, and that node’s kernel enforces the limit. If you set a limit without a request, the request gets the same value.
+          en: One app should not take everything, so during a lull we give the shop a ceiling, a **limit** of `400m`. Now the chart has two lines. The scheduler reads the request to choose a node, and that node’s kernel enforces the limit. If you set a limit without a request, the request gets the same value.
           ko: 앱 하나가 CPU를 독차지하지 못하도록, 잠시 한가해진 틈에 `400m`의 **제한**(limit)을 걸었습니다. 이제 선이 2개입니다. 요청량은 스케줄러가 노드를 고를 때 보고, 제한은 그 노드의 커널이 실행 중에 적용합니다. 요청량 없이 제한만 적으면 요청량도 같은 값이 됩니다.
 
       - id: throttling

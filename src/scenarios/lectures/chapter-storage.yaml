@@ -161,8 +161,8 @@ chapters:
           en: '**A PersistentVolume (PV) points to storage.** This one describes an NFS file server.'
           ko: '**PersistentVolume(PV)은 스토리지를 가리킵니다.** 이 PV는 NFS 파일 서버의 정보입니다.'
         prose:
-          en: 'One such place is an NFS server, which shares folders over the network. An administrator tells the cluster about ours with a **PersistentVolume**, the puzzle piece named `shared`. It holds no files, only the server’s location and its size: `5Gi`, a little over five gigabytes.'
-          ko: 네트워크로 폴더를 공유해 주는 NFS 서버가 그런 곳입니다. 관리자는 이런 스토리지를 **PersistentVolume**(퍼시스턴트볼륨), 줄여서 PV로 클러스터에 등록합니다. 그림의 퍼즐 조각 `shared`입니다. PV에는 파일이 없고 서버의 위치와 용량만 적혀 있습니다. 용량 `5Gi`는 5GB가 조금 넘는 크기입니다.
+          en: 'An NFS server sits outside the nodes, and shares folders over the network. An administrator tells the cluster about ours with a **PersistentVolume**, the puzzle piece named `shared`. It holds no files, only the server’s location and its size: `5Gi`, a little over five gigabytes.'
+          ko: NFS 서버는 노드 밖에서 네트워크로 폴더를 공유해 줍니다. 관리자는 이런 스토리지를 **PersistentVolume**(퍼시스턴트볼륨), 줄여서 PV로 클러스터에 등록합니다. 그림의 퍼즐 조각 `shared`입니다. PV에는 파일이 없고 서버의 위치와 용량만 적혀 있습니다. 용량 `5Gi`는 5GB가 조금 넘는 크기입니다.
 
       - id: pending
         kind: do
