@@ -78,11 +78,8 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
   const layout = useShrunk(props, content);
   const fit = useFit(box, [layout]);
   const { scale, room, overflows } = fit;
-  const { leastText, scrolls } = use(PicturePlace);
-  const inner = useMemo(
-    () => ({ leastText: leastText / scale, scrolls }),
-    [leastText, scale, scrolls],
-  );
+  const place = use(PicturePlace);
+  const inner = useMemo(() => ({ ...place, leastText: place.leastText / scale }), [place, scale]);
   const leastType = layout.labelsGrow ? Math.min(inner.leastText, layout.smallestText) : 0;
   const isBounded = Number.isFinite(box.height);
   const width = layout.fills ? room.width : layout.width;
@@ -118,12 +115,13 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
 /** Draws a picture in the first of its layouts that is legible in a box, scaled to fit. */
 export function PictureFrame<L extends FramedLayout>({ box, ...props }: Props<L>) {
   const [measured, setParent] = useRoom();
+  const shade = use(PicturePlace).dropsUnlit ? 'shades-more' : '';
   const size = box ?? measured;
   const frame = size.width > 0 && size.height > 0 && <Fitted {...props} box={size} />;
   return box ? (
     frame
   ) : (
-    <div className="picture-frame-parent overlay" ref={setParent}>
+    <div className={`picture-frame-parent overlay ${shade}`} ref={setParent}>
       {frame}
     </div>
   );

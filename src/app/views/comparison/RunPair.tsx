@@ -4,7 +4,7 @@ import { use, useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../base/kit/Button.tsx';
 import { SharedScale, useLeastScale } from '../../base/draw/sharedScale.ts';
-import { OnCramped } from '../../base/draw/useFit.ts';
+import { OnCramped, PicturePlace } from '../../base/draw/useFit.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { BeforeAfter } from '../../base/kit/BeforeAfter.tsx';
 import { IsCopied } from '../../base/stores/motion.ts';
@@ -52,7 +52,8 @@ export function RunPair({ heads, medium, direction, children }: Props) {
   const room = [medium, width, medium === 'phone' || height].join();
   const [crampedIn, setCrampedIn] = useState('');
   const onCramped = useCallback(() => setCrampedIn(room), [room]);
-  if (isPair && medium === 'phone' && height > PHONE_HEIGHT_MAX && crampedIn !== room) onCramped();
+  const isTooHigh = use(PicturePlace).dropsUnlit || height > PHONE_HEIGHT_MAX;
+  if (isPair && medium === 'phone' && isTooHigh && crampedIn !== room) onCramped();
   const hasSwitch = isPair && crampedIn === room;
   // Half of a slide can be too small for the back of a room.
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;

@@ -19,6 +19,8 @@ const JOIN_STEPS = ['preflight', 'discovery', 'kubelet-start', 'kubelet-wait-boo
 /** A lower card lists only the present one. */
 const STEPS_FROM_H = 92;
 const ROW_TAGS_FROM_W = { version: 170, symptom: 230 };
+/** A station of this width has room for its version beside its name. */
+const VERSION_INSIDE_FROM_W = 240;
 const OCTAGON_W = 22;
 
 /**
@@ -38,14 +40,25 @@ function StationTag({
   if (s?.id !== row.id) return null;
   const { symptom, version } = row;
   const { narrow: isStop, x, y, w } = layout.places.get(row.machine)!;
+  if (!symptom && !isStop) {
+    const isInside = s.w >= VERSION_INSIDE_FROM_W;
+    // At its outer corner, it is clear of etcd.
+    const isLeft = s.x + s.w < x + w / 2;
+    const translate = isInside ? 'calc(-100% - 6px) -50%' : `${isLeft ? 0 : -100}% -85%`;
+    const place = { left: isLeft ? s.x : s.x + s.w, top: s.y + (isInside ? s.h / 2 : 0) };
+    return (
+      <span className="station-tag" style={{ ...place, translate }} data-id={`tag/${row.id}`}>
+        <Version of={version} />
+      </span>
+    );
+  }
   const isInRow = isStop && w >= ROW_TAGS_FROM_W[symptom ? 'symptom' : 'version'];
   const isOnCard = symptom && isStop && !isInRow;
   if (isOnCard && !isFirst) return null;
-  const end = isStop ? x + w - (symptom && isInRow ? OCTAGON_W : 4) : s.x + s.w - 2;
-  const left = symptom && !isStop ? s.x + s.w / 2 : end;
+  const left = isStop ? x + w - (symptom && isInRow ? OCTAGON_W : 4) : s.x + s.w / 2;
   return (
     <span
-      className={`station-tag ${symptom ? 'symptom' : ''} ${symptom && !isStop ? 'centred' : ''}`}
+      className={`station-tag ${symptom ? 'symptom' : ''} ${isStop ? '' : 'centred'}`}
       style={{ left, top: isInRow ? s.y + s.h / 2 + 1 : isOnCard ? y - 1 : s.y }}
       data-id={`tag/${row.id}`}
     >

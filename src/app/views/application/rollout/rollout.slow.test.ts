@@ -198,6 +198,12 @@ const BOXES = [
 
 /** Checks that each Pod has one card inside its set, and that exactly the endpoints have a wire. */
 function expectDrawn(rollout: Rollout): void {
+  const [article, low] = [
+    { width: 374, height: 376 },
+    { ...PLACES.page, dropsUnlit: true },
+  ];
+  const { overflows } = fitPicture(article, low, rolloutForms(rollout, article, low));
+  expect(overflows).toBe(rollout.sets.length > 2);
   for (const box of BOXES) {
     const place = box === BOXES[0] ? PLACES.slide : PLACES.page;
     const fit = fitPicture(box, place, rolloutForms(rollout, box, place));

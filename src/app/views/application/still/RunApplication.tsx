@@ -1,4 +1,5 @@
 import { use, useMemo } from 'react';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -70,14 +71,17 @@ export function RunApplication(props: DrawingProps<ApplicationFacts>) {
   const { stills, shown, hasRequest } = slides[index]!;
   const state = stills.states[shown]!;
   const pins = useMemo(() => pinsOf(facts, state, picture.stop), [facts, state, picture.stop]);
+  // In a low place the drawing scrolls, and no room is kept for a later request.
+  const { dropsUnlit } = use(PicturePlace);
+  const hasLine = dropsUnlit ? facts.journey !== undefined : hasRequest;
   const isRuled = Boolean(stills.ruleRoom?.framed.length);
   const box = size === 'phone' ? { ...props.box, height: PHONE_HEIGHT } : props.box;
   return (
     <>
-      <div className="slide-lab flex-column" style={box} inert>
+      <div className="slide-lab flex-column" style={box} inert={!dropsUnlit}>
         <Pinned pins={pins}>
           <OrOwners {...props} box={box} isRuled={isRuled}>
-            {hasRequest && <RequestLine journey={facts.journey} />}
+            {hasLine && <RequestLine journey={facts.journey} />}
             <StillDrawing {...{ slides, index }} />
           </OrOwners>
         </Pinned>

@@ -1,5 +1,5 @@
 import { Globe } from 'lucide-react';
-import { use, useMemo, useState } from 'react';
+import { type PropsWithChildren, use, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { OnCramped, PicturePlace } from '../../../base/draw/useFit.ts';
@@ -51,15 +51,28 @@ const pinsOf = (facts: StillState['facts'], findings: StillState['findings']) =>
   pinFields(useApplication, { facts }),
 ];
 
+/** Frees the room of a frame's hidden name. In a single column, a rule finds none but that beside the browser. */
+function visiblyTaken({ stills, shown, layout }: StateProps, taken: readonly Rect[]): Rect[] {
+  const frames = layout.states[shown]!;
+  const [first] = layout.frameRight === undefined ? frames : [];
+  const name = first?.sheet.things.find(({ shape }) => shape === 'namespace')?.box;
+  const rest = taken.filter(({ x, y }) => x !== name?.x || y !== name.y + first!.top);
+  const browser = browserOf(frames, stills);
+  // Above the browser, a rule would push the drawing out of sight.
+  const { height } = layout.box;
+  return browser ? [...rest, { ...browser, y: browser.y - height, h: browser.h + height }] : rest;
+}
+
 /** The callouts of one state. */
 function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) => void }) {
   const { stills, shown, layout, onPlaced } = props;
   const { facts, findings, rules } = stills.states[shown]!;
+  const { dropsUnlit } = use(PicturePlace);
   const pins = useMemo(() => pinsOf(facts, findings), [facts, findings]);
-  const places = useMemo(
-    () => ({ ...placesOf(layout.states[shown]!), width: layout.area.width }),
-    [layout, shown],
-  );
+  const places = useMemo(() => {
+    const all = { ...placesOf(layout.states[shown]!), width: layout.area.width };
+    return dropsUnlit ? { ...all, taken: visiblyTaken({ stills, shown, layout }, all.taken) } : all;
+  }, [stills, layout, shown, dropsUnlit]);
   return (
     <Pinned pins={pins}>
       <RulesAndCallouts
@@ -67,7 +80,7 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
         frames={layout.states[shown]!}
         facts={rules}
         height={layout.area.height}
-        spareWidth={SPARE_WIDTH}
+        spareWidth={dropsUnlit ? 0 : SPARE_WIDTH}
       />
     </Pinned>
   );
@@ -88,6 +101,24 @@ function usePlacedCallouts(layout: StillLayout) {
     [layout],
   );
   return { boxes: placed.layout === layout ? placed.boxes : [], takers };
+}
+
+/** In a low place, scrolls a drawing that is too high, at first just far enough to show its problem. */
+function Scroller({ stills, shown, layout, children }: PropsWithChildren<StateProps>) {
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  useEffect(() => {
+    const [finding] = stills.states[shown]!.findings;
+    const lit = element && finding && placesOf(layout.states[shown]!).box(finding.at);
+    if (!lit) return;
+    const top = Math.min(lit.y, lit.y + lit.h + CALLOUT_MARGIN - layout.box.height);
+    element.scrollTo({ top: top - layout.bounds.y });
+  }, [element, stills, shown, layout]);
+  if (!use(PicturePlace).dropsUnlit) return children;
+  return (
+    <div ref={setElement} className="dg-scroller shades-more" style={layout.box}>
+      <div inert>{children}</div>
+    </div>
+  );
 }
 
 /** Draws a state. The callouts of the other states are only measured, so that all get the same bounds. */
@@ -201,7 +232,11 @@ export function StillDrawing({ slides, index }: Props) {
       ref={setElement}
     >
       <OnCramped value={retry ?? host}>
-        {layout && <State key={tries} {...{ stills, shown, layout }} />}
+        {layout && (
+          <Scroller {...{ stills, shown, layout }}>
+            <State key={tries} {...{ stills, shown, layout }} />
+          </Scroller>
+        )}
       </OnCramped>
       {omitted.length > 0 && (
         <p

@@ -7,12 +7,14 @@ interface Props {
   readonly notes: readonly TimeNote[];
   /** The numbers of the notes to list; by default all. */
   readonly only?: readonly number[];
+  /** A note whose lead is a whole sentence has only that. */
+  readonly isBrief?: boolean;
   /** Shows a note's field in the editor. */
   readonly onNote?: ((note: TimeNote) => void) | undefined;
 }
 
 /** Numbered notes as text, for the table and for those that have no room in the picture. */
-export function NoteList({ notes, only, onNote }: Props) {
+export function NoteList({ notes, only, isBrief, onNote }: Props) {
   const { t, i18n } = useTranslation('overTime');
   const listed = [...notes.entries()].filter(([i]) => only?.includes(i + 1) ?? true);
   if (listed.length === 0) return null;
@@ -24,17 +26,21 @@ export function NoteList({ notes, only, onNote }: Props) {
         return (
           <li key={i} value={i + 1}>
             <span className="over-time-number">{i + 1}</span>
-            <p>
-              <b>{lead}</b> {detail}{' '}
-              {onNote && note.field?.path ? (
-                <Button look="link" title={t('showField')} onClick={() => onNote(note)}>
-                  {code}
-                </Button>
-              ) : (
-                code
-              )}{' '}
-              {source}
-            </p>
+            {isBrief && lead.endsWith('.') ? (
+              <b>{lead}</b>
+            ) : (
+              <p>
+                <b>{lead}</b> {detail}{' '}
+                {onNote && note.field?.path ? (
+                  <Button look="link" title={t('showField')} onClick={() => onNote(note)}>
+                    {code}
+                  </Button>
+                ) : (
+                  code
+                )}{' '}
+                {source}
+              </p>
+            )}
           </li>
         );
       })}

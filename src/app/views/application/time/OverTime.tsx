@@ -121,7 +121,7 @@ function LivePicture({ subject, onActions }: LiveProps) {
       data-subview
       data-slide={isOnSlide || undefined}
     >
-      <header className="over-time-head flex-wrap">
+      <header inert={isOnSlide} className="over-time-head flex-wrap">
         <div className="over-time-title flex-row">
           <SubjectMenu subject={recording?.subject ?? subject} />
           {recording && <SinceMenu recording={recording} starts={starts} />}

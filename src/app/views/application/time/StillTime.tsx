@@ -1,13 +1,15 @@
-import { useState } from 'react';
+import { use, useState } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
-import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { fluidLayouts, panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
+import { mediumFor } from './mediumFor.ts';
 import { OverTime } from './OverTime.tsx';
 import { KeptTimeView } from './useTimeView.ts';
 
@@ -30,10 +32,20 @@ function pinsOf({ picture, facts }: DrawingProps<TimeFacts>) {
 export function StillTime(props: DrawingProps<TimeFacts>) {
   const { picture, facts, box } = props;
   const [pins] = useState(() => pinsOf(props));
-  // Its buttons are turned off, because they would change the cluster.
+  const isLow = use(PicturePlace).dropsUnlit && mediumFor(box.width, true) === 'phone';
+  // A phone's type is already the smallest, so in a low place the picture scrolls instead of shrinking.
+  const layouts = isLow
+    ? fluidLayouts('phone', 'list')
+    : panelLayouts(box.width, picture.table ? 'list' : 'content');
+  // Its buttons are turned off, because they would change the cluster. One that scrolls does that itself.
   return (
-    <div key={box.width} className="slide-lab flex-column" inert>
-      <PictureFrame box={box} layouts={panelLayouts(box.width, picture.table ? 'list' : 'content')}>
+    <div
+      key={box.width}
+      className="slide-lab flex-column"
+      data-low={isLow || undefined}
+      inert={!isLow}
+    >
+      <PictureFrame box={box} layouts={layouts}>
         <Pinned pins={pins}>
           <KeptTimeView value={facts.view}>
             <OverTime subject={facts.key} />

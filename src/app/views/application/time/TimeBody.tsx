@@ -1,6 +1,7 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { use, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TimeRecording } from '../../../../protocol/overTime.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
@@ -46,6 +47,8 @@ export function TimeBody(
   const isRunning = useTime(({ running }) => running);
   const isOnSlide = useIsPinned();
   const isProjected = useView(({ presenting }) => presenting) || isOnSlide;
+  const medium = mediumFor(size.width, isProjected);
+  const isLow = use(PicturePlace).dropsUnlit === true && medium === 'phone';
   const settings = useTimeSettings((all) => all);
   const choice = useMemo(
     () => choiceOf(settings, recording, selected),
@@ -66,16 +69,18 @@ export function TimeBody(
       </section>
     );
   return (
-    <div ref={setRoom} data-projected={isProjected || undefined} className="over-time-room fills">
+    <div
+      ref={setRoom}
+      data-projected={isProjected || undefined}
+      className={`over-time-room fills ${isLow ? 'shades-more' : ''}`}
+    >
       {size.width === 0 ? (
         <Loading />
       ) : (
         <TimePicture
           {...props}
           {...editing}
-          size={size}
-          medium={mediumFor(size.width, isProjected)}
-          choice={choice}
+          {...{ size, medium, choice, isLow }}
           isGrowing={isRunning && !isOnSlide}
           onChoice={choose}
         />

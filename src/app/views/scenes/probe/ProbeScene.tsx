@@ -88,7 +88,14 @@ function Columns({ facts, beat, upright }: Props) {
 /** What the API server knows: only what the kubelet has reported. */
 function Reported(props: Props) {
   const { t } = useTranslation(['probe', 'sketch']);
-  const { beat, upright } = props;
+  const { beat, upright, isLow } = props;
+  if (isLow)
+    return (
+      <At at={[0, 8]}>
+        <ServerBox rect={rectAt(12, 174, 576, 110)} />
+        <Columns {...props} />
+      </At>
+    );
   const server = t('server', { ns: 'sketch' });
   return (
     <>
@@ -166,6 +173,12 @@ const ROUTES = {
     own: { d: 'M540 830V664', head: 'M526 672l14 -16l14 16', packet: [540, 740] },
     other: { d: 'M450 860H206', head: 'M214 846l-16 14l16 14', packet: [310, 860] },
   },
+  low: {
+    service: [498, 836],
+    others: [102, 836],
+    own: { d: 'M540 806V664', head: 'M526 672l14 -16l14 16', packet: [540, 740] },
+    other: { d: 'M450 836H206', head: 'M214 822l-16 14l16 14', packet: [310, 836] },
+  },
 } as const;
 
 function Route({ d, head, packet }: (typeof ROUTES)[keyof typeof ROUTES]['own' | 'other']) {
@@ -177,10 +190,15 @@ function Route({ d, head, packet }: (typeof ROUTES)[keyof typeof ROUTES]['own' |
   );
 }
 
-function Requests({ membership, facts, upright }: Props & { readonly membership: Membership }) {
+function Requests({
+  membership,
+  facts,
+  upright,
+  isLow,
+}: Props & { readonly membership: Membership }) {
   const { service, isIn, others } = membership;
   const { t } = useTranslation('probe');
-  const routes = ROUTES[upright ? 'upright' : 'wide'];
+  const routes = ROUTES[isLow ? 'low' : upright ? 'upright' : 'wide'];
   const other = { ...facts, name: t('others'), condition: READY };
   return (
     <>
@@ -246,6 +264,7 @@ export const ProbeScene = sketchScene({
   beatsOf: probeBeats,
   Picture: ProbePicture,
   bottom: (facts) => (hasService(facts) ? 904 : 804),
+  lowEdges: { top: 180, bottom: 872 },
   table: ({ knock, failures, containers, status, membership }, t, facts) => [
     [t('facts.name'), t('facts.value')],
     ...(knock ? [[facts.action, `${t(knock.passed ? 'passed' : 'failed')}: ${knock.answer}`]] : []),

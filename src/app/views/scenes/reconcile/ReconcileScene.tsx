@@ -388,7 +388,7 @@ export const ReconcileScene = sketchScene({
   beatsOf: reconcileBeats,
   Picture: ReconcilePicture,
   bottom: () => 806,
-  lowTop: 124 + LOWERED,
+  lowEdges: { top: 124 + LOWERED },
   table: ({ lines, actual, otherSets }, t, facts) => [
     (['pod', 'status', 'node'] as const).map((name) => t(`facts.${name}`)),
     ...lines.flatMap((line) => {

@@ -14,7 +14,7 @@ export interface SketchProps<Facts, B> {
   readonly beat: B;
   /** The picture is 600 units wide, for a narrow box. */
   readonly upright: boolean;
-  /** The upright picture begins at `lowTop`, and leaves out what its beat is not about. */
+  /** The upright picture has its `lowEdges`, and leaves out what its beat is not about. */
   readonly isLow?: boolean;
 }
 
@@ -25,8 +25,8 @@ interface Sketch<Kind extends TextNamespace, Facts, B> {
   readonly Picture: ComponentType<SketchProps<Facts, B>>;
   /** The lower edge of the upright picture. */
   readonly bottom: (facts: Facts) => number;
-  /** The upper edge of a lower upright picture, if the sketch has one. */
-  readonly lowTop?: number;
+  /** The edges that move in a lower upright picture, if the sketch has one. */
+  readonly lowEdges?: { readonly top?: number; readonly bottom?: number };
   /** Returns the table for screen readers: its head, then its rows. */
   readonly table: (beat: B, t: Translate<Kind>, facts: Facts) => readonly (readonly string[])[];
 }
@@ -43,7 +43,8 @@ const layoutOf = ({ w, h }: Rect) => ({ width: w, height: h, ...LABELS });
 export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchBeat>(
   sketch: Sketch<Kind, Facts, B>,
 ) {
-  const { kind, beatsOf, Picture, bottom, lowTop, table } = sketch;
+  const { kind, beatsOf, Picture, bottom, lowEdges, table } = sketch;
+  const { top: lowTop = TOP, bottom: lowBottom = Infinity } = lowEdges ?? {};
   const namespace: string = kind;
   return function SketchScene({ facts, beat }: SceneProps<Facts>) {
     const { t } = useTranslation([kind, 'sketch']);
@@ -52,7 +53,8 @@ export function sketchScene<Kind extends TextNamespace, Facts, B extends SketchB
     const boxes = { wide: WIDE, upright: rectAt(0, TOP, 600, bottom(facts) - TOP) };
     const layouts = { wide: layoutOf(boxes.wide), upright: layoutOf(boxes.upright) };
     const { dropsUnlit } = use(PicturePlace);
-    const low = dropsUnlit && lowTop ? rectAt(0, lowTop, 600, bottom(facts) - lowTop) : undefined;
+    const lowHeight = Math.min(lowBottom, bottom(facts)) - lowTop;
+    const low = dropsUnlit && lowEdges ? rectAt(0, lowTop, 600, lowHeight) : undefined;
     return (
       <Stage {...{ label, layouts }} low={low && layoutOf(low)} facts={table(shown, t, facts)}>
         {({ upright }, isLow) => {

@@ -351,6 +351,7 @@ export const WriteScene = sketchScene({
   beatsOf: writeBeats,
   Picture: WritePicture,
   bottom: () => 960,
+  lowEdges: { bottom: 802 },
   table: ({ members, cells, confirmed }, t) => [
     (['member', 'log', 'entry', 'confirmed'] as const).map((name) => t(`facts.${name}`)),
     ...members.map(({ machine, condition, role }, i) => [

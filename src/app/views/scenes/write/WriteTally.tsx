@@ -46,8 +46,24 @@ function Voters({ facts: { copies, quorum }, beat: { members, confirmed, verdict
 /** Counts the members that are known to have the entry. */
 export function WriteTally(props: Props) {
   const { t } = useTranslation('write');
-  const { beat, upright } = props;
+  const { beat, upright, isLow } = props;
   const [mark, tone] = VERDICTS[beat.verdict];
+  if (isLow)
+    return (
+      <At at={[12, 738]}>
+        <Panel size={[576, 60]} />
+        <Text at={[16, 30]} size={22} tone="ink-2" max={200}>
+          {t('confirmed')}
+        </Text>
+        <Text at={[290, 30]} align="middle" size={28} tone="raft" max={140}>
+          {t('count', beat.params)}
+        </Text>
+        <Sign name={mark} at={[388, 30]} size={30} />
+        <Text at={[410, 30]} tone={tone} max={160}>
+          {t(`verdict.${beat.verdict}`)}
+        </Text>
+      </At>
+    );
   return (
     <At at={upright ? [12, 740] : [902, 130]}>
       <Panel size={upright ? [576, 212] : [330, 500]} />

@@ -18,6 +18,8 @@ import './legs.css';
 /** Larger labels would overlap, in the picture's units. */
 const LEAST_TYPE_MAX = 22.2;
 const UPRIGHT = { smallestText: 16.5, scaleMax: 1.2 };
+/** In a low place: the size up to which labels grow, and what stays in sight below the beat. */
+const LOW = { smallestText: 18, below: 70 };
 
 interface Content {
   readonly size: Size;
@@ -32,25 +34,27 @@ interface Props {
   readonly leg: 'name' | 'network';
   readonly beats: readonly Beat[];
   readonly beat: number;
-  readonly draw: (isUpright: boolean) => Content;
+  readonly draw: (isUpright: boolean, isLow: boolean) => Content;
 }
 
 /** Scales a leg's drawing to its room, and gives screen readers its captions. */
 export function LegFrame({ leg, beats, beat, draw }: Props) {
   const { t } = useTranslation('legs');
-  const { leastText, scrolls } = use(PicturePlace);
+  const { leastText, scrolls, dropsUnlit = false } = use(PicturePlace);
   const [room, setFigure, figure] = useRoom();
   const isUpright = room.width > 0 && room.width < UPRIGHT_BELOW;
-  const { size, focusY, layers, controls } = draw(isUpright);
+  const isLow = isUpright && dropsUnlit;
+  const { size, focusY, layers, controls } = draw(isUpright, isLow);
   const isStill = useIsPinned();
   // On a phone, the controls of the live picture need room for fingers.
   const isFullWidth = useMedia(NARROW) && !isStill && scrolls && isUpright;
   const { scale, overflows } = useFit(
     isFullWidth ? { ...room, height: Infinity } : room,
-    [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT) }],
+    [{ ...size, smallestText: LEAST_TYPE_MAX, ...(isUpright && UPRIGHT), ...(isLow && LOW) }],
     isUpright || Boolean(figure?.closest('.path-tab.large')),
   );
-  useFollowingScroll(figure, focusY && focusY * scale, room.height);
+  const lift = isLow ? room.height / 2 - LOW.below * scale : 0;
+  useFollowingScroll(figure, focusY && focusY * scale - lift, room.height);
   const captions = beats.map(({ caption, params }) => plainText(t(caption, params)));
   const viewBox = `0 0 ${size.width} ${size.height}`;
   return (

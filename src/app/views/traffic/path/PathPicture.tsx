@@ -89,6 +89,11 @@ const Ground = memoByValue(
   ({ d }) => d.plan,
 );
 
+/** Returns the lowest middle of a view that keeps the flag on the kernel's border whole, unless that hides the packet. */
+function lowestMiddle({ plan: { border, packet } }: Drawing, packetY: number, height: number) {
+  return Math.max(border - 1.5 * packet + height / 2, packetY + packet - height / 2);
+}
+
 /** The path of a request through the client's node. It renders once for each beat; CSS moves it. */
 export function PathPicture(props: PathProps) {
   const { t } = useTranslation('path');
@@ -103,7 +108,9 @@ export function PathPicture(props: PathProps) {
   // The rewritten address may be on a flag at the kernel's border, far from the packet.
   const focusY =
     last?.step.kind === 'dnat' ? (d.plan.border + last.leg.end[1]) / 2 : last?.leg.end[1];
-  useFollowingScroll(figure, focusY && focusY * scale, room.height);
+  const lowest =
+    dropsUnlit && last ? lowestMiddle(d, last.leg.end[1], room.height / scale) : Infinity;
+  useFollowingScroll(figure, focusY && Math.min(focusY, lowest) * scale, room.height);
   const { mode, node, service } = d.setting;
   const { width, height, large } = d.plan;
   // The box is measured in whole pixels, so the size is rounded up.

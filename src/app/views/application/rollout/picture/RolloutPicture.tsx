@@ -59,15 +59,19 @@ function Heading({ rollout, stuck, layout }: PartProps) {
           {t(`state.${state}`)}
         </Text>
       )}
-      <Note at={[MARGIN, 33]} size={14}>
-        {kind + fitName(nameInKey(rollout.key), 14, max - textWidth(kind, 14))}
-      </Note>
+      {!layout.isLow && (
+        <Note at={[MARGIN, 33]} size={14}>
+          {kind + fitName(nameInKey(rollout.key), 14, max - textWidth(kind, 14))}
+        </Note>
+      )}
       <Text at={[width - MARGIN, 13]} align="end" size={size} max={max} whole>
         {total}
       </Text>
-      <Note at={[width - MARGIN, 33]} align="end" size={13} max={max}>
-        {note}
-      </Note>
+      {!layout.isLow && (
+        <Note at={[width - MARGIN, 33]} align="end" size={13} max={max}>
+          {note}
+        </Note>
+      )}
     </>
   );
 }

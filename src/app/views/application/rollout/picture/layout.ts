@@ -21,11 +21,12 @@ interface RolloutForm extends FramedLayout {
   readonly upright: boolean;
   /** The least height of its chart, or 0 without one. */
   readonly chart: number;
+  /** Its heading has only the first line. */
+  readonly isLow: boolean;
 }
 
 /** The parts of the picture in its own units. */
-export interface RolloutLayout extends Size {
-  readonly upright: boolean;
+export interface RolloutLayout extends Size, Pick<RolloutForm, 'upright' | 'isLow'> {
   readonly service: Rect;
   readonly sets: readonly PlacedSet[];
   /** From the Service to each card of ready endpoints. */
@@ -43,11 +44,11 @@ const GAP = 6;
 const CARD = { least: 76, most: 150, height: 44, top: 20 };
 const SET = { width: 184, height: 116 };
 const SERVICE = { width: 270, height: 46 };
-const TITLE_HEIGHT = 44;
+const TITLE_HEIGHT = { usual: 44, low: 26 };
 /** The room for the wires: below the Service, or left of stacked ReplicaSets. */
 const WIRE_ROOM = 18;
 /** The height of the chart. */
-export const CHART = { low: 132, least: 176, most: 310 };
+export const CHART = { low: 132, lowUpright: 140, least: 176, most: 310 };
 /** Boxes from this width on have the ReplicaSets side by side, px. */
 export const WIDE_FROM = 600;
 /** The width in units above which the picture grows instead of spreading out. */
@@ -112,7 +113,7 @@ function wireTo(card: Rect, set: Rect, service: Rect, upright: boolean): readonl
 }
 
 /** Returns the groups of Pods in each form, and the room that they need above the chart. */
-function measure({ sets, service }: Rollout, upright: boolean) {
+function measure({ sets, service }: Rollout, upright: boolean, isLow = false) {
   const endpoints = new Set(service?.endpoints);
   const forms = FORMS.map((shares) => sets.map((set) => groupsOf(set, endpoints, shares)));
   const left = MARGIN + (upright && service ? WIRE_ROOM : 0);
@@ -122,10 +123,11 @@ function measure({ sets, service }: Rollout, upright: boolean) {
       left + MARGIN + (upright ? Math.max(0, ...widths) : sum(widths) + SET_GAP * (sets.length - 1))
     );
   };
-  const serviceTop = upright ? TITLE_HEIGHT : MARGIN;
+  const title = TITLE_HEIGHT[isLow ? 'low' : 'usual'];
+  const serviceTop = upright ? title : MARGIN;
   const tightTop = service
     ? serviceTop + SERVICE.height + (upright ? GAP : WIRE_ROOM)
-    : TITLE_HEIGHT + GAP;
+    : title + GAP;
   const setsHeight = (upright ? sets.length : 1) * (SET.height + GAP) + MARGIN;
   return { forms, left, widthOf, serviceTop, tightTop, setsHeight };
 }
@@ -133,24 +135,26 @@ function measure({ sets, service }: Rollout, upright: boolean) {
 /** Returns the candidate layouts for a box. If the box cannot scroll, the chart can shrink or be omitted. */
 export function rolloutForms(rollout: Rollout, box: Size, place: Place): RolloutForm[] {
   const upright = box.width < WIDE_FROM && box.width < box.height * 1.25;
-  const { forms, widthOf, tightTop, setsHeight } = measure(rollout, upright);
   const usual = box.width / USUAL_WIDTH[upright ? 'upright' : 'wide'];
   const scaleMax = Math.max(usual, place.leastText / TYPE);
-  return [CHART.least, ...(place.scrolls ? [] : [CHART.low, 0])].map((chart) => ({
-    ...LABELS,
-    width: widthOf(forms.at(-1)!),
-    height: tightTop + setsHeight + chart + MARGIN,
-    scaleMax,
-    upright,
-    chart,
-  }));
+  const formOf = (chart: number, isLow = false): RolloutForm => {
+    const { forms, widthOf, tightTop, setsHeight } = measure(rollout, upright, isLow);
+    const height = tightTop + setsHeight + chart + MARGIN;
+    return { ...LABELS, width: widthOf(forms.at(-1)!), height, scaleMax, upright, chart, isLow };
+  };
+  if (place.dropsUnlit) return [formOf(CHART.least), formOf(CHART.lowUpright, true)];
+  return [CHART.least, ...(place.scrolls ? [] : [CHART.low, 0])].map((chart) => formOf(chart));
 }
 
 /** Lays out a rollout in its room. Pods are grouped before the type gets smaller. */
 export function layOutRollout(rollout: Rollout, { room, layout }: Fit<RolloutForm>): RolloutLayout {
   const { sets, service: hasService } = rollout;
-  const [{ width }, { upright }] = [room, layout];
-  const { forms, left, widthOf, serviceTop, tightTop, setsHeight } = measure(rollout, upright);
+  const [{ width }, { upright, isLow }] = [room, layout];
+  const { forms, left, widthOf, serviceTop, tightTop, setsHeight } = measure(
+    rollout,
+    upright,
+    isLow,
+  );
   // A room with height to spare gives some of it to the wires.
   const air =
     upright || !hasService ? 0 : Math.min(WIRE_ROOM * 1.5, (room.height - layout.height) / 4);
@@ -182,5 +186,5 @@ export function layOutRollout(rollout: Rollout, { room, layout }: Fit<RolloutFor
   );
   const below = rectAt(MARGIN, chartTop, width - 2 * MARGIN, height - chartTop - MARGIN);
   const chart = layout.chart > 0 ? below : undefined;
-  return { width, height, upright, service, sets: placed, wires, chart };
+  return { width, height, upright, isLow, service, sets: placed, wires, chart };
 }

@@ -202,6 +202,39 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
     yield { states: least, brevity: { ...brevity, tiled: new Set(), isBare: true } };
 }
 
+/** Drops what only the earlier states have on a route, such as the former backend of an Ingress. */
+function withLastRoute(stills: Stills, { states }: Cut): readonly Application[] {
+  const { journey, findings } = stills.states.at(-1)!;
+  const keys = [...stopKeys(journey), ...findings.map(({ at }) => at)];
+  const kept = connectedKeys(states.at(-1)!, keys, 'near');
+  const narrow = (entrance: AppEntrance): AppEntrance => ({
+    ...entrance,
+    routes: entrance.routes.filter(({ service }) => !service || kept.has(service)),
+  });
+  if (kept.size === 0) return states;
+  return states.map((state) => {
+    const { namespaces, calls } = narrowedApplication(state, kept);
+    return {
+      namespaces: namespaces.map((ns) => ({ ...ns, entrances: ns.entrances.map(narrow) })),
+      calls,
+    };
+  });
+}
+
+/** Returns the least that still shows a cut's subject, for a place that is low and narrow. */
+export function lowestCut(stills: Stills, cut: Cut): Cut {
+  const [route] = stills.states.at(-1)!.journey ? routeCutsOf(stills, widest(stills)) : [];
+  // A call to another Namespace draws both of its ends twice.
+  const states = (route ? withLastRoute(stills, route) : cut.states).map(
+    ({ namespaces, calls }) => ({
+      namespaces,
+      calls: calls.filter((c) => c.missing ?? namespaceInKey(c.from) === namespaceInKey(c.service)),
+    }),
+  );
+  if (route) return bareCut(stills, states, [...route.brevity!.tiled!]);
+  return { states, brevity: { small: new Set(), tiled: new Set(stills.subject), isBare: true } };
+}
+
 /**
  * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
  * go last. If not even one card fits, a picture without a subject has only names.

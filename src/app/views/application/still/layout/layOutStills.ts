@@ -4,7 +4,7 @@ import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { openCount, rulingsOf } from '../../rules/diagramRules.ts';
-import { type Cut, cutsOf, droppedNames, summariesOf } from './cuts.ts';
+import { type Cut, cutsOf, droppedNames, lowestCut, summariesOf } from './cuts.ts';
 import { type Extent, extentOf, hasRoomBeside, hasRoomForPath } from './extentOf.ts';
 import { StateDrawer } from './StateDrawer.ts';
 import type { Stills, StillState } from './Stills.ts';
@@ -184,6 +184,21 @@ class Attempt {
     return { ...extent, states, area, lacksDetails, omitted: this.#omitted, box: this.#box };
   }
 
+  /** Returns a flat layout that is legible across its box, and scrolls if it is too high. */
+  scrollingLayout(): StillLayout {
+    const own = Math.floor(this.#box.width / this.#legible);
+    for (const width of [own, own - BESIDE_ROOM / 2, WIDTH_LEAST]) {
+      this.#states = this.#drawer.drawAll({ width, height: HEIGHTS.at(-1)! });
+      const { w } = extentOf(this.#states, this.#stills).bounds;
+      if (w <= own && formOf(this.#states.flat()) !== 'small') break;
+    }
+    const layout = this.layout();
+    const { x, y, h } = layout.bounds;
+    // A callout that finds no room in sight leaves only its number.
+    const height = y + Math.max(h, this.#box.height / this.#legible + CALLOUT.shadow);
+    return { ...layout, area: { width: x + own - CALLOUT.shadow, height } };
+  }
+
   #judge(room: Size, states: readonly (readonly Placed[])[]): Candidate {
     const { bounds } = extentOf(states, this.#stills);
     const callouts = calloutsAround(this.#stills, states, bounds);
@@ -245,6 +260,11 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
     if (attempt.suffices()) return attempt.layout();
     if (!chosen || attempt.isBetterThan(chosen)) chosen = attempt;
   }
+  const { dropsUnlit } = around.place;
+  const lowest = () =>
+    new Attempt(stills, lowestCut(stills, least), { ...around, margin: 1 }).scrollingLayout();
+  // A summary would leave out a part of what the picture compares.
+  if (dropsUnlit && (!around.maySummarize || stills.focus.length > 1)) return lowest();
   chosen = chosen!.searchAll();
   if (!around.maySummarize) return chosen.layout();
   chosen.verify();
@@ -253,5 +273,5 @@ export function layOutStills(stills: Stills, around: Surroundings): StillLayout 
     const attempt = new Attempt(stills, cut, around).verify();
     if (attempt.best.clarity > chosen.best.clarity) chosen = attempt;
   }
-  return chosen.layout();
+  return dropsUnlit && chosen.best.clarity === CLARITY.illegible ? lowest() : chosen.layout();
 }

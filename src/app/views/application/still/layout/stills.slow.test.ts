@@ -21,6 +21,7 @@ const BOXES = {
   slide: { box: { width: 1184, height: 452 }, place: PLACES.slide },
   page: { box: { width: 940, height: 600 }, place: PLACES.page },
   phone: { box: { width: 366, height: 520 }, place: PLACES.page },
+  article: { box: { width: 374, height: 348 }, place: { ...PLACES.page, dropsUnlit: true } },
 };
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 const WEB = 'Deployment/shop/web';
@@ -374,6 +375,25 @@ describe('a request', () => {
       expect.arrayContaining(stops.map(({ at }) => at)),
     );
     expect(omitted[0]).toContain('web');
+  });
+
+  it('fits above an article on a phone, without the former backend of its Ingress', () => {
+    const toApi = { host: 'api.test', path: '/', service: 'Service/default/api', port: '80' };
+    const before = plain(shop([workload('web'), workload('api', ['a'])], []));
+    const application = edited(before, ({ entrances }) => ({
+      entrances: withFirst(entrances, ({ routes }) => ({ routes: [...routes, toApi] })),
+    }));
+    const keys = [application.namespaces[0]!.entrances[0]!.key, toApi.service, 'Pod/default/api-a'];
+    const stops = keys.map((at): Stop => ({ code: 'service.lists', at, params: {} }));
+    const address = { method: 'GET', host: 'api.test', path: '/', from: '', client: '' };
+    const journey: Journey = { ...address, root: 1, stops, outcome: 'timeout', us: 0 };
+    const [earlier, later] = pair(before, application);
+    const states = [earlier!, { ...later!, journey }];
+    const layout = layOut({ states, of: 'moments' }, { whole: true }, 'article');
+    expect(layout.bounds.w).toBeLessThanOrEqual(layout.box.width);
+    expect(layout.bounds.h).toBeLessThanOrEqual(layout.box.height);
+    expect(thingsOf(layout, 1).map(({ id }) => id)).toEqual(expect.arrayContaining(keys));
+    expect(layout.omitted[1]).toContain('web');
   });
 
   describe('in a crowded application', () => {

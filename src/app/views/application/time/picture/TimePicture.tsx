@@ -4,6 +4,9 @@ import { TimeCanvas } from './TimeCanvas.tsx';
 import type { TimePictureProps } from './TimePictureProps.ts';
 import { useLayout } from './useLayout.ts';
 
+/** About the height of a whole note on a phone, px. */
+const NOTE_HEIGHT = 58;
+
 /** Draws what happened to Pods over time, with the notes that explain it. It reads no store and no cluster. */
 export function TimePicture(props: TimePictureProps) {
   const { ready } = useTranslation('timePicture');
@@ -11,13 +14,17 @@ export function TimePicture(props: TimePictureProps) {
 }
 
 function MeasuredPicture(props: TimePictureProps) {
-  const { onNote, onChoice, onAnnounce } = props;
+  const { onNote, onChoice, onAnnounce, size, isLow = false } = props;
   const { i18n } = useTranslation('timePicture');
   const layout = useLayout(props, i18n.language);
+  const isBrief = isLow && layout.height + layout.unplaced.length * NOTE_HEIGHT > size.height;
+  const canvas = (
+    <TimeCanvas inputs={[props]} main={0} {...{ layout, onNote, onChoice, onAnnounce }} />
+  );
   return (
     <>
-      <TimeCanvas inputs={[props]} main={0} {...{ layout, onNote, onChoice, onAnnounce }} />
-      <NoteList notes={layout.numbered} only={layout.unplaced} onNote={onNote} />
+      {isLow ? <div inert>{canvas}</div> : canvas}
+      <NoteList notes={layout.numbered} only={layout.unplaced} {...{ onNote, isBrief }} />
     </>
   );
 }

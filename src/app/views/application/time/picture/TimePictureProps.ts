@@ -26,6 +26,8 @@ export interface TimeInput {
   readonly choice: TimeChoice;
   /** Its notes are shortened however little room there is. A slide always must fit. */
   readonly mustFit?: boolean;
+  /** It is a still above a text on a phone, with closer rows and shorter notes if it needs them. */
+  readonly isLow?: boolean;
   /** It is one of two runs, which have fewer rows each. */
   readonly isCompared?: boolean;
   /** The uids of the Pods that keep their rows. If given, the others fold however few they are. */

@@ -172,25 +172,27 @@ function SearchList({ lookup, layout, step, moves }: Laid & { step: NameStep; mo
     ),
   );
   const hasEnded = step.beat.result !== undefined;
-  const rows = nameRows(lookup).map((row, i) => {
-    const { query, form } = row;
-    const isAsked = i <= step.row;
-    const isAnswered = isAsked && (i < step.row || step.isResponse) && query.result !== 'pending';
-    const isNew = moves && i === step.row;
-    const result = query.result === 'found' ? 'found' : 'missed';
-    const open = isAsked ? 'asked' : 'waiting';
-    const shared = { lookup, query, layout, row, y: layout.rows[i]! };
-    return (
-      <g key={shared.y}>
-        {form === 'exchange' && isAsked && (
-          <Question {...shared} isNew={isNew && !step.isResponse} />
-        )}
-        {form === 'exchange' && isAnswered && <Reply {...shared} isNew={isNew} />}
-        {form === 'folded' && isAsked && !layout.isUpright && <Folded {...shared} />}
-        <Domain {...shared} state={isAnswered ? result : open} hasEnded={hasEnded} />
-      </g>
-    );
-  });
+  const rows = nameRows(lookup)
+    .slice(0, layout.rows.length)
+    .map((row, i) => {
+      const { query, form } = row;
+      const isAsked = i <= step.row;
+      const isAnswered = isAsked && (i < step.row || step.isResponse) && query.result !== 'pending';
+      const isNew = moves && i === step.row;
+      const result = query.result === 'found' ? 'found' : 'missed';
+      const open = isAsked ? 'asked' : 'waiting';
+      const shared = { lookup, query, layout, row, y: layout.rows[i]! };
+      return (
+        <g key={shared.y}>
+          {form === 'exchange' && isAsked && (
+            <Question {...shared} isNew={isNew && !step.isResponse} />
+          )}
+          {form === 'exchange' && isAnswered && <Reply {...shared} isNew={isNew} />}
+          {form === 'folded' && isAsked && !layout.isUpright && <Folded {...shared} />}
+          <Domain {...shared} state={isAnswered ? result : open} hasEnded={hasEnded} />
+        </g>
+      );
+    });
   return (
     <>
       <Line path={branches.join('')} className="rail" />
@@ -205,8 +207,10 @@ export function NamePicture(props: LegProps) {
   const lookup = props.request.lookup!;
   const steps = nameSteps(lookup);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
-  const draw = (isUpright: boolean) => {
-    const layout = nameLayout(nameRows(lookup), isUpright);
+  const draw = (isUpright: boolean, isLow: boolean) => {
+    // A low picture leaves out the names that are never asked.
+    const rows = nameRows(lookup).filter((_, i) => !isLow || steps.some(({ row }) => row >= i));
+    const layout = nameLayout(rows, isUpright);
     const laid = { lookup, layout };
     return {
       size: layout.size,

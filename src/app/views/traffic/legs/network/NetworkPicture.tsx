@@ -10,7 +10,7 @@ import { LegFrame } from '../LegFrame.tsx';
 import type { LegProps } from '../LegProps.ts';
 import { MenuSpot } from '../parts.tsx';
 import { Ends, NodeTank } from './Ends.tsx';
-import { focusOf, networkLayout } from './networkLayout.ts';
+import { focusOf, networkLayout, overviewLayout } from './networkLayout.ts';
 import type { NetworkStep } from './networkSteps.ts';
 import { networkSteps, packetAt, responseEnd, wireIndex } from './networkSteps.ts';
 import { PacketCard } from './PacketCard.tsx';
@@ -207,9 +207,14 @@ export function NetworkPicture(props: LegProps) {
   const steps = networkSteps(request);
   const beat = Math.min(props.beat ?? Infinity, steps.length - 1);
   const moment = `${request.id} ${beat}`;
-  const draw = (isUpright: boolean) => {
+  const { stations, fault, responseFault } = crossing;
+  const hasArrived = !fault && !responseFault && steps[beat]!.reach === stations.length - 1;
+  const draw = (isUpright: boolean, isLow: boolean) => {
+    const isOverview = isLow && hasArrived && !readout;
     const unfolded = readout && { index: open, height: readoutHeight(readout) };
-    const layout = networkLayout(crossing, isUpright, unfolded);
+    const layout = isOverview
+      ? overviewLayout(crossing)
+      : networkLayout(crossing, isUpright, unfolded);
     const laid = { ...props, crossing, layout, open, step: steps[beat]! };
     // After a readout is closed, its station stays in sight until the next beat.
     const packetY = chosen.moment === moment ? undefined : focusOf(layout, crossing, laid.step);
@@ -228,7 +233,7 @@ export function NetworkPicture(props: LegProps) {
           <Ends {...laid} />
           {controls && !isUpright && <Leader {...laid} />}
           <Stations {...laid} />
-          <Packet {...laid} />
+          {!isOverview && <Packet {...laid} />}
         </>,
       ],
       controls: controls && <Spots {...laid} onOpen={(key) => setChosen({ key, moment })} />,

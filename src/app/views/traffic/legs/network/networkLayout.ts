@@ -9,7 +9,7 @@ import { responseEnd, wireIndex } from './networkSteps.ts';
 interface Place {
   /** The points by which the packet gets here from the station before. */
   readonly way: readonly Point[];
-  /** Is absent for a bridge that the packet passes for the second time. */
+  /** Is absent for a bridge that the packet passes for the second time, and for what an overview leaves out. */
   readonly rect: Rect | undefined;
 }
 
@@ -161,7 +161,13 @@ class Column {
   }
 }
 
-function uprightLayout(crossing: Crossing, unfolded: Unfolded | undefined): NetworkLayout {
+const IN_OVERVIEW = new Set<Station['kind']>(['ethernet', 'nat', 'proxy', 'wire']);
+
+function uprightLayout(
+  crossing: Crossing,
+  unfolded: Unfolded | undefined,
+  isOverview = false,
+): NetworkLayout {
   const { stations, nodes } = crossing;
   const column = new Column();
   const isAbove = entersFromAbove(crossing);
@@ -174,14 +180,18 @@ function uprightLayout(crossing: Crossing, unfolded: Unfolded | undefined): Netw
       frameOf(node, rectAt(1, top, UPRIGHT_WIDTH - 2, column.take(0, 0, 14).y - top), cards),
     );
   };
-  const found: { packet?: Rect; server?: Rect; readout?: Rect } = {};
+  const found: { packet?: Rect; server?: Rect; readout?: Rect } = isOverview
+    ? { packet: client }
+    : {};
   const places = stations.map((station, i): Place => {
+    if (isOverview && !IN_OVERVIEW.has(station.kind))
+      return { way: [[UPRIGHT_WIDTH / 2, column.y]], rect: undefined };
     const [width, height] = sizeOf(station);
     if (station.kind === 'wire') {
       closeFrame(nodes[0]);
-      found.packet = column.take(300, 84, 24 + (station.packet?.outer ? ENVELOPE_HEIGHT : 0));
+      found.packet ??= column.take(300, 84, 24 + (station.packet?.outer ? ENVELOPE_HEIGHT : 0));
     }
-    const gap = station.kind === 'wire' ? 30 : 18;
+    const gap = isOverview ? 14 : station.kind === 'wire' ? 30 : 18;
     const rect = column.take(
       width,
       'device' in station ? 44 : height,
@@ -209,6 +219,10 @@ export function networkLayout(
 ): NetworkLayout {
   return (isUpright ? uprightLayout : wideLayout)(crossing, unfolded);
 }
+
+/** Places a whole crossing in a low column, without the packet's card and the stations inside of the nodes. */
+export const overviewLayout = (crossing: Crossing): NetworkLayout =>
+  uprightLayout(crossing, undefined, true);
 
 /** Returns the height in an upright picture of the place that a step's caption describes. */
 export function focusOf(layout: NetworkLayout, crossing: Crossing, step: NetworkStep): number {

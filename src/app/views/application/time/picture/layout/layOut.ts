@@ -154,7 +154,7 @@ function layOutPanels(
   let toggle: Label | undefined;
   let height = 0;
   if (overview) {
-    const hasToggle = !closeUp && explanation.closeUp !== undefined;
+    const hasToggle = !closeUp && !input.isLow && explanation.closeUp !== undefined;
     const below = hasToggle ? type * 2 : 0;
     panels.push(
       layOutPanel(overview, plotOf(overview), {

@@ -10,6 +10,8 @@ import type { Measures } from './Plot.ts';
 
 /** The smallest type, px. */
 const TYPE_MIN = { phone: 12, laptop: 14, slide: 20 };
+/** The height of a note's lead in the list below the picture, as a multiple of the type size. */
+const LEAD_HEIGHT = 2;
 
 function rowHeight(row: Row, ease: number): number {
   if (row.curve?.look === 'usage') return 4.6 + 3.2 * ease;
@@ -33,16 +35,17 @@ export function estimateHeight(
 /** Returns the measures that all panels of a picture share. */
 export function measure(
   panels: readonly Panel[],
-  { size, medium }: Pick<TimeInput, 'size' | 'medium'>,
+  { size, medium, isLow }: Pick<TimeInput, 'size' | 'medium' | 'isLow'>,
   typeMin = TYPE_MIN[medium],
 ): Measures {
   const width = Math.floor(size.width);
   const isPhone = medium === 'phone';
   const heightAt = (ease: number) =>
     panels.reduce((sum, panel) => sum + estimateHeight(panel, { medium, ease }), 0);
+  const listed = isLow ? panels.flatMap(({ notes }) => notes).length * LEAD_HEIGHT : 0;
   const type = Math.floor(
     clamp(
-      size.height / heightAt(0.7),
+      size.height / (heightAt(0.7) + listed),
       typeMin,
       isPhone ? Math.min(13, width / 29) : width / (medium === 'slide' ? 52 : 59),
     ),
@@ -50,8 +53,8 @@ export function measure(
   const ease =
     Math.floor(
       clamp(
-        (size.height / type - heightAt(0)) / (heightAt(1) - heightAt(0)),
-        isPhone ? 0.3 : 0,
+        (size.height / type - listed - heightAt(0)) / (heightAt(1) - heightAt(0)),
+        isPhone && !isLow ? 0.3 : 0,
         isPhone ? 0.5 : 1.4,
       ) * 10,
     ) / 10;
