@@ -99,6 +99,9 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
   const named = (name: string): string => `${lesson.id}.${task.id}, ${name}`;
   await world.advance(0.001);
   const start = await expectRefusal(first, task, named('the start'));
+  expect
+    .soft(unmetIn(task, start).join(), named('an error as a value at the start'))
+    .not.toContain('own Error: ');
   const listed = listedConditions(task.check, start.results ?? [], false);
   expect
     .soft(
@@ -218,7 +221,7 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
 describe('the built-in courses', () => {
   it('have lessons with distinct ids', () => {
     expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([
-      8, 10, 12, 10, 10, 8, 8, 5, 6, 4,
+      8, 10, 12, 10, 10, 8, 8, 5, 6, 6,
     ]);
     expect(new Set(LESSONS.map((l) => l.id)).size).toBe(LESSONS.length);
   });

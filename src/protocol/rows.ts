@@ -36,6 +36,8 @@ export interface RaftRow {
   readonly revision: number;
   /** `outside`: the process is no member of the cluster, or no longer one. */
   readonly standing: 'voter' | 'learner' | 'outside';
+  /** A partition keeps it from being part of a majority. */
+  readonly cutOff: boolean;
   /** The cluster's voters, started or not, and how many make a majority. */
   readonly members: number;
   readonly quorum: number;

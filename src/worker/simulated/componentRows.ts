@@ -8,7 +8,7 @@ import type { Actor } from '../../engine/sim/Actor.ts';
 import type { ComponentRow, Symptom } from '../../protocol/rows.ts';
 import { ailmentsOf } from './ailments.ts';
 import { hasLasted } from './rootCauses.ts';
-import { etcdMajority, etcdMembers } from './etcdMembers.ts';
+import { etcdMajority, etcdMembers, isCutOff } from './etcdMembers.ts';
 
 function row(a: Actor, state: ComponentRow['state'], detail: string): ComponentRow {
   const binary = a.name.slice(a.machine.length + 1);
@@ -22,7 +22,9 @@ function memberRows(c: Cluster): ComponentRow[] {
     const { role, term, commit, applied, revision } = a.etcd.status();
     const member = all.find((m) => m.process === a);
     const standing = member ? (member.isLearner ? 'learner' : 'voter') : 'outside';
-    const raft = { term, commit, applied, revision, standing, members, quorum } as const;
+    // The only voter needs no connection to its learners.
+    const cutOff = quorum > 1 && isCutOff(a, all);
+    const raft = { term, commit, applied, revision, standing, cutOff, members, quorum } as const;
     return { ...row(a, role, `term ${term} · ${commit}`), raft };
   });
 }

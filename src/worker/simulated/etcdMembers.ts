@@ -35,3 +35,10 @@ export function etcdMajority(c: Cluster): { readonly voters: number; readonly qu
   const voters = votersOf(appliedCluster(c.etcds));
   return { voters, quorum: majorityOf(voters) };
 }
+
+/** Returns whether a process of etcd can talk to none of the other members. */
+export function isCutOff(own: EtcdActor, members: readonly PlacedMember[]): boolean {
+  const others = members.flatMap(({ process }) => (process && process !== own ? process : []));
+  if (others.length === 0) return false;
+  return own.etcd.state.settings.peerError !== '' || others.every((o) => own.sim.silent(own, o));
+}

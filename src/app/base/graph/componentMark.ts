@@ -20,7 +20,7 @@ type Quorum = Readonly<Record<'up' | 'members' | 'quorum', number>>;
 
 const known = new WeakMap<Components, Quorum>();
 
-/** Voters of etcd that run, how many there are, and how many make a majority. */
+/** Voters of etcd that run and are connected, how many there are, and how many make a majority. */
 export function quorumOf(components: Components): Quorum {
   let found = known.get(components);
   if (!found) known.set(components, (found = countMembers(components)));
@@ -35,12 +35,12 @@ function countMembers(components: Components): Quorum {
     const { raft, state } = components[id]!;
     if (!raft) continue;
     ({ members, quorum } = raft);
-    if (state !== 'down' && raft.standing === 'voter') up++;
+    if (state !== 'down' && raft.standing === 'voter' && !raft.cutOff) up++;
   }
   return { up, members, quorum };
 }
 
-/** Returns whether too few members of etcd run to commit anything. */
+/** Returns whether too few members of etcd are left to commit anything. */
 export function withoutQuorum(components: Components): boolean {
   const { up, quorum } = quorumOf(components);
   return up < quorum;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
+import { classLecture } from '../../../lessons/class/classLecture.ts';
 import type { Destination } from '../../../lessons/course/itinerary.ts';
 import { isItemDone, nextAfter, startOf } from '../../../lessons/course/itinerary.ts';
 import type { Phase } from '../../../lessons/course/Syllabus.ts';
@@ -56,6 +57,16 @@ it('links every lesson and experiment to a step that explains it', async () => {
     ({ kind, background = '' }) => kind !== 'lecture' && !steps.includes(background),
   );
   expect(unexplained.map(({ key }) => key)).toEqual([]);
+});
+
+it.each(chapters)('has a lecture in $id, which Present plays unchanged', async (chapter) => {
+  const source = await itemSource(BUILT_IN_COURSE, chapter.understand[0]!);
+  const headings = { votes: 'Predict', lab: 'Try it', more: 'More' };
+  const plan = { ...chapter, lectures: [source], votes: [], labs: [], link: undefined, headings };
+  const written = readLecture(source);
+  expect(readLecture(classLecture(plan))).toMatchObject({
+    value: { chapters: 'value' in written && written.value.chapters },
+  });
 });
 
 it('keeps the nine released courses as one chapter each, with their finished lessons', () => {

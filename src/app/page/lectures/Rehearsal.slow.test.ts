@@ -36,3 +36,15 @@ it.each(['40.7s', '42s'])('draws the same request with and without a slide at %s
     await requestsOf(`{ id: a, kind: tour, text: T, at: ${at}, ${ACTIONS} }, { ${SCENE} }`),
   ).toEqual(alone);
 });
+
+it('draws a request whose packets are all lost', async () => {
+  const request =
+    '{ command: { do: traffic, from: { at: node, name: cp-1 }, command: [curl, -m, "2", 10.96.0.50] }';
+  const requests = await requestsOf(`{ ${SCENE.replace('90s', '45s')}, do: [
+    { run: kubectl create deployment web --image=nginx, at: 10s },
+    { run: kubectl expose deployment web --port=80 --cluster-ip=10.96.0.50, at: 12s },
+    ${request}, at: 38s },
+    { command: { do: fault, fault: { kind: partition, target: cp-1 } }, at: 39s },
+    ${request}, at: 40s } ] }`);
+  expect(requests.map(({ ok }) => ok)).toEqual([true, false]);
+});

@@ -399,7 +399,7 @@ export class Rehearsal {
 
   /** Returns the requests since the last call. A path is read against the rules of the present moment. */
   async #readRequests(isFinal = true): Promise<readonly RequestPath[]> {
-    const packets = (await this.#readRows()).filter((r) => r.kind === 'packet');
+    const packets = (await this.#readRows()).filter((r) => ['packet', 'lost'].includes(r.kind));
     const requests: RequestPath[] = [];
     const roots = new Set(packets.map((r) => r.root));
     for (const root of roots) this.#unsettled.add(root);

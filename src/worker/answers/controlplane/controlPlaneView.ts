@@ -16,7 +16,7 @@ import type {
   MemberView,
 } from '../../../protocol/controlPlane.ts';
 import type { PlacedMember } from '../../simulated/etcdMembers.ts';
-import { etcdMajority, etcdMembers } from '../../simulated/etcdMembers.ts';
+import { etcdMajority, etcdMembers, isCutOff } from '../../simulated/etcdMembers.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { exceeds } from '../../run/presetLimits.ts';
 
@@ -81,7 +81,6 @@ function processView(c: Cluster, m: EtcdActor, members: readonly PlacedMember[])
   const machineOf = (id: number): string => members.find((x) => x.id === id)?.machine ?? '';
   const others = members.flatMap(({ process }) => (process && process !== m ? process : []));
   const latencies = others.map((o) => sim.network.link(m.machine, o.machine).latencyUs);
-  const isCut = s.settings.peerError !== '' || others.every((o) => sim.silent(m, o));
   return {
     role: m.up ? roleOf(s.role) : 'stopped',
     term: s.term,
@@ -89,7 +88,7 @@ function processView(c: Cluster, m: EtcdActor, members: readonly PlacedMember[])
     leader: machineOf(s.lead),
     vote: machineOf(s.vote),
     silentTicks: s.role === 'leader' ? 0 : s.electionElapsed,
-    cutOff: others.length > 0 && isCut,
+    cutOff: isCutOff(m, members),
     latencyMs: Math.max(0, ...latencies) / 1000,
     roles: rolesOf(s.roles),
   } as const;

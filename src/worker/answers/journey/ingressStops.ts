@@ -8,6 +8,7 @@ import type { FieldPath } from '../../../protocol/problems.ts';
 import type { Parties } from './Parties.ts';
 import { keyOfKind } from './Parties.ts';
 import { externalNameStop } from './serviceStops.ts';
+import { tlsIngress } from './tlsStops.ts';
 
 function stopAt(ingress: Ingress | undefined, code: StopCode, path: FieldPath): Stop {
   if (!ingress) return { code, at: '', params: { name: '' } };
@@ -50,7 +51,7 @@ export function ownAnswerStop(
 ): Stop | undefined {
   if (response?.status !== 308 && response?.status !== 400) return undefined;
   const all = parties.ingresses();
-  const ingress = ingressFor(all, (headers['Host'] ?? '').replace(/:\d+$/, '')) ?? all[0];
+  const ingress = tlsIngress(all, (headers['Host'] ?? '').replace(/:\d+$/, '')) ?? all[0];
   if (response.status === 308) return stopAt(ingress, 'ingress.redirect', ['spec', 'tls']);
   return { ...stopAt(ingress, 'ingress.needsTls', ['spec', 'tls']), last: true };
 }

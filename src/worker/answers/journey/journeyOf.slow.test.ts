@@ -103,6 +103,23 @@ it('[WO60] records a handshake with the verdict of its client', async () => {
   );
 });
 
+it('[WO60] attributes TLS to the Ingress that has it when two share a host', async () => {
+  const host = 'books.example.com';
+  await change(`create ingress secure --class=nginx --rule=${host}/pay=web:80,tls`);
+  const ip = await world.order({ ask: 'outsideIP', host });
+  const secure = await curl(
+    { at: 'outside' },
+    '-k',
+    '--resolve',
+    `${host}:443:${ip}`,
+    `https://${host}/`,
+  );
+  expect([secure.stops[0], (await browse('/')).stops[0]]).toMatchObject([
+    { code: 'tls.unchecked', at: 'Ingress/bookshop/secure' },
+    { code: 'ingress.redirect', at: 'Ingress/bookshop/secure' },
+  ]);
+});
+
 it('[WO60] follows a request through the Ingress and nginx, with the field that decided each stop', async () => {
   const j = await browse('/books/');
   expect(codes(j)).toBe(`${TO_WEB} pod.passes ${TO_CATALOG}`);

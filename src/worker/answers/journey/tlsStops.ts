@@ -1,4 +1,5 @@
 import { readCertificates } from '../../../engine/api/certificates/readPem.ts';
+import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
 import type { ClientRef, HttpArrived, Returned } from '../../../engine/network/sockets/messages.ts';
 import { hasArrived } from '../../../engine/network/sockets/resend.ts';
 import { isClientHello, NO_CERTIFICATE } from '../../../engine/network/tls/handshake.ts';
@@ -29,13 +30,19 @@ export function handshakeOn(c: Connection | undefined): JourneyTls | undefined {
   return { ...facts, result, problems };
 }
 
+/** Returns the Ingress that decides about a host's TLS. Its `tls` also covers the paths of other Ingresses. */
+export function tlsIngress(all: readonly Ingress[], host: string): Ingress | undefined {
+  const secured = all.filter(({ spec }) => spec?.tls?.length);
+  return ingressFor(secured, host) ?? ingressFor(all, host);
+}
+
 /** Returns the stop at the server that has answered a handshake. */
 export function tlsStop(parties: Parties, server: Server, c: Connection): Stop | undefined {
   const tls = handshakeOn(c);
   if (!tls) return undefined;
   const { result, serverName, secret, chain, problems } = tls;
   const ingress =
-    server.ingresses && (ingressFor(parties.ingresses(), serverName) ?? server.ingresses[0]);
+    server.ingresses && (tlsIngress(parties.ingresses(), serverName) ?? server.ingresses[0]);
   const at = ingress ? keyOfKind('Ingress', ingress) : server.key;
   const subject = chain[0]?.subject.replace(/.*\/CN=([^/]*).*/, '$1') ?? '';
   const isLast = result !== 'trusted' && result !== 'unchecked';
