@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { readOwnCourse } from './course/readOwnCourse.ts';
 import { readExperiment } from './experiment/readExperiment.ts';
 import { lectureOutline } from './lecture/outline.ts';
 import { readLecture } from './lecture/readLecture.ts';
@@ -52,12 +53,66 @@ describe('a file of a release', () => {
     });
   });
 
-  it.each(['b1485f92', '1.0.0'])('opens as the whole progress of %s', (release) => {
+  it.each(['b1485f92', '1.0.0', '1.3.0'])('opens as the whole progress of %s', (release) => {
     const text = sample(`${release}.progress.json`);
     const stored = JSON.parse(text) as object;
     const read = readProgress(text);
     expect('value' in read && { format: 'kubarium-progress-1', ...read.value }).toMatchObject(
       stored,
     );
+  });
+});
+
+describe('the course of 1.3.0', () => {
+  const read = readOwnCourse({ 'course.yaml': sample('1.3.0.course.yaml') });
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems));
+  const { file, items, lessons } = read.value;
+
+  it('has its chapters and its lesson', () => {
+    expect(file.chapters).toMatchObject([
+      { use: 'why' },
+      { use: 'services', practice: ['lesson/dns'], fix: [] },
+      {
+        id: 'week-5',
+        part: 'Our servers',
+        needs: ['services'],
+        misconceptions: ['A ConfigMap starts a Pod.'],
+        understand: ['talk.yaml'],
+        predict: ['probe.yaml'],
+        practice: ['실습.yaml'],
+        optional: ['experiment/access'],
+      },
+    ]);
+    expect(lessons).toMatchObject([{ id: 'lab', background: 'chapter-why/recap' }]);
+  });
+
+  it('has a lecture with prose, figures and further reading', () => {
+    const steps = [
+      { figure: { file: 'cover' }, prose: { en: 'Every Pod runs on a node.' } },
+      { kind: 'figure', figure: { file: { en: 'rack', ko: 'cover' }, alt: 'A server' } },
+      { explanation: 'A namespace starts without Pods.' },
+      {
+        points: ['A server is a node.', 'A node runs Pods.'],
+        reading: [{ text: { ko: '개념' }, url: { ko: 'https://kubernetes.io/ko/docs/concepts/' } }],
+      },
+    ];
+    const files = {
+      cover: expect.stringMatching(/^<svg/),
+      rack: expect.stringMatching(/^data:image\/png/),
+    };
+    expect(readLecture(items.get('talk.yaml')!.source)).toMatchObject({
+      value: { chapters: [{ steps }], files },
+    });
+  });
+
+  it('has an experiment with a prediction', () => {
+    expect(readExperiment(items.get('probe.yaml')!.source)).toMatchObject({
+      value: {
+        predict: {
+          text: 'Does the container still restart?',
+          options: [{ id: 'none' }, { id: 'some' }],
+        },
+      },
+    });
   });
 });

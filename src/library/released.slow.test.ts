@@ -89,6 +89,23 @@ it('opens a snapshot of 1.2.0 with its described images, and finishes a slow sta
   expect(await lab.run('kubectl logs client')).toMatch(/^(Hello from v1\n?){20,}$/);
 });
 
+it('opens a snapshot of 1.3.0 with its cloud disks, database logins and Helm release', async () => {
+  const lab = labOn('1.3.0');
+  await lab.run('sleep 15');
+  expect(await lab.run('kubectl describe pod waiter')).toMatch(/Pending[^]*Multi-Attach error/);
+  expect(await lab.run('helm history web')).toMatch(/nginx-1.0.0[^]*deployed\s+nginx-1.1.0/);
+  // The restarted database must keep the password that is on its disk.
+  await lab.run('kubectl set env statefulset/db POSTGRES_PASSWORD=second');
+  await lab.run('helm rollback web 1; kubectl delete pod holder; sleep 90');
+  expect(await lab.run('kubectl exec db-0 -- printenv POSTGRES_PASSWORD')).toBe('second\n');
+  expect(await lab.run('kubectl exec client -- wget -qO- right')).toContain('connected');
+  expect(await lab.run('kubectl exec client -- wget -qO- wrong')).toContain('500 Internal');
+  expect(await lab.run('kubectl exec waiter -- cat /data/note')).toBe('안녕\n');
+  expect(await lab.run('kubectl get deployment web-nginx')).toContain('1/1');
+  // This expansion was under way.
+  expect(await lab.run('kubectl get pvc db -o jsonpath={.status.capacity.storage}')).toBe('2Gi');
+});
+
 it.each([
   '14ba4a1',
   '14ba4a1-scripts',
@@ -98,6 +115,7 @@ it.each([
   '1.1.0',
   '1.1.0-shop',
   '1.2.0',
+  '1.3.0',
 ])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
   const lab = labOn(name);
   const { sim } = lab.driver.run.cluster;

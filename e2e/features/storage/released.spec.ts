@@ -113,6 +113,7 @@ for (const [release, ...names] of [
   ['b1485f92', 'blog', 'Talk C', 'Sample C', '박서준'],
   ['c333c5a7', 'db', 'Talk E', 'Sample E', '학생 E'],
   ['1.2.1', 'shop'],
+  ['1.3.0', 'shop', 'My lecture', 'Cloud computing', '학생 F'],
 ]) {
   test(`all that ${release} saved in the browser is listed by name`, async ({ page }) => {
     await loadStorage(page, sample(`${release}.storage.json.gz`));
@@ -211,5 +212,39 @@ test.describe('the work of 1.2.0', () => {
         .getByText('Open', { exact: true }),
     );
     await expectCluster(page);
+  });
+});
+
+test.describe('the course of 1.3.0 @release', () => {
+  const summary = (page: Page) => page.locator('[data-id="course/summary"]');
+
+  test('opens from its link at its chapter', async ({ page }) => {
+    await page.goto(`/${String(sample('1.3.0.course.link.txt')).trim()}`);
+    await expect(page.locator('[data-id="course/question"]')).toHaveText(
+      'Where does the shop run?',
+    );
+    await page.locator('[data-id="course/start"]').click();
+    await expect(page.getByText('Every Pod runs on a node.')).toBeVisible();
+  });
+
+  test('is still the current one in the browser storage, with its progress', async ({ page }) => {
+    await loadStorage(page, sample('1.3.0.storage.json.gz'));
+    await page.goto('/?lang=en&panel=lessons');
+    await expect(summary(page)).toContainText('1 of 3');
+  });
+
+  test('opens from its backup, with its progress and a cluster', async ({ page }) => {
+    await open(page);
+    await dropFiles(page.locator('body'), [['backup.gz', [...sample('1.3.0.backup.gz')]]]);
+    const saved = new SavedWork(page);
+    await saved.follow(
+      saved
+        .section(/^Clusters/)
+        .filter({ hasText: 'shop' })
+        .getByText('Open', { exact: true }),
+    );
+    await expectOutput(page, 'cat copy.txt; kubectl get deploy shop', /안녕[^]*shop +1\/1/);
+    await page.goto('/?lang=en&panel=lessons&section=own:cloud-101');
+    await expect(summary(page)).toContainText('1 of 3');
   });
 });

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { releasedSample } from '../../../testing/releasedSample.ts';
 import { codeIn, codeInAddress } from './shareAddress.ts';
 import type { SharedRun } from './shareCode.ts';
-import { decodeShare, encodeShare } from './shareCode.ts';
+import { decodeShare, decodeText, encodeShare } from './shareCode.ts';
 
 const run: SharedRun = {
   format: 1,
@@ -80,5 +81,21 @@ describe('share codes', () => {
       hash: 'b548f9aa04874a1b',
     });
     expect(old.commands).toHaveLength(18);
+  });
+});
+
+describe('a code of 1.3.0', () => {
+  it('says which files its commands read', async () => {
+    const { commands } = await decodeShare(String(releasedSample('1.3.0.kubarium')));
+    expect(commands.flatMap(({ reads }) => reads ?? [])).toContainEqual({ name: 'shop.yaml' });
+  });
+  it('opens without a history', async () => {
+    const shared = await decodeShare(String(releasedSample('1.3.0-files.kubarium')));
+    expect(shared).toMatchObject({ commands: [], hash: '' });
+    expect(shared.files).toContainEqual({ name: 'note.txt', text: '안녕\n' });
+  });
+  it('contains a whole course', async () => {
+    const [, code] = String(releasedSample('1.3.0.course.link.txt')).trim().split('#course=');
+    expect(await decodeText(code!)).toBe(String(releasedSample('1.3.0.course.yaml')));
   });
 });

@@ -3,6 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { readBackup } from '../../panels/keep/backup/backupFile.ts';
 import { lectureSource } from './lectureSource.ts';
 import { readRecording } from './readRecording.ts';
 import { chaptersOf } from './Recording.ts';
@@ -39,17 +40,36 @@ describe.each([
   });
 });
 
+it('reads the recording in a backup of 1.3.0, with its image, prose and points', async () => {
+  const entries = await readBackup(new Blob([sample('1.3.0.backup.gz')]));
+  const { content } = entries
+    .flatMap((entry) => (entry.is === 'document' ? entry.document.files : []))
+    .find(({ name }) => name === 'recording.json')!;
+  const recording = readRecording(content)!;
+  expect(recording.slides).toMatchObject([
+    { proposed: { translations: { ko: expect.stringContaining('Pod 1개') } } },
+    { image: expect.stringMatching(/^data:image\//), prose: '서버 한 대가 노드 하나입니다.' },
+    { points: 'A server is a node.\nA node runs Pods.' },
+  ]);
+  expect(readLecture(lectureSource(recording))).toEqual(
+    readLecture(String(sample('1.3.0.lecture.yaml'))),
+  );
+});
+
 function recovered(source: string) {
   const { value: lecture } = readLecture(source) as { value: Lecture };
   return recoverRecording({ name: 'own:a', lecture, source });
 }
 
-it.each(['1.1.0', '1.1.0-shop', '78eea300'])('recovers the slides of %s from its file', (name) => {
-  const source = String(sample(`${name}.lecture.yaml`));
-  expect(readLecture(lectureSource(recovered(source)!))).toEqual(readLecture(source));
-  expect(recovered(`# A comment would be lost.\n${source}`)).toBeUndefined();
-  expect(recovered(`about: A recording has no place for this.\n${source}`)).toBeUndefined();
-});
+it.each(['1.1.0', '1.1.0-shop', '78eea300', '1.3.0'])(
+  'recovers the slides of %s from its file',
+  (name) => {
+    const source = String(sample(`${name}.lecture.yaml`));
+    expect(readLecture(lectureSource(recovered(source)!))).toEqual(readLecture(source));
+    expect(recovered(`# A comment would be lost.\n${source}`)).toBeUndefined();
+    expect(recovered(`about: A recording has no place for this.\n${source}`)).toBeUndefined();
+  },
+);
 
 it('does not take a handwritten lecture for a recording', () => {
   expect(recovered(String(sample('b1485f92.lecture.yaml')))).toBeUndefined();
