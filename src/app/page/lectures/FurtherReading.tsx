@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 
 interface Props {
-  readonly step: StepOf<'recap'>;
+  readonly step: LectureStep;
   readonly language: string;
   readonly heading: string;
   /** Paper cannot be clicked, so it needs the whole URL. */
@@ -12,14 +12,14 @@ interface Props {
 }
 
 /** A recap's links to other sites. Each shows its host, because anyone can write a lecture. */
-export function FurtherReading({ step: { reading }, language, heading, isPrinted }: Props) {
+export function FurtherReading({ step, language, heading, isPrinted }: Props) {
   const { i18n } = useTranslation('lecture');
-  if (!reading) return null;
+  if (step.kind !== 'recap' || !step.reading) return null;
   return (
     <>
       <h3>{heading}</h3>
       <ul>
-        {[...reading.entries()].map(([index, { text, url }]) => {
+        {[...step.reading.entries()].map(([index, { text, url }]) => {
           const { href, host } = new URL(versionIn(url, i18n.language, language).words);
           return (
             <li key={index}>

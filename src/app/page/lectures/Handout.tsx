@@ -9,6 +9,7 @@ import { Select } from '../../base/kit/choices.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded } from './Deck.ts';
 import './handout.css';
+import { FurtherReading } from './FurtherReading.tsx';
 import { HandoutRow, PrintedSlide } from './HandoutRow.tsx';
 import { closeHandout, photographLecture } from './lecturePlayer.ts';
 import type { Photo } from './photograph.tsx';
@@ -172,6 +173,12 @@ export function Handout({ lecture, outline }: Deck) {
             ) : (
               <HandoutRow {...{ lecture, outline, photo }} />
             )}
+            <FurtherReading
+              step={outline[photo.step]!.step}
+              language={lecture.language}
+              heading={t('handout.reading')}
+              isPrinted
+            />
             {choice.notes && (photo.slide === 0 || !choice.everySlide) && (
               <Notes {...{ lecture, outline, photo }} />
             )}

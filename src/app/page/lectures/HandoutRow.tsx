@@ -8,7 +8,6 @@ import { LessonText } from '../curriculum/LessonText.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded, SLIDE } from './Deck.ts';
 import { EvidenceCard } from './evidence/EvidenceCard.tsx';
-import { FurtherReading } from './FurtherReading.tsx';
 import type { Photo, Print } from './photograph.tsx';
 import { Figure } from './pictures/Figure.tsx';
 import { printedCommands, printedFiles } from './printedActions.ts';
@@ -74,7 +73,6 @@ function Options({ step, slide, language }: SlideProps & { step: StepOf<'questio
 
 /** A step in the short handout: one picture, with its text beside it in a size for reading. */
 export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo }) {
-  const { t } = useTranslation('lecture');
   const { language, files } = lecture;
   const entry = outline[photo.step]!;
   const slide = photo.slides[photo.slide]!;
@@ -93,7 +91,6 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
       <>
         <PrintedSlide photo={photo} />
         {prose}
-        <FurtherReading {...{ step, language }} heading={t('handout.reading')} isPrinted />
       </>
     );
   if (step.kind === 'experiment')

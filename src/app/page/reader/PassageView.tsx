@@ -139,9 +139,7 @@ export const PassageView = memo(function PassageView(props: Props) {
           {t('practice')}
         </a>
       )}
-      {written.kind === 'recap' && (
-        <FurtherReading step={written} language={language} heading={t('reading')} />
-      )}
+      <FurtherReading step={written} language={language} heading={t('reading')} />
       {slide === 0 && <Remarks {...props} />}
       <Verbatim passage={passage} />
       {isAsking && <Options {...props} question={question} labelledBy={id} />}
