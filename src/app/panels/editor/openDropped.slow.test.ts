@@ -71,6 +71,17 @@ async function run(line: string): Promise<string> {
   return stdout + stderr;
 }
 
+it('opens a tab for a file that a command writes, and none for a whole folder', async () => {
+  await run('helm create web; cp -r web copy');
+  await run('helm pull oci://registry-1.docker.io/bitnamicharts/nginx --untar');
+  for (const folder of ['web', 'copy', 'nginx'])
+    expect(readContent(`${folder}/Chart.yaml`)).toBeDefined();
+  expect(useEditor.getState().files.filter(({ isClosed }) => !isClosed)).toEqual(FIRST_FILES);
+  expect(shown().id).toBe(1);
+  await run('echo "a: b" > web/more.yaml');
+  expect(shown().name).toBe('web/more.yaml');
+});
+
 it('shows the text of a file, and gives the terminal its bytes until it is edited', async () => {
   const forms = [...savedForms(MAP), Buffer.from(MAP.replace('\n', '\r\n'))];
   for (const [i, bytes] of forms.entries()) {

@@ -6,6 +6,8 @@ import { useLink } from '../../base/link/linkStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
@@ -39,6 +41,14 @@ function RestoredNote() {
     (work) => work.name || (work.at > 0 ? summaryOf(work, useEditor.getState()) : ''),
   );
   const isInPast = useCluster(({ past }) => past?.inPast === true);
+  const isOwn = useContextOf(
+    ({ profile }) => profile !== LESSON_PROFILE && profile !== LECTURE_PROFILE,
+  );
+  // The name and the buttons are those of the user's own cluster, so a lesson only explains the wait.
+  if (!isOwn) {
+    const text = t('catchingUp', { subject: t('subject.unnamed') });
+    return isInPast && isCatchingUp && <NoteBar name="keep" text={text} onClose={closeVisitNote} />;
+  }
   const previous = saved?.find(({ isFromLesson }) => !isFromLesson);
   const subject = name === '' ? t('subject.unnamed') : t('subject.named', { name });
   const at = savedAt(restored, i18n.language);

@@ -1,17 +1,22 @@
 import { MAX_FILES, normalizeFileName } from '../../../engine/shell/fileNames.ts';
 import { HELM_REPOSITORIES_FILE } from '../../../terminal/helmRepositoriesFile.ts';
 import type { ShellFiles } from '../../../terminal/HomeFiles.ts';
-import { activateFile } from '../../base/stores/editorStore.ts';
+import { activateFile, setFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
 import { fileNames, readContent, removeContent, writeContent } from '../editor/fileContents.ts';
 import { keepCopy } from '../editor/files/deletedFiles.ts';
 
 /** What the shell has done since it last waited. The files of one `rm -r` are restored together. */
-let recent: { readonly written: Set<string>; readonly removed: [string, string][] } | undefined;
+interface Changes {
+  readonly written: Set<string>;
+  readonly removed: [string, string][];
+  /** The editor before them, if they are the user's. */
+  readonly before: ReturnType<typeof useEditor.getState> | undefined;
+}
 
-function keepRemoved(): void {
-  const { written, removed } = recent!;
-  recent = undefined;
+let recent: Changes | undefined;
+
+function keepRemoved({ written, removed }: Changes): void {
   // `mv` writes the new file and removes the old one, which deletes nothing.
   const moved = new Set(removed.length > 0 ? [...written].map(readContent) : []);
   keepCopy(
@@ -20,9 +25,28 @@ function keepRemoved(): void {
   );
 }
 
-function recentChanges(): NonNullable<typeof recent> {
-  if (!recent) queueMicrotask(keepRemoved);
-  return (recent ??= { written: new Set(), removed: [] });
+/** A command that fills a folder, such as `helm create`, leaves the tabs as they were. */
+function keepTabs({ written, before }: Changes): void {
+  if (!before || [...written].filter((name) => name.includes('/')).length < 2) return;
+  const tabs = new Set(before.files.filter(({ isClosed }) => !isClosed).map(({ id }) => id));
+  activateFile(before.active);
+  const { files } = useEditor.getState();
+  setFiles(
+    files.map((f) => (written.has(f.name) && !tabs.has(f.id) ? { ...f, isClosed: true } : f)),
+  );
+}
+
+function finishChanges(): void {
+  const changes = recent!;
+  recent = undefined;
+  keepRemoved(changes);
+  keepTabs(changes);
+}
+
+function recentChanges(): Changes {
+  if (!recent) queueMicrotask(finishChanges);
+  const before = isUsersChange() ? useEditor.getState() : undefined;
+  return (recent ??= { written: new Set(), removed: [], before });
 }
 
 /** What lessons and links have last written, by name. */
@@ -52,8 +76,8 @@ function write(name: string, content: string): void {
     throw new Error(`the editor holds at most ${MAX_FILES} files; /tmp has room for more`);
   if (isUsersChange()) keepFromCommand(name, content);
   else keepFromScript(name, content);
-  const id = writeContent(name, content);
   recentChanges().written.add(name);
+  const id = writeContent(name, content);
   if (/\.ya?ml$/.test(name) && name !== HELM_REPOSITORIES_FILE && id !== undefined)
     activateFile(id);
 }

@@ -1,7 +1,9 @@
-import { ChevronDown, X } from 'lucide-react';
+import { ChevronDown, Maximize2, Minimize2, X } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { create } from 'zustand';
+import { IconButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
@@ -33,8 +35,12 @@ import { useFoldedControlPlane } from './useFoldedControlPlane.ts';
 /** Panels that fit below the map, which shows their effects. The others take its place too. */
 const SHORT: ReadonlySet<PanelId> = new Set(['terminal', 'timeline']);
 
-/** Closes a panel that hides the map. */
+/** The user has given the terminal the map's place too. */
+const useTerminalEnlarged = create(() => false);
+
+/** Closes or shrinks a panel that hides the map. */
 export function uncoverMap(): void {
+  useTerminalEnlarged.setState(false);
   const panel = frontPanel(useView.getState());
   if (panel && !SHORT.has(panel)) setDockOpen(false);
 }
@@ -84,6 +90,22 @@ function useOverviewClosed() {
   return { isClosed, onClose: () => setClosed(true) };
 }
 
+function EnlargeTerminal() {
+  const { t } = useTranslation('frame');
+  const isEnlarged = useTerminalEnlarged();
+  useEffect(() => {
+    return () => useTerminalEnlarged.setState(false);
+  }, []);
+  return (
+    <IconButton
+      icon={isEnlarged ? Minimize2 : Maximize2}
+      label={t(isEnlarged ? 'showMap' : 'job.type')}
+      className="enlarge-terminal"
+      onClick={() => useTerminalEnlarged.setState(!isEnlarged)}
+    />
+  );
+}
+
 function OpenPanel({ panel }: { panel: PanelId }) {
   const { t, i18n } = useTranslation('frame');
   const form = historyFormOf(panel);
@@ -92,6 +114,7 @@ function OpenPanel({ panel }: { panel: PanelId }) {
       <header>
         <h2>{form ? t('history') : panelName(panel, i18n.language)}</h2>
         {form && <HistoryForms form={form} />}
+        {panel === 'terminal' && <EnlargeTerminal />}
         <CloseSheet onClose={() => setDockOpen(false)} />
       </header>
       <PanelBody tab={panel} />
@@ -199,7 +222,8 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const onTouch = ({ target }: SyntheticEvent): void => {
     if ((target as Element).closest('.editor-text')) setTouched(true);
   };
-  const covered = panel !== undefined && !SHORT.has(panel);
+  const isEnlarged = useTerminalEnlarged();
+  const covered = panel !== undefined && (isEnlarged || !SHORT.has(panel));
   // A scene that covers the map needs the editor's room too.
   const hasCover = useScene(({ scene }) => !!scene?.Large && scene.kind !== 'schedule') && !touched;
   const folded = (useEditorFolded() || hasCover) && !panel && selected === '';

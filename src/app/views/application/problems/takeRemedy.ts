@@ -21,6 +21,7 @@ import { openTab } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { addObject, fixObject } from '../../../panels/editor/change/fixObject.ts';
 import { proposeNode } from '../../../base/stores/nodeEditorStore.ts';
+import { helmRollback } from './helmRollback.ts';
 
 /** Returns an object as kubectl's arguments: `deployment/api -n shop`, or a Pod's name. */
 function target(key: string): string {
@@ -39,9 +40,12 @@ async function rollBackEdits(key: string): Promise<readonly FieldEdit[]> {
   return newest ? editsBetween(newest, previous, ['spec', 'template']) : [];
 }
 
-/** Rolls back in the file that has the workload, so that its next Apply does not undo that. */
+/** Rolls back in the release or file that has the workload, so that its next change does not undo that. */
 export async function rollBack(key: string): Promise<void> {
-  const edits = fileWith(key, await storedObject(key)) ? await rollBackEdits(key) : [];
+  const workload = await storedObject(key);
+  const helmLine = helmRollback(workload, namespaceOf(useContextOf.getState()));
+  if (helmLine) return typeInTerminal(helmLine);
+  const edits = fileWith(key, workload) ? await rollBackEdits(key) : [];
   const line = `kubectl rollout undo ${target(key)}`;
   if (edits.length === 0) return typeInTerminal(line);
   const result = await fixObject({ object: key }, edits);

@@ -104,7 +104,12 @@ export function RulesAndCallouts({
   const rules = useMemo(() => {
     const visited = problems.find((problem) => problemKey(problem) === current);
     const isDrawn = (key: string): boolean => anchors.of(key) !== undefined;
-    const all = diagramRules(facts, problems, { selected, visited, isDrawn }, t);
+    const all = diagramRules(
+      facts,
+      problems,
+      { selected, visited, isDrawn, covers: anchors.covers },
+      t,
+    );
     return all.map(({ rule, isOpen, ruling, problem }) => {
       const buttons = problem && !isPinned && (
         <div className="rule-problem" data-id={`problem/${problems.indexOf(problem) + 1}`}>

@@ -1,6 +1,7 @@
 import { parseKey } from '../../../../protocol/keys.ts';
-import type { Ground } from '../../../base/draw/rules/placeRules.ts';
-import type { AnchoredRule } from '../../../base/draw/rules/tabs.ts';
+import type { DrawnRule } from '../../../base/draw/rules/DrawnRule.ts';
+import { type Ground, placeRules } from '../../../base/draw/rules/placeRules.ts';
+import { type AnchoredRule, tabSize } from '../../../base/draw/rules/tabs.ts';
 import { overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { namespaceInKey, namespaceKey } from '../diagram/layout/keys.ts';
 import type { Placed } from '../diagram/layout/places.ts';
@@ -19,6 +20,10 @@ const PILL_TAB = { w: 150, h: 20, rise: 14 };
 const ENTRANCE_DROP = 4;
 /** A still picture grows upward by up to this much for a rule, px. */
 const STILL_SPARE = 170;
+/** About where the mark of a change lies, from its thing's upper right corner, px. */
+const CHANGE_MARK = { inset: 22, rise: 12 };
+/** A tab may reach this far into the padding of a neighbor, px. */
+const TOUCH = 5;
 
 /** Returns the part of a frame's upper edge that is free for tabs. */
 function upperEdge({ sheet, top }: Placed, width: number, isPinned: boolean): Rect {
@@ -41,6 +46,17 @@ function pillEdge({ x, y, w }: Rect, { taken, width }: Places): Rect {
     beside.x + beside.w <= width &&
     !taken.some((box) => box.w * box.h > 0 && overlaps(box, beside));
   return isFree ? rectAt(x + w - 2 * MARGIN, y, beside.w, 0) : rectAt(x, y - PILL_TAB.rise, w, 0);
+}
+
+/** Returns whether the tab of an object would cover another card, or the mark of a change. */
+function coversIn({ sheet, top }: Placed, place: string, tab: Rect): boolean {
+  const isCovered = (box: Rect): boolean => overlaps(box, { ...tab, y: tab.y - top }, -TOUCH);
+  return sheet.things.some(({ key, shape, box, tag, within }) => {
+    if (key !== place && (shape === 'card' || shape === 'small') && isCovered(box)) return true;
+    if (!tag || within) return false;
+    const { inset, rise } = CHANGE_MARK;
+    return isCovered(rectAt(box.x + box.w - inset - tag.w, box.y - rise, tag.w, tag.h));
+  });
 }
 
 /** Returns where the diagram has the edges on which rules lie. Folded Namespaces have none. */
@@ -66,7 +82,12 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
     if (anchor) known.set(key, { anchor: { ...anchor, h: anchor.h + drop }, edge: 'bottom' });
     return known.get(key);
   };
-  return { of, boxOf };
+  const covers = (rule: DrawnRule): boolean => {
+    const ground = groundOf(frames, places, { height: 0, isPinned });
+    const [spot] = placeRules([{ ...of(rule.place)!, tab: tabSize(rule) }], ground);
+    return open.some((frame) => coversIn(frame, rule.place, spot!.box));
+  };
+  return { of, boxOf, covers };
 }
 
 interface Room {

@@ -32,7 +32,7 @@ class User extends LessonWorld {
 
   async sees(facts: RuleFacts, selected = '') {
     const problems = await this.order({ ask: 'problems' });
-    return diagramRules(facts, problems, { selected, isDrawn: () => true }, t);
+    return diagramRules(facts, problems, { selected, isDrawn: () => true, covers: () => false }, t);
   }
 }
 
@@ -45,6 +45,24 @@ const cellsOf = ({ body }: DrawnRule) =>
   (body as Meter).rows.map(({ before, after }) =>
     [before, after].map((cells) => cells.map(({ look, text }) => `${look} ${text}`.trim())),
   );
+
+it("puts a release's tabs only where they cover nothing", () => {
+  const members = ['Deployment/default/web', 'Service/default/web'];
+  const release = { namespace: 'default', name: 'web', revision: 1, status: 'deployed', members };
+  const standing = [{ ...release, rule: 'helm', source: '', place: members[0]! }] as const;
+  const places = (crowded: readonly string[], selected = '') =>
+    diagramRules(
+      { standing, blocking: [], effects: undefined },
+      [],
+      { selected, isDrawn: () => true, covers: ({ place }) => crowded.includes(place) },
+      t,
+    ).map(({ rule }) => rule.place);
+  expect(places([])).toEqual([members[0]]);
+  expect(places([members[0]!])).toEqual([members[1]]);
+  expect(places(members)).toEqual([]);
+  expect(places([], 'helm default/web')).toEqual(members);
+  expect(places([members[1]!], 'helm default/web')).toEqual([members[0]]);
+});
 
 it('draws no tab for a plain Deployment, and opens one rule at a time on its frame', async () => {
   const user = new User();

@@ -35,6 +35,8 @@ interface Choice {
   /** The problem that the user went to. */
   readonly visited?: Finding | undefined;
   readonly isDrawn: (key: string) => boolean;
+  /** Returns whether a tab would cover a neighbor or the mark of a change. */
+  readonly covers: (tab: DrawnRule) => boolean;
 }
 
 /** The prefix `/` matches every request, so it decides nothing. */
@@ -132,19 +134,23 @@ export function openCount(facts: RuleFacts, problems: readonly Finding[]): numbe
 
 type Release = Extract<StandingRule, { rule: 'helm' }>;
 
-/** Returns the tab of a release, and if it is selected or changed, one for each further member. */
+/** Returns the tab of a release, and if it is selected or changed, one for each further member that has room. */
 function releaseTabs(release: Release, { effects }: RuleFacts, choice: Choice, t: Say) {
   const own = drawStanding(release, effects?.release, t);
   const members = release.members.filter(choice.isDrawn);
-  if (!own.change && own.id !== choice.selected)
-    return members.slice(0, 1).map((place) => ({ ...own, place }));
+  const isQuiet = !own.change && own.id !== choice.selected;
+  const free = members.find((place) => !choice.covers({ ...own, place }));
+  const main = free ?? (isQuiet && !own.verdict ? undefined : members[0]);
+  if (main === undefined) return [];
+  if (isQuiet) return [{ ...own, place: main }];
   const touched = [...(effects?.created ?? []), ...(effects?.written ?? [])].map(({ key }) => key);
-  return members.map((place, i): DrawnRule => {
-    if (i === 0) return { ...own, place };
+  return members.flatMap((place): DrawnRule | [] => {
+    if (place === main) return { ...own, place };
     const isSame = own.change && !touched.includes(place);
     const brief = isSame ? `${own.title} · ${t('helm.unchanged')}` : own.title;
     const spoken = `${brief}, ${parseKey(place).name}`;
-    return { id: own.id, place, title: own.title, brief, spoken };
+    const tab = { id: own.id, place, title: own.title, brief, spoken };
+    return choice.covers(tab) ? [] : tab;
   });
 }
 
