@@ -25,6 +25,12 @@ const RIVAL_LEAD_OVER_ONE = 0.2;
 /** How much a case's title adds. Otherwise, the case with the most phrases would usually win. */
 const CASE_TITLE = 0.4;
 
+/** An experiment yields to a paragraph whose headline overlaps this much with the query, and more than its own do. */
+const PARAGRAPH = { from: 0.65, lead: 0.1 };
+
+/** A paragraph's score is multiplied by a base, plus shares for how well its topic and its headline fit. */
+const FIT = { base: 0.68, topic: 0.2, headline: 0.4 };
+
 /** A word of the query. */
 export interface AskedWord {
   /** How much it says about the topic. */
@@ -35,7 +41,17 @@ export interface AskedWord {
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-const distinctTerms = (text: string): readonly string[] => [...new Set(indexTerms(text))];
+/** Every keystroke compares the query with the same few thousand headlines and questions. */
+const knownTerms = new Map<string, readonly string[]>();
+
+function distinctTerms(text: string): readonly string[] {
+  if (!knownTerms.has(text)) knownTerms.set(text, [...new Set(indexTerms(text))]);
+  return knownTerms.get(text)!;
+}
+
+function topicTerms({ title, keywords }: SearchEntry): ReadonlySet<string> {
+  return new Set(indexTerms([...Object.values(title), keywords].join(' ')));
+}
 
 /** Returns the share of the query that is covered, given how strongly each term is present. */
 function coverage(words: readonly AskedWord[], presence: (term: string) => number): number {
@@ -44,6 +60,10 @@ function coverage(words: readonly AskedWord[], presence: (term: string) => numbe
       weight * Math.max(0, ...[...terms].map(([term, match]) => match * presence(term))),
   );
   return sum(covered) / Math.max(QUERY_WEIGHT_MIN, sum(words.map(({ weight }) => weight)));
+}
+
+function coveredBy(words: readonly AskedWord[], terms: ReadonlySet<string>): number {
+  return coverage(words, (term) => Number(terms.has(term)));
 }
 
 /** Returns how typical a term is of an experiment. One question may mention it only in passing. */
@@ -58,14 +78,12 @@ function typicality(questions: readonly (readonly string[])[], term: string): nu
 export class KnownQuestions {
   readonly #experiments;
   /** The terms in the title and keywords of each entry. */
-  readonly #titles: readonly ReadonlySet<string>[];
+  readonly #titles: ReadonlyMap<SearchEntry, ReadonlySet<string>>;
   readonly #weightOf: (term: string) => number;
 
   constructor(entries: readonly SearchEntry[], weightOf: (term: string) => number) {
     this.#weightOf = weightOf;
-    this.#titles = entries.map(
-      ({ title, keywords }) => new Set(indexTerms([...Object.values(title), keywords].join(' '))),
-    );
+    this.#titles = new Map(entries.map((entry) => [entry, topicTerms(entry)]));
     this.#experiments = entries.flatMap((entry) => {
       const questions = entry.cases?.flatMap((each) => each.questions.map(distinctTerms));
       return questions ? [{ entry, questions, terms: new Set(questions.flat()) }] : [];
@@ -74,9 +92,8 @@ export class KnownQuestions {
 
   /** Returns up to two experiments, the best first. */
   answer(words: readonly AskedWord[]): readonly SearchEntry[] {
-    const covers = (terms: ReadonlySet<string>) =>
-      coverage(words, (term) => Number(terms.has(term)));
-    const rival = Math.max(...this.#titles.map(covers));
+    const covers = (terms: ReadonlySet<string>) => coveredBy(words, terms);
+    const rival = Math.max(...[...this.#titles.values()].map(covers));
     const similar = this.#experiments
       .filter(({ terms }) => covers(terms) + RIVAL_LEAD > rival)
       .filter(({ questions }) =>
@@ -94,6 +111,30 @@ export class KnownQuestions {
       .map(({ entry }) => entry);
   }
 
+  /** Returns a factor for a paragraph's score. Its story mentions many things that it does not explain. */
+  fitOf(paragraph: SearchEntry, words: readonly AskedWord[]): number {
+    const topic = coveredBy(words, this.#titles.get(paragraph)!);
+    const headline = topic && this.#headlineOverlap(paragraph, words);
+    return FIT.base + FIT.topic * topic + FIT.headline * headline;
+  }
+
+  /** Returns whether a paragraph is about a question that an experiment only lists among its search phrases. */
+  isCloser(
+    paragraph: SearchEntry,
+    { cases = [] }: SearchEntry,
+    words: readonly AskedWord[],
+  ): boolean {
+    const heading = Math.max(...cases.map((each) => this.#headlineOverlap(each, words)));
+    const needed = Math.max(PARAGRAPH.from, heading + PARAGRAPH.lead);
+    const listed = cases.flatMap(({ questions }) => questions.map(distinctTerms));
+    const topic = coveredBy(words, this.#titles.get(paragraph)!);
+    return (
+      words.length > 1 &&
+      this.#headlineOverlap(paragraph, words) >= needed &&
+      listed.every((terms) => coveredBy(words, new Set(terms)) < topic + PARAGRAPH.lead)
+    );
+  }
+
   /** Returns the case of an experiment that the query asks about. */
   closestCase({ cases = [] }: SearchEntry, words: readonly AskedWord[]): SearchCase | undefined {
     const similarities = cases.map(
@@ -102,6 +143,19 @@ export class KnownQuestions {
         CASE_TITLE * this.#similarity(words, Object.values(title).map(distinctTerms)),
     );
     return cases[similarities.indexOf(Math.max(...similarities))];
+  }
+
+  #headlineOverlap(
+    { title, keywords = '' }: Pick<SearchEntry, 'title' | 'keywords'>,
+    words: readonly AskedWord[],
+  ): number {
+    const headlines = [...Object.values(title), ...keywords.split(', ')];
+    // A phrase that is one word of a long question overlaps with it, but does not answer it.
+    return Math.max(
+      ...headlines
+        .map(distinctTerms)
+        .map((terms) => Math.sqrt(this.#overlap(words, terms) * coveredBy(words, new Set(terms)))),
+    );
   }
 
   #similarity(words: readonly AskedWord[], questions: readonly (readonly string[])[]): number {

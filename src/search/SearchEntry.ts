@@ -33,8 +33,10 @@ export interface SearchEntry {
   readonly context?: Partial<Translated>;
   /** The text that the snippet is taken from. */
   readonly text: Partial<Translated>;
-  /** Ranks almost like the title, and is never shown. */
+  /** Ranks almost like the title, and is never shown. Commas separate the phrases of a paragraph. */
   readonly keywords?: string;
+  /** The terms and comparisons that a paragraph explains. It is the first result for "What is …?" */
+  readonly introduces?: readonly string[];
   /** The questions for which an experiment is the first result, beginning with its own. */
   readonly cases?: readonly SearchCase[];
   /** Ranks below the text, and is never shown, because it may contain the answer to a task. */

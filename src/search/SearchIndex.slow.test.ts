@@ -1,5 +1,6 @@
 import entries from 'virtual:search-entries';
 import { describe, expect, it } from 'vitest';
+import BEGINNERS from './beginnerQuestions.txt?raw';
 import ANSWERED from './experimentQuestions.txt?raw';
 import { loadSearch } from './loadSearch.ts';
 import QUESTIONS from './questions.txt?raw';
@@ -14,6 +15,17 @@ function topThree(query: string): readonly string[] {
     .find(query, languageOf(query))
     .slice(0, 3)
     .map(({ url }) => url);
+}
+
+/** Returns the first result's experiment, or else "none" and, for a paragraph, its chapter/step. */
+function firstLabels(query: string): readonly string[] {
+  const [url = ''] = topThree(query);
+  const paragraph = /chapter-([^&]+)&read=1&step=([^.]+)/.exec(url)?.slice(1).join('/');
+  return [/experiment=([^&]+)/.exec(url)?.[1] ?? 'none', ...(paragraph ? [paragraph] : [])];
+}
+
+function isMissed([question = '', answers = '']: readonly string[]): boolean {
+  return !firstLabels(question).some((label) => answers.split(' ').includes(label));
 }
 
 describe('the search', () => {
@@ -37,11 +49,23 @@ describe('the search', () => {
     const questions = ANSWERED.split('\n')
       .filter((line) => line.includes(' | ') && line.endsWith('| none') === isUnrelated)
       .map((line) => line.split(' | '));
-    const missed = questions.filter(([question = '', answers = '']) => {
-      const first = topThree(question)[0]?.match(/experiment=([^&]+)/)?.[1] ?? 'none';
-      return !answers.split(' ').includes(first);
-    });
+    const missed = questions.filter(isMissed);
     expect(missed.length / questions.length, missed.join('\n')).toBeLessThanOrEqual(margin);
+  });
+
+  // The margin lets the chapters be edited without retuning the ranking.
+  it('answers 27 of a beginner’s 30 questions with the picture of its first result', () => {
+    const questions = BEGINNERS.split(/\r?\n/).filter((line) => line.includes(' | '));
+    const missed = questions.map((line) => line.split(' | ')).filter(isMissed);
+    expect(questions).toHaveLength(30);
+    expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(3);
+  });
+
+  it('shows the question as the title of its answer', () => {
+    expect(search.find('are Secrets encrypted', 'en')[0]).toMatchObject({
+      title: expect.stringMatching(/Secret.*\?/),
+      url: expect.stringContaining('step=base64.2'),
+    });
   });
 
   it.each([
@@ -149,10 +173,10 @@ describe('the search', () => {
     ['error converting yaml to json', 'errors.html#yaml'],
     ['the server doesn’t have a resource type “shop” 이게 뭔가요', 'errors.ko.html#resourceType'],
     ['Error: INSTALLATION FAILED: cannot re-use a name that is still in use', '#releaseTaken'],
-    ['EXTERNAL-IP stuck on <pending>', '#why-an-external-ip'],
-    ['파드 삭제가 왜 30초나 걸리나요', '#why-deleting-a-pod'],
+    ['EXTERNAL-IP stuck on <pending>', 'chapter-ingress&read=1&step=pending'],
+    ['파드 삭제가 왜 30초나 걸리나요', 'chapter-updates&read=1&step=grace-period'],
     ['마스터 노드 죽으면 서비스도 같이 죽나요?', 'control-plane'],
-    ['파드가 Evicted 됐어요', '#pressure'],
+    ['파드가 Evicted 됐어요', 'chapter-resources&read=1&step=eviction'],
     ['yaml 들여쓰기 에러 나요', 'errors.ko.html#yaml'],
     ['why does my pod with a toleration land on a normal node', 'case=affinity'],
     ['CrashLoopBackOff', 'case=crash-loop'],

@@ -2,12 +2,19 @@ import MiniSearch from 'minisearch';
 import type { ErrorSource, KnownError } from '../errors/KnownError.ts';
 import { plainText } from '../protocol/markup.ts';
 import { askedError } from './askedError.ts';
+import { Definitions, EXACT } from './Definitions.ts';
 import { isLikelyTypo } from './english.ts';
 import type { AskedWord } from './KnownQuestions.ts';
 import { KnownQuestions } from './KnownQuestions.ts';
 import type { Concept, Variant } from './readQuery.ts';
-import { asksAboutProduct, readQuery } from './readQuery.ts';
-import type { SearchEntry, SearchKind, SearchLanguage, Translated } from './SearchEntry.ts';
+import { askedTerm, asksAboutProduct, readQuery, reportsSymptom } from './readQuery.ts';
+import type {
+  SearchCase,
+  SearchEntry,
+  SearchKind,
+  SearchLanguage,
+  Translated,
+} from './SearchEntry.ts';
 import type { SnippetPart } from './snippet.ts';
 import { indexTerms, makeSnippet } from './snippet.ts';
 
@@ -40,9 +47,15 @@ const TOPIC_FIELDS = new Set(['title', 'keywords', 'questions']);
 /** How much an experiment counts if none of its questions is the one asked. Together, they have most common words. */
 const OTHER_QUESTION = 0.8;
 
+/** How much a paragraph counts if another one matches better. */
+const FURTHER_PARAGRAPH = 0.7;
+
 /** A result is weak if it covers less of the query. A word that is only in its running text counts in part. */
 const GOOD_FROM = 0.5;
 const IN_TEXT = 0.6;
+
+/** A word that no entry has is probably the topic, so missing it counts more. */
+const UNKNOWN_WORD = 1.5;
 
 /** What the search shows for a page. */
 export interface SearchResult {
@@ -87,6 +100,16 @@ function totalScore(entry: SearchEntry, matches: readonly Matches[]): number {
   return (entry.weight ?? 1) * scores.reduce((sum, score) => sum + score, 0);
 }
 
+/** Lowers all paragraphs but the best, so that a lesson and the manual are offered too. */
+function withVariety(ranked: readonly Scored[], best: SearchEntry | undefined): readonly Scored[] {
+  return ranked
+    .map(({ entry, score }) => ({
+      entry,
+      score: entry.kind === 'paragraph' && entry !== best ? score * FURTHER_PARAGRAPH : score,
+    }))
+    .sort((a, b) => b.score - a.score);
+}
+
 /** Returns one entry for each page, with the best page first. */
 function bestOfPages(ranked: readonly Scored[], language: SearchLanguage): readonly SearchEntry[] {
   const relevant = ranked.filter(({ score }) => score >= CUTOFF * ranked[0]!.score);
@@ -103,7 +126,7 @@ function bestOfPages(ranked: readonly Scored[], language: SearchLanguage): reado
 function coveredShare(entry: SearchEntry, matches: readonly Matches[]): number {
   let [covered, all] = [0, 0];
   for (const { weight, entries, about } of matches) {
-    all += weight;
+    all += weight * (entries.size > 0 ? 1 : UNKNOWN_WORD);
     if (entries.has(entry)) covered += weight * (about.has(entry) && !entry.cases ? 1 : IN_TEXT);
   }
   return covered / all;
@@ -137,6 +160,7 @@ function present(entry: SearchEntry, reader: SearchLanguage, terms: Set<string>)
 export class SearchIndex {
   private readonly entries: readonly SearchEntry[];
   private readonly questions: KnownQuestions;
+  private readonly definitions: Definitions;
   /** The number of entries that have each term. */
   private readonly counts = new Map<string, number>();
   private readonly index = new MiniSearch({
@@ -147,6 +171,7 @@ export class SearchIndex {
 
   private constructor(entries: readonly SearchEntry[]) {
     this.entries = entries;
+    this.definitions = new Definitions(entries);
     this.questions = new KnownQuestions(entries, (term) => this.rarity(this.count(term)));
   }
 
@@ -175,22 +200,27 @@ export class SearchIndex {
     const known = askedError(query);
     if (!known || !isHelpAllowed(known.source)) return pages;
     const good = pages.filter(({ isWeak }) => !isWeak);
-    // An experiment that shows a symptom explains more than one line can.
+    // A picture of a symptom explains more than one line can.
     const at = Number(known.source === 'cluster' && this.isAbout(good[0], known));
     return good.toSpliced(at, 0, presentError(known, language)).slice(0, RESULTS_MAX);
   }
 
-  /** Returns whether a result is an experiment that lists an error among its symptoms. */
+  /** Returns whether a result is an experiment or a paragraph that has an error as its topic. */
   private isAbout(result: SearchResult | undefined, { pattern }: KnownError): boolean {
     return this.entries
-      .flatMap(({ cases = [] }) => cases)
+      .flatMap(({ kind, title, keywords = '', cases = [] }): readonly Omit<SearchCase, 'url'>[] =>
+        kind === 'paragraph' ? [{ title, questions: [inAllLanguages(title), keywords] }] : cases,
+      )
       .filter(({ title }) => result && title[result.language] === result.title)
       .some(({ questions }) => questions.some((question) => pattern.test(question)));
   }
 
+  private matchAll(query: string): readonly Matches[] {
+    return readQuery(query, (term) => this.count(term) > 0).map((concept) => this.match(concept));
+  }
+
   private findPages(query: string, language: SearchLanguage): readonly SearchResult[] {
-    const concepts = readQuery(query, (term) => this.count(term) > 0);
-    const matches = concepts.map((concept) => this.match(concept));
+    const matches = this.matchAll(query);
     const answers = this.questions.answer(matches);
     const manualBoost = asksAboutProduct(query) ? MANUAL_BOOST : 1;
     const ranked = this.entries
@@ -200,15 +230,24 @@ export class SearchIndex {
         score:
           totalScore(entry, matches) *
           (entry.cases && !answers.includes(entry) ? OTHER_QUESTION : 1) *
+          (entry.kind === 'paragraph' ? this.questions.fitOf(entry, matches) : 1) *
           (entry.kind === 'manual' ? manualBoost : 1) *
           ((entry.language ?? language) === language ? 1 : OTHER_LANGUAGE),
       }))
       .sort((a, b) => b.score - a.score);
     const terms = new Set(matches.flatMap((match) => [...match.terms.keys()]));
-    // Someone who types the whole title of a lesson is looking for that lesson.
-    const best = bestOfPages(ranked, language);
-    const named = best.filter(({ kind, title }) => kind === 'lesson' && title[language] === query);
-    const first = [...named, ...answers];
+    const paragraph = ranked.find(({ entry }) => entry.kind === 'paragraph')?.entry;
+    const best = bestOfPages(withVariety(ranked, paragraph), language);
+    const isCloser =
+      paragraph && answers[0] && this.questions.isCloser(paragraph, answers[0], matches);
+    const first = [
+      // Someone who types the whole title of a lesson is looking for that lesson.
+      ...best.filter(({ kind, title }) => kind === 'lesson' && title[language] === query),
+      ...this.definitions.find(this.matchAll(askedTerm(query) ?? '')),
+      ...(isCloser && !reportsSymptom(query) ? [paragraph] : []),
+      ...answers,
+      ...(asksAboutProduct(query) ? [] : this.definitions.find(matches, EXACT)),
+    ];
     return [...new Set([...first, ...best])]
       .map((entry) => ({
         ...present({ ...entry, ...this.questions.closestCase(entry, matches) }, language, terms),

@@ -32,6 +32,9 @@ export const TRANSLATIONS = readTranslations();
 export function replacePhrases(query: string): string {
   let text = `-${query.toLowerCase().replace(/[^a-z\d]+/g, '-')}-`;
   text = text.replace(/-every-[a-z\d]+-(minute|hour|day|week)s-/, '-every-$1-');
+  // The number in a quantity is only an example.
+  text = text.replace(/-\d{2,}m(?=-)/g, '-millicore').replace(/-\d+([mg](?:ib?|b))(?=-)/g, '-$1');
+  text = text.replace(/-(vs|versus)-/, '-difference-');
   for (const { word, phrases } of groups)
     for (const phrase of phrases) text = text.replace(`-${phrase}-`, `-${word}-`);
   return text.replaceAll('-', ' ');

@@ -56,6 +56,16 @@ test('an error gets help beside the terminal, and a found question stays the hea
   await expect(opened).toHaveURL(/case=crash-loop/);
 });
 
+test('a question opens the paragraph that answers it, with its picture', async ({ page }) => {
+  await page.goto('/?lang=en&paused=1');
+  const article = await openFirstResult(page, 'What is a ReplicaSet?', 'Explanation');
+  const picture = article.locator('[data-id="reader/picture"][data-step="number.1"]');
+  await expect(picture).toContainText('ReplicaSet', { timeout: 60_000 });
+  await expect(
+    article.locator('[data-id="reader/passage"][data-step="number.1"]'),
+  ).toBeInViewport();
+});
+
 test('results open a scene and a lesson without changing the lesson in progress @release', async ({
   page,
   editor,

@@ -1,6 +1,118 @@
 # Words that people search for and that the title of a page lacks. Korean queries reach them through
 # `src/search/terms.txt`. A troubleshooting lesson lists its symptoms here, not its cause.
 # A section of the manual is `page#anchor`, with the English anchor. Its translation shares the keywords.
+# A paragraph of the course is `chapter/step`. Each of its phrases, between commas, counts as another headline.
+# A bold term opens it for "What is X?", and "X Y difference" opens it for "X vs Y".
+paragraph:
+  why/image: image container difference
+  why/container: container VM difference
+  why/cluster: orchestration, **master node**, **worker node**, Docker difference, master worker node difference, node cluster difference
+  why/desired-state: declarative imperative, Pod node difference
+  pods/manifest: apiVersion kind metadata spec, YAML file structure
+  pods/api-server: kube-apiserver, kubectl apply
+  pods/kubelet: containerd CRI, Docker runtime, starts containers, kubelet kubectl difference
+  pods/components: control plane components, parts, **CNI**
+  pods/pod: multiple containers in one Pod, two containers share IP, READY column, **Pod**
+  pods/crash-loop: restart delay backoff
+  pods/logs: Pod logs, previous output
+  pods/registry: Docker Hub, download image
+  pods/tags: latest tag, imagePullPolicy
+  pods/describe: describe Pod, troubleshooting
+  pods/digest: tag digest, sha256
+  controllers/number: desired **replicas**
+  controllers/count: reconcile, control loop, self-healing
+  controllers/replace: Pod name changes
+  controllers/owners: ownerReferences
+  controllers/scale: scale Deployment, number of replicas, stop Pods, scale to zero
+  controllers/rollout: Deployment ReplicaSet difference, **rollout**
+  controllers/kinds: stateless stateful
+  controllers/job: run task once
+  controllers/retries: backoffLimit, Job fails retry
+  controllers/cronjob: cron syntax, run task CronJob, Job CronJob difference
+  controllers/init: wait before app starts, container order
+  controllers/sidecar: init container sidecar difference
+  services/pod-ip: Pods communicate, talk across nodes, CNI
+  services/service: Service Deployment difference, labels selectors, Service finds Pods
+  services/endpoints: Service sends traffic to Pods
+  services/labels: select by **label**
+  services/unlabel: label annotation difference
+  services/container-port: containerPort, targetPort
+  services/debug: debug without shell, distroless
+  services/localhost: containers in same Pod communicate
+  services/dns: Service discovery, call Service by name
+  services/namespaces: default namespace, separate teams, delete namespace
+  services/same-cluster: namespace cluster difference
+  services/full-name: FQDN, svc.cluster.local
+  updates/running: Running ready difference
+  updates/readiness: readinessProbe
+  updates/liveness: livenessProbe
+  updates/startup: startupProbe
+  updates/surge: update app to new version
+  updates/updated: rollout history, old ReplicaSets
+  updates/stuck: automatic rollback, deploy stuck, progressDeadlineSeconds
+  updates/rollback: undo Deployment
+  updates/grace-period: Terminating slow, SIGTERM SIGKILL, terminationGracePeriodSeconds
+  config/variables: add env to container
+  config/configmap: envFrom valueFrom
+  config/restart: rollout restart, restart Deployment
+  config/files: add configuration file to Pod
+  config/secret: store database password, **Secret**
+  config/stored: stringData, encoding
+  config/base64: Secret safe, secure, decode, Git
+  config/pull-secret: imagePullSecrets
+  config/values: Helm values.yaml override, dev production
+  ingress/port-forward: local laptop
+  ingress/node-port: port range 30000, port targetPort nodePort
+  ingress/pending: MetalLB, bare metal, external IP stuck
+  ingress/load-balancer: expose internet
+  ingress/no-controller: Ingress controller difference
+  ingress/class: Ingress address empty
+  ingress/hosts: host routing, subdomain, multiple websites
+  ingress/paths: Ingress path routing, URL
+  scheduling/requests: CPU units, millicores, cores
+  scheduling/filter: scheduler picks node
+  scheduling/pending: split Pod across multiple nodes
+  scheduling/busy: resource requests not set
+  scheduling/affinity: nodeSelector nodeAffinity difference
+  scheduling/taint: NoSchedule NoExecute effects, Pods scheduled on control plane
+  scheduling/anti-affinity: podAntiAffinity, spread replicas, same node
+  scheduling/spread: topologySpreadConstraints, maxSkew, availability zones
+  scheduling/cordon: uncordon, SchedulingDisabled
+  scheduling/drain: node maintenance, cordon drain difference
+  scheduling/rebalance: new node empty, move existing Pods to added node
+  resources/usage: kubectl top, Pod memory, resource usage
+  resources/units: Gi G, MB GB
+  resources/eviction: node out of memory, killed first
+  resources/quota: limit team resources, ResourceQuota LimitRange
+  resources/autoscaler: autoscaling, scale automatically
+  resources/scale-down: scale down slow, immediately, cooldown
+  resources/autoscalers: horizontal vertical scaling, scale nodes automatically
+  storage/volume: volumes volumeMounts
+  storage/empty-dir: containers share files
+  storage/host-path: emptyDir hostPath difference
+  storage/persistent-volume: NFS
+  storage/bound: PV PVC difference, PersistentVolume PersistentVolumeClaim
+  storage/read-write-many: RWX, access modes
+  storage/read-write-once: RWO, access modes, Multi-Attach
+  storage/expand: expand volume, increase disk size, bigger
+  storage/reclaim: Retain, reclaimPolicy
+  storage/stateful-set: volumeClaimTemplates
+  security/forbidden: authentication authorization difference, 401 403
+  security/binding: grant permission, Role RoleBinding difference
+  security/run-as-user: run container as non-root, UID
+  proxy/no-proxy: kube-proxy fails
+  proxy/rules: ping Service
+  proxy/random: Service load balancing
+  proxy/affinity: sticky session
+  proxy/source-address: real client IP, externalTrafficPolicy
+  proxy/ebpf: Cilium
+  control-plane/etcd: cluster state stored
+  control-plane/power-off: master node fails, Service
+  control-plane/high-availability: multiple masters
+  control-plane/leaders: managed, EKS GKE AKS
+  nodes/join: add worker, kubeadm kubectl difference
+  nodes/backup: etcd backup, restore
+  nodes/upgrade: upgrade cluster, order, version skew
 manual:
   application: diagram dependencies visualize
   autoscaling: HPA CPU usage top scale automatically
@@ -77,6 +189,7 @@ manual:
   terminal#the-kubeconfig: change context default namespace
   terminal#use-the-shell: exec command connect inside container completion alias copy paste
   terminal#why-an-external-ip-stays-pending: LoadBalancer Service stuck
+  kubeadm#certificates: expired renew
   tls: HTTPS certificate site Ingress
   writing-courses: own course syllabus chapters YAML format
   writing-experiments: create own experiment controls YAML format

@@ -37,13 +37,18 @@ const LISTING_PAGES = new Set([
 
 /** When the words match equally well, a picture or a lesson is a better answer than a reference. */
 const WEIGHTS = {
+  paragraph: 1.15,
   picture: 1.08,
   introduction: 1.05,
-  lecture: 0.95,
+  /** The chapters explain the same topics in full sentences. */
+  lecture: 0.8,
   template: 0.85,
   manual: 0.95,
   listing: 0.65,
 };
+
+/** A chapter's title only poses its question, and a question is usually about a special case. */
+const STEP_WEIGHTS: Partial<Record<LectureStep['kind'], number>> = { title: 0.95, question: 1.08 };
 
 /** The contents of `keywords.yaml` for one kind of entry. */
 type Keywords = Readonly<Record<string, string>>;
@@ -58,7 +63,7 @@ function readData(path: string): unknown {
   return parse(readFileSync(join(SRC, path), 'utf8'));
 }
 
-/** Fails the build if a renamed heading, lesson or template has left its keywords behind. */
+/** Fails the build if a renamed heading, step, lesson or template has left its keywords behind. */
 function checkKeys(keywords: Keywords, known: readonly string[]): void {
   const unknown = Object.keys(keywords).filter((key) => !known.includes(key));
   if (unknown.length > 0)
@@ -183,25 +188,43 @@ function mapText(text: Text, change: (words: string) => string): Text {
   return Object.fromEntries(Object.entries(text).map(([id, words]) => [id, change(words)]));
 }
 
-/** A paragraph puts the terms that it explains in bold, so these rank like its headline. */
-function paragraphTexts(step: LectureStep, slide: number) {
-  const isAnswer = step.kind === 'question';
+/** Returns the terms that a paragraph explains, which it puts in bold. */
+function boldTerms(text: Text = ''): readonly string[] {
+  const words = typeof text === 'string' ? text : Object.values(text).join(' ');
+  return (words.match(/\*\*.+?\*\*/g) ?? []).map((term) => plainText(term));
+}
+
+function headlineOf(sentence: Text): Text {
+  return mapText(sentence, (words) => splitHeadline(words, true)[0]);
+}
+
+/** An answer often makes no sense alone, so its title is the question. */
+function paragraphTexts(step: LectureStep, slide: number, keywords = '') {
   const sentence = sentenceAt(step, slide, slide === listedSlides(step) - 1) ?? step.text;
+  const answer = step.kind === 'question' ? headlineOf(sentence) : undefined;
   const prose = proseAt(step, slide);
-  const lead = isAnswer ? proseAt(step, 0) : undefined;
-  const terms = [lead ?? '', prose ?? ''].map((text) =>
-    mapText(text, (words) => words.match(/\*\*.+?\*\*/g)?.join(' ') ?? ''),
-  );
+  const lead = answer && proseAt(step, 0);
+  const terms = [...boldTerms(lead), ...boldTerms(prose)];
+  const comparisons = keywords.split(', ').filter((phrase) => phrase.endsWith(' difference'));
   return {
-    title: translated(mapText(sentence, (words) => splitHeadline(words, true)[0])),
-    text: translated(prose),
-    keywords: inBothLanguages(...terms, isAnswer ? step.text : undefined),
+    title: translated(headlineOf(answer ? step.text : sentence)),
+    text: translated(answer, prose),
+    introduces: [...new Set([...terms, ...boldTerms(keywords), ...comparisons])],
+    keywords: [...terms, ...Object.values(translated(answer)), keywords].filter(Boolean).join(', '),
     details: inBothLanguages(lead ?? mapText(sentence, (words) => splitHeadline(words, false)[1])),
   };
 }
 
+function paragraphKey(lecture: string, step: LectureStep): string {
+  return `${lecture.replace(/^chapter-/, '')}/${step.id}`;
+}
+
 /** Returns the paragraphs of a chapter's article that have a picture of their own. A question opens at its answer. */
-function paragraphEntries({ id, chapters }: Lecture, title: Text): readonly SearchEntry[] {
+function paragraphEntries(
+  { id, chapters }: Lecture,
+  title: Text,
+  keywords: Keywords,
+): readonly SearchEntry[] {
   return chapters.flatMap(({ steps }, section) =>
     steps
       .filter(({ kind }) => kind !== 'recap')
@@ -211,7 +234,8 @@ function paragraphEntries({ id, chapters }: Lecture, title: Text): readonly Sear
           page: `lecture/${id}/${section}`,
           url: `?lecture=${id}&read=1&step=${step.id}${slide > 0 ? `.${slide + 1}` : ''}`,
           context: translated(title),
-          ...paragraphTexts(step, slide),
+          weight: STEP_WEIGHTS[step.kind] ?? WEIGHTS.paragraph,
+          ...paragraphTexts(step, slide, keywords[paragraphKey(id, step)]),
         })).slice(step.kind === 'question' ? 1 : 0),
       ),
   );
@@ -277,7 +301,7 @@ function manualEntries(keywords: Keywords): readonly SearchEntry[] {
 /** Reads everything that the search can find from the sources. */
 export function searchEntries(): readonly SearchEntry[] {
   const keywords = readData('build/search/keywords.yaml') as Record<
-    'lesson' | 'template' | 'manual',
+    'paragraph' | 'lesson' | 'template' | 'manual',
     Keywords
   >;
   const lectures = yamlFiles('scenarios/lectures').map((path) => readData(path) as Lecture);
@@ -293,14 +317,24 @@ export function searchEntries(): readonly SearchEntry[] {
     keywords.template,
     TEMPLATES.map(({ id }) => id),
   );
+  checkKeys(
+    keywords.paragraph,
+    lectures.flatMap(({ id, chapters }) =>
+      chapters.flatMap(({ steps }) => steps.map((step) => paragraphKey(id, step))),
+    ),
+  );
+  const otherLectures = lectures.filter(({ id }) => !chapterOf(`lecture/${id}`));
   return [
     ...experimentEntries(),
-    ...pictureEntries(lectures.filter(({ id }) => !chapterOf(`lecture/${id}`))),
+    ...pictureEntries(otherLectures),
     ...lessons,
-    ...lectures.flatMap((lecture) => {
-      const chapter = chapterOf(`lecture/${lecture.id}`);
-      return chapter ? paragraphEntries(lecture, chapter) : lectureEntries(lecture);
-    }),
+    // The order of the course decides which paragraph introduces a term.
+    ...chapters.flatMap(({ title }) =>
+      lectures
+        .filter(({ id }) => chapterOf(`lecture/${id}`) === title)
+        .flatMap((lecture) => paragraphEntries(lecture, title, keywords.paragraph)),
+    ),
+    ...otherLectures.flatMap(lectureEntries),
     ...templateEntries(keywords.template),
     ...manualEntries(keywords.manual),
   ];
