@@ -379,7 +379,8 @@ describe('a request', () => {
 
   it('fits above an article on a phone, without the former backend of its Ingress', () => {
     const toApi = { host: 'api.test', path: '/', service: 'Service/default/api', port: '80' };
-    const before = plain(shop([workload('web'), workload('api', ['a'])], []));
+    const both = JSON.stringify(shop([workload('web'), workload('api', ['a'])], []));
+    const before = JSON.parse(both.replaceAll('shop', 'default')) as Application;
     const application = edited(before, ({ entrances }) => ({
       entrances: withFirst(entrances, ({ routes }) => ({ routes: [...routes, toApi] })),
     }));
