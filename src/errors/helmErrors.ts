@@ -51,6 +51,12 @@ export const HELM_ERRORS: ErrorTable = {
     en: 'An object with this name exists, but belongs to something else. Delete it, or use another release name or namespace.',
     ko: '이 릴리스가 만들지 않은 같은 이름의 오브젝트가 있습니다. 그것을 지우거나 릴리스 이름 또는 네임스페이스를 바꾸세요.',
   },
+  fieldConflict: {
+    message: 'conflict occurred while applying object',
+    pattern: /conflict occurred while applying object/,
+    en: 'Another tool, such as kubectl, has changed these fields. To overwrite its changes, add `--force-conflicts`. For a rollback, also name the revision.',
+    ko: 'kubectl 같은 다른 도구가 이 필드를 바꿨습니다. 덮어쓰려면 `--force-conflicts`를 붙이세요. 롤백이라면 리비전 번호도 지정하세요.',
+  },
   nilValue: {
     message: 'nil pointer evaluating interface {}',
     pattern: /nil pointer evaluating/,

@@ -22,6 +22,7 @@ import type { Tool, ToolContext } from '../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';
 import type { AsyncPrograms } from './AsyncPrograms.ts';
 import { downloadFile, downloadHints } from './downloadFile.ts';
+import { installerHint } from './installerHint.ts';
 import { openssl } from './openssl/openssl.ts';
 import type { Workstation } from './Workstation.ts';
 import type { LocalServer } from '../kubectl/client/LocalPorts.ts';
@@ -275,23 +276,26 @@ async function fetchDownload(w: Workstation, r: HttpRequest, signal: AbortSignal
       hint: BUILT_IN_WARNING,
     };
   }
+  const hint = installerHint(urlOf(r));
   try {
     const body = await downloadFile(w, urlOf(r), signal);
-    return { ...found, response: { status: 200, server: '', headers, body } };
+    return { ...found, response: { status: 200, server: '', headers, body }, hint };
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
     const { failure, message } = error;
     if (failure.reason === 'missing') {
       const response = { status: 404, server: '', headers, body: '404: Not Found' };
-      return { ...found, response, hint: `hint: ${message}\n` };
+      return { ...found, response, hint: hint || `hint: ${message}\n` };
     }
-    const text = `${message}\n${downloadHints(w, urlOf(r), failure)}`.trimEnd();
+    const text = `${message}\n${hint || downloadHints(w, urlOf(r), failure)}`.trimEnd();
     throw new ToolError(text, NO_CONNECTION[r.tool]);
   }
 }
 
 /** Returns the advice for a name that is not resolved. */
 function unresolvedHint(w: Workstation, request: Addressed, host: string): string {
+  const installed = request.kind === 'http' && installerHint(urlOf(request));
+  if (installed) return installed;
   const file = request.kind === 'http' && /\.\w+$/.test(fileNameIn(request.path)) && urlOf(request);
   const isSecure = request.kind === 'http' && request.tls === true;
   if (!OUTSIDE_NAME.test(host) && !(file && isSecure && /^(?!.*\.svc\b).*\./.test(host)))

@@ -11,10 +11,20 @@ upgrade:
     a range and the old values: helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx --version '~1.1'
   wrong:
     the newest version: helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx
+    an upgrade that is undone: helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx --version 1.1.0 && sleep 5 && kubectl rollout undo deployment web-nginx
     only the image: helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx --version 1.0.0 --reuse-values --set image.tag=1.28.0
 
 rollback:
   right:
     the previous revision: helm rollback web
+    force it after a conflict:
+      - helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx && sleep 5
+      - kubectl rollout undo deployment web-nginx
+      - '! helm rollback web 1'
+      - helm rollback web $(helm history web | awk '/nginx-1.0.0/ {print $1}' | tail -1) --force-conflicts
   wrong:
     undo the Deployment: kubectl rollout undo deployment web-nginx
+    a rollback that fails:
+      - helm upgrade web oci://registry-1.docker.io/bitnamicharts/nginx && sleep 5
+      - kubectl rollout undo deployment web-nginx
+      - '! helm rollback web 1'

@@ -12,6 +12,7 @@ upgrade:
       - helm upgrade shop lesson/shop
   wrong:
     forget the replicas: helm upgrade shop lesson/shop --set message=sale
+    an upgrade that fails: kubectl scale deployment shop --replicas=2 && ! helm upgrade shop lesson/shop --reuse-values --set message=sale
     edit the Deployment: kubectl patch deployment shop --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/args/0","value":"-text=sale"}]'
 
 rollback:
@@ -20,3 +21,4 @@ rollback:
   wrong:
     undo the Deployment: kubectl rollout undo deployment shop
     install anew: helm uninstall shop && helm install shop lesson/shop --set replicas=3
+    a rollback that fails: kubectl rollout undo deployment shop && kubectl scale deployment shop --replicas=2 && ! helm rollback shop 1

@@ -12,6 +12,7 @@ import { clearCommandNote, noteCommand } from '../../panels/editor/commandNote.t
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { offerChange, setLessonFiles, usePlayer } from './playerStore.ts';
 import { solveInEditor } from './solveInEditor.ts';
+import { translateOutcome } from './translateOutcome.ts';
 
 /** Runs a task's solution. Its files then count as applied, and Undo restores their text. */
 export async function showSolution(attempt: Attempt, index: number): Promise<Outcome> {
@@ -30,7 +31,7 @@ export async function showSolution(attempt: Attempt, index: number): Promise<Out
       keepCopy([[file.name, file.text]], 'replaced');
   }
   const changed = files.findLast(({ file, text }) => file.text !== text);
-  if (!changed) return outcome;
+  if (!changed) return translateOutcome(outcome);
   const lines = changedLines(changed.file.text, changed.text);
   // The editor must not take the place of the terminal, or of the picture on a phone.
   const hasRoom = useView.getState().job === 'build' && !window.matchMedia(NARROW).matches;
@@ -38,5 +39,5 @@ export async function showSolution(attempt: Attempt, index: number): Promise<Out
   if (hasRoom && !isInFolder(changed.file.name)) noteCommand('', 'editor:solved');
   if (hasRoom) showEditor();
   else if (lines.length > 0) offerChange({ ...changed.file, text: changed.text }, lines);
-  return outcome;
+  return translateOutcome(outcome);
 }

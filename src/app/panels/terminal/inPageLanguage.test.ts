@@ -96,7 +96,7 @@ it.each(Object.entries(ENGLISH).filter(([key]) => key !== 'help' && key !== 'ima
 
 it('has no text that the programs no longer write', () => {
   const pieces = Object.values(ENGLISH).flatMap((text) =>
-    text.split(/\{\{\w+\}\}|^(?:hint|note): |[;:.,] /).map((piece) => piece.trim()),
+    text.split(/\{\{\w+\}\}|^(?:hint|note): |[;:.,] (?:or )?|[()]/).map((piece) => piece.trim()),
   );
   expect(pieces.filter((piece) => !sources.includes(piece))).toEqual([]);
 });

@@ -12,13 +12,18 @@ function translateHint(line: string): string {
   return hint ? translate(hint.key, { ns: 'shellHints', replace: hint.values }) : line;
 }
 
+/** Translates those lines of a text that are the terminal's own hints. */
+export function translateHints(text: string): string {
+  return text.split('\n').map(translateHint).join('\n');
+}
+
 /**
  * Returns an entry's text with the terminal's own hints in the page's language. The programs write
  * English, so that files, pipes and the command line get the same bytes in every language.
  */
 export function inPageLanguage({ by, text }: Entry): string {
   if (!i18next.isInitialized || i18next.language === 'en' || text.length > HINT_MAX) return text;
-  if (by === 'err') return text.split('\n').map(translateHint).join('\n');
+  if (by === 'err') return translateHints(text);
   const help = (['help', 'imageHelp'] as const).find((key) => text === ENGLISH[key]);
   return by === 'out' && help ? translate(help, { ns: 'shellHints' }) : text;
 }

@@ -31,7 +31,7 @@ tasks:
         found:
           en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
-      - run: helm get manifest web | awk '/replicas:/ {print $2}'
+      - run: helm get manifest web 2>/dev/null | awk '/replicas:/ {print $2}'
         equals: '2'
         label:
           en: It has 2 replicas
@@ -59,7 +59,7 @@ tasks:
       - en: Find 1.28 under `APP VERSION`, and pass the `CHART VERSION` of that row to `helm upgrade` with `--version`.
         ko: '`APP VERSION`이 1.28인 행을 찾아, 그 행의 `CHART VERSION`을 `helm upgrade`의 `--version`에 넘기세요.'
     check:
-      - run: helm list --filter '^web$' -o json | jq -r '.[0].chart // "-"'
+      - run: helm list --filter '^web$' -o json | jq -r '.[] | .chart, (.status | select(. != "deployed") | "(\(.))")'
         equals: nginx-1.1.0
         label:
           en: The release `web` uses the chart version with nginx 1.28
@@ -67,7 +67,7 @@ tasks:
         found:
           en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
-      - run: helm get manifest web | awk '/replicas:/ {print $2}'
+      - run: helm get manifest web 2>/dev/null | awk '/replicas:/ {print $2}'
         equals: '2'
         label:
           en: It still has 2 replicas
@@ -80,6 +80,12 @@ tasks:
         label:
           en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
+      - get: deployment/web-nginx
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        contains: ':1.28'
+        label:
+          en: The Deployment uses nginx 1.28
+          ko: Deployment가 nginx 1.28을 사용합니다
     solution:
       - run: helm repo add bitnami https://charts.bitnami.com/bitnami --force-update && helm search repo nginx --versions && helm upgrade web bitnami/nginx --version 1.1.0 --set replicaCount=2
     after:
@@ -95,8 +101,10 @@ tasks:
         ko: '`helm history web`으로 리비전마다 어떤 차트 버전을 썼는지 볼 수 있습니다.'
       - en: '`helm rollback web REVISION` takes the number of a revision, not a chart version.'
         ko: '`helm rollback web REVISION`에는 차트 버전이 아니라 리비전 번호를 넘깁니다.'
+      - en: If you have changed the Deployment with kubectl, Helm may report a conflict. Add `--force-conflicts` to overwrite that change.
+        ko: Deployment를 kubectl로 바꾼 적이 있다면 Helm에서 충돌이 날 수 있습니다. `--force-conflicts`를 붙이면 그 변경을 덮어씁니다.
     check:
-      - run: helm list --filter '^web$' -o json | jq -r '.[0].chart // "-"'
+      - run: helm list --filter '^web$' -o json | jq -r '.[] | .chart, (.status | select(. != "deployed") | "(\(.))")'
         equals: nginx-1.0.0
         label:
           en: The release `web` uses version 1.0.0 of the chart
@@ -104,7 +112,7 @@ tasks:
         found:
           en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
-      - run: helm get manifest web | awk '/replicas:/ {print $2}'
+      - run: helm get manifest web 2>/dev/null | awk '/replicas:/ {print $2}'
         equals: '2'
         label:
           en: It still has 2 replicas
@@ -117,8 +125,14 @@ tasks:
         label:
           en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
+      - get: deployment/web-nginx
+        jsonpath: '{.spec.template.spec.containers[0].image}'
+        contains: ':1.27'
+        label:
+          en: The Deployment uses nginx 1.27 again
+          ko: Deployment가 다시 nginx 1.27을 사용합니다
     solution:
-      - run: helm rollback web $(helm history web | awk '/nginx-1.0.0/ {print $1}' | tail -1)
+      - run: helm rollback web $(helm history web | awk '/nginx-1.0.0/ {print $1}' | tail -1) --force-conflicts
     result: { view: application, focus: [Deployment/default/web-nginx] }
     after:
       en: A rollback needs no repository, because Helm stores the objects of each revision in the cluster. It does not restore data, so read a chart's upgrade notes before you upgrade a database.

@@ -28,7 +28,7 @@ tasks:
       - en: '`helm install NAME FOLDER --set KEY=VALUE` overrides a default.'
         ko: '`helm install NAME FOLDER --set KEY=VALUE`로 기본값을 덮어씁니다.'
     check:
-      - run: helm get manifest shop | awk '/replicas:/ {print $2}'
+      - run: helm get manifest shop 2>/dev/null | awk '/replicas:/ {print $2}'; helm list --filter '^shop$' -o json | jq -r '.[].status | select(. != "deployed") | "(\(.))"'
         equals: '3'
         label:
           en: The release `shop` has 3 replicas
@@ -57,7 +57,7 @@ tasks:
       - en: An upgrade with `--set` starts from the chart's defaults again. Repeat your earlier values, or add `--reuse-values`.
         ko: '`--set`을 준 업그레이드는 차트의 기본값에서 다시 시작합니다. 전에 준 값을 다시 쓰거나 `--reuse-values`를 붙이세요.'
     check:
-      - run: helm get manifest shop | awk -F= '/-text=/ {print $2}'
+      - run: helm get manifest shop 2>/dev/null | awk -F= '/-text=/ {print $2}'; helm list --filter '^shop$' -o json | jq -r '.[].status | select(. != "deployed") | "(\(.))"'
         equals: sale
         label:
           en: The release's message is `sale`
@@ -65,7 +65,7 @@ tasks:
         found:
           en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
-      - run: helm get manifest shop | awk '/replicas:/ {print $2}'
+      - run: helm get manifest shop 2>/dev/null | awk '/replicas:/ {print $2}'
         equals: '3'
         label:
           en: It still has 3 replicas
@@ -78,6 +78,12 @@ tasks:
         label:
           en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
+      - get: deployment/shop
+        jsonpath: '{.spec.template.spec.containers[0].args[0]}'
+        equals: -text=sale
+        label:
+          en: The Deployment has that message too
+          ko: Deployment의 메시지도 같습니다
     solution:
       - run: helm upgrade shop lesson/shop --reuse-values --set message=sale
     visit: ${{ ip }}
@@ -95,8 +101,10 @@ tasks:
         ko: '`helm history shop`으로 리비전 목록을, `helm get values shop --revision 1`로 그 리비전의 값을 볼 수 있습니다.'
       - en: '`helm rollback shop REVISION` applies the objects of that revision again.'
         ko: '`helm rollback shop REVISION`은 그 리비전의 오브젝트를 다시 적용합니다.'
+      - en: If you have changed the Deployment with kubectl, Helm may report a conflict. Add `--force-conflicts` to overwrite that change.
+        ko: Deployment를 kubectl로 바꾼 적이 있다면 Helm에서 충돌이 날 수 있습니다. `--force-conflicts`를 붙이면 그 변경을 덮어씁니다.
     check:
-      - run: helm get manifest shop | awk -F= '/-text=/ {print $2}'
+      - run: helm get manifest shop 2>/dev/null | awk -F= '/-text=/ {print $2}'; helm list --filter '^shop$' -o json | jq -r '.[].status | select(. != "deployed") | "(\(.))"'
         equals: welcome
         label:
           en: The release's message is `welcome`
@@ -104,7 +112,7 @@ tasks:
         found:
           en: 'Helm reports: ${{ value }}'
           ko: 'Helm의 기록: ${{ value }}'
-      - run: helm get manifest shop | awk '/replicas:/ {print $2}'
+      - run: helm get manifest shop 2>/dev/null | awk '/replicas:/ {print $2}'
         equals: '3'
         label:
           en: It still has 3 replicas
@@ -117,8 +125,14 @@ tasks:
         label:
           en: The same Deployment has rolled out the change
           ko: 원래의 Deployment가 롤아웃을 마쳤습니다
+      - get: deployment/shop
+        jsonpath: '{.spec.template.spec.containers[0].args[0]}'
+        equals: -text=welcome
+        label:
+          en: The Deployment has that message too
+          ko: Deployment의 메시지도 같습니다
     solution:
-      - run: helm rollback shop 1
+      - run: helm rollback shop 1 --force-conflicts
     visit: ${{ ip }}
     after:
       en: A rollback creates a new revision that restores every object in the release. `kubectl rollout undo` would have changed one Deployment and left Helm's record at `sale`.

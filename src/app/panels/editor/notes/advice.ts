@@ -3,6 +3,7 @@ import { isNode } from 'yaml';
 import { templateOf, templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { TextError } from '../../../../errors/manifestAdvice.ts';
 import { isMap } from '../../../../go/json/jsonValue.ts';
+import { editDocument, valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
 import type { ManifestDocument } from '../../../../kubectl/manifest/readManifest.ts';
@@ -39,16 +40,31 @@ function startIn(text: string, doc: ManifestDocument): number {
   return Math.max(lineStart, text.indexOf(doc.text.trimEnd(), lineStart));
 }
 
+/** Adds the selector that apps/v1 requires, and that the beta versions took from the template's labels. */
+function withSelector(text: string, { startLine, value }: ManifestDocument): string {
+  const matchLabels = valueAt(value, ['spec', 'template', 'metadata', 'labels']);
+  if (valueAt(value, ['spec', 'selector']) || !isMap(matchLabels)) return text;
+  const [doc, ...sameLine] = readManifest(text).filter((own) => own.startLine === startLine);
+  if (!doc || sameLine.length > 0) return text;
+  return editDocument(text, doc, [
+    { op: 'set', path: ['spec', 'selector'], value: { matchLabels } },
+  ]);
+}
+
 function slipAdvice(text: string, doc: ManifestDocument): readonly Advice[] {
   return slipsIn(doc.tree?.contents).map(({ word, meant, kind }) => {
     const start = startIn(text, doc) + word.range![0];
     const typed = word.source ?? '';
+    // Quotes around the word stay.
+    const fixed = text.slice(0, start) + text.slice(start).replace(typed, meant);
     return {
       code: kind ? 'apiVersion' : 'slip',
       line: lineIn(doc, word),
       params: { typed, meant, ...(kind && { kind }) },
-      // Quotes around the word stay.
-      fixed: text.slice(0, start) + text.slice(start).replace(typed, meant),
+      // A getter, so that the text is read again only for the few notes that are shown.
+      get fixed() {
+        return meant === 'apps/v1' ? withSelector(fixed, doc) : fixed;
+      },
     };
   });
 }

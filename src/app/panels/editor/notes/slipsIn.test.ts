@@ -50,6 +50,21 @@ it.each([
   ]);
 });
 
+it.each([
+  ['extensions/v1beta1', 'Deployment'],
+  ['extensions/v1beta1', 'DaemonSet'],
+  ['extensions/v1beta1', 'ReplicaSet'],
+  ['apps/v1beta1', 'StatefulSet'],
+])('adds the selector that %s did not require of a %s', (old, kind) => {
+  const file = (version: string, spec: string) =>
+    `${POD}---\n${head(version, kind)}spec: # mine\n${spec}---\n${POD}`;
+  const template = '  template:\n    metadata:\n      labels: { app: web }\n';
+  const selector = '  selector:\n    matchLabels:\n      app: web\n';
+  expect(fixes(file(old, template))).toEqual([file('apps/v1', template + selector)]);
+  for (const kept of [selector.replace('web', 'own') + template, '  template: {}\n'])
+    expect(fixes(file(old, kept))).toEqual([file('apps/v1', kept)]);
+});
+
 it('finds the slips below a mistyped kind and field, each at its line', () => {
   const typed = POD.replace('Pod', 'pod').replace('spec', 'Spec').replace('TCP', 'Tcp');
   const found = adviceFor(typed).map(({ line, params }) => `${line} ${params['meant']}`);
