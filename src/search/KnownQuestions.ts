@@ -26,7 +26,7 @@ const RIVAL_LEAD_OVER_ONE = 0.2;
 const CASE_TITLE = 0.4;
 
 /** An experiment yields to a paragraph whose headline overlaps this much with the query, and more than its own do. */
-const PARAGRAPH = { from: 0.65, lead: 0.1 };
+const PARAGRAPH = { from: 0.55, lead: 0.1 };
 
 /** A paragraph's score is multiplied by a base, plus shares for how well its topic and its headline fit. */
 const FIT = { base: 0.68, topic: 0.2, headline: 0.4 };

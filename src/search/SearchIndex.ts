@@ -47,8 +47,8 @@ const TOPIC_FIELDS = new Set(['title', 'keywords', 'questions']);
 /** How much an experiment counts if none of its questions is the one asked. Together, they have most common words. */
 const OTHER_QUESTION = 0.8;
 
-/** How much a paragraph counts if another one matches better. */
-const FURTHER_PARAGRAPH = 0.7;
+/** The best paragraph answers at once, whereas a lesson has to be worked through. */
+const PARAGRAPHS = { best: 1.12, other: 0.7 };
 
 /** A result is weak if it covers less of the query. A word that is only in its running text counts in part. */
 const GOOD_FROM = 0.5;
@@ -100,12 +100,13 @@ function totalScore(entry: SearchEntry, matches: readonly Matches[]): number {
   return (entry.weight ?? 1) * scores.reduce((sum, score) => sum + score, 0);
 }
 
-/** Lowers all paragraphs but the best, so that a lesson and the manual are offered too. */
+/** Raises the best paragraph and lowers the others, so that a lesson and the manual are offered too. */
 function withVariety(ranked: readonly Scored[], best: SearchEntry | undefined): readonly Scored[] {
   return ranked
     .map(({ entry, score }) => ({
       entry,
-      score: entry.kind === 'paragraph' && entry !== best ? score * FURTHER_PARAGRAPH : score,
+      score:
+        score * (entry.kind === 'paragraph' ? PARAGRAPHS[entry === best ? 'best' : 'other'] : 1),
     }))
     .sort((a, b) => b.score - a.score);
 }

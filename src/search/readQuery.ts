@@ -27,7 +27,7 @@ const PRODUCT_WORDS =
 /** The words around a term that ask what it is, or what it is for. */
 const ASKS_MEANING = [
   /\b(what(['’]?s| is| are)( the (point|purpose|role|job) of)?|what( exactly| does| do)|explain|define|meaning|(why|when)\b.*\b(use|need))\b/gi,
-  /(뭐|뭔|뭘|뭡|무엇|무슨|어떤 ?(거|건|역할)|역할|개념|뜻|의미|용도|설명|하는 ?일|(왜|언제|어디에?) ?(필요|[써쓰씀]|사용|있))[가-힣 ]{0,9}[?.\s]*$|이?란[?\s]*$/g,
+  /(뭐|뭔|뭘|뭡|무엇|무슨|어떤 ?(거|건|역할)|역할|개념|뜻|의미|용도|설명|하는 ?일|(왜|언제|어디에?다?) ?(필요|[써쓰씀]|사용|있))[가-힣 ]{0,9}[?.\s]*$|이?란[?\s]*$/g,
 ];
 
 const COMPARES = /\b(vs|versus)\b|달라|다[르른름]|차이/i;

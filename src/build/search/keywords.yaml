@@ -17,14 +17,16 @@ paragraph:
   pods/logs: Pod logs, previous output
   pods/registry: Docker Hub, download image
   pods/tags: latest tag, imagePullPolicy
-  pods/describe: describe Pod, troubleshooting
+  pods/describe: describe Pod, troubleshooting Pod start
+  pods/build: create image from code
   pods/digest: tag digest, sha256
   controllers/number: desired **replicas**
-  controllers/count: reconcile, control loop, self-healing
+  controllers/count: reconcile, control loop, self-healing, recreates Pod
   controllers/replace: Pod name changes
   controllers/owners: ownerReferences
   controllers/scale: scale Deployment, number of replicas, stop Pods, scale to zero
   controllers/rollout: Deployment ReplicaSet difference, **rollout**
+  controllers/daemon-set: run on every node
   controllers/kinds: stateless stateful
   controllers/job: run task once
   controllers/retries: backoffLimit, Job fails retry
@@ -32,6 +34,7 @@ paragraph:
   controllers/init: wait before app starts, container order
   controllers/sidecar: init container sidecar difference
   services/pod-ip: Pods communicate, talk across nodes, CNI
+  services/old-ip: Pod IP changes after restart
   services/service: Service Deployment difference, labels selectors, Service finds Pods
   services/endpoints: Service sends traffic to Pods
   services/labels: select by **label**
@@ -51,7 +54,8 @@ paragraph:
   updates/updated: rollout history, old ReplicaSets
   updates/stuck: automatic rollback, deploy stuck, progressDeadlineSeconds
   updates/rollback: undo Deployment
-  updates/grace-period: Terminating slow, SIGTERM SIGKILL, terminationGracePeriodSeconds
+  updates/canary: canary rolling update difference
+  updates/grace-period: wait before killing Pod, Terminating slow, SIGTERM SIGKILL, terminationGracePeriodSeconds
   config/variables: add env to container
   config/configmap: envFrom valueFrom
   config/restart: rollout restart, restart Deployment
@@ -65,6 +69,7 @@ paragraph:
   ingress/node-port: port range 30000, port targetPort nodePort
   ingress/pending: MetalLB, bare metal, external IP stuck
   ingress/load-balancer: expose internet
+  ingress/many: LoadBalancer Service cost
   ingress/no-controller: Ingress controller difference
   ingress/class: Ingress address empty
   ingress/hosts: host routing, subdomain, multiple websites
@@ -85,7 +90,7 @@ paragraph:
   resources/eviction: node out of memory, killed first
   resources/quota: limit team resources, ResourceQuota LimitRange
   resources/autoscaler: autoscaling, scale automatically
-  resources/scale-down: scale down slow, immediately, cooldown
+  resources/scale-down: HPA scale down slow, immediately, cooldown
   resources/autoscalers: horizontal vertical scaling, scale nodes automatically
   storage/volume: volumes volumeMounts
   storage/empty-dir: containers share files
@@ -94,11 +99,13 @@ paragraph:
   storage/bound: PV PVC difference, PersistentVolume PersistentVolumeClaim
   storage/read-write-many: RWX, access modes
   storage/read-write-once: RWO, access modes, Multi-Attach
+  storage/storage-class: PVC WaitForFirstConsumer
   storage/expand: expand volume, increase disk size, bigger
-  storage/reclaim: Retain, reclaimPolicy
+  storage/reclaim: Retain, reclaimPolicy, delete PVC data lost
   storage/stateful-set: volumeClaimTemplates
   security/forbidden: authentication authorization difference, 401 403
   security/binding: grant permission, Role RoleBinding difference
+  security/namespaces: namespaces isolate, Pods communicate across namespaces
   security/run-as-user: run container as non-root, UID
   proxy/no-proxy: kube-proxy fails
   proxy/rules: ping Service
@@ -110,7 +117,7 @@ paragraph:
   control-plane/power-off: master node fails, Service
   control-plane/high-availability: multiple masters
   control-plane/leaders: managed, EKS GKE AKS
-  nodes/join: add worker, kubeadm kubectl difference
+  nodes/join: add new worker node, kubeadm kubectl difference
   nodes/backup: etcd backup, restore
   nodes/upgrade: upgrade cluster, order, version skew
 manual:
