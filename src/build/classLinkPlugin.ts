@@ -76,7 +76,7 @@ function textFiles(bundle: Rolldown.OutputBundle) {
     course: pageOf(TEXT_FIRST.course),
     lectures,
     main: chunkOf('src/main.tsx', chunks).fileName,
-    shared: Object.keys(bundle).filter(isShared),
+    engine: Object.keys(bundle).filter((name) => /\/(sharedFirst|runWorker)-/.test(name)),
   };
 }
 

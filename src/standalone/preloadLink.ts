@@ -12,9 +12,9 @@ interface TextPage {
 declare const TEXT_FILES: Readonly<Record<'article' | 'course', TextPage>> & {
   /** The ID and the file of each built-in lecture. */
   readonly lectures: readonly (readonly [string, string])[];
-  /** The page's own script, and the large files that it shares with the worker. */
+  /** The page's own script, and the files that the worker needs to start a cluster. */
   readonly main: string;
-  readonly shared: readonly string[];
+  readonly engine: readonly string[];
 };
 
 function parameterOf(name: string): string | undefined {
@@ -38,6 +38,11 @@ function filesOfPage({ code, texts }: TextPage): readonly string[] {
 
 /** Resolves when a file has arrived or failed. */
 function preloadFile(file: string): Promise<unknown> {
+  // The cache is enough for the worker's own code, which the page must not spend time compiling.
+  if (file.includes('/runWorker-'))
+    return fetch(file)
+      .then((response) => response.arrayBuffer())
+      .catch(() => undefined);
   const link = document.createElement('link');
   const isStyle = file.endsWith('.css');
   link.rel = isStyle ? 'preload' : 'modulepreload';
@@ -55,7 +60,7 @@ function preloadFile(file: string): Promise<unknown> {
 /** Returns the files of the page's URL in groups, each of which waits for the one before it. */
 function filesOfLink(): readonly (readonly string[])[] {
   const has = (name: string): boolean => parameterOf(name) !== undefined;
-  const { article, course, lectures, main, shared } = TEXT_FILES;
+  const { article, course, lectures, main, engine } = TEXT_FILES;
   // An embed starts only when it is seen.
   if (has('embed')) return [];
   if (has('experiment')) return [LINK_FILES.experiment];
@@ -63,7 +68,7 @@ function filesOfLink(): readonly (readonly string[])[] {
     const own = lectures.flatMap(([id, file]) => (id === parameterOf('lecture') ? file : []));
     // The engine begins to arrive while an article's scripts run.
     return parameterOf('read') === '1'
-      ? [[main, ...own, ...filesOfPage(article)], shared]
+      ? [[main, ...own, ...filesOfPage(article)], engine]
       : [[...own, ...LINK_FILES.lecture]];
   }
   if (window.location.hash.startsWith('#course=') && !has('lesson')) return [filesOfPage(course)];
