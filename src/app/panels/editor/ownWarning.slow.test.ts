@@ -5,7 +5,7 @@ import KOREAN from './editor.ko.json';
 import { ownWarning } from './ownWarning.ts';
 
 const driver = bootDriver({ nodes: 1 });
-const t = (key: string) => KOREAN[key as keyof typeof KOREAN];
+const t = (key: unknown) => KOREAN[key as keyof typeof KOREAN];
 
 it.each([
   ['previewed', '', [KOREAN.kubeletCertificate]],

@@ -15,6 +15,9 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 /** A lower box has no room for the callout and the port-forwards, px. */
 const WHOLE_FROM = 400;
 
+/** The callout takes its number from the store. */
+const pinsOf = (problems: ReturnType<typeof useProblems.getState>) => [pin(useProblems, problems)];
+
 /** The ways into a Service at the end of a run. */
 export function RunService({
   picture,
@@ -26,8 +29,7 @@ export function RunService({
   const { t } = useTranslation('serviceAccess');
   const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
   const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);
-  // The callout takes its number from the store.
-  const pins = useMemo(() => [pin(useProblems, problems)], [problems]);
+  const pins = useMemo(() => pinsOf(problems), [problems]);
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
   const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);
