@@ -69,8 +69,8 @@ chapters:
           en: Running Pods keep serving without the control plane.
           ko: 실행 중인 Pod는 컨트롤 플레인 없이도 계속 응답합니다.
         explanation:
-          en: Everything on `cp-1` is off, yet all three Pods are running, and `curl` gets the welcome page. A customer’s request never passes through the control plane. The workers carry on with the last instructions that they received.
-          ko: '`cp-1`의 프로그램은 모두 중지되었지만 Pod 3개는 실행 중이고, `curl`도 환영 페이지를 받았습니다. 손님의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다.'
+          en: Everything on `cp-1` is off, yet `curl` gets the welcome page from a `shop` Pod. A customer’s request never passes through the control plane. The workers carry on with the last instructions that they received.
+          ko: '`cp-1`의 프로그램은 모두 중지되었지만 `curl`은 `shop` Pod에서 환영 페이지를 받았습니다. 손님의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다.'
 
       - id: kubectl-fails
         kind: do
@@ -86,8 +86,8 @@ chapters:
           en: '**kubectl cannot connect to the server.** You can neither see nor change anything.'
           ko: '**kubectl은 서버에 연결하지 못합니다.** 조회도 변경도 할 수 없습니다.'
         prose:
-          en: 'You notice the outage before your customers do: the connection is refused. kubectl talks only to the API server, so you cannot list, scale, or deploy anything. Stopping etcd alone has much the same effect, because the API server then has no storage. When every command fails, check those two first.'
-          ko: 장애를 먼저 느끼는 쪽은 관리자입니다. 연결이 거부되었다는 오류를 보세요. kubectl의 유일한 창구인 API 서버가 중지되어 조회도, 스케일링도, 배포도 할 수 없습니다. etcd만 중지되어도 API 서버가 저장소를 잃으니 결과는 비슷합니다. 모든 명령이 실패한다면 이 둘부터 확인하세요.
+          en: 'You notice the outage before your customers do: the connection is refused, or on some networks times out. kubectl talks only to the API server, so you cannot list, scale, or deploy anything. Stopping etcd alone has much the same effect, because the API server then has no storage. When every command fails, check those two first.'
+          ko: 장애를 먼저 느끼는 쪽은 관리자입니다. 연결이 거부되었다는 오류를 보세요. 네트워크에 따라서는 타임아웃이 나기도 합니다. kubectl의 유일한 창구인 API 서버가 중지되어 조회도, 스케일링도, 배포도 할 수 없습니다. etcd만 중지되어도 API 서버가 저장소를 잃으니 결과는 비슷합니다. 모든 명령이 실패한다면 이 둘부터 확인하세요.
 
       - id: no-repairs
         kind: tour
@@ -100,8 +100,8 @@ chapters:
             'worker-3' in off && items.size() == 3 &&
             items.all(p, p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
         text:
-          en: '**Self-healing stops too.** A worker fails, and nobody notices.'
-          ko: '**자동 복구도 중단됩니다.** 워커가 고장 나도 아무도 알아채지 못합니다.'
+          en: '**Self-healing stops too.** `worker-3` is off, yet the record still says Running.'
+          ko: '**자동 복구도 중단됩니다.** `worker-3`이 꺼졌는데도 기록은 Running 그대로입니다.'
         prose:
           en: Now `worker-3` loses power as well. A minute later, its dead Pod still has a green check mark, because the picture shows the last record, and nobody can update it. A kubelet can still restart a crashed container on its own node. Replacing a Pod takes the control plane.
           ko: 이번에는 `worker-3`의 전원까지 나갔습니다. 1분이 지나도 죽은 Pod에 초록색 체크가 그대로 있습니다. 그림은 마지막 기록을 보여 주는데, 그 기록을 고칠 프로그램이 없기 때문입니다. 자기 노드의 컨테이너를 재시작하는 일은 kubelet 혼자서도 하지만, Pod를 새로 만들려면 컨트롤 플레인이 있어야 합니다.
@@ -113,19 +113,20 @@ chapters:
           old: { get: pods }
         do:
           - fault: { kind: start, target: cp-1 }
-          - wait: 80s
+          - wait: 6m
         until:
           get: pods
           cel: >-
-            items.size() == 3 && items.all(p, vars.old.contains(p.metadata.name) &&
-            p.status.containerStatuses[0].restartCount == 0 && (p.spec.nodeName != 'worker-3') ==
-            p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
+            items.size() == 4 && items.exists_one(p, !vars.old.contains(p.metadata.name)) &&
+            items.all(p, (p.spec.nodeName != 'worker-3') ==
+            p.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True') &&
+            p.status.containerStatuses[0].restartCount == 0)
         text:
-          en: '**After a restart, the control plane catches up.** etcd kept every record on disk.'
-          ko: '**다시 켜면 밀린 일을 이어서 합니다.** 기록은 etcd의 디스크에 남아 있습니다.'
+          en: '**After a restart, the control plane catches up.** It replaces the Pod that was on `worker-3`.'
+          ko: '**다시 켜면 밀린 일을 이어서 합니다.** `worker-3`의 Pod를 대신할 Pod가 생겼습니다.'
         prose:
-          en: We plug `cp-1` back in. The controllers read the records, and notice that `worker-3` has gone silent, so its Pod loses the check mark. The other two Pods never restarted. We were lucky that the disk survived, because it held the only copy.
-          ko: '`cp-1`을 다시 켭니다. 기록을 읽은 컨트롤러가 `worker-3`에서 소식이 없음을 알아채자, 그 Pod의 체크 표시가 사라집니다. 다른 Pod 2개는 재시작조차 하지 않았습니다. 다만 운이 좋았습니다. 하나뿐인 디스크가 망가졌다면 기록을 모두 잃었을 것입니다.'
+          en: We plug `cp-1` back in. The controllers read the records, notice that `worker-3` has gone silent, and eventually replace its Pod on another worker. The other two Pods never restarted. We were lucky that etcd’s disk survived, because it held the only copy.
+          ko: '`cp-1`을 다시 켭니다. 기록을 읽은 컨트롤러가 `worker-3`에서 소식이 없음을 알아채고, 얼마 뒤 다른 워커에 새 Pod를 만듭니다. 다른 Pod 2개는 재시작조차 하지 않았습니다. 다만 운이 좋았습니다. 하나뿐인 etcd 디스크가 망가졌다면 기록을 모두 잃었을 것입니다.'
 
   - title: { en: Three copies of etcd, ko: etcd 멤버 3개 }
     start:
@@ -154,8 +155,10 @@ chapters:
 
       - id: slow-member
         kind: question
-        view: terminal
-        lines: [4]
+        light: [etcd, cp-3]
+        parts: [kube-apiserver]
+        remarks:
+          cp-3: { en: messages take 0.3 s longer, ko: 메시지가 0.3초씩 지연 }
         do:
           - fault: { kind: link, target: cp-3, latencyMs: 300 }
           - wait: 1s
@@ -164,6 +167,7 @@ chapters:
         observe:
           run: '{ time kubectl create configmap again; } 2>&1'
           cel: output.matches('real\\s+0m0\\.0')
+        output: { lines: [3] }
         text:
           en: Does a write wait for the slowest etcd member?
           ko: 쓰기는 가장 느린 etcd 멤버까지 기다릴까요?
@@ -196,7 +200,10 @@ chapters:
         kind: scene
         scene: write
         beat: answer
-        until: { get: configmap/sale }
+        # With cp-2 leading and cp-3 delayed, only cp-1 can confirm a write this quickly.
+        until:
+          run: '{ time kubectl label configmap sale quick=true; } 2>&1'
+          cel: ok && leaders.etcd == 'cp-2' && output.matches('real\\s+0m0\\.0')
         text:
           en: '**A write needs a quorum.** That means more than half of the members.'
           ko: '**과반수가 기록하면 쓰기가 확정됩니다.** 절반을 넘기만 하면 됩니다.'
@@ -231,12 +238,12 @@ chapters:
           en: '**The members elect a new leader.** Winning takes a majority too.'
           ko: '**남은 멤버가 새 리더를 선출합니다.** 이때도 과반수가 필요합니다.'
         prose:
-          en: The timer on `cp-3` runs out first, so that member asks for votes. With its own vote and one from `cp-1`, it has two of three, and begins a new **term** as leader. A member never votes for a candidate whose log is behind its own, so the winner has every committed write, and can accept new ones.
-          ko: 타이머가 먼저 끝난 `cp-3`이 후보로 나섭니다. 자기 표에 `cp-1`의 표를 더해 3표 중 2표를 얻고, 리더로서 새 **임기**(term)를 시작합니다. 자기보다 로그가 뒤처진 후보에게는 표를 주지 않으므로, 커밋된 내용은 새 리더에게도 모두 있습니다. 이제 쓰기가 재개됩니다.
+          en: The timer on `cp-3` runs out first, so it becomes a candidate and asks for votes. With its own vote and one from `cp-1`, it has two of three, enough to lead for a new **term**. A member never votes for a candidate whose log is behind its own, so the winner has every committed write, and can accept new ones.
+          ko: 타이머가 먼저 끝난 `cp-3`이 후보로 나섭니다. 자기 표에 `cp-1`의 표를 더해 3표 중 2표를 얻었으니, 곧 새 **임기**(term)의 리더가 됩니다. 자기보다 로그가 뒤처진 후보에게는 표를 주지 않으므로, 커밋된 내용은 새 리더에게도 모두 있습니다. 이제 쓰기가 재개됩니다.
 
       - id: quorum-lost
         kind: question
-        view: controlplane
+        parts: [etcd, kube-apiserver]
         takes: 75s
         do:
           - fault: { kind: partition, target: cp-1 }
@@ -246,12 +253,13 @@ chapters:
         until: { cel: "!('etcd' in leaders)" }
         observe:
           run: kubectl create configmap test >/dev/null 2>&1 && echo both || { kubectl get configmap sale >/dev/null 2>&1 && echo read || echo neither; }
+        output: true
         text:
           en: What can kubectl still do when etcd loses quorum?
           ko: etcd가 과반수를 잃으면 kubectl로 무엇을 할 수 있을까요?
         prose:
-          en: Look at “Majority.” Even without `cp-2`, the two needed seats are filled. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
-          ko: '`cp-2`가 빠졌어도 그림의 “과반수”에 필요한 두 칸은 채워져 있습니다. 여기서 `cp-1`의 네트워크 케이블까지 뽑아 보겠습니다. 남은 두 멤버는 서로 통신하지 못할 뿐, 계속 실행되고 데이터도 전부 갖고 있습니다.'
+          en: With `cp-2` off, the members on `cp-1` and `cp-3` still make a majority. Next, we will pull the network cable of `cp-1`, so that no two members can talk. Two of them keep running, each with a complete copy of the data.
+          ko: '`cp-2`가 빠졌어도 `cp-1`과 `cp-3`의 멤버가 과반수를 이룹니다. 여기서 `cp-1`의 네트워크 케이블까지 뽑아 보겠습니다. 남은 두 멤버는 서로 통신하지 못할 뿐, 계속 실행되고 데이터도 전부 갖고 있습니다.'
         options:
           - { value: both, text: { en: Read and write, ko: 읽기와 쓰기 } }
           - { value: read, text: { en: Only read, ko: 읽기만 } }
@@ -260,8 +268,8 @@ chapters:
           en: Without a majority, even `kubectl get` fails.
           ko: 과반수가 없으면 `kubectl get`도 실패합니다.
         explanation:
-          en: Only one of the two needed seats is filled, and requests time out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
-          ko: 필요한 두 칸 중 한 칸만 남았고, 요청은 타임아웃됩니다. `cp-3`으로서는 나머지 둘이 자기만 빼고 기록을 이어 가는지 알 수 없어, 가진 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
+          en: The picture says “no quorum,” and the request times out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
+          ko: 그림에 “과반수 미달”이 표시되고 요청은 타임아웃됩니다. `cp-3`으로서는 나머지 둘이 자기만 빼고 기록을 이어 가는지 알 수 없어, 가진 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
 
       - id: split-brain
         kind: scene
@@ -273,8 +281,8 @@ chapters:
           en: '**The majority rule prevents split brain.** A lone member cannot make itself leader.'
           ko: '**과반수 규칙이 스플릿 브레인을 막습니다.** 혼자서는 리더가 될 수 없습니다.'
         prose:
-          en: Why so strict? `cp-1` and `cp-3` can each collect only one vote of three. If that were enough, both would lead, and the cluster would have two conflicting histories, known as **split brain**. However you divide the members, at most one side has more than half.
-          ko: 왜 이렇게 엄격할까요? `cp-1`과 `cp-3`은 3표 중 자기 표 하나밖에 얻지 못합니다. 그것으로 충분하다면 둘 다 리더가 되어 기록이 두 갈래로 나뉩니다. 이를 **스플릿 브레인**이라고 합니다. 멤버를 어떻게 나누어도 양쪽이 모두 과반수일 수는 없습니다.
+          en: Why so strict? In the “pre-vote,” a trial round before an election, `cp-1` and `cp-3` each collect only one vote of three. If that were enough, both would lead, and the cluster would have two conflicting histories, known as **split brain**. However you divide the members, at most one side has more than half.
+          ko: 왜 이렇게 엄격할까요? `cp-1`과 `cp-3`은 선출에 앞서 표를 미리 세어 보지만, 3표 중 자기 표 하나밖에 얻지 못합니다. 그것으로 충분하다면 둘 다 리더가 되어 기록이 두 갈래로 나뉩니다. 이를 **스플릿 브레인**이라고 합니다. 멤버를 어떻게 나누어도 양쪽이 모두 과반수일 수는 없습니다.
 
       - id: members
         kind: question

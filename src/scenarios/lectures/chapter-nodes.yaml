@@ -6,7 +6,7 @@ about:
   en: What happens when a node fails, and how to maintain, back up, and upgrade a cluster.
   ko: 노드가 고장 나면 어떻게 되는지, 클러스터의 점검과 백업과 업그레이드는 어떻게 하는지 알아봅니다.
 chapters:
-  - title: { en: A node goes silent, ko: 소식이 끊긴 노드 }
+  - title: { en: A node goes silent, ko: 응답이 끊긴 노드 }
     parts: [kubelet, kube-apiserver]
     steps:
       - id: start
@@ -29,20 +29,21 @@ chapters:
         light: [kubelet, kube-apiserver]
         do:
           - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
-          - wait: 8s
+          - run: for i in 1 2 3; do sleep 10; kubectl get lease worker-1 -n kube-node-lease -o yaml | grep -o 'renewTime.*'; done
         until: { ready: pods, cel: 'items.map(p, p.spec.nodeName).distinct().size() == 3' }
+        output: true
         text:
           en: '**A node stays Ready by sending heartbeats.** Its kubelet reports every 10 seconds.'
           ko: '**노드는 하트비트를 보내 Ready 상태를 유지합니다.** kubelet이 10초마다 보고합니다.'
         prose:
-          en: Follow the line from each worker’s kubelet to the API server. Each node has a Lease of its own, and its kubelet renews it every 10 seconds. This **heartbeat** is how the control plane knows that the machine is still there.
-          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. 노드에도 저마다 Lease가 있고, kubelet이 이를 10초마다 갱신합니다. 컨트롤 플레인은 이 **하트비트**를 보고 머신이 살아 있다고 판단합니다.
+          en: Follow the line from each worker’s kubelet to the API server. Each node has a Lease of its own, and its kubelet renews it every 10 seconds, as the three `renewTime` lines show. This **heartbeat** is how the control plane knows that the machine is still there.
+          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. 노드에도 저마다 Lease가 있고, kubelet이 이를 10초마다 갱신합니다. 세 번 읽어 본 `renewTime`이 10초씩 늘어납니다. 컨트롤 플레인은 이 **하트비트**를 보고 머신이 살아 있다고 판단합니다.
 
       - id: not-ready
         kind: question
         takes: 90s
         show: workers
-        light: [worker-1]
+        light: [worker-1, kubelet, containerd]
         let:
           ip: { get: pods, cel: "items.filter(p, p.spec.nodeName == 'worker-1')[0].status.podIP" }
         do:
@@ -65,24 +66,43 @@ chapters:
           en: The node is NotReady, but its containers still run.
           ko: 노드는 NotReady이지만 컨테이너는 계속 실행됩니다.
         explanation:
-          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet its `shop` Pod still responds, because the container runtime keeps it running. From silence alone, the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
-          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 컨테이너는 런타임이 계속 실행하므로 이 노드의 Pod는 여전히 응답합니다. 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 컨트롤 플레인이 알 수 없습니다.
+          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the highlighted container runtime is still up, and `curl` gets the page. The Pod says “node lost” because the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
+          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 강조된 컨테이너 런타임은 살아 있어서 `curl`에 응답이 옵니다. Pod에 물음표가 붙은 것은 소식이 없다는 것만으로는 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 컨트롤 플레인이 알 수 없기 때문입니다.
 
       - id: kubelet
+        kind: tour
+        show: workers
+        light: [worker-1]
+        do:
+          - run: ssh worker-1 systemctl status kubelet | grep Active
+        until: { run: ssh worker-1 systemctl status kubelet | grep Active, contains: inactive }
+        takes: 40s
+        output: true
+        text:
+          en: '**To fix a NotReady node, check its kubelet first.** It is a Linux service on the machine.'
+          ko: '**노드가 NotReady이면 kubelet부터 확인합니다.** kubelet은 머신에 설치된 리눅스 서비스입니다.'
+        prose:
+          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. On `worker-1`, it says `inactive`. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
+          ko: kubelet은 Pod가 아니어서 리눅스의 도구로 관리합니다. 실행 중인지는 `systemctl status kubelet`으로 확인합니다. `worker-1`에서는 중지되었다는 뜻의 `inactive`가 나옵니다. 시작해도 자꾸 실패한다면 `journalctl -u kubelet`으로 로그를 읽어 보세요.
+
+      - id: ready-again
         kind: do
+        takes: 20s
         show: workers
         hops: []
         light: [worker-1]
         do:
           - run: ssh worker-1 systemctl start kubelet
           - wait: 10s
-        until: { ready: node/worker-1 }
+        until:
+          run: kubectl get nodes,pods -o wide
+          matches: (?s)worker-1 +Ready.*1/1 +Running +0 [^\n]*worker-1
         text:
-          en: '**To fix a NotReady node, check its kubelet first.** It is a Linux service on the machine.'
-          ko: '**노드가 NotReady이면 kubelet부터 확인합니다.** kubelet은 머신에 설치된 리눅스 서비스입니다.'
+          en: '**With its kubelet back, the node is Ready again.** The same Pod carries on.'
+          ko: '**kubelet을 시작하면 노드가 Ready로 돌아옵니다.** Pod도 그대로입니다.'
         prose:
-          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. We start ours, and `worker-1` has its green check mark again. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
-          ko: kubelet은 Pod가 아니어서 리눅스의 도구로 관리합니다. 실행 중인지는 `systemctl status kubelet`으로 확인합니다. 다시 시작하자 `worker-1`에 초록색 체크가 돌아왔습니다. 시작해도 자꾸 실패한다면 `journalctl -u kubelet`으로 로그를 읽어 보세요.
+          en: We start the kubelet, and the heartbeats resume. `worker-1` and its Pod have their green check marks again, and the container never restarted.
+          ko: kubelet을 시작하자 하트비트가 다시 이어집니다. `worker-1`과 그 Pod에 초록색 체크가 돌아왔습니다. 컨테이너는 한 번도 재시작되지 않았습니다.
 
       - id: dead-node
         kind: question
@@ -106,8 +126,8 @@ chapters:
           en: Kubernetes waits in case the node comes back.
           ko: 노드가 돌아올지도 모르니 쿠버네티스는 기다립니다.
         explanation:
-          en: The Pod is still listed on `worker-2`, so its ReplicaSet still counts three. Meanwhile, the other two replicas keep the shop open.
-          ko: Pod가 기록상 `worker-2`에 남아 있어서 ReplicaSet은 여전히 3개로 셉니다. 그동안 손님은 나머지 레플리카 2개가 받습니다.
+          en: This time the container runtime is down too. But the Pod is still listed on `worker-2`, so its ReplicaSet still counts three. Meanwhile, the other two replicas keep the shop open.
+          ko: 이번에는 컨테이너 런타임까지 중지되었습니다. 그래도 Pod가 기록상 `worker-2`에 남아 있어서 ReplicaSet은 여전히 3개로 셉니다. 그동안 손님은 나머지 레플리카 2개가 받습니다.
 
       - id: five-minutes
         kind: tour
@@ -124,7 +144,7 @@ chapters:
           ko: '**고장 난 노드의 Pod는 5분을 더 기다린 뒤 축출됩니다.** 이 시간은 톨러레이션이 정합니다.'
         prose:
           en: A silent node gets a taint with the effect `NoExecute`, which evicts even running Pods. By default, Pods tolerate it for 300 seconds, long enough for a reboot. Follow the two waits in the picture, first for NotReady and then for this toleration. The replacement’s bar begins almost six minutes after the failure.
-          ko: 소식이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 NotReady가 되기까지 한 번, 톨러레이션이 끝나기까지 또 한 번 기다립니다. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
+          ko: 응답이 끊긴 노드에는 실행 중인 Pod까지 축출하는 `NoExecute` 테인트가 붙습니다. 다만 Pod에는 300초짜리 톨러레이션이 기본으로 있어서 재부팅 정도는 기다려 줍니다. 그림에서 NotReady가 되기까지 한 번, 톨러레이션이 끝나기까지 또 한 번 기다립니다. 새 Pod의 막대는 고장 후 6분이 다 되어서야 시작됩니다.
 
       - id: terminating
         kind: question
@@ -187,8 +207,8 @@ chapters:
           en: '**`kubeadm join` adds a node.** A token from the control plane lets it in.'
           ko: '**노드는 `kubeadm join`으로 추가합니다.** 컨트롤 플레인이 발급한 토큰이 필요합니다.'
         prose:
-          en: On Wednesday, the only worker of a smaller cluster needs repairs, so we add another. While kubectl talks to a cluster, **kubeadm** builds one. We run `kubeadm join` on `node-a` with a **token**, a temporary password, and its kubelet registers the new, empty node.
-          ko: 수요일, 작은 클러스터의 하나뿐인 워커를 점검해야 해서 노드부터 늘립니다. kubectl이 클러스터를 쓰는 도구라면 **kubeadm**은 클러스터를 만드는 도구입니다. `node-a`에서 임시 비밀번호인 **토큰**으로 `kubeadm join`을 실행하자, kubelet이 빈 노드를 새로 등록했습니다.
+          en: On Wednesday, the only worker of a smaller cluster needs repairs, so we add another. While kubectl talks to a cluster, **kubeadm** builds one. We run `kubeadm join` on `node-a` with a **token**, a temporary password, and its kubelet registers the new, empty node. The other spare machine, `node-b`, has not joined.
+          ko: 수요일, 작은 클러스터의 하나뿐인 워커를 점검해야 해서 노드부터 늘립니다. kubectl이 클러스터를 쓰는 도구라면 **kubeadm**은 클러스터를 만드는 도구입니다. `node-a`에서 임시 비밀번호인 **토큰**으로 `kubeadm join`을 실행하자, kubelet이 빈 노드를 새로 등록했습니다. 또 다른 예비 머신 `node-b`는 아직 클러스터 밖에 있습니다.
 
       - id: budget
         kind: tour
@@ -197,6 +217,7 @@ chapters:
         do:
           - run: kubectl create pdb shop --selector=app=shop --min-available=2
           - wait: 2s
+          - run: kubectl get pdb
           - run: kubectl drain worker-1 --ignore-daemonsets --timeout=2s
             mayFail: true
         until:
@@ -219,14 +240,19 @@ chapters:
         do:
           - run: kubectl drain worker-1 --ignore-daemonsets
           - wait: 26s
+        # Each eviction creates a replacement, which must be the only Pod that is not ready then.
         until:
-          { ready: pods, cel: "items.size() == 3 && items.all(p, p.spec.nodeName == 'node-a')" }
+          ready: pods
+          cel: >-
+            items.size() == 3 && items.all(p, p.spec.nodeName == 'node-a' &&
+            items.exists_one(other, timestamp(other.metadata.creationTimestamp) <= timestamp(p.metadata.creationTimestamp) &&
+            other.status.conditions.exists(c, c.type == 'Ready' && timestamp(c.lastTransitionTime) > timestamp(p.metadata.creationTimestamp))))
         text:
-          en: '**The budget makes the drain go one Pod at a time.** Two Pods are always ready.'
-          ko: '**PDB 덕분에 드레인이 Pod를 하나씩 내보냅니다.** 2개는 늘 준비 상태입니다.'
+          en: '**The budget makes the drain go one Pod at a time.** The striped “not ready” periods never overlap.'
+          ko: '**PDB 덕분에 드레인이 Pod를 하나씩 내보냅니다.** 새 Pod가 준비 중인 빗금 구간이 서로 겹치지 않습니다.'
         prose:
-          en: 'Now we let the drain finish. kubectl retries every five seconds, and the new Pods’ bars form a staircase: each time one turns ready, the budget can spare another old Pod. If none became ready, the drain would wait forever.'
-          ko: 이제 드레인을 끝까지 진행합니다. kubectl은 5초마다 재시도합니다. 계단처럼 이어지는 새 Pod의 막대를 보세요. 하나가 준비될 때마다 여유가 생겨 이전 Pod를 하나 더 내보냅니다. 새 Pod가 끝내 준비되지 않으면 드레인도 끝나지 않습니다.
+          en: 'Now we let the drain finish. An evicted Pod stops before its own replacement is ready, but the next eviction has to wait. kubectl retries every five seconds, and the new Pods’ bars form a staircase: each time one turns ready, the budget can spare another old Pod. If none became ready, the drain would wait forever.'
+          ko: 이제 드레인을 끝까지 진행합니다. 축출된 Pod는 바로 종료되지만 그다음 축출은 기다려야 해서, kubectl이 5초마다 재시도합니다. 계단처럼 이어지는 새 Pod의 막대를 보세요. 하나가 준비될 때마다 여유가 생겨 이전 Pod를 하나 더 내보냅니다. 새 Pod가 끝내 준비되지 않으면 드레인도 끝나지 않습니다.
 
       - id: outage
         kind: question
@@ -238,9 +264,10 @@ chapters:
           - fault: { kind: stop, target: node-a, how: power }
           - wait: 60s
         observe: { get: pdb/shop, cel: object.status.currentHealthy }
+        output: { of: get pdb, columns: [NAME, MIN AVAILABLE] }
         text:
-          en: With this budget, how many Pods stay ready if their node fails?
-          ko: 노드가 고장 나면 PDB는 Pod를 몇 개나 지켜 줄까요?
+          en: The budget says two. How many Pods stay ready if their node fails?
+          ko: 최소 2개로 정한 PDB는 노드가 고장 나면 몇 개를 지켜 줄까요?
         prose:
           en: All three Pods are now on `node-a`. Suppose that we reopen `worker-1`, and then trip over the power cable of `node-a`. We count a minute later.
           ko: '`worker-1`을 다시 연 직후, Pod 3개가 모여 있는 `node-a`의 전원선이 발에 걸려 뽑힌다고 해 보겠습니다. 준비된 Pod는 1분 뒤에 세어 봅니다.'
@@ -264,12 +291,12 @@ chapters:
         - run: kubectl exec deployment/orders -- sh -c 'echo 42 > /data/orders.db'
     steps:
       - id: static-pods
-        kind: tour
-        light: [etcd, kube-apiserver, kube-scheduler, kube-controller-manager]
-        do:
-          - run: ssh cp-1 ls /etc/kubernetes/manifests
-        output: { lines: [1, 2, 3, 4] }
-        until: { run: ssh cp-1 ls /etc/kubernetes/manifests | wc -l, equals: 4 }
+        kind: figure
+        figure:
+          file: { en: static-en, ko: static-ko }
+          alt:
+            en: On cp-1, the kubelet reads four files in /etc/kubernetes/manifests, and starts etcd, the API server, the controller manager, and the scheduler.
+            ko: cp-1의 kubelet이 /etc/kubernetes/manifests의 파일 4개를 읽어 etcd, API 서버, 컨트롤러 매니저, 스케줄러를 시작합니다.
         text:
           en: '**The control plane runs as static Pods.** The kubelet starts them from files.'
           ko: '**컨트롤 플레인은 스태틱 Pod로 실행됩니다.** kubelet이 파일을 읽어 시작합니다.'
@@ -394,7 +421,7 @@ chapters:
           ko: 이것만 기억하세요
         points:
           - en: A silent node is **NotReady** after 50 seconds. Eviction takes 5 more minutes.
-            ko: 소식이 끊긴 노드는 50초 뒤 **NotReady**가 되고, 축출까지는 5분이 더 걸립니다.
+            ko: 응답이 끊긴 노드는 50초 뒤 **NotReady**가 되고, 축출까지는 5분이 더 걸립니다.
           - en: A **budget** paces a drain. Spread replicas to survive failures.
             ko: '**PDB**는 드레인의 속도를 조절합니다. 고장에는 레플리카 분산으로 대비합니다.'
           - en: '**kubeadm** sets up the control plane as **static Pods**.'
@@ -605,4 +632,64 @@ files:
       <path class="wire" d="M164 136h136m-7-6 7 6-7 6M300 216H164m7-6-7 6 7 6"/>
       <rect class="badge" x="192" y="120" width="80" height="32" rx="8"/><text class="middle blue" x="232" y="142">저장</text>
       <rect class="badge" x="192" y="200" width="80" height="32" rx="8"/><text class="middle blue" x="232" y="222">복원</text>
+    </svg>
+  static-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --amber: #f9dba6 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --amber: #705a2f } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .badge { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .amber { fill: var(--amber) }
+      </style>
+      <rect class="card" x="0" y="2" width="464" height="306" rx="12"/><text class="middle" x="426" y="28" font-size="18">cp-1</text>
+      <path class="amber" d="M8 20q0-8 8-8h224l26 26h182q8 0 8 8v66q0 8-8 8H16q-8 0-8-8z"/><text x="20" y="35">/etc/kubernetes/manifests</text>
+      <path class="water" d="M8 218q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <path class="wire" d="M200 124v22m-6-7 6 7 6-7M200 186v24m-6-7 6 7 6-7"/>
+      <rect class="badge" x="144" y="150" width="112" height="32" rx="16"/><text class="middle blue" x="200" y="172" font-size="18">kubelet</text>
+      <text class="blue" x="216" y="140">reads the files</text><text class="blue" x="216" y="203">starts static Pods</text>
+      <rect class="card" x="20" y="48" width="176" height="28" rx="3"/><text class="middle" x="108" y="67" font-size="15">etcd.yaml</text>
+      <rect class="running" x="20" y="230" width="176" height="28" rx="8"/><text class="middle" x="108" y="250">etcd</text>
+      <rect class="card" x="204" y="48" width="240" height="28" rx="3"/><text class="middle" x="324" y="67" font-size="15">kube-controller-manager.yaml</text>
+      <rect class="running" x="204" y="230" width="240" height="28" rx="8"/><text class="middle" x="324" y="250">controller manager</text>
+      <rect class="card" x="20" y="82" width="176" height="28" rx="3"/><text class="middle" x="108" y="101" font-size="15">kube-apiserver.yaml</text>
+      <rect class="running" x="20" y="264" width="176" height="28" rx="8"/><text class="middle" x="108" y="284">API server</text>
+      <rect class="card" x="204" y="82" width="240" height="28" rx="3"/><text class="middle" x="324" y="101" font-size="15">kube-scheduler.yaml</text>
+      <rect class="running" x="204" y="264" width="240" height="28" rx="8"/><text class="middle" x="324" y="284">scheduler</text>
+    </svg>
+  static-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a; --amber: #f9dba6 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b; --amber: #705a2f } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .badge { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .amber { fill: var(--amber) }
+      </style>
+      <rect class="card" x="0" y="2" width="464" height="306" rx="12"/><text class="middle" x="426" y="28" font-size="18">cp-1</text>
+      <path class="amber" d="M8 20q0-8 8-8h224l26 26h182q8 0 8 8v66q0 8-8 8H16q-8 0-8-8z"/><text x="20" y="35">/etc/kubernetes/manifests</text>
+      <path class="water" d="M8 218q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <path class="wire" d="M200 124v22m-6-7 6 7 6-7M200 186v24m-6-7 6 7 6-7"/>
+      <rect class="badge" x="144" y="150" width="112" height="32" rx="16"/><text class="middle blue" x="200" y="172" font-size="18">kubelet</text>
+      <text class="blue" x="216" y="140">파일 읽기</text><text class="blue" x="216" y="203">스태틱 Pod 시작</text>
+      <rect class="card" x="20" y="48" width="176" height="28" rx="3"/><text class="middle" x="108" y="67" font-size="15">etcd.yaml</text>
+      <rect class="running" x="20" y="230" width="176" height="28" rx="8"/><text class="middle" x="108" y="250">etcd</text>
+      <rect class="card" x="204" y="48" width="240" height="28" rx="3"/><text class="middle" x="324" y="67" font-size="15">kube-controller-manager.yaml</text>
+      <rect class="running" x="204" y="230" width="240" height="28" rx="8"/><text class="middle" x="324" y="250">컨트롤러 매니저</text>
+      <rect class="card" x="20" y="82" width="176" height="28" rx="3"/><text class="middle" x="108" y="101" font-size="15">kube-apiserver.yaml</text>
+      <rect class="running" x="20" y="264" width="176" height="28" rx="8"/><text class="middle" x="108" y="284">API 서버</text>
+      <rect class="card" x="204" y="82" width="240" height="28" rx="3"/><text class="middle" x="324" y="101" font-size="15">kube-scheduler.yaml</text>
+      <rect class="running" x="204" y="264" width="240" height="28" rx="8"/><text class="middle" x="324" y="284">스케줄러</text>
     </svg>

@@ -52,21 +52,22 @@ chapters:
 
       - id: no-proxy
         kind: question
-        view: requests
+        show: workers
+        light: [kube-proxy]
         takes: 80s
         do:
           - run: kubectl delete daemonset kube-proxy -n kube-system
           - wait: 5s
-          - &dozen
-            run: kubectl exec client -- sh -c 'for i in $(seq 12); do curl -s 10.96.0.80; done'
+          - run: kubectl exec client -- sh -c 'for i in $(seq 12); do curl -s 10.96.0.80; done' | grep h1 | uniq -c
         until: { get: pods, namespace: kube-system, labels: { k8s-app: kube-proxy }, fails: true }
         observe: { run: kubectl logs -l app=web --tail=-1 | grep -c GET }
+        output: true
         text:
           en: If kube-proxy is down, how many requests to a Service succeed?
           ko: kube-proxy가 중지되면 Service로 보낸 요청은 몇 개나 성공할까요?
         prose:
-          en: A **proxy** is a go-between that receives traffic and passes it on. Let’s test that name. We remove kube-proxy from every node, and send twelve requests, one for each empty slot.
-          ko: '**프록시**는 트래픽을 받아서 대신 전해 주는 중개자라는 뜻입니다. 정말 이름대로인지 시험해 보겠습니다. 모든 노드에서 kube-proxy를 없앤 뒤, 그림의 빈칸마다 하나씩 요청 12개를 보냅니다.'
+          en: A **proxy** is a go-between that receives traffic and passes it on. Let’s test that name. We remove the highlighted kube-proxy from every node, and then `client` sends twelve requests to the Service of the `web` Pods.
+          ko: '**프록시**는 트래픽을 받아서 대신 전해 주는 중개자라는 뜻입니다. 정말 이름대로인지 시험해 보겠습니다. 모든 노드에서 kube-proxy를 없앤 뒤, `client`에서 `web` Service로 요청 12개를 보냅니다.'
         options:
           - { value: 0, text: { en: None, ko: 모두 실패 } }
           - { value: 4, text: { en: About a third, ko: 3분의 1쯤 성공 } }
@@ -75,8 +76,8 @@ chapters:
           en: Traffic does not pass through kube-proxy.
           ko: 트래픽은 kube-proxy를 거치지 않습니다.
         explanation:
-          en: All twelve requests get a check mark. kube-proxy had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool named beside the results.
-          ko: 12개 모두 체크 표시입니다. kube-proxy가 노드의 커널에 전달 규칙을 미리 적어 두었고, 그 규칙이 남아 있기 때문입니다. 기본 설정에서는 리눅스의 방화벽 도구인 **iptables**로 규칙을 적습니다. 결과에 붙은 이름이 그것입니다.
+          en: kube-proxy is gone, yet we count twelve welcome pages. It had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool.
+          ko: kube-proxy가 없는데도 환영 페이지를 12번 받았습니다. kube-proxy가 노드의 커널에 전달 규칙을 미리 적어 두었고, 그 규칙이 남아 있기 때문입니다. 기본 설정에서는 리눅스의 방화벽 도구인 **iptables**로 규칙을 적습니다.
 
       - id: rules
         kind: scene
@@ -142,38 +143,58 @@ chapters:
           en: '**Without kube-proxy, the rules go stale.** They lead to Pods that no longer exist.'
           ko: '**kube-proxy가 없으면 규칙이 갱신되지 않습니다.** 이미 사라진 Pod로 패킷을 보냅니다.'
         prose:
-          en: So why keep kube-proxy running? We replace the three Pods, and the request fails at the cross. No Pod has that address anymore, and nobody has updated the rules. Each node has its own rules, so when only the clients on one node fail, check that node’s kube-proxy.
-          ko: 그렇다면 kube-proxy는 왜 계속 실행해 둘까요? Pod 3개를 교체하자 요청이 × 표시에서 실패합니다. 그 주소의 Pod는 사라졌는데 규칙을 고쳐 줄 프로그램이 없기 때문입니다. 규칙은 노드마다 따로 있으니, 특정 노드에서만 접속이 안 되면 그 노드의 kube-proxy부터 확인하세요.
+          en: So why keep kube-proxy running? We replace the three Pods, but nobody updates the rules, so the dice still pick an old address. No Pod is at the cross anymore, and an error comes back along the red line. Each node has its own rules, so when only the clients on one node fail, check that node’s kube-proxy.
+          ko: 그렇다면 kube-proxy는 왜 계속 실행해 둘까요? Pod 3개를 교체하자 요청이 × 표시에서 실패하고, 빨간 선을 따라 오류가 돌아옵니다. 그 주소의 Pod는 사라졌는데 규칙을 고쳐 줄 프로그램이 없기 때문입니다. 규칙은 노드마다 따로 있으니, 특정 노드에서만 접속이 안 되면 그 노드의 kube-proxy부터 확인하세요.
 
   - title: { en: Connections, ko: 연결 }
     start: *shop
     steps:
+      - id: connections
+        kind: tour
+        show: time
+        subject: Deployment/default/web
+        takes: 30s
+        do:
+          - { load: 10.96.0.80, from: client, perSecond: 2 }
+          - wait: 12s
+        until:
+          run: kubectl logs -l app=web --prefix --tail=-1 | grep GET | cut -d ' ' -f 1 | sort -u | wc -l
+          equals: 3
+        text:
+          en: '**Requests spread over all three Pods.** Here, each opens its own connection.'
+          ko: '**요청이 Pod 3개에 나뉘어 갑니다.** 지금은 요청마다 연결을 새로 맺습니다.'
+        prose:
+          en: We start over with kube-proxy running. Each bar is a Pod, and each dot is a request. To send one, a client opens a **connection**, much like placing a phone call. Ours hangs up after every response.
+          ko: kube-proxy가 정상인 클러스터에서 다시 시작합니다. 막대는 Pod, 점은 요청입니다. 클라이언트는 전화를 걸듯 먼저 **연결**을 맺고 요청을 보냅니다. 지금은 응답을 받을 때마다 전화를 끊습니다.
+
       - id: keep-alive
         kind: question
         view: application
         show: time
         subject: Deployment/default/web
-        takes: 80s
         do:
+          - stopLoad: true
+          # After a pause, the picture begins with the second load.
+          - wait: 2m
           - { load: 10.96.0.80, from: client, perSecond: 2, keepAlive: true, connections: 1 }
           - wait: 12s
         observe:
-          run: kubectl logs -l app=web --prefix --tail=-1 | grep GET | cut -d ' ' -f 1 | sort -u | wc -l
+          run: kubectl logs -l app=web --prefix --tail=-1 --since=10s | grep GET | cut -d ' ' -f 1 | sort -u | wc -l
         text:
           en: How many Pods share the requests of one connection?
           ko: 연결 하나로 요청을 계속 보내면 Pod 몇 개가 나눠 받을까요?
         prose:
-          en: We start over with kube-proxy running. Each bar is one Pod. A client first opens a **connection**, much like placing a phone call. With **keep-alive**, it stays on the line and sends request after request.
-          ko: kube-proxy가 정상인 클러스터에서 다시 시작합니다. 막대 하나가 Pod 하나입니다. 클라이언트는 전화를 걸듯 먼저 **연결**을 맺고 요청을 보냅니다. **keep-alive**를 쓰면 전화를 끊지 않고 다음 요청을 이어서 보냅니다.
+          en: 'So far, the dots fall on all three Pods. Now the client switches to **keep-alive**: it opens one connection, stays on the line, and sends request after request.'
+          ko: 지금은 점이 세 Pod에 모두 찍힙니다. 이제 클라이언트가 **keep-alive**를 켭니다. 연결을 하나만 맺고, 전화를 끊지 않은 채 요청을 이어서 보내는 방식입니다.
         options:
           - { value: 1, text: { en: Only one, ko: 1개만 } }
           - { value: 3, text: { en: All three, ko: 3개 모두 } }
         after:
           en: A Pod is picked once for each connection.
-          ko: Pod는 연결을 맺을 때 한 번만 고릅니다.
+          ko: Pod는 연결을 맺을 때 한 번만 선택됩니다.
         explanation:
-          en: Each dot is a request, and they all land on one Pod. This is why traffic is often uneven with protocols such as gRPC and WebSocket, which keep connections open for hours. Adding replicas does not move an open connection.
-          ko: 점 하나가 요청 하나인데, 모두 한 Pod에 몰렸습니다. gRPC나 WebSocket처럼 연결을 오래 유지하는 앱에서 트래픽이 쏠리는 이유입니다. 레플리카를 늘려도 이미 맺은 연결은 옮겨 가지 않습니다.
+          en: Now the dots all land on one Pod. This is why traffic is often uneven with protocols such as gRPC and WebSocket, which keep connections open for hours. Adding replicas does not move an open connection.
+          ko: 이제는 점이 모두 한 Pod에 몰렸습니다. gRPC나 WebSocket처럼 연결을 오래 유지하는 앱에서 트래픽이 쏠리는 이유입니다. 레플리카를 늘려도 이미 맺은 연결은 옮겨 가지 않습니다.
 
       - id: conntrack
         kind: scene
@@ -202,7 +223,8 @@ chapters:
         do:
           - run: kubectl patch service web -p '{"spec":{"sessionAffinity":"ClientIP"}}'
           - wait: 3s
-          - *dozen
+          - &dozen
+            run: kubectl exec client -- sh -c 'for i in $(seq 12); do curl -s 10.96.0.80; done'
         until:
           run: kubectl logs -l app=web --prefix --tail=-1 --since=2s | grep GET | cut -d ' ' -f 1 | uniq -c
           matches: '^\s*12 \S+$'
@@ -216,7 +238,7 @@ chapters:
       - id: source-address
         kind: scene
         scene: request
-        beat: last
+        beat: dnat
         tally: 1
         do:
           - run: kubectl expose deployment web --name=shop --port=80 --type=LoadBalancer
@@ -228,8 +250,8 @@ chapters:
           en: '**SNAT hides a visitor’s source IP.** The Pod sees an address of the node.'
           ko: '**SNAT를 거치면 클라이언트 IP가 가려집니다.** Pod에는 노드의 주소가 보입니다.'
         prose:
-          en: 'This browser calls from outside, through a LoadBalancer Service. The reply must return through the node that holds the conntrack entry, so that node puts itself down as the sender. That is **SNAT**, source network address translation, shown after DNAT. To keep the visitor’s address, set `externalTrafficPolicy: Local`. Each node then uses only its own Pods.'
-          ko: '이번에는 외부의 브라우저가 LoadBalancer Service로 접속합니다. 응답은 conntrack 기록이 있는 노드로 돌아와야 하므로, 노드가 출발지까지 자기 주소로 바꿉니다. DNAT 다음의 **SNAT**(출발지 주소 변환)입니다. 방문자의 IP가 필요하면 `externalTrafficPolicy: Local`로 설정하세요. 각 노드가 자기 Pod에만 전달하고 출발지는 그대로 둡니다.'
+          en: 'This browser calls from outside, through a LoadBalancer Service. The reply must return through the node that holds the conntrack entry, so that node crosses out the packet’s “from” address and writes its own. That is **SNAT**, source network address translation. To keep the visitor’s address, set `externalTrafficPolicy: Local`. Each node then uses only its own Pods.'
+          ko: '이번에는 외부의 브라우저가 LoadBalancer Service로 접속합니다. 응답은 conntrack 기록이 있는 노드로 돌아와야 하므로, 노드가 패킷의 출발지에도 줄을 긋고 자기 주소를 적습니다. 이것이 **SNAT**(출발지 주소 변환)입니다. 방문자의 IP가 필요하면 `externalTrafficPolicy: Local`로 설정하세요. 각 노드가 자기 Pod에만 전달하고 출발지는 그대로 둡니다.'
 
       - id: retry
         kind: question
@@ -293,8 +315,8 @@ chapters:
           en: '**iptables slows down with many Services.** Each one makes the list longer.'
           ko: '**Service가 많아지면 iptables는 느려집니다.** 비교할 규칙이 그만큼 늘어납니다.'
         prose:
-          en: iptables avoids the detour, but it has a cost of its own. Suppose there are 10,000 Services, with ours halfway down the list. The kernel now reads 5,000 rules for each new connection. The added delay is shown in **microseconds** (µs), or millionths of a second. Updating such a long list takes kube-proxy longer, too.
-          ko: iptables는 우회하지 않는 대신 다른 약점이 있습니다. Service가 10,000개이고 우리 것이 목록의 중간에 있다고 해 봅시다. 커널은 새 연결마다 규칙 5,000개를 비교해야 합니다. 그림에 늘어난 시간이 적혀 있는데, 단위인 **마이크로초**(µs)는 100만분의 1초입니다. 목록이 길면 kube-proxy가 규칙을 갱신하는 데도 오래 걸립니다.
+          en: iptables avoids the detour, but it has a cost of its own. Suppose there are 10,000 Services, and half of them come before ours. The kernel now reads 5,000 rules for each new connection. The added delay is shown in **microseconds** (µs), or millionths of a second. Updating such a long list takes kube-proxy longer, too.
+          ko: iptables는 우회하지 않는 대신 다른 약점이 있습니다. Service가 10,000개이고 그중 절반이 우리 것보다 앞에 있다고 해 봅시다. 커널은 새 연결마다 규칙 5,000개를 비교해야 합니다. 그림에 늘어난 시간이 적혀 있는데, 단위인 **마이크로초**(µs)는 100만분의 1초입니다. 목록이 길면 kube-proxy가 규칙을 갱신하는 데도 오래 걸립니다.
 
       - id: ipvs
         kind: scene
@@ -394,7 +416,7 @@ chapters:
           - en: '**kube-proxy** writes the rules, and the **kernel** forwards the packets.'
             ko: 규칙은 **kube-proxy**가 적고, 패킷은 **커널**이 전달합니다.
           - en: A Pod is picked once per **connection**, and **conntrack** remembers it.
-            ko: Pod는 **연결**마다 한 번 고르고, **conntrack**이 기억합니다.
+            ko: Pod는 **연결**마다 한 번 선택되고, 그 결과는 **conntrack**이 기억합니다.
           - en: A rule never retries, so give your Pods a **readiness probe**.
             ko: 규칙은 재시도하지 않으므로 **readiness 프로브**가 필요합니다.
           - en: '**iptables** reads a list, while **ipvs** and **nftables** need one lookup.'

@@ -30,21 +30,22 @@ chapters:
           ko: 이제 쇼핑몰은 다른 팀과 클러스터를 함께 씁니다. 머신의 크기도 제각각입니다. 그림의 새 Pod는 셋 중 어디로 가게 될까요? 스케줄러가 결정하는 과정을 지켜본 뒤, 원하는 곳으로 보내는 방법도 알아보겠습니다.
 
       - id: requests
-        kind: do
-        show: workers
-        hops: []
+        kind: file
         file: shop
         lines: [9, 10, 11]
         do:
           - apply: shop
           - wait: 4s
         until: { run: kubectl describe node worker-3, matches: '(?s)shop +500m.*cpu +800m' }
+        remarks:
+          10: { en: reserve this much on a node, ko: 노드에 이만큼 예약 }
+          11: { en: 500/1000 = half a CPU, ko: 500/1000 = 0.5코어 }
         text:
           en: '**A request reserves CPU, and `500m` is half a CPU.** 1000m make one core.'
           ko: '**CPU는 요청량만큼 예약됩니다. `500m`은 0.5코어입니다.** 1000m이 1코어입니다.'
         prose:
-          en: 'To find room for a Pod, the scheduler needs its size. A container’s resource **request** says how much CPU or memory to reserve for it. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. `worker-3` now has 0.8 of its 8 CPUs reserved: 0.5 for `shop`, and the rest for the cluster’s own Pods.'
-          ko: 자리를 찾으려면 Pod의 크기부터 알아야 합니다. 그래서 컨테이너에 예약해 줄 CPU와 메모리를 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. `worker-3`은 8코어 중 0.8코어가 예약되었습니다. 0.5는 `shop`, 나머지는 시스템 Pod의 몫입니다.
+          en: 'To find room for a Pod, the scheduler needs its size. A container’s resource **request** says how much CPU or memory to reserve for it. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. The highlighted lines reserve that half for `shop`, whether it is busy or idle.'
+          ko: 자리를 찾으려면 Pod의 크기부터 알아야 합니다. 그래서 컨테이너에 예약해 줄 CPU와 메모리를 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. 강조된 줄처럼 적으면 `shop`이 바쁘든 한가하든 0.5코어가 예약됩니다.
 
       - id: filter
         kind: scene
@@ -57,10 +58,10 @@ chapters:
         until: { run: kubectl describe node worker-1, matches: 'cpu +100m \(5%\)' }
         text:
           en: '**First, the scheduler filters the nodes.** Where can this Pod run at all?'
-          ko: '**스케줄러는 먼저 맞지 않는 노드를 걸러 냅니다.** 이 Pod를 실행할 수 있는 곳만 남깁니다.'
+          ko: '**스케줄러는 맞지 않는 노드부터 걸러 냅니다.** 이 Pod를 실행할 수 있는 곳만 남깁니다.'
         prose:
-          en: Next comes the sales `report`, which requests 2 CPUs. Every node faces a series of yes-or-no tests, called **filters**, and one failure rules it out. `worker-1` has 2 CPUs, but 0.1 is already reserved, so it falls just short.
-          ko: 다음은 2코어를 요청하는 매출 집계 앱 `report`입니다. 노드는 저마다 **필터**라는 검사를 거치고, 하나라도 통과하지 못하면 후보에서 빠집니다. `worker-1`은 딱 2코어짜리이지만, 0.1코어가 이미 예약되어 있어 아깝게 탈락합니다.
+          en: Next comes the sales `report`, which requests 2 CPUs. Every node faces a series of yes-or-no tests, called **filters**, and one failure rules it out. `worker-1` has 2 CPUs, but 0.1 is reserved for the cluster’s own Pods, so it falls just short. The padlock marks the control plane node, which takes no ordinary Pods.
+          ko: 다음은 2코어를 요청하는 매출 집계 앱 `report`입니다. 노드는 저마다 **필터**라는 검사를 거치고, 하나라도 통과하지 못하면 후보에서 빠집니다. `worker-1`은 딱 2코어짜리이지만, 0.1코어가 시스템 Pod 몫으로 예약되어 있어 아깝게 탈락합니다. 자물쇠가 붙은 컨트롤 플레인 노드는 일반 Pod를 받지 않습니다.
 
       - id: score
         kind: scene
@@ -93,8 +94,8 @@ chapters:
           en: About 11 CPUs are free. Does a Pod that requests 6 run?
           ko: 모두 합쳐 11코어쯤 남았습니다. 6코어를 요청한 Pod는 실행될까요?
         prose:
-          en: Each large cell on a worker is one CPU, and most are empty. We create the payment app, `pay`, with a request of 6 CPUs.
-          ko: 워커의 큰 칸 하나가 1코어인데, 대부분 비어 있습니다. 여기에 6코어를 요청하는 결제 앱 `pay`를 만들겠습니다.
+          en: Under each worker’s name is a cell for every CPU, and most are empty. We create the payment app, `pay`, with a request of 6 CPUs.
+          ko: 워커 이름 바로 아래의 칸 하나가 1코어인데, 대부분 비어 있습니다. 여기에 6코어를 요청하는 결제 앱 `pay`를 만들겠습니다.
         options:
           - { value: Running, text: { en: It runs, ko: 실행됨 } }
           - { value: Pending, text: { en: It waits, ko: 대기함 } }
@@ -149,12 +150,14 @@ chapters:
           - apply: cart
         until: { ready: pod/cart }
         observe: { get: pod/cart, cel: "object.spec.nodeName != 'worker-2'" }
+        light: [worker-2]
+        output: { of: top nodes, columns: [NAME, CPU(%)], lines: [3, 4, 5] }
         text:
-          en: Does the scheduler avoid a node with high CPU usage?
-          ko: CPU 사용량이 높은 노드는 스케줄러가 피할까요?
+          en: CPU usage on `worker-2` is 100%. Does the scheduler avoid it?
+          ko: CPU 사용량이 100%인 `worker-2`를 스케줄러가 피할까요?
         prose:
-          en: The Pod `cart` requests 1 CPU, which fits on all three workers. `encoder` keeps `worker-2` busy, and the other two are idle.
-          ko: 1코어를 요청하는 Pod `cart`는 어느 워커에나 들어갑니다. `encoder`가 있는 `worker-2`만 바쁘고, 나머지 둘은 한가합니다.
+          en: The Pod `cart` requests 1 CPU, which fits on all three workers. As `kubectl top` shows, `encoder` keeps `worker-2` busy. The other two are idle, although most of `worker-3` is reserved.
+          ko: 1코어를 요청하는 Pod `cart`는 어느 워커에나 들어갑니다. `kubectl top`을 보면 `encoder`가 있는 `worker-2`만 바쁩니다. `worker-3`은 예약만 많을 뿐 한가합니다.
         options:
           - { value: 'true', text: { en: 'Yes', ko: 피함 } }
           - { value: 'false', text: { en: 'No', ko: 피하지 않음 } }
@@ -198,7 +201,7 @@ chapters:
         until: { ready: pod/cache, jsonpath: '{.spec.nodeName}', equals: worker-1 }
         text:
           en: '**Node affinity can require a label, or only prefer it.** A preference adds points.'
-          ko: '**노드 어피니티로는 필수 조건도, 선호 조건도 적습니다.** 선호 조건은 점수를 더합니다.'
+          ko: '**노드 어피니티에는 필수 조건과 선호 조건이 있습니다.** 선호 조건은 점수를 더합니다.'
         prose:
           en: '`cache` runs better on an SSD, but can do without one. **Node affinity** is a more flexible nodeSelector: a `required` rule is a filter, and a `preferred` rule is a score. All three workers stay in the race, and the points for “node labels” put `worker-1` ahead.'
           ko: '`cache`는 SSD가 있으면 좋지만 없어도 됩니다. 이럴 때는 nodeSelector보다 유연한 **노드 어피니티**를 씁니다. `required` 규칙은 필터가 되고 `preferred` 규칙은 점수가 됩니다. 워커 3대가 모두 후보로 남았고, “노드 레이블” 점수를 받은 `worker-1`이 앞섭니다.'

@@ -46,7 +46,7 @@ chapters:
         observe: { run: kubectl exec deploy/shop -- ls /data/orders, cel: ok }
         text:
           en: Does a container keep its files when it restarts?
-          ko: 컨테이너가 재시작해도 파일이 남을까요?
+          ko: 컨테이너가 재시작되어도 파일이 남을까요?
         prose:
           en: The arrow leads from the path that the app sees, `/data`, to where `orders` is really stored. In a moment, the app will crash and restart in the same Pod.
           ko: 화살표는 앱이 보는 경로 `/data`에서 `orders` 파일이 실제로 저장된 곳으로 이어집니다. 잠시 뒤 앱이 비정상 종료되고, 같은 Pod 안에서 재시작됩니다.
@@ -129,11 +129,11 @@ chapters:
           run: kubectl exec deploy/shop -- ls /data
           cel: "!ok ? 'fails' : output == '' ? 'empty' : 'file'"
         text:
-          en: What does a Pod on another node find in the hostPath?
-          ko: 다른 노드의 Pod가 같은 hostPath를 열면 무엇이 있을까요?
+          en: If we drain `worker-1`, what does the next Pod find in the hostPath?
+          ko: '`worker-1`을 드레인하면 새 Pod의 hostPath에는 무엇이 있을까요?'
         prose:
-          en: The Pod and `orders` are both on `worker-1`, which we are about to drain. The replacement Pod will go to `worker-2`, and ask for the same `/srv/shop`.
-          ko: 지금은 Pod와 `orders`가 모두 `worker-1`에 있습니다. 이 노드를 드레인하면 새 Pod는 `worker-2`에 배정되어 똑같이 `/srv/shop`을 마운트합니다.
+          en: The Pod and `orders` are both on `worker-1`, so far our only open node. We will uncordon another node and drain this one. The replacement Pod asks for the same `/srv/shop`.
+          ko: Pod와 `orders`는 지금까지 유일하게 열어 둔 노드인 `worker-1`에 있습니다. 다른 노드를 uncordon하고 이 노드를 드레인하겠습니다. 새 Pod도 똑같이 `/srv/shop`을 마운트합니다.
         options:
           - { value: file, text: { en: Our orders, ko: 주문 파일 } }
           - { value: fails, text: { en: It cannot start, ko: Pod가 시작되지 않음 } }
@@ -200,13 +200,28 @@ chapters:
           en: 'We ask for 5Gi instead, and the two pieces join: the claim is **Bound**. Follow `/data` through them to `orders`, which is now outside the Pod and its node. Why two objects? The Pod names only the claim, so the same Deployment works on a cluster with different storage.'
           ko: 5Gi로 다시 요청하자 두 조각이 맞물렸습니다. 이렇게 바인딩된 상태가 **Bound**입니다. `/data`에서 화살표를 따라가면 Pod와 노드 밖에 있는 `orders`가 나옵니다. 왜 굳이 둘로 나눌까요? Pod는 PVC의 이름만 알면 되므로, 스토리지가 다른 클러스터에서도 같은 Deployment를 쓸 수 있습니다.
 
+      - id: same-claim
+        kind: do
+        view: application
+        show: storage
+        subject: PersistentVolumeClaim/default/data
+        takes: 30s
+        do:
+          - run: kubectl scale deployment shop --replicas=2
+          - wait: 1s
+        until: { run: kubectl get pods -o wide, matches: ContainerCreating.*worker-2 }
+        text:
+          en: '**A Deployment’s replicas all name the same claim.** Scaling adds no storage.'
+          ko: '**Deployment의 레플리카는 모두 같은 PVC를 가리킵니다.** Pod를 늘려도 PVC는 하나입니다.'
+        prose:
+          en: We add a replica, and pause while it is being created on `worker-2`. It comes from the same template, so it asks for `data` too.
+          ko: 레플리카를 하나 늘리고, `worker-2`에서 만들어지는 도중에 시간을 멈췄습니다. 같은 템플릿에서 나온 Pod여서 똑같이 `data`를 요청합니다.
+
       - id: read-write-many
         kind: question
         view: application
         show: storage
         subject: PersistentVolumeClaim/default/data
-        do:
-          - run: kubectl scale deployment shop --replicas=2
         until:
           ready: pods
           cel: items.size() == 2 && items[0].spec.nodeName != items[1].spec.nodeName
@@ -216,8 +231,8 @@ chapters:
           en: Do two replicas on different nodes share the file?
           ko: 서로 다른 노드의 레플리카가 파일을 공유할까요?
         prose:
-          en: So far, one Pod uses the claim `data`. Let’s add a second replica on the other node, where the hostPath let us down.
-          ko: 지금은 Pod 1개가 PVC `data`를 쓰고 있습니다. hostPath는 노드가 달라지자 소용이 없었는데, 이번에는 어떨까요? 다른 노드에 레플리카를 하나 더 띄워 보겠습니다.
+          en: The first Pod already has the volume mounted on `worker-1`. The second is on `worker-2`, where the hostPath let us down. Will it start, and find `orders`?
+          ko: 볼륨은 이미 `worker-1`의 Pod가 쓰고 있습니다. hostPath는 노드가 달라지자 소용이 없었는데, 이번에는 어떨까요? `worker-2`의 Pod도 실행되어 `orders`를 볼 수 있을까요?
         options:
           - { value: 2, text: { en: Both see it, ko: 둘 다 보임 } }
           - { value: 1, text: { en: Only the first sees it, ko: 첫 Pod에서만 보임 } }
@@ -225,8 +240,8 @@ chapters:
           en: With ReadWriteMany, many nodes can mount one volume.
           ko: ReadWriteMany 볼륨은 여러 노드가 함께 마운트합니다.
         explanation:
-          en: 'Both lines lead through one claim to one server. This is the access mode **ReadWriteMany** (RWX): many nodes can read and write at once. The storage has to support it, as a file server does.'
-          ko: 두 선이 같은 PVC를 거쳐 같은 서버에 닿습니다. 여러 노드가 동시에 읽고 쓰는 이 접근 모드가 **ReadWriteMany**(RWX)입니다. 파일 서버처럼 이를 지원하는 스토리지에서만 쓸 수 있습니다.
+          en: 'Both Pods run, and their lines lead through one claim to one server. This is the access mode **ReadWriteMany** (RWX): many nodes can read and write at once. The storage has to support it, as a file server does.'
+          ko: 두 Pod 모두 실행되고, 선이 같은 PVC를 거쳐 같은 서버에 닿습니다. 여러 노드가 동시에 읽고 쓰는 이 접근 모드가 **ReadWriteMany**(RWX)입니다. 파일 서버처럼 이를 지원하는 스토리지에서만 쓸 수 있습니다.
 
   - title: { en: Cloud disks, ko: 클라우드 디스크 }
     start:
@@ -319,8 +334,8 @@ chapters:
           en: '**A ReadWriteOnce disk has one cable.** Asking for another gives a Multi-Attach error.'
           ko: '**ReadWriteOnce 디스크는 케이블이 하나입니다.** 더 연결하려 하면 Multi-Attach 오류가 납니다.'
         prose:
-          en: A second replica worked with the file server, so we try one here. The Pod on `worker-2` is stuck in ContainerCreating, with a Multi-Attach error. This disk’s access mode is **ReadWriteOnce** (RWO), and its only cable is in use.
-          ko: 이번에도 레플리카를 2개로 늘려 봅니다. 그런데 `worker-2`의 Pod가 Multi-Attach 오류를 내며 ContainerCreating에 머뭅니다. 이 디스크의 접근 모드는 **ReadWriteOnce**(RWO)이고, 하나뿐인 케이블은 이미 쓰이고 있습니다.
+          en: A second replica worked with the file server, so we open `worker-2` and try one there. The new Pod is stuck in ContainerCreating, with a Multi-Attach error. This disk’s access mode is **ReadWriteOnce** (RWO), and its only cable is in use.
+          ko: 닫아 두었던 노드를 열고 이번에도 레플리카를 2개로 늘려 봅니다. 그런데 `worker-2`의 Pod가 Multi-Attach 오류를 내며 ContainerCreating에 머뭅니다. 이 디스크의 접근 모드는 **ReadWriteOnce**(RWO)이고, 하나뿐인 케이블은 이미 쓰이고 있습니다.
 
       - id: lost-node
         kind: question
@@ -350,7 +365,7 @@ chapters:
           - { value: worker-1, text: { en: 'No, it keeps waiting', ko: 계속 기다림 } }
         after:
           en: ReadWriteOnce counts nodes, and the dead node still has the disk.
-          ko: ReadWriteOnce는 노드를 셉니다. 고장 난 노드에 아직 연결되어 있습니다.
+          ko: ReadWriteOnce는 노드 단위입니다. 고장 난 노드에 아직 연결되어 있습니다.
         explanation:
           en: '`worker-1` has no Pod, yet it still has the cable. “Once” means one node. A silent node might still be writing, so Kubernetes waits six minutes after the Pod is gone before it pulls the plug.'
           ko: '`worker-1`에는 Pod가 없는데도 케이블이 꽂혀 있습니다. “Once”는 노드 1대라는 뜻입니다. 응답 없는 노드가 아직 디스크에 쓰고 있을지도 모르므로, 쿠버네티스는 Pod가 삭제되고도 6분을 기다린 뒤에야 강제로 분리합니다.'
@@ -412,14 +427,16 @@ chapters:
         do:
           - apply: stateful-db
           - wait: 25s
-          - run: kubectl exec db-0 -- touch /data/orders
-        until: { get: pvc/data-db-0, jsonpath: '{.status.phase}', equals: Bound }
+        until:
+          ready: pods
+          jsonpath: '{.items[*].spec.volumes[0].persistentVolumeClaim.claimName}'
+          equals: data-db-0 data-db-1
         text:
           en: '**A StatefulSet gives each Pod its own claim.** It makes them from `volumeClaimTemplates`.'
           ko: '**StatefulSet은 Pod마다 PVC를 따로 줍니다.** `volumeClaimTemplates`로 만듭니다.'
         prose:
-          en: 'The Deployment’s replicas competed for one claim, so we start over with a StatefulSet. It has a template for claims as well as for Pods. Look at the claim’s name: `data-db-0` belongs to `db-0`, and to every replacement with that name.'
-          ko: Deployment의 레플리카들은 PVC 하나를 두고 다퉜습니다. 그래서 StatefulSet으로 다시 만들었습니다. StatefulSet에는 PVC의 템플릿도 있습니다. PVC의 이름을 보세요. `data-db-0`은 `db-0` 전용이고, Pod가 교체되어도 같은 이름의 새 Pod가 물려받습니다.
+          en: 'The Deployment’s replicas competed for one claim, so we start over with a StatefulSet. It has a template for claims as well as for Pods, so two replicas get two disks. Look at the names: `data-db-0` belongs to `db-0`, and to every replacement with that name.'
+          ko: Deployment의 레플리카들은 PVC 하나를 두고 다퉜습니다. 그래서 StatefulSet으로 다시 만들었습니다. StatefulSet에는 PVC의 템플릿도 있어서 레플리카 2개가 디스크를 하나씩 받습니다. PVC의 이름을 보세요. `data-db-0`은 `db-0` 전용이고, Pod가 교체되어도 같은 이름의 새 Pod가 물려받습니다.
 
       - id: no-copy
         kind: question
@@ -427,18 +444,19 @@ chapters:
         show: storage
         subject: StatefulSet/default/db
         do:
-          - run: kubectl scale statefulset db --replicas=2
-        until: { ready: pod/db-1 }
+          - run: kubectl exec db-0 -- dd if=/dev/zero of=/data/orders bs=1M count=300
+          - wait: 10s
+        until: { run: kubectl exec db-0 -- ls /data/orders && kubectl exec db-1 -- ls /data }
         observe: { run: kubectl exec db-1 -- ls /data/orders, cel: ok }
         text:
-          en: Does a StatefulSet copy data to a new replica?
-          ko: StatefulSet이 새 레플리카에 데이터를 복제해 줄까요?
+          en: Does a StatefulSet copy data between its replicas?
+          ko: '`db-0`에 쓴 데이터를 StatefulSet이 `db-1`에 복제해 줄까요?'
         prose:
-          en: '`db-0` has `orders` on its disk. To be safer, we add a second replica. Will `db-1` have the orders too?'
-          ko: '`db-0`의 디스크에 `orders`가 있습니다. 만일에 대비해 레플리카를 2개로 늘립니다. `db-1`에도 주문 내역이 생길까요?'
+          en: Both disks are empty so far. We are about to save `orders` in `db-0`, and hope that the second replica keeps it safe. Will `db-1` have the orders too?
+          ko: 아직은 두 디스크가 모두 비어 있습니다. 이제 `db-0`에 `orders`를 저장합니다. 만일에 대비해 띄워 둔 `db-1`에도 주문 내역이 생길까요?
         options:
           - { value: 'true', text: { en: It gets a copy, ko: 복제해 줌 } }
-          - { value: 'false', text: { en: It starts empty, ko: 빈 채로 시작함 } }
+          - { value: 'false', text: { en: It stays empty, ko: 빈 채로 남음 } }
         after:
           en: Copying data is the database’s job.
           ko: 데이터 복제는 데이터베이스가 할 일입니다.
@@ -642,6 +660,7 @@ files:
     kind: StatefulSet
     metadata: {name: db}
     spec:
+      replicas: 2
       selector: {matchLabels: {app: db}}
       template:
         metadata: {labels: {app: db}}

@@ -172,8 +172,8 @@ export const CONTROLLER_NOTES = {
   },
   drained: {
     tone: 'neutral',
-    en: '**The Pod is evicted from {{node}}.** Eviction does not wait for a replacement.',
-    ko: '**Pod가 {{node}}에서 축출됩니다.** 대신할 Pod를 기다리지 않습니다.',
+    en: '**The Pod is evicted from {{node}}.** Its replacement can only start afterward.',
+    ko: '**Pod가 {{node}}에서 축출됩니다.** 대신할 Pod는 그 뒤에야 생깁니다.',
   },
   budgetHolds: {
     tone: 'warning',
