@@ -37,8 +37,7 @@ interface Props {
 }
 
 function Verbatim({ passage }: Pick<Props, 'passage'>) {
-  const { run, isLastOfStep, written } = passage;
-  const cards = (isLastOfStep && run?.evidence) || [];
+  const { run, isLastOfStep, written, cards } = passage;
   const lines = [
     ...quotedCommands(passage)
       .filter((line) => !(run && isLastOfStep && isOnCard(line, run)))
@@ -46,10 +45,6 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
     String(run?.hop?.params['message'] ?? ''),
     run?.difference,
   ].filter(Boolean);
-  // A recorded question can be about its cards.
-  const isAboutCards =
-    written.kind === 'question' && written.answer !== undefined && isRecorded(written);
-  const shown = isAboutCards ? (!isLastOfStep && run?.evidence) || [] : cards;
   return (
     <>
       {lines.length > 0 && (
@@ -60,7 +55,7 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
       {isLastOfStep && 'view' in written && written.view === 'terminal' && (
         <samp className="sr">{run?.output}</samp>
       )}
-      {[...shown.entries()].map(([index, card]) => (
+      {[...cards.entries()].map(([index, card]) => (
         <EvidenceCard key={index} card={card} columns={COLUMNS} />
       ))}
     </>

@@ -37,6 +37,22 @@ it('quotes a command once, and lends pictures to titles and lists', () => {
   expect([0, 3].map((index) => picturedBy(passages, index)?.id)).toEqual(['run.1', 'run.2']);
 });
 
+it('shows a question its manifest, and keeps its output for the answer', async () => {
+  const lecture = await builtInLecture('chapter-pods');
+  const steps = lecture && 'value' in lecture ? lectureOutline(lecture.value) : [];
+  const run = [true, false].map((isPending) => ({
+    at: 0,
+    vars: {},
+    evidence: [
+      { is: 'yaml', rows: [] },
+      { is: 'output', rows: [], isPending },
+    ] as const,
+  }));
+  const passages = passagesOf(steps, new Map([['typo', run]]));
+  const shown = passages.flatMap(({ id, cards }) => cards.map(({ is }) => `${id} ${is}`));
+  expect(shown).toEqual(['typo.1 yaml', 'typo.2 output']);
+});
+
 it('replaces what follows a headline with the prose', () => {
   expect(splitHeadline('**A Pod.** It runs.', false)).toEqual(['A Pod.', 'It runs.']);
   expect(splitHeadline('**A Pod.** It runs.', true)).toEqual(['A Pod.', '']);

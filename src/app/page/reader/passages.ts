@@ -5,6 +5,7 @@ import { listedSlides } from '../../../lessons/lecture/outline.ts';
 import { proseAt, sentenceAt } from '../../../lessons/lecture/prose.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { commandsOf } from '../lectures/commandsOf.ts';
+import type { Evidence } from '../lectures/evidence/Evidence.ts';
 import type { Slide } from '../lectures/Slide.ts';
 import { slideProse } from '../lectures/slideProse.ts';
 import type { Place } from '../lectures/Walk.ts';
@@ -20,10 +21,21 @@ export interface Passage extends Place {
   readonly text: Text | undefined;
   readonly prose: Text | undefined;
   readonly isLastOfStep: boolean;
+  readonly cards: readonly Evidence[];
 }
 
 /** More commands than these only prepare a picture. */
 const COMMANDS_MAX = 2;
+
+/** Each card appears once: with a question that is about it, or else at the end of its step. */
+function cardsAt(step: LectureStep, slides: readonly Slide[], slide: number): readonly Evidence[] {
+  // No card of a recorded step is pending, so it could reveal an observed answer.
+  const canAsk = step.kind === 'question' && (step.at === undefined || step.answer !== undefined);
+  return (slides[slide]?.evidence ?? []).filter((_, index) => {
+    const isAskedAbout = canAsk && !slides[0]!.evidence?.[index]?.isPending;
+    return slide === (isAskedAbout ? 0 : slides.length - 1);
+  });
+}
 
 /** Returns all passages of a lecture. A run adds those of the beats and hops that a step does not list. */
 export function passagesOf(
@@ -45,6 +57,7 @@ export function passagesOf(
       text: sentenceAt(written, slide, slide === length - 1),
       prose: prose ? prose[slide] : proseAt(written, slide),
       isLastOfStep: slide === length - 1,
+      cards: cardsAt(written, slides, slide),
     }));
   });
 }

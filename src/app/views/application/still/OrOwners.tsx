@@ -1,26 +1,28 @@
 import type { PropsWithChildren } from 'react';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
-import type { ViewFacts } from '../../../base/picture/ViewProps.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
 import { familyOf } from '../../objects/familyOf.ts';
+import { podsIn } from '../../objects/ownership.ts';
 import { OwnerRows } from '../../objects/OwnerRows.tsx';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { NothingApplied } from '../NothingApplied.tsx';
+import { workloadsOf } from '../diagram/changes/withGonePods.ts';
+import type { ApplicationFacts } from './ApplicationFacts.ts';
 import { subjectKeys } from './applicationQuestions.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { ObjectsBox } from '../../objects/ObjectsBox.tsx';
 
-interface Props extends PropsWithChildren<DrawingProps<ViewFacts>> {
+interface Props extends PropsWithChildren<DrawingProps<ApplicationFacts>> {
   /** A Namespace has a rule, which is drawn even without any object. */
   readonly isRuled: boolean;
 }
 
 /** Draws the diagram that it is given, unless that is empty or its subject is an owner that it has no card for. */
-export function OrOwners({ picture, facts: slide, box, isRuled, children }: Props) {
+export function OrOwners({ picture, facts, other, isAlone, box, isRuled, children }: Props) {
   const cluster = useCluster();
   const problems = useProblems();
   const isEmpty = useApplication((s) => ownNamespaces(s.facts!).length === 0);
@@ -37,6 +39,11 @@ export function OrOwners({ picture, facts: slide, box, isRuled, children }: Prop
   // Only the diagram has callouts.
   if (!family || problems.some(({ at }) => at === key)) return children;
   const remarks = new Map([['CronJob', family.top?.detail]]);
+  // A slide marks the Pods that the previous slide did not have.
+  const earlier = isAlone && !facts.isBefore && other ? workloadsOf(other.application) : [];
+  const had = earlier.find(({ name }) => name === family.top?.name)?.pods;
+  const added = podsIn(family).filter((pod) => had?.every(({ name }) => name !== pod.name));
+  const slide = { ...facts, markedPods: added.map(({ uid }) => uid) };
   return (
     <ObjectsBox box={box} at={slide.at}>
       <OwnerRows families={[family]} others={[]} light={[subject.uid]} {...{ remarks, slide }} />
