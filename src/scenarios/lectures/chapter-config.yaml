@@ -64,8 +64,8 @@ chapters:
         kind: question
         takes: 90s
         view: application
-        show: time
-        subject: Deployment/default/shop
+        select: ConfigMap/default/settings
+        yaml: true
         let:
           pod: { get: pods }
         do:
@@ -82,17 +82,17 @@ chapters:
           en: Does editing a ConfigMap restart its Pods?
           ko: ConfigMap을 수정하면 Pod가 재시작될까요?
         prose:
-          en: It is opening day. The bar is the shop’s Pod over time, and a restart would break it in two. We change `MODE` from `test` to `live` in the ConfigMap, and wait 90 seconds.
-          ko: 드디어 개업하는 날입니다. 그림의 막대는 쇼핑몰의 Pod이고, 재시작되면 막대가 끊깁니다. ConfigMap의 `MODE`를 `test`에서 `live`로 고치고 90초를 기다려 보겠습니다.
+          en: It is opening day. The shop’s Pod takes `MODE` from the ConfigMap `settings`. We change it there from `test` to `live`, and wait 90 seconds.
+          ko: 드디어 개업하는 날입니다. 쇼핑몰의 Pod는 ConfigMap `settings`에서 `MODE`를 가져옵니다. 이 값을 `test`에서 `live`로 고치고 90초를 기다려 보겠습니다.
         options:
           - { value: live, text: { en: 'Yes, with the new value', ko: 새 값으로 재시작됨 } }
           - { value: test, text: { en: 'No, the old value stays', ko: 이전 값 그대로 실행됨 } }
         after:
           en: Variables are copied once, when the container starts.
-          ko: 환경 변수는 컨테이너가 시작할 때 한 번만 복사됩니다.
+          ko: 환경 변수는 컨테이너가 시작될 때 한 번만 복사됩니다.
         explanation:
-          en: The ConfigMap says `live`, but the Pod’s bar is unbroken, and its variable is still `test`. The Deployment’s template did not change, so there is no rollout. A bad edit can hide like this for weeks, until a Pod happens to be replaced.
-          ko: ConfigMap은 `live`가 되었지만 Pod의 막대는 끊기지 않았고, 환경 변수도 여전히 `test`입니다. Deployment의 템플릿이 바뀌지 않았으니 롤아웃도 없습니다. 그래서 잘못 고친 설정이 몇 주 뒤 Pod가 교체될 때에야 드러나기도 합니다.
+          en: The ConfigMap says `live`, but the same Pod keeps running, and its variable is still `test`. The Deployment’s template did not change, so there is no rollout. A bad edit can hide like this for weeks, until a Pod happens to be replaced.
+          ko: ConfigMap은 `live`가 되었지만 Pod는 재시작되지 않았고, 환경 변수도 여전히 `test`입니다. Deployment의 템플릿이 바뀌지 않았으니 롤아웃도 없습니다. 그래서 잘못 고친 설정이 몇 주 뒤 Pod가 교체될 때에야 드러나기도 합니다.
 
       - id: restart
         kind: do
@@ -107,8 +107,8 @@ chapters:
           en: '**To apply a changed variable, replace the Pods.** `kubectl rollout restart` does that.'
           ko: '**바뀐 환경 변수를 반영하려면 Pod를 교체합니다.** `kubectl rollout restart`를 쓰면 됩니다.'
         prose:
-          en: 'The old bar ends, and a new Pod starts with `live`. Only a change to the Pod template starts a rollout, so `kubectl rollout restart` makes one: it writes the current time into the template. An ordinary rolling update does the rest.'
-          ko: 이전 막대가 끝나고 새 Pod가 `live`로 시작합니다. 롤아웃은 Pod 템플릿이 바뀌어야 시작되므로, `kubectl rollout restart`는 템플릿에 현재 시각을 적어 넣어 평소와 같은 롤링 업데이트를 일으킵니다.
+          en: 'On the timeline, the old Pod keeps `test` until its bar ends, and a new Pod starts with `live`. Only a change to the Pod template starts a rollout, so `kubectl rollout restart` makes one: it writes the current time into the template. An ordinary rolling update does the rest.'
+          ko: 시간 축을 보면 기존 Pod는 막대가 끝날 때까지 `test`이고, 새 Pod가 `live`로 시작합니다. 롤아웃은 Pod 템플릿이 바뀌어야 시작되므로, `kubectl rollout restart`는 템플릿에 현재 시각을 적어 넣어 평소와 같은 롤링 업데이트를 일으킵니다.
 
       - id: files
         kind: tour
@@ -131,13 +131,18 @@ chapters:
   - title: { en: Secrets, ko: 비밀번호 }
     start:
       cluster: small
+      steps:
+        - run: kubectl create configmap db-settings --from-literal=timezone=UTC
     steps:
       - id: missing
         kind: tour
         view: application
+        whole: true
+        output: { columns: [STATUS] }
         do:
           - apply: db
           - wait: 15s
+          - run: kubectl get pods
         until: { run: kubectl get pods, contains: CreateContainerConfigError }
         text:
           en: '**CreateContainerConfigError: a setting is missing.** The container waits for its ConfigMap or Secret.'
@@ -150,6 +155,7 @@ chapters:
         kind: do
         view: application
         select: Secret/default/db-login
+        whole: true
         let:
           waiting: { get: pods }
         do:
@@ -159,8 +165,8 @@ chapters:
           en: '**What is the difference between a ConfigMap and a Secret?** A Secret is for passwords, tokens, and private keys.'
           ko: '**ConfigMap과 Secret의 차이는 무엇일까요?** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
         prose:
-          en: 'We create `db-login`, and the same Pod starts on the kubelet’s next try. Pods use both kinds in the same way, as variables or files. The difference is who gets to look: with two kinds, you can let a colleague read the settings without showing them the passwords.'
-          ko: '`db-login`을 만들자 kubelet이 다시 시도해, 기다리던 Pod가 그대로 시작됩니다. 환경 변수나 파일로 쓰는 방법은 ConfigMap과 같습니다. 종류를 나눈 덕분에 읽기 권한을 따로 줄 수 있습니다. 동료에게 설정은 보여 주고 비밀번호는 가리는 식입니다.'
+          en: 'We create `db-login`, and the same Pod starts on the kubelet’s next try. Compare the two cards: the ConfigMap holds a harmless `timezone`, and the Secret holds the `password`. Pods use both in the same way, as variables or files. But with two kinds, you can let a colleague read the settings without showing them the passwords.'
+          ko: '`db-login`을 만들자 kubelet이 다시 시도해, 기다리던 Pod가 그대로 시작됩니다. 누가 봐도 되는 `timezone`은 ConfigMap에, `password`는 Secret에 들어 있습니다. 환경 변수나 파일로 쓰는 방법은 둘이 같습니다. 종류를 나눈 덕분에 읽기 권한을 따로 줄 수 있습니다. 동료에게 설정은 보여 주고 비밀번호는 가리는 식입니다.'
 
       - id: stored
         kind: do
@@ -183,13 +189,13 @@ chapters:
         view: terminal
         lines: [2]
         do:
-          - run: echo ZXhhbXBsZQ== | base64 --decode
-        observe: { run: echo ZXhhbXBsZQ== | base64 --decode }
+          - run: echo ZXhhbXBsZQ== | base64 -d
+        observe: { run: echo ZXhhbXBsZQ== | base64 -d }
         text:
           en: Is a Secret’s base64 value encrypted?
           ko: base64로 적힌 Secret의 값은 암호화된 걸까요?
         prose:
-          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and tries to decode it with this command.
+          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and tries this command on it.
           ko: 이 매니페스트가 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 화면의 명령으로 풀어 봅니다.
         options:
           - { value: example, text: { en: 'No, anyone can read it', ko: 누구나 읽을 수 있음 } }
@@ -206,6 +212,7 @@ chapters:
         kind: tour
         show: image
         subject: Pod/default/pay
+        yaml: { lines: [5, 6] }
         do:
           - run: echo FROM nginx:1.27 | docker build -t team/private:v1 - && docker login -u me -p example && docker push team/private:v1
           - run: kubectl create secret docker-registry regcred --docker-username=me --docker-password=example
@@ -215,8 +222,8 @@ chapters:
           en: '**A private registry needs a Secret too.** The Pod lists it under `imagePullSecrets`.'
           ko: '**비공개(프라이빗) 레지스트리에도 Secret이 필요합니다.** Pod의 `imagePullSecrets`에 적습니다.'
         prose:
-          en: The shop’s payment code is in a private registry, drawn with a lock. `docker login` unlocks it only for your own computer. So we store the login in `regcred`, a Secret made with `kubectl create secret docker-registry`. The kubelet uses it to pull the image, and the container never sees it.
-          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 비공개 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담았습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
+          en: The shop’s payment code is in a private registry, drawn with a lock. `docker login` unlocks it only for your own computer. So we store the login in `regcred`, a Secret made with `kubectl create secret docker-registry`, and list it under the Pod’s `imagePullSecrets`. The kubelet uses it to pull the image, and the container never sees it.
+          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 비공개 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담고, Pod의 `imagePullSecrets`에 그 이름을 적었습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
 
   - title: { en: Helm charts, ko: Helm 차트 }
     start: { cluster: small }
@@ -307,8 +314,8 @@ chapters:
           en: '**`helm upgrade` applies the chart again.** Each change is a numbered revision.'
           ko: '**`helm upgrade`는 차트를 다시 적용합니다.** 바꿀 때마다 리비전 번호가 올라갑니다.'
         prose:
-          en: 'We run Helm again, and `live` is back, now with three Pods. This is **revision** 2 of the release. Take care: when you upgrade with `--set`, every other value returns to the chart’s default. To keep your earlier values, repeat them or add `--reuse-values`.'
-          ko: Helm을 다시 실행하자 `live`가 Pod 3개로 돌아왔습니다. 이것이 릴리스의 **리비전** 2입니다. `--set`을 붙여 업그레이드하면 나머지 값은 차트의 기본값으로 돌아갑니다. 전에 준 값을 다시 적거나 `--reuse-values`를 붙이세요.
+          en: 'We run Helm again, and `live` is back, now with three Pods. The Service needed no change. This is **revision** 2 of the release. Take care: when you upgrade with `--set`, every other value returns to the chart’s default. To keep your earlier values, repeat them or add `--reuse-values`.'
+          ko: Helm을 다시 실행하자 `live`가 Pod 3개로 돌아왔습니다. Service는 바꿀 것이 없어 그대로입니다. 이것이 릴리스의 **리비전** 2입니다. `--set`을 붙여 업그레이드하면 나머지 값은 차트의 기본값으로 돌아갑니다. 전에 준 값을 다시 적거나 `--reuse-values`를 붙이세요.
 
       - id: rollback
         kind: do
@@ -323,8 +330,8 @@ chapters:
             contains: 2/2,
           }
         text:
-          en: '**`helm rollback` restores an earlier revision.** It covers every object in the release.'
-          ko: '**`helm rollback`은 이전 리비전으로 되돌립니다.** 릴리스의 모든 오브젝트가 대상입니다.'
+          en: '**`helm rollback` restores an earlier revision.** The content of revision 1 becomes revision 3.'
+          ko: '**`helm rollback`은 이전 리비전으로 되돌립니다.** 리비전 1의 내용이 리비전 3으로 새로 기록됩니다.'
         prose:
           en: We are back to the two Pods of revision 1, recorded as revision 3. How did Helm remember? It saves each revision’s manifests in a Secret in the cluster, so a colleague can roll back from another computer. Your app’s data is not part of that record.
           ko: 리비전 1처럼 Pod가 2개로 돌아왔고, 이 롤백은 리비전 3으로 기록됩니다. Helm은 리비전마다 매니페스트를 클러스터의 Secret에 저장해 둡니다. 그래서 동료의 컴퓨터에서도 롤백할 수 있습니다. 다만 앱의 데이터까지 되돌리지는 않습니다.
@@ -335,8 +342,8 @@ chapters:
         lines: [4]
         do:
           - run: |-
-              helm repo add bitnami https://charts.bitnami.com/bitnami &>/dev/null
-              helm search repo nginx --versions | cut -f1-3
+              helm repo add bitnami https://charts.bitnami.com/bitnami &>/dev/null &&
+                helm search repo nginx --versions | cut -f1-3
         until:
           run: helm show chart oci://registry-1.docker.io/bitnamicharts/nginx --version 1.1.0
           matches: 'appVersion: .?1\.28'
@@ -483,6 +490,9 @@ files:
             - name: db
               image: postgres:17
               env:
+                - name: TZ
+                  valueFrom:
+                    configMapKeyRef: {name: db-settings, key: timezone}
                 - name: POSTGRES_PASSWORD
                   valueFrom:
                     secretKeyRef: {name: db-login, key: password}

@@ -32,7 +32,7 @@ chapters:
         until: { ready: deployment/web }
         text:
           en: '**You write down a number.** The Deployment gets a ReplicaSet to hold it.'
-          ko: '**원하는 개수만 적습니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
+          ko: '**원하는 개수만 지정합니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
         prose:
           en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server.'
           ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다.'
@@ -144,7 +144,7 @@ chapters:
         until: { get: pods, cel: items.size() == 2 }
         text:
           en: '**If you want two, change the number.** The controller deletes the extra Pod.'
-          ko: '**2개만 남기려면 개수를 고칩니다.** 남는 Pod는 컨트롤러가 지웁니다.'
+          ko: '**2개만 남기려면 개수를 고칩니다.** 초과한 Pod는 컨트롤러가 지웁니다.'
         prose:
           en: 'Deleting Pods never makes an app smaller, but `replicas: 2` does. Now there is one Pod too many, and the controller itself deletes the one that is crossed out. To remove them all, ask for zero, or delete the Deployment.'
           ko: 'Pod는 아무리 지워도 줄지 않지만, `replicas: 2`로 고치면 줄어듭니다. 이번에는 하나가 남으니 컨트롤러가 직접 지웁니다. 줄이 그어진 Pod입니다. 전부 없애려면 개수를 0으로 하거나 Deployment를 지우면 됩니다.'
@@ -162,7 +162,7 @@ chapters:
           cel: "items.size() < 3 ? 'none' : items.exists_one(p, !has(p.spec.nodeName)) ? 'waits' : 'runs'"
         text:
           en: We stop the scheduler and ask for a third Pod. Is it created?
-          ko: 스케줄러를 중지하고 3개로 늘리면 Pod가 생길까요?
+          ko: 스케줄러를 중지하고 레플리카를 3개로 늘리면 Pod가 생길까요?
         prose:
           en: Two programs in the control plane are easy to confuse. The controller manager runs the controllers, and the scheduler picks a node for each Pod. Let’s see how far we get without the scheduler.
           ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. 컨트롤러 매니저는 컨트롤러들을 실행하고, 스케줄러는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
@@ -181,7 +181,13 @@ chapters:
         kind: do
         takes: 30s
         parts: [kube-scheduler, kube-controller-manager]
+        light: [kube-scheduler, kube-controller-manager, 'Pod/default/${{ waiting }}']
+        remarks:
+          kube-controller-manager: { en: how many, ko: 개수 결정 }
+          kube-scheduler: { en: which node, ko: 노드 결정 }
         hops: []
+        let:
+          waiting: { get: pods, cel: 'items.filter(p, !has(p.spec.nodeName))[0].metadata.name' }
         do:
           - fault: { kind: start, target: cp-1/kube-scheduler }
         until: { ready: deployment/web }
@@ -193,9 +199,10 @@ chapters:
           ko: 스케줄러를 다시 시작하자 세 번째 Pod가 워커에 자리를 잡았습니다. 다시 요청할 필요는 없었습니다. 스케줄러도 노드가 없는 Pod를 찾아 배정하는 일을 쉬지 않고 반복하기 때문입니다.
 
       - id: rollout
-        kind: do
-        view: objects
-        light: [ReplicaSet]
+        kind: scene
+        scene: rollout
+        beat: last
+        select: Deployment/default/web
         do:
           - run: kubectl set image deployment/web nginx=nginx:1.28
         until:
@@ -227,8 +234,8 @@ chapters:
         until: { ready: node/worker-3 }
         observe: { get: pods, cel: "items.exists(p, p.spec.nodeName == 'worker-3')" }
         text:
-          en: Every worker needs a log collector. Will a new worker get one?
-          ko: 워커마다 필요한 로그 수집기, 새 워커에도 생길까요?
+          en: A Deployment runs two log collectors. If we power on a third worker, does it get one?
+          ko: 로그 수집기는 Deployment입니다. 꺼 둔 worker-3을 켜면 거기에도 생길까요?
         prose:
           en: Should everything be a Deployment? These `logs` Pods collect the logs of the node that they run on. Two workers are in use, so we made a Deployment with two replicas. Now we power on the spare, `worker-3`.
           ko: 무엇이든 Deployment로 만들면 될까요? 그림의 `logs` Pod는 자기 노드의 로그를 모으는 수집기입니다. 쓰고 있는 워커가 2대여서 레플리카가 2개인 Deployment로 만들었습니다. 이제 예비로 둔 `worker-3`의 전원을 켜 보겠습니다.
@@ -289,8 +296,8 @@ chapters:
         until: { ready: job/backup }
         observe: { get: pods, cel: items.size() > 1 }
         text:
-          en: What does the controller do when this backup finishes?
-          ko: 백업이 끝나면 컨트롤러는 무엇을 할까요?
+          en: What does the controller do when this backup Job finishes?
+          ko: 백업 Job의 Pod가 끝나면 컨트롤러는 무엇을 할까요?
         prose:
           en: Some work, such as a backup, runs as a **Job**. The bar is this Job’s Pod, and time runs to the right. In a moment the backup will succeed, and no Pod will be running.
           ko: 백업 같은 작업은 **Job**(잡)으로 실행합니다. 그림의 막대가 이 Job의 Pod이고, 시간은 오른쪽으로 흐릅니다. 잠시 뒤 백업이 성공하면 실행 중인 Pod는 하나도 없게 됩니다.
@@ -299,7 +306,7 @@ chapters:
           - { value: 'true', text: { en: Creates a new Pod, ko: 새 Pod를 만듦 } }
         after:
           en: A Job counts successes, and one is enough.
-          ko: Job은 성공한 횟수를 셉니다. 1번이면 충분합니다.
+          ko: Job은 성공한 횟수를 셉니다. 한 번이면 충분합니다.
         explanation:
           en: The bar ends, and no other follows. The backup ended with exit code 0, which means success, so the Job is complete.
           ko: 막대가 끝난 뒤로 새 막대가 없습니다. 백업이 성공을 뜻하는 종료 코드 0으로 끝났으므로 Job이 완료되었습니다.
@@ -381,8 +388,8 @@ chapters:
           - { value: 'true', text: { en: 'Yes', ko: 완료됨 } }
           - { value: 'false', text: { en: 'No', ko: 완료되지 않음 } }
         after:
-          en: A Pod is finished only when all of its main containers are.
-          ko: 메인 컨테이너가 모두 끝나야 Pod도 끝납니다.
+          en: The helper counts as a main container, so the Pod keeps running.
+          ko: 보조 역할이어도 메인 컨테이너로 적었으므로 Pod가 끝나지 않습니다.
         explanation:
           en: A minute later, `work` has completed, but `shipper` keeps the Pod running. Kubernetes cannot tell that it is only a helper, so the Job would wait forever.
           ko: 1분 뒤에도 `work`만 끝나고 `shipper`는 실행 중입니다. 쿠버네티스는 어느 쪽이 보조인지 모르므로 Job은 끝없이 기다립니다.

@@ -6,8 +6,10 @@ about:
   en: Which components start a Pod, where its image comes from, and what to read when it fails.
   ko: 어떤 구성 요소가 Pod를 시작하는지, 이미지는 어디서 오는지, 실패하면 무엇을 봐야 하는지 알아봅니다.
 chapters:
-  - title: { en: After Apply, ko: 적용한 다음 }
+  - title: { en: After Apply, ko: 적용 이후 }
     parts: []
+    start:
+      nodes: [name: worker-1, name: worker-2]
     steps:
       - id: start
         kind: title
@@ -61,7 +63,8 @@ chapters:
         parts: [kube-apiserver, etcd]
         do:
           - apply: shop
-        hop: answer
+        output: true
+        hop: store
         observe:
           {
             get: pod/shop,
@@ -78,11 +81,11 @@ chapters:
           - { value: starting, text: { en: A node is starting it, ko: 노드에서 시작 중 } }
           - { value: stored, text: { en: It is only stored, ko: 저장만 됨 } }
         after:
-          en: '“Created” means that the object was stored.'
-          ko: '“created”는 저장했다는 뜻입니다.'
+          en: '“Created” means that the object was stored in etcd.'
+          ko: '“created”는 etcd에 저장했다는 뜻입니다.'
         explanation:
-          en: 'The response `201` means “created,” yet `shop` is outside the workers. It is **Pending**: accepted, but not started. The API server has finished with our request, and it has not even picked a node.'
-          ko: '“만들었다”는 뜻의 응답 `201`이 왔지만 `shop`은 어느 워커에도 들어가 있지 않습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다. API 서버는 노드도 고르지 않은 채 요청 처리를 마쳤습니다.'
+          en: 'The highlighted message is all that it took: the API server wrote `shop` to etcd. The workers are still empty, and the Pod does not even have a node. Such a Pod is **Pending**: accepted, but not started.'
+          ko: 그사이 일어난 일은 강조된 메시지가 전부입니다. API 서버가 `shop`을 etcd에 기록했을 뿐, 워커는 여전히 비어 있고 노드도 정해지지 않았습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다.
 
       - id: scheduler
         kind: tour
@@ -93,14 +96,14 @@ chapters:
         until:
           {
             run: kubectl describe pod shop,
-            matches: default-scheduler +Successfully assigned default/shop to worker-3,
+            matches: default-scheduler +Successfully assigned default/shop to worker-1,
           }
         text:
           en: '**The scheduler picks the node.** The API server only records its choice.'
           ko: '**노드는 스케줄러가 고릅니다.** API 서버는 그 결정을 기록할 뿐입니다.'
         prose:
-          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-3`, which has enough room. Its message, a **binding**, goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
-          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `shop`을 발견하고 자리가 넉넉한 `worker-3`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
+          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-1`, which has enough room. Its message, a **binding**, goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
+          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `shop`을 발견하고 자리가 넉넉한 `worker-1`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
 
       - id: kubelet
         kind: tour
@@ -142,7 +145,7 @@ chapters:
           }
         text:
           en: '**Four more components complete the cluster’s architecture.** Each has one job.'
-          ko: '**클러스터의 구성 요소는 4개가 더 있습니다.** 저마다 맡은 일이 다릅니다.'
+          ko: '**클러스터에는 구성 요소가 4개 더 있습니다.** 저마다 맡은 일이 다릅니다.'
         prose:
           en: 'For now, you only need to recognize the highlighted ones. The **controller manager** creates and replaces a Deployment’s Pods. On each node, **kube-proxy** sets up the routes from Services to Pods. The other two are **add-ons**, which are installed separately: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
           ko: 강조된 것들은 일단 이름만 익혀 두세요. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 개수를 유지합니다. **kube-proxy**는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 따로 설치하는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
@@ -252,8 +255,8 @@ chapters:
           en: '**Nodes pull images from a registry.** Each node keeps its own copy.'
           ko: '**노드는 레지스트리에서 이미지를 받습니다.** 받은 이미지는 노드마다 따로 보관합니다.'
         prose:
-          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another server. Here, the shop runs as two Pods. Follow the lines: each worker has downloaded, or **pulled**, the image. The crate in its cache is the copy that it keeps for next time.'
-          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
+          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another server. Here, the shop runs as two Pods. Follow the lines: each worker has downloaded, or **pulled**, the image. The crate in its cache is the copy that it keeps for next time. Matching numbers mean identical copies.'
+          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다. 상자의 번호가 같으면 내용도 같습니다.
 
       - id: tags
         kind: tour
@@ -270,13 +273,43 @@ chapters:
           en: The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the usual **pull policy**, `IfNotPresent`. If you leave out the tag, you get `latest`, whose content can change any day. The policy then defaults to `Always`, and the node asks at every start.
           ko: 콜론 뒤의 `1.27`이 **태그**입니다. Pod 2개를 교체했는데, 이번에는 두 노드 모두 레지스트리에 묻지 않았습니다. 같은 태그가 캐시에 있으면 그대로 쓰는 **pull 정책**인 `IfNotPresent` 때문입니다. 태그를 생략하면 `latest`가 됩니다. 내용이 언제든 바뀔 수 있어, 이때는 시작할 때마다 확인하는 `Always`가 기본값입니다.
 
+      - id: digest
+        kind: figure
+        takes: 30s
+        figure:
+          file: { en: digest-en, ko: digest-ko }
+          alt:
+            en: The tag 1.27 moves from the image with the digest 6965 to a new build with the digest c41f.
+            ko: 태그 1.27이 다이제스트가 6965인 이미지를 떠나 다이제스트가 c41f인 새 빌드로 옮겨 갑니다.
+        text:
+          en: '**A digest identifies exactly one image.** A tag can move to another build.'
+          ko: '**다이제스트는 이미지의 지문입니다.** 태그는 다른 빌드로 옮겨 붙을 수 있습니다.'
+        prose:
+          en: The four characters on a crate are the start of its **digest**, a fingerprint of its content. Suppose that the publisher fixes a bug and builds `1.27` again. The new image has a different digest, and the tag moves over to it. To avoid that confusion with your own images, give every build a new tag.
+          ko: 상자의 네 글자는 내용으로 계산한 지문인 **다이제스트**의 앞부분입니다. 만든 쪽에서 버그를 고쳐 `1.27`을 다시 빌드했다고 해 봅시다. 다이제스트가 다른 새 이미지가 생기고, 태그는 그쪽으로 옮겨 붙습니다. 내 이미지에는 헷갈리지 않도록 빌드마다 새 태그를 붙이세요.
+
+  - title: { en: Missing images, ko: 이미지가 없을 때 }
+    start:
+      nodes: [name: worker-1, name: worker-2]
+      steps:
+        - run: |-
+            echo Now open > index.html
+            printf 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/\n' > Dockerfile
+            docker build -t team/shop:v1 .
+        - run: docker run team/shop:v1 cat /usr/share/nginx/html/index.html | grep 'Now open'
+        - run: kubectl create deployment shop --image=team/shop:v1 --replicas=0
+        - wait: 1s
+    steps:
       - id: typo
         kind: question
         takes: 90s
         parts: [kube-apiserver, kube-scheduler, kubelet]
+        yaml: { lines: [8] }
+        output: { columns: [NAME, STATUS] }
         do:
-          - run: kubectl run cart --image=redis:777
+          - apply: cart
           - wait: 20s
+          - run: kubectl get pods
         until: { run: kubectl get pod cart, contains: ImagePullBackOff }
         observe:
           {
@@ -287,7 +320,7 @@ chapters:
           en: We mistype an image’s tag. Who notices?
           ko: 이미지 태그에 오타를 내면 누가 알아챌까요?
         prose:
-          en: We ask for a `cart` Pod with `redis:777`, when we meant `redis:7`. Three components on the map will handle it in turn.
+          en: The manifest for `cart` asks for `redis:777`, when we meant `redis:7`. Three components on the map will handle this Pod in turn.
           ko: '`cart` Pod를 만들면서 `redis:7`을 `redis:777`로 잘못 적었습니다. 그림의 세 구성 요소가 이 Pod를 차례로 넘겨받습니다.'
         options:
           - { value: kubelet, text: { en: The kubelet, ko: kubelet } }
@@ -331,28 +364,6 @@ chapters:
         prose:
           en: Kubernetes runs images, but you build them yourself, from a recipe called a **Dockerfile**. `FROM` picks an image to start with, and `COPY` adds the shop’s page. In the command, the final dot is the folder with these files, and `-t` names the result. We left out the registry, so the name stands for `docker.io/team/shop:v1`.
           ko: 쿠버네티스는 이미지를 실행할 뿐, 만들어 주지는 않습니다. 만드는 방법은 **Dockerfile**에 적습니다. `FROM`으로 바탕 이미지를 고르고 `COPY`로 쇼핑몰 페이지를 넣습니다. 명령 끝의 점은 이 파일들이 있는 현재 폴더이고, `-t` 뒤는 이미지 이름입니다. 레지스트리를 생략했으니 전체 이름은 `docker.io/team/shop:v1`입니다.
-
-      - id: digest
-        kind: tour
-        takes: 30s
-        show: image
-        subject: Deployment/default/shop
-        do:
-          - run: |-
-              echo Now open > index.html
-              printf 'FROM nginx:1.27\nCOPY index.html /usr/share/nginx/html/\n' > Dockerfile
-              docker build -t team/shop:v1 .
-          - run: kubectl delete deployment shop
-          - wait: 5s
-          - run: kubectl create deployment shop --image=team/shop:v1 --replicas=0
-        until:
-          { run: 'docker run team/shop:v1 cat /usr/share/nginx/html/index.html', equals: Now open }
-        text:
-          en: '**A digest identifies exactly one image.** A tag can move to another build.'
-          ko: '**다이제스트는 이미지의 지문입니다.** 태그는 다른 빌드로 옮겨 붙을 수 있습니다.'
-        prose:
-          en: The new image is the crate on your computer, tagged `v1`. The four characters on it are the start of its **digest**, a fingerprint of its content. Change the page and build `v1` again, and the tag moves to a different digest. To avoid that confusion, give every build a new tag.
-          ko: 내 컴퓨터에 생긴 상자가 새 이미지이고, 태그 `v1`이 달려 있습니다. 상자의 네 글자는 내용으로 계산한 지문인 **다이제스트**의 앞부분입니다. 페이지를 고쳐 다시 `v1`로 빌드하면 태그는 같은데 다이제스트가 달라집니다. 헷갈리지 않도록 빌드마다 새 태그를 붙이세요.
 
       - id: local-image
         kind: question
@@ -437,6 +448,15 @@ files:
           image: nginx:1.27
         - name: cache
           image: redis:7
+  cart: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: cart
+    spec:
+      containers:
+        - name: cart
+          image: redis:777
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -504,6 +524,56 @@ files:
       <circle class="tinted" cx="148" cy="266" r="25"/><text class="middle blue" x="148" y="275" font-size="26">?</text>
       <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">S</text>
       <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">shop</text>
+    </svg>
+  digest-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-anchor="middle" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --paper: #fbe6b8; --amber: #8a5a00 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --paper: #45351a; --amber: #e5b454 } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .tag { fill: var(--paper); stroke: var(--amber) }
+        .gone { fill: none; stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .ribs { stroke: var(--panel); stroke-width: 2; opacity: 0.5 }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+      </style>
+      <rect class="card" x="0" y="76" width="216" height="228" rx="12"/><text x="108" y="280" font-size="18">Earlier build</text>
+      <path class="gone" d="M58 120l18-20h78v40H76z"/><text class="dim" x="114" y="127" font-size="20">1.27</text>
+      <rect class="dim" x="24" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M36 172v62m9 0v-62m126 0v62m9 0v-62"/>
+      <text class="panel" x="108" y="190">digest</text><text class="panel" x="108" y="226" font-size="30">6965</text>
+      <rect class="card" x="248" y="76" width="216" height="228" rx="12"/><text x="356" y="280" font-size="18">New build</text>
+      <path class="tag" d="M306 120l18-20h78v40h-78zM324 120l-16 40"/><circle class="tag" cx="324" cy="120" r="3"/><text x="364" y="127" font-size="20">1.27</text>
+      <rect class="blue" x="272" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M284 172v62m9 0v-62m126 0v62m9 0v-62"/>
+      <text class="panel" x="356" y="190">digest</text><text class="panel" x="356" y="226" font-size="30">c41f</text>
+      <path class="wire" d="M108 94V60q0-16 16-16H340q16 0 16 16V94m-6-7 6 7 6-7"/><text class="blue" x="232" y="31" font-size="18">The tag moves</text>
+    </svg>
+  digest-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-anchor="middle" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --paper: #fbe6b8; --amber: #8a5a00 }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --paper: #45351a; --amber: #e5b454 } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .tag { fill: var(--paper); stroke: var(--amber) }
+        .gone { fill: none; stroke: var(--dim); stroke-dasharray: 5 4 }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .ribs { stroke: var(--panel); stroke-width: 2; opacity: 0.5 }
+        .panel { fill: var(--panel) }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+      </style>
+      <rect class="card" x="0" y="76" width="216" height="228" rx="12"/><text x="108" y="280" font-size="18">이전 빌드</text>
+      <path class="gone" d="M58 120l18-20h78v40H76z"/><text class="dim" x="114" y="127" font-size="20">1.27</text>
+      <rect class="dim" x="24" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M36 172v62m9 0v-62m126 0v62m9 0v-62"/>
+      <text class="panel" x="108" y="190">다이제스트</text><text class="panel" x="108" y="226" font-size="30">6965</text>
+      <rect class="card" x="248" y="76" width="216" height="228" rx="12"/><text x="356" y="280" font-size="18">새 빌드</text>
+      <path class="tag" d="M306 120l18-20h78v40h-78zM324 120l-16 40"/><circle class="tag" cx="324" cy="120" r="3"/><text x="364" y="127" font-size="20">1.27</text>
+      <rect class="blue" x="272" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M284 172v62m9 0v-62m126 0v62m9 0v-62"/>
+      <text class="panel" x="356" y="190">다이제스트</text><text class="panel" x="356" y="226" font-size="30">c41f</text>
+      <path class="wire" d="M108 94V60q0-16 16-16H340q16 0 16 16V94m-6-7 6 7 6-7"/><text class="blue" x="232" y="31" font-size="18">태그가 옮겨 갑니다</text>
     </svg>
   build-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">

@@ -48,8 +48,8 @@ chapters:
           en: '**How much CPU and memory does my Pod use?** `kubectl top` shows its current usage.'
           ko: '**CPU와 메모리 사용량부터 확인합니다.** `kubectl top`으로 볼 수 있습니다.'
         prose:
-          en: It is a quiet morning. In the CPU row, the dashed line marks the shop’s request of `200m`, and the shaded area is its actual **usage**, about half of that. `kubectl top` gets its numbers from **metrics-server**, an add-on that collects them from every node. Measure like this before you choose a request.
-          ko: 아직은 한가한 아침입니다. CPU 줄의 점선은 요청량 `200m`이고, 색칠된 부분이 실제 **사용량**입니다. 절반쯤 쓰고 있습니다. `kubectl top`의 숫자는 노드마다 사용량을 모아 오는 애드온인 **metrics-server**가 알려 줍니다. 요청량은 이렇게 측정해 보고 정합니다.
+          en: It is a quiet morning, and each dot is a visitor’s request. The dashed line is another kind of request, the `200m` of CPU that the shop reserved. The shaded area is its actual **usage**, about half of that. `kubectl top` gets its numbers from **metrics-server**, an add-on that collects them from every node. Measure like this before you choose a request.
+          ko: 아직은 한가한 아침입니다. 점은 방문자의 요청입니다. CPU 줄의 점선은 예약해 둔 요청량 `200m`이고, 색칠된 부분이 실제 **사용량**입니다. 절반쯤 쓰고 있습니다. `kubectl top`의 숫자는 노드마다 사용량을 모아 오는 애드온인 **metrics-server**가 알려 줍니다. 요청량은 이렇게 측정해 보고 정합니다.
 
       - id: above-request
         kind: question
@@ -181,8 +181,10 @@ chapters:
         - { image: 'team/db:v1', description: memory=900Mi }
         - { image: 'team/shop:v1', description: memory=100Mi }
         - { image: 'team/report:v1', description: memory=500Mi grow=4Mi/s stop=ignore }
+        - *metrics
         - apply: neighbors
-        - wait: 12s
+        - wait: 42s
+        - run: kubectl top node worker-1; kubectl top pods
     steps:
       - id: qos
         kind: tour
@@ -208,12 +210,11 @@ chapters:
 
       - id: eviction
         kind: question
-        show: time
-        subject: Node/worker-1
-        closeup: none
+        view: application
+        output: { of: top, columns: [NAME, MEMORY(bytes), MEMORY(%)] }
         takes: 75s
         do:
-          - wait: 60s
+          - wait: 30s
         until: { get: pods, jsonpath: '{.items[*].status.reason}', equals: Evicted }
         observe:
           get: pods
@@ -222,19 +223,20 @@ chapters:
           en: The node runs low on memory. Which Pod is evicted?
           ko: 노드의 메모리가 부족하면 어느 Pod가 축출(Evicted)될까요?
         prose:
-          en: These three Pods share one small node, and its memory is running out. To protect the node, the kubelet will evict one of them. `db` uses the most, `900Mi`.
+          en: These three Pods share one small node, and `kubectl top` shows that its memory is almost full. To protect the node, the kubelet will evict one of them. `db` uses the most, `900Mi`.
           ko: 이 Pod 3개가 함께 쓰는 작은 노드에 메모리가 바닥나고 있습니다. kubelet은 노드를 지키려고 Pod 하나를 축출합니다. 메모리를 가장 많이 쓰는 것은 `900Mi`를 쓰는 `db`입니다.
         options: [value: db, value: shop, value: report]
         after:
           en: Pods that use more than they requested go first.
           ko: 요청량보다 많이 쓰는 Pod부터 축출됩니다.
         explanation:
-          en: Only the `report` bar ends. The kubelet starts with Pods that use more than they requested, and a BestEffort Pod always does. `db` is larger, but stays within its request.
-          ko: '`report`의 막대만 끊겼습니다. kubelet은 요청량보다 많이 쓰는 Pod부터 고르는데, 요청량이 없는 BestEffort는 항상 여기에 듭니다. `db`는 더 많이 쓰지만 요청량을 넘지 않았습니다.'
+          en: Only `report` is evicted. The kubelet starts with Pods that use more than they requested, and a BestEffort Pod always does. `db` is larger, but stays within its request.
+          ko: '`report`만 축출되었습니다. kubelet은 요청량보다 많이 쓰는 Pod부터 고르는데, 요청량이 없는 BestEffort는 항상 여기에 듭니다. `db`는 더 많이 쓰지만 요청량을 넘지 않았습니다.'
 
   - title: { en: Quotas, ko: 쿼터 }
     start:
       steps:
+        - run: echo FROM nginx:1.27 | docker build -t team/report:v2 - && docker push team/report:v2
         - run: kubectl create quota budget --hard=requests.memory=512Mi
     steps:
       - id: limit-range
@@ -273,8 +275,9 @@ chapters:
 
       - id: over-quota
         kind: question
-        view: application
-        takes: 75s
+        show: workers
+        file: budget
+        lines: [8]
         do:
           - run: kubectl scale deployment report --replicas=4
           - wait: 8s
@@ -283,21 +286,33 @@ chapters:
           get: pods
           cel: "items.size() == 3 ? 'missing' : items.exists(p, p.status.phase == 'Pending') ? 'pending' : 'runs'"
         text:
-          en: What happens to a Pod that exceeds the quota?
-          ko: 쿼터를 초과하는 Pod는 어떻게 될까요?
+          en: What happens to a fourth Pod that exceeds the quota?
+          ko: 쿼터를 초과하는 네 번째 Pod는 어떻게 될까요?
         prose:
-          en: We scale `report` from two Pods to four. The nodes have plenty of room, but the budget covers only three.
+          en: We scale `report` from two Pods to four. The nodes have plenty of room, but the highlighted budget covers only three.
           ko: '`report`의 Pod를 2개에서 4개로 늘립니다. 노드에는 자리가 넉넉하지만 예산은 3개분뿐입니다.'
         options:
           - { value: pending, text: { en: It stays Pending, ko: Pending으로 대기 } }
           - { value: missing, text: { en: It is never created, ko: 생성되지 않음 } }
           - { value: runs, text: { en: It runs with less, ko: 더 적게 받고 실행됨 } }
         after:
-          en: The API server rejects the fourth Pod.
-          ko: 네 번째 Pod는 API 서버가 거부합니다.
+          en: We get only three Pods. The API server rejects the fourth.
+          ko: Pod는 3개만 생깁니다. 네 번째는 API 서버가 거부합니다.
         explanation:
-          en: The fourth Pod is only a dotted outline, because the API server rejected it. Our command succeeded, and the error went to the ReplicaSet’s controller, which creates the Pods. When Pods are missing, read the ReplicaSet’s events.
-          ko: 네 번째 Pod는 API 서버가 거부해서 점선으로만 남았습니다. 입력한 명령은 성공했고, 오류는 Pod를 만들려던 ReplicaSet 컨트롤러가 받았습니다. Pod가 아예 보이지 않으면 ReplicaSet의 이벤트를 확인하세요.
+          en: Three Pods run, and no fourth is waiting for a node. The API server checks the quota before it stores a Pod, so the scheduler never saw it.
+          ko: Pod는 3개뿐이고, 노드를 기다리는 Pod도 없습니다. 쿼터는 API 서버가 Pod를 저장하기 전에 검사하므로, 네 번째 Pod는 스케줄러까지 가지도 못했습니다.
+
+      - id: not-created
+        kind: tour
+        view: application
+        takes: 30s
+        until: { run: kubectl describe replicaset, contains: exceeded quota }
+        text:
+          en: '**The Deployment stays at three of four.** The quota’s error is in the ReplicaSet’s events.'
+          ko: '**Deployment는 4개 중 3개에 머뭅니다.** 쿼터 오류는 ReplicaSet의 이벤트에 남습니다.'
+        prose:
+          en: The quota is full, and the fourth Pod is only a dotted outline. Our command succeeded, and the error went to the ReplicaSet’s controller, which creates the Pods. When Pods are missing, read the ReplicaSet’s events.
+          ko: 쿼터가 가득 차서 네 번째 Pod는 점선으로만 남았습니다. 입력한 명령은 성공했고, 오류는 Pod를 만들려던 ReplicaSet 컨트롤러가 받았습니다. Pod가 아예 보이지 않으면 ReplicaSet의 이벤트를 확인하세요.
 
   - title: { en: Autoscaling, ko: 오토스케일링 }
     start:
@@ -315,6 +330,8 @@ chapters:
         do:
           - run: kubectl autoscale deployment shop --cpu=50% --min=1 --max=4
           - wait: 20s
+          - { load: 'http://10.96.0.80', from: client, perSecond: 2 }
+          - wait: 8s
         until:
           get: hpa/shop
           cel: object.status.desiredReplicas == 1 && object.status.currentMetrics[0].resource.current.averageUtilization < 50
@@ -329,28 +346,28 @@ chapters:
         kind: question
         show: time
         subject: Deployment/default/shop
+        lane: cpu
         closeup: none
         takes: 75s
         do:
-          - { load: 'http://10.96.0.80', from: client, perSecond: 2 }
-          - wait: 35s
+          - wait: 27s
         until:
           get: hpa/shop
           jsonpath: '{.status.currentMetrics[0].resource.current.averageUtilization}'
           equals: 85
         observe: { get: deployment/shop, cel: object.spec.replicas > 1 }
         text:
-          en: The HPA’s target is 50% CPU. The Pod will use 4% of its node. Is a Pod added?
-          ko: HPA 목표는 CPU 50%입니다. Pod가 노드 CPU의 4%를 쓰면 개수가 늘어날까요?
+          en: The Pod now uses 170m, 4% of its node. Will an HPA with a 50% target add a Pod?
+          ko: 방금 CPU가 170m(노드의 4%)으로 올랐습니다. 목표 50%인 HPA는 곧 Pod를 늘릴까요?
         prose:
-          en: The shop is idle for now, far below the target line. When the visitors return, its Pod will use about `170m` of the node’s four CPUs.
-          ko: 지금은 한가해서 목표선에 한참 못 미칩니다. 방문자가 돌아오면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 쓰게 됩니다.
+          en: The visitors have just returned. In the CPU row, the Pod now uses about `170m`, on a node with four CPUs. The autoscaler still has its old reading of 0%. Will the new usage come out above the target line?
+          ko: 방문자가 막 돌아왔습니다. CPU 줄을 보면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 씁니다. 오토스케일러의 0%는 그 전에 읽은 값입니다. 새로 읽으면 목표선을 넘을까요?
         options:
           - { value: 'true', text: { en: 'Yes', ko: 늘어남 } }
           - { value: 'false', text: { en: 'No', ko: 그대로임 } }
         after:
-          en: 50% means half of the Pod’s request.
-          ko: 50%는 Pod 요청량의 절반이라는 뜻입니다.
+          en: 'The percentage is of the Pod’s request: 170m ÷ 200m = 85%.'
+          ko: 기준은 Pod의 CPU 요청량입니다. 170m ÷ 200m = 85%
         explanation:
           en: The curve jumps above the target, and a second Pod appears. The HPA measures **utilization**, which is usage divided by the request. `170m` is 85% of the shop’s `200m`. The size of the node plays no part. Without a request, there is nothing to divide by, and this HPA could not scale at all.
           ko: 그래프가 목표선을 넘고 두 번째 Pod가 생겼습니다. HPA가 보는 **사용률**은 사용량을 요청량으로 나눈 값입니다. `170m`은 요청량 `200m`의 85%입니다. 노드의 크기와는 상관이 없습니다. 요청량을 적지 않았다면 사용률을 계산할 수 없어 Pod도 늘리지 못합니다.
@@ -366,8 +383,8 @@ chapters:
           get: hpa/shop
           cel: object.status.currentReplicas == 2 && object.status.currentMetrics[0].resource.current.averageUtilization < 50
         text:
-          en: '**How does the HPA calculate replicas?** Pods × utilization ÷ target, rounded up.'
-          ko: '**HPA는 레플리카 수를 이렇게 계산합니다.** Pod 개수 × 사용률 ÷ 목표를 올림합니다.'
+          en: '**How does the HPA calculate replicas?** Pods × utilization ÷ target, rounded up: 1 × 85 ÷ 50 = 1.7 → 2.'
+          ko: '**HPA는 레플리카 수를 이렇게 계산합니다.** Pod 개수 × 사용률 ÷ 목표를 올림합니다. 1 × 85 ÷ 50 = 1.7 → 2개'
         prose:
           en: The formula is Pods × utilization ÷ target. Here, 1 × 85 ÷ 50 is 1.7, which rounds up to two. The two Pods share the visitors, and their average falls back under the target. Notice how long the first Pod had to cope alone. Measuring and starting take time, so a target well below 100% leaves room for that wait.
           ko: 계산식은 Pod 개수 × 사용률 ÷ 목표입니다. 1 × 85 ÷ 50은 1.7이고, 올림하면 2개입니다. 둘이 방문자를 나눠 받자 평균 사용률이 목표선 아래로 내려옵니다. 두 번째 막대가 시작되기 전까지는 첫 Pod 혼자 버텼습니다. 측정하고 Pod를 띄우는 데 시간이 걸리므로 목표는 100%보다 충분히 낮게 잡습니다.
@@ -422,8 +439,8 @@ chapters:
           en: It waits five minutes, in case the traffic returns.
           ko: 트래픽이 돌아올 수 있으니 5분을 기다립니다.
         explanation:
-          en: The curve drops, but the Pods stay for five more minutes. Before scaling down, the HPA takes the highest count that it calculated in that time, its **stabilization window**. A short lull therefore costs you no Pods.
-          ko: 사용률은 떨어졌는데 Pod는 5분 더 남아 있습니다. 줄일 때는 최근 5분 동안 계산한 개수 중 가장 큰 값을 따르기 때문입니다. 이 **안정화 윈도우** 덕분에 잠깐 한가하다고 Pod를 지웠다가 다시 만드는 일이 없습니다.
+          en: The curve drops, but the Pods stay for five more minutes, and then leave in steps. Before scaling down, the HPA takes the highest count that it calculated in that time, its **stabilization window**. A short lull therefore costs you no Pods.
+          ko: 사용률은 떨어졌는데 Pod는 5분 더 남아 있다가 차례로 줄어듭니다. 줄일 때는 최근 5분 동안 계산한 개수 중 가장 큰 값을 따르기 때문입니다. 이 **안정화 윈도우** 덕분에 잠깐 한가하다고 Pod를 지웠다가 다시 만드는 일이 없습니다.
 
       - id: autoscalers
         kind: figure
@@ -544,6 +561,15 @@ files:
       limits:
         - type: Container
           defaultRequest: {memory: 256Mi}
+  budget: |
+    apiVersion: v1
+    kind: ResourceQuota
+    metadata:
+      name: budget
+    spec:
+      hard:
+        # 3 × 256Mi
+        requests.memory: 768Mi
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>

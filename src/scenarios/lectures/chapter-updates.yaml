@@ -16,6 +16,8 @@ chapters:
         - wait: 12s
         - &visitors { load: 203.0.113.10, perSecond: 5 }
         - wait: 3s
+        - run: kubectl scale deployment shop --replicas=2
+        - wait: 1s
     steps:
       - id: start
         kind: title
@@ -39,16 +41,15 @@ chapters:
         closeup: none
         takes: 90s
         do:
-          - run: kubectl scale deployment shop --replicas=2
-          - wait: 12s
+          - wait: 11s
         until: { ready: deployment/shop }
         observe: { load: 203.0.113.10, cel: ok }
         text:
-          en: A new Pod is Running, but its app is still starting. Does it get requests?
-          ko: Running이지만 앱은 아직 시작 중인 Pod에도 요청이 갈까요?
+          en: The new Pod will be Running before its app has started. Does it get requests?
+          ko: 새 Pod가 Running이 되면, 앱이 아직 시작 중이어도 요청이 갈까요?
         prose:
-          en: The bar is the shop’s only Pod, and each dot is a visitor’s request. We add a second Pod. After its container starts, the app needs five seconds to open its port.
-          ko: 그림의 막대는 하나뿐인 쇼핑몰 Pod이고, 점은 방문자의 요청입니다. 여기에 Pod를 하나 더 추가하겠습니다. 이 앱은 컨테이너가 시작되고 5초가 지나야 포트를 엽니다.
+          en: The bar is the shop’s first Pod, and each dot is a visitor’s request. We have just added the Pod marked `new`, and its container is about to start. After that, the app needs five more seconds to open its port.
+          ko: 그림의 막대는 쇼핑몰의 첫 Pod이고, 점은 방문자의 요청입니다. 둘째 줄은 방금 추가한 Pod로, 곧 컨테이너가 시작됩니다. 이 앱은 그 뒤로 5초가 더 지나야 포트를 엽니다.
         options:
           - { value: 'false', text: { en: 'Yes, and they fail', ko: 요청이 가서 실패함 } }
           - { value: 'true', text: { en: 'No, the Service waits', ko: Service가 기다려 줌 } }
@@ -102,7 +103,7 @@ chapters:
           en: '**Running, but not ready: 0/1.** The Service skips a Pod whose readiness probe fails.'
           ko: '**Running인데 READY는 0/1입니다.** readiness 프로브가 실패한 Pod는 Service에서 빠집니다.'
         prose:
-          en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and from the third failure in a row, the Service sends it no requests. Nothing tries to repair the Pod, so `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
+          en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and the failures pile up. Once there are three or more in a row, the Service sends it no requests. Nothing tries to repair the Pod, so `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
           ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 세 번째부터는 Service가 요청을 보내지 않습니다. 요청만 끊을 뿐 고쳐 주지는 않으므로 `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
 
       - id: liveness
@@ -123,7 +124,7 @@ chapters:
           cel: items[0].status.containerStatuses[0].restartCount == 1
         text:
           en: '**A liveness probe restarts the container.** Readiness only stops its traffic.'
-          ko: '**liveness 프로브는 컨테이너를 재시작합니다.** 요청만 끊는 readiness와 다른 점입니다.'
+          ko: '**liveness 프로브가 실패하면 컨테이너가 재시작됩니다.** 요청만 끊는 readiness와 다른 점입니다.'
         prose:
           en: To have such a Pod repaired, we make the same check a **liveness probe**, and delete the page again. After three failures, the kubelet starts a new container in the same Pod, and the image brings the page back. Test only what a restart can fix. If this probe checked the database, one outage there would restart all your containers.
           ko: 저절로 복구되게 하려면 어떻게 할까요? 같은 검사를 **liveness 프로브**(활성 프로브)로 걸고 페이지를 지워 봅니다. 3번 실패하자 kubelet이 같은 Pod에 새 컨테이너를 띄웠고, 이미지에 있던 페이지도 돌아옵니다. 재시작으로 고칠 수 있는 것만 검사하세요. 데이터베이스까지 검사하면 그쪽 장애 한 번에 모든 컨테이너가 재시작됩니다.
@@ -159,8 +160,8 @@ chapters:
     start:
       steps:
         - run: printf 'FROM nginx:1.27\nENV BUILD=1' | docker build -t team/shop:v1 - && docker push team/shop:v1
-        - { image: 'team/shop:v3', description: /*=500 }
-        - { image: 'team/shop:v4', description: tag=exists }
+        - run: printf 'FROM nginx:1.27\nRUN rm /usr/share/nginx/html/index.html' | docker build -t team/shop:v3 - && docker push team/shop:v3
+        - run: printf 'FROM nginx:1.27\nENV BUILD=4' | docker build -t team/shop:v4 - && docker push team/shop:v4
         - apply: shop
         - run: kubectl expose deployment shop --selector=app=shop --port=80
         - wait: 12s
@@ -258,14 +259,32 @@ chapters:
           en: Back in the shop, all three Pods run `v2`. The empty ReplicaSet still holds the template for `v1`. Each saved template is a **revision**, and `kubectl rollout history` lists them.
           ko: 그사이 쇼핑몰은 Pod 3개가 모두 `v2`로 바뀌었습니다. 빈 ReplicaSet에는 `v1`의 템플릿이 남아 있습니다. 이렇게 보관된 템플릿을 **리비전**이라고 하며, `kubectl rollout history`로 목록을 볼 수 있습니다.
 
+      - id: broken
+        kind: scene
+        scene: rollout
+        beat: last
+        select: Deployment/default/shop
+        takes: 30s
+        do:
+          - run: kubectl set image deployment/shop app=team/shop:v3
+          - wait: 10s
+        until:
+          run: kubectl get replicasets -o wide | grep -cE ' 3 +3 +3 .*:v2| 1 +1 +0 .*:v3'
+          equals: 2
+        text:
+          en: '**Version 3 has a bug.** Its first Pod is not ready, so it gets no visitors.'
+          ko: '**v3에는 버그가 있습니다.** 첫 Pod가 준비되지 않아 요청을 받지 못합니다.'
+        prose:
+          en: Next we release `v3`, which was built without its front page. Its first Pod fails the readiness probe, so the Service’s arrows reach only the three `v2` Pods.
+          ko: 이어서 배포한 `v3`은 첫 페이지를 빠뜨린 채 빌드되었습니다. 새 Pod가 readiness 프로브를 통과하지 못해, Service의 화살표는 `v2` Pod 3개로만 이어집니다.
+
       - id: stuck
         kind: question
         view: application
         select: Deployment/default/shop
-        takes: 90s
+        hide: [all]
         do:
-          - run: kubectl set image deployment/shop app=team/shop:v3
-          - wait: 70s
+          - wait: 60s
           - { run: kubectl rollout status deployment/shop, mayFail: true }
         output: true
         until:
@@ -275,11 +294,11 @@ chapters:
           get: deployment/shop
           cel: "object.spec.template.spec.containers[0].image.endsWith('v2') ? 'undone' : object.status.updatedReplicas == 1 ? 'stuck' : 'replaced'"
         text:
-          en: Version 3 is broken. Does a failed rollout roll back automatically?
+          en: Does a failed rollout roll back automatically?
           ko: 버그가 있는 v3의 롤아웃이 실패하면 자동으로 롤백될까요?
         prose:
-          en: These three Pods are about to get `v3`, which responds to every request with an error. By default, a rollout counts as failed after ten minutes without progress. We have shortened that deadline to one minute. What happens when it passes?
-          ko: 이 Pod 3개를 `v3`으로 바꾸려는데, 모든 요청에 오류를 내는 버그가 있습니다. 롤아웃은 10분 동안 진전이 없으면 실패로 판정됩니다. 여기서는 1분으로 줄여 두었습니다. 그 시간이 지나면 어떻게 될까요?
+          en: The `v3` Pod will never be ready. By default, a rollout counts as failed after ten minutes without progress. We have shortened that deadline to one minute. What happens when it passes?
+          ko: '`v3` Pod는 아무리 기다려도 준비되지 않습니다. 롤아웃은 10분 동안 진전이 없으면 실패로 판정됩니다. 여기서는 1분으로 줄여 두었습니다. 그 시간이 지나면 어떻게 될까요?'
         options:
           - { value: undone, text: { en: 'Yes, back to v2', ko: v2로 돌아감 } }
           - { value: replaced, text: { en: 'No, all get v3', ko: 모두 v3으로 바뀜 } }
@@ -288,8 +307,8 @@ chapters:
           en: Kubernetes reports the failure and keeps waiting.
           ko: 쿠버네티스는 실패를 알리기만 하고 계속 기다립니다.
         explanation:
-          en: The new Pod never becomes ready, so the three old ones keep serving. The deadline only produces an error message. Without the readiness probe, this rollout would have “succeeded” and replaced every working Pod.
-          ko: 새 Pod가 끝내 준비되지 않아 기존 Pod 3개가 계속 요청을 받습니다. 기한이 지나도 오류 메시지만 나옵니다. readiness 프로브가 없었다면 멀쩡한 Pod를 모두 교체하고 “성공”했을 것입니다.
+          en: The `v3` Pod is still there, and the three old ones keep serving. The deadline only produces an error message. Without the readiness probe, this rollout would have “succeeded” and replaced every working Pod.
+          ko: '`v3` Pod는 그대로 남아 있고, 기존 Pod 3개가 계속 요청을 받습니다. 기한이 지나도 오류 메시지만 나옵니다. readiness 프로브가 없었다면 멀쩡한 Pod를 모두 교체하고 “성공”했을 것입니다.'
 
       - id: rollback
         kind: scene
@@ -305,7 +324,7 @@ chapters:
           cel: items.size() == 3 && items.all(p, p.spec.containers[0].image.endsWith('v2'))
         text:
           en: '**Roll back to the previous version.** Run `kubectl rollout undo`.'
-          ko: '**이전 버전으로 롤백합니다.** `kubectl rollout undo`를 실행하면 됩니다.'
+          ko: '**v3에서 v2로 롤백합니다.** `kubectl rollout undo`로 직전 버전을 복원합니다.'
         prose:
           en: A **rollback** is up to you. `kubectl rollout undo` copies the previous revision back into the Deployment. The `v3` Pod is gone, and the three `v2` Pods carry on. Only the Pod template is restored. Changes to your database stay, and so does a bad tag in your manifest.
           ko: '**롤백**은 직접 해야 합니다. `kubectl rollout undo`는 이전 리비전을 Deployment에 다시 복사합니다. `v3` Pod는 사라지고 `v2` Pod 3개는 그대로입니다. 되돌아가는 것은 Pod 템플릿뿐이므로, 바뀐 데이터나 매니페스트에 적은 태그는 따로 고쳐야 합니다.'

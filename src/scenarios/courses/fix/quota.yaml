@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
-background: chapter-resources/over-quota
+background: chapter-resources/not-created
 about:
   en: A Deployment is missing replicas, and the missing Pods do not even show up as Pending.
   ko: 모자란 Pod가 Pending으로도 나타나지 않습니다.
