@@ -39,7 +39,7 @@ export function Seats({ view }: { readonly view: ControlPlaneView }) {
   return (
     <>
       <header className="flex-spread">
-        <b>{t('quorum')}</b>
+        <b>{t('quorum.needs')}</b>
         <span className="share" data-id="quorum/share">
           {before && (
             <span className="dim" title={t('quorum.before')}>
