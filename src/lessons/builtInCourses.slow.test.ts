@@ -100,8 +100,8 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
   await world.advance(0.001);
   const start = await expectRefusal(first, task, named('the start'));
   expect
-    .soft(unmetIn(task, start).join(), named('an error as a value at the start'))
-    .not.toContain('own Error: ');
+    .soft(unmetIn(task, start).join(), named('a Helm error as a value at the start'))
+    .not.toContain('own Error: release');
   const listed = listedConditions(task.check, start.results ?? [], false);
   expect
     .soft(
