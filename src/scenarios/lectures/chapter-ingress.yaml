@@ -64,37 +64,37 @@ chapters:
           ko: “나만 사용” 상자를 보세요. **포트 포워딩**은 내 컴퓨터에서 API 서버를 거쳐 Pod 하나까지 터널을 뚫습니다. 명령이 실행되는 동안에만 `localhost:8080`으로 접속할 수 있습니다. 손님을 받으려면 늘 열려 있는 문이 필요합니다.
 
       - id: node-port
-        kind: do
-        view: application
-        stop: 99
-        focus: [Service/default/front]
-        do:
-          - apply: node-port
-          - wait: 3s
-          - run: curl -sf 10.0.0.23:30080
-        until:
-          get: pod/front
-          cel: "object.spec.nodeName == 'worker-3' && object.status.hostIP == '10.0.0.23'"
+        kind: figure
+        figure:
+          file: { en: node-port-en, ko: node-port-ko }
+          alt:
+            en: A request for 10.0.0.23:30080 enters worker-3 through the door marked nodePort 30080. The Service, with port 80, leads it to the Pod’s targetPort 80.
+            ko: 10.0.0.23:30080으로 보낸 요청이 nodePort 30080이라고 적힌 문으로 worker-3에 들어옵니다. port가 80인 Service가 이 요청을 Pod의 targetPort 80으로 보냅니다.
         text:
           en: '**A NodePort is a door at a node’s IP address.** Ours is port 30080.'
-          ko: '**NodePort는 노드의 IP 주소에 문을 냅니다.** 여기서는 30080번입니다.'
+          ko: '**NodePort는 노드의 IP 주소에 포트를 엽니다.** 여기서는 30080번입니다.'
         prose:
-          en: 'We change the type to **NodePort**, and call 10.0.0.23, the address of the Pod’s node. Read the Service’s three ports in order: `nodePort` is on the node, `port` is on the cluster IP, and `targetPort` is on the Pod. We chose 30080. Otherwise, Kubernetes picks one between 30000 and 32767.'
-          ko: 타입을 **NodePort**(노드포트)로 바꾸고, Pod가 있는 노드의 주소 10.0.0.23을 호출합니다. Service에 적힌 포트 3개를 보세요. `nodePort`는 노드의, `port`는 클러스터 IP의, `targetPort`는 Pod의 포트입니다. 30080은 직접 고른 번호이고, 비워 두면 30000~32767 중에서 정해집니다.
+          en: 'With the type **NodePort**, you can call 10.0.0.23, the address of the Pod’s node. The Service then has three ports: `nodePort` is on the node, `port` is on the cluster IP, and `targetPort` is on the Pod. We chose 30080. Otherwise, Kubernetes picks one between 30000 and 32767.'
+          ko: 타입을 **NodePort**(노드포트)로 바꾸면 Pod가 있는 노드의 주소 10.0.0.23으로 접속할 수 있습니다. 그림의 포트 3개를 보세요. `nodePort`는 노드의, `port`는 클러스터 IP의, `targetPort`는 Pod의 포트입니다. 30080은 직접 고른 번호이고, 비워 두면 30000~32767 중에서 정해집니다.
 
       - id: other-node
         kind: question
-        view: application
-        stop: 99
-        focus: [Service/default/front]
+        show: workers
+        parts: []
+        light: [worker-2, Pod/default/front]
         takes: 90s
         do:
-          - run: curl -s 10.0.0.22:30080
-        until: { get: pods, cel: "items.all(p, p.status.hostIP != '10.0.0.22')" }
+          - apply: node-port
+          - wait: 3s
+          - run: curl -sI 10.0.0.22:30080
+        output: { lines: [1] }
+        until:
+          get: pods
+          cel: "items.all(p, p.status.hostIP != '10.0.0.22') && items.exists(p, p.metadata.name == 'front' && p.spec.nodeName == 'worker-3' && p.status.hostIP == '10.0.0.23')"
         observe: { request: 'http://10.0.0.22:30080', cel: ok }
         text:
-          en: Does a NodePort work on a node without the Pod?
-          ko: Pod가 없는 노드에서도 NodePort로 접속될까요?
+          en: Does the NodePort work on `worker-2`, a node without the Pod?
+          ko: Pod가 없는 `worker-2`에서도 NodePort로 접속될까요?
         prose:
           en: The only `front` Pod runs on `worker-3`. This time we call the same port at 10.0.0.22, which is `worker-2`.
           ko: 하나뿐인 `front` Pod는 `worker-3`에 있습니다. 이번에는 `worker-2`의 주소인 10.0.0.22에서 같은 포트를 호출해 보겠습니다.
@@ -105,8 +105,8 @@ chapters:
           en: A NodePort opens on every node.
           ko: NodePort는 모든 노드에 열립니다.
         explanation:
-          en: We get 200 OK again, from the same Pod on `worker-3`. Callers never need to know where a Pod runs.
-          ko: 이번에도 200 OK이고, 응답한 것은 `worker-3`의 그 Pod입니다. 호출하는 쪽은 Pod가 어느 노드에 있는지 몰라도 됩니다.
+          en: '`worker-2` accepts the request, and we get 200 OK from the Pod on `worker-3`. Callers never need to know where a Pod runs.'
+          ko: '`worker-2`가 요청을 받아 주고, `worker-3`의 Pod가 200 OK로 응답합니다. 호출하는 쪽은 Pod가 어느 노드에 있는지 몰라도 됩니다.'
 
       - id: forwarded
         kind: scene
@@ -185,6 +185,7 @@ chapters:
         lines: [7, 10, 12]
         do:
           - run: kubectl patch service front blog -p '{"spec":{"type":"ClusterIP"}}'
+          - apply: shop
           - wait: 5s
         until: { get: services, cel: "items.all(s, s.spec.type == 'ClusterIP')" }
         text:
@@ -198,19 +199,18 @@ chapters:
         kind: question
         view: application
         stop: 99
-        focus: [Service/default/front]
+        focus: [Ingress/default/shop, Service/default/front]
+        hide: [ingress-no-controller]
         takes: 90s
         do:
-          - apply: shop
-          - wait: 5s
           - run: curl -sS shop.example
             mayFail: true
         observe:
           run: curl -sSf shop.example 2>&1
           cel: "ok ? 'shop' : output.contains('Failed to connect') ? 'nothing' : 'error'"
         text:
-          en: We apply the Ingress. What does a visitor get?
-          ko: Ingress를 적용하면 방문자는 무엇을 보게 될까요?
+          en: We have applied the Ingress. What does a visitor get?
+          ko: Ingress를 적용했습니다. 방문자는 무엇을 보게 될까요?
         prose:
           en: We have given up both load balancers, so `front` is a plain ClusterIP Service again. Its Pod is ready, and our rule is correct. Let’s open `shop.example`.
           ko: 로드 밸런서는 모두 반납해서 `front`는 다시 ClusterIP Service입니다. Pod는 준비되어 있고 규칙에도 틀린 곳이 없습니다. `shop.example`을 열어 보겠습니다.
@@ -262,12 +262,15 @@ chapters:
       - id: hosts
         kind: tour
         view: application
-        stop: 99
+        stop: 3
         whole: true
         do:
-          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='blog.example/*=blog:80' --dry-run=client -o yaml | kubectl apply -f -
+          - run: kubectl delete ingress shop
+          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='blog.example/*=blog:80'
           - wait: 5s
           - run: curl -sf blog.example
+          - run: kubectl -n ingress-nginx get service ingress-nginx-controller
+        output: { columns: [EXTERNAL-IP] }
         until: { run: kubectl logs deployment/blog, contains: 'GET / ' }
         text:
           en: '**Several domains can share one IP.** The host decides which Service gets the request.'
@@ -279,7 +282,7 @@ chapters:
       - id: by-ip
         kind: question
         view: application
-        stop: 99
+        stop: 1
         takes: 90s
         let:
           ip:
@@ -288,19 +291,20 @@ chapters:
             jsonpath: '{.status.loadBalancer.ingress[0].ip}'
         do:
           - run: curl -s ${{ ip }}
+        until: { run: 'echo ${{ ip }}', equals: 203.0.113.10 }
         observe: { run: "curl -s -o /dev/null -w '%{http_code}' ${{ ip }}" }
         text:
           en: What if we open the Ingress by its IP address?
           ko: 도메인 대신 IP 주소로 Ingress에 접속하면 어떻게 될까요?
         prose:
-          en: Both hosts in the Ingress lead to the same external IP. Let’s skip the name, and type that address into the browser.
-          ko: Ingress에 적힌 두 호스트는 어차피 같은 외부 IP로 이어집니다. 그렇다면 브라우저에 그 주소를 바로 입력해 보겠습니다.
+          en: Both hosts in the Ingress lead to the same external IP, 203.0.113.10. Let’s skip the name, and type that address into the browser.
+          ko: Ingress에 적힌 두 호스트는 어차피 같은 외부 IP인 203.0.113.10으로 이어집니다. 그렇다면 브라우저에 그 주소를 바로 입력해 보겠습니다.
         options:
           - { value: 200, text: { en: The first rule is used, ko: 첫 번째 규칙을 따름 } }
           - { value: 404, text: 404 Not Found }
         after:
           en: No rule matches, so the controller returns 404.
-          ko: 맞는 규칙이 없어 컨트롤러가 404를 응답합니다.
+          ko: 맞는 규칙이 없어 컨트롤러가 404로 응답합니다.
         explanation:
           en: "The host is now the IP address, which no rule mentions, so the request stops at the Ingress. To test without DNS, add `-H 'Host: shop.example'` to `curl`."
           ko: "호스트 자리에 IP 주소가 들어갔는데 그런 규칙은 없으므로 요청이 Ingress에서 끝납니다. DNS 없이 시험하려면 `curl`에 `-H 'Host: shop.example'`을 붙이세요."
@@ -309,9 +313,8 @@ chapters:
     start:
       steps:
         - run: kubectl create deployment front --image=nginx:1.27
-        - run: kubectl create deployment blog --image=nginx:1.27
         - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
-        - run: kubectl expose deployment front blog --port=80
+        - run: kubectl expose deployment front --port=80
         - run: kubectl expose deployment cart --port=80 --target-port=8080
         - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule=shop.example/cart=cart:80
         - run: minikube addons enable ingress
@@ -320,8 +323,8 @@ chapters:
       - id: paths
         kind: tour
         view: application
-        stop: 99
-        focus: [Service/default/front, Service/default/cart]
+        stop: 3
+        whole: true
         do:
           - run: curl -sf shop.example/cart
         until: { run: curl -s shop.example/cart, contains: cart- }
@@ -333,18 +336,23 @@ chapters:
           ko: 새 규칙이 `/cart`를 Service `cart`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 슬래시(`/`) 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/cart` 규칙이 우선합니다.
 
       - id: unavailable
-        kind: do
+        kind: tour
         view: application
         stop: 99
+        focus: [Service/default/cart]
         takes: 30s
+        command: kubectl scale deployment cart --replicas=0
         do:
+          - run: kubectl create deployment blog --image=nginx:1.27
+          - run: kubectl expose deployment blog --port=80
+          - run: kubectl create ingress shop-blog --class=nginx --rule=shop.example/blog=blog:80
           - run: kubectl scale deployment cart --replicas=0
-          - wait: 6s
+          - wait: 10s
           - run: curl -s shop.example/cart
         until: { run: curl -s shop.example/cart, contains: '503' }
         text:
           en: '**An Ingress returns 503 when no Pod is ready.** Check the Service behind the rule.'
-          ko: '**준비된 Pod가 없으면 Ingress는 503을 응답합니다.** 규칙 뒤의 Service를 확인하세요.'
+          ko: '**준비된 Pod가 없으면 Ingress는 503으로 응답합니다.** 규칙 뒤의 Service를 확인하세요.'
         prose:
           en: We scale the cart to zero. The rule still matches, but the line ends at a Service with no Pods. A 404 (Not Found) points to the host or path. For a 503 (Service Unavailable), check the Service’s name, port, and endpoints.
           ko: '`cart`를 0개로 줄였습니다. 규칙은 여전히 맞지만 선이 Pod 없는 Service에서 끝납니다. 404가 나오면 호스트와 경로를, 503이 나오면 Service의 이름, 포트, 엔드포인트를 확인하세요.'
@@ -353,11 +361,12 @@ chapters:
         kind: question
         view: application
         stop: 99
-        focus: [Service/default/blog]
+        hide: [all]
+        focus: [Ingress/default/shop-blog, Service/default/blog]
         do:
-          - run: kubectl create ingress shop-blog --rule=shop.example/blog=blog:80
-          - wait: 5s
           - run: curl -s shop.example/blog
+          - run: kubectl logs deployment/blog --tail=1 | grep -o 'GET [^ ]*'
+        output: true
         until: { run: kubectl logs deployment/blog, contains: '404' }
         observe:
           run: kubectl logs deployment/blog
@@ -366,8 +375,8 @@ chapters:
           en: We open `shop.example/blog`. Which path does the app receive?
           ko: '`shop.example/blog`를 열면 앱은 어떤 경로를 받을까요?'
         prose:
-          en: We want the blog under the shop’s host too, so we add a rule that sends `/blog` to this Service. The nginx in its Pod keeps its home page at `/`.
-          ko: 블로그를 쇼핑몰 호스트에서도 열고 싶어서, `/blog`를 그림의 Service로 보내는 규칙을 추가합니다. Pod에서 실행 중인 nginx의 첫 페이지는 `/`에 있습니다.
+          en: We want the blog under the shop’s host too, so the Ingress `shop-blog` sends `/blog` to its Service. The nginx in its Pod keeps its home page at `/`.
+          ko: 블로그를 쇼핑몰 호스트에서도 열고 싶어서, `/blog`를 블로그의 Service로 보내는 Ingress `shop-blog`를 만들어 두었습니다. Pod에서 실행 중인 nginx의 첫 페이지는 `/`에 있습니다.
         options:
           - { value: kept, text: /blog }
           - { value: removed, text: / }
@@ -375,28 +384,22 @@ chapters:
           en: An Ingress passes the path on unchanged.
           ko: Ingress는 경로를 그대로 전달합니다.
         explanation:
-          en: 'This time the line reaches the Pod, so the 404 comes from the blog itself: it has no page called `/blog`. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.'
-          ko: 이번에는 선이 Pod까지 이어집니다. `/blog`라는 페이지가 없어서 블로그가 직접 404를 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
+          en: 'This time the line reaches the Pod, whose log says `GET /blog`. The 404 comes from the blog itself, which has no such page. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.'
+          ko: 이번에는 선이 Pod까지 이어지고, 로그에 `GET /blog`가 남습니다. 그런 페이지가 없어서 블로그가 직접 404로 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
 
       - id: https
-        kind: tour
-        view: application
-        stop: 99
-        focus: [Service/default/front]
-        hide: [all]
-        do:
-          - run: kubectl scale deployment cart --replicas=1
-          - run: openssl req -x509 -nodes -newkey rsa:2048 -keyout /tmp/tls.key -out /tmp/tls.crt -subj /CN=shop.example -addext subjectAltName=DNS:shop.example && kubectl create secret tls shop-tls --cert=/tmp/tls.crt --key=/tmp/tls.key
-          - run: kubectl patch ingress shop -p '{"spec":{"tls":[{"hosts":["shop.example"],"secretName":"shop-tls"}]}}'
-          - wait: 5s
-          - run: curl -sfk https://shop.example
-        until: { run: 'curl -sk https://shop.example', contains: Welcome to nginx }
+        kind: figure
+        figure:
+          file: { en: https-en, ko: https-ko }
+          alt:
+            en: A visitor reaches the Ingress controller over encrypted HTTPS. The controller has its certificate from the Secret shop-tls, and calls front, cart, and blog over plain HTTP.
+            ko: 방문자가 암호화된 HTTPS로 Ingress 컨트롤러에 접속합니다. 컨트롤러는 Secret shop-tls의 인증서를 쓰고, front, cart, blog는 평문 HTTP로 호출합니다.
         text:
           en: '**Set up HTTPS once, at the Ingress.** The apps behind it keep using plain HTTP.'
           ko: '**HTTPS는 Ingress에서 한 번만 설정합니다.** 뒤쪽의 앱은 그대로 HTTP를 씁니다.'
         prose:
-          en: 'Customers expect HTTPS, which encrypts their traffic. It needs a **TLS certificate**, which proves who owns a host. We keep ours in `shop-tls`, a **Secret** (an object for confidential data), and name it under `tls` in the Ingress. See the padlock: the controller decrypts each request there, and passes it to port 80 as before.'
-          ko: 통신을 암호화하는 HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠를 보세요. 컨트롤러가 여기서 요청을 복호화해 전과 같이 80번 포트로 전달합니다.
+          en: 'Customers expect HTTPS, which encrypts their traffic. It needs a **TLS certificate**, which proves who owns a host. Keep it in a **Secret** (an object for confidential data), here `shop-tls`, and name that under `tls` in the Ingress. The line with the padlock ends at the controller, which decrypts each request and passes it on as plain HTTP.'
+          ko: 통신을 암호화하는 HTTPS에는 호스트의 주인임을 증명하는 **TLS 인증서**가 필요합니다. 인증서를 기밀 데이터용 오브젝트인 **Secret**에 담고, 그 이름 `shop-tls`를 Ingress의 `tls`에 적습니다. 자물쇠가 달린 선은 컨트롤러에서 끝납니다. 컨트롤러가 요청을 복호화해 앱에는 평문 HTTP로 전달합니다.
 
   - title: { en: Gateway API, ko: Gateway API }
     start:
@@ -410,7 +413,7 @@ chapters:
       - id: gateway
         kind: tour
         view: application
-        stop: 99
+        stop: 4
         focus: [Gateway/default/edge]
         do:
           - run: curl -sf shop.example
@@ -593,4 +596,134 @@ files:
       <circle class="green" cx="232" cy="274" r="8"/><path class="tick" d="M228 274l3 3 5-6"/>
       <rect class="running" x="330" y="226" width="112" height="62" rx="10"/><text class="middle" x="386" y="251">blog</text>
       <circle class="green" cx="386" cy="270" r="8"/><path class="tick" d="M382 270l3 3 5-6"/>
+    </svg>
+  node-port-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <rect class="lit" x="8" y="2" width="200" height="66" rx="12"/><text class="middle dim" x="108" y="23">you</text>
+      <rect class="water" x="18" y="31" width="180" height="30" rx="15"/><text class="middle" x="108" y="52" font-size="18">10.0.0.23:30080</text>
+      <rect class="card" x="0" y="136" width="464" height="172" rx="12"/>
+      <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <text x="448" y="162" text-anchor="end">node worker-3 · 10.0.0.23</text>
+      <path class="wire" d="M108 68v24m-6-7 6 7 6-7M108 186v30m-6-7 6 7 6-7M188 254h92m-7-6 7 6-7 6"/>
+      <path class="kernel" d="M60 186v-42a48 48 0 0 1 96 0v42z"/>
+      <text class="middle blue" x="108" y="143">nodePort</text><text class="middle blue" x="108" y="170" font-size="22">30080</text>
+      <rect class="card" x="28" y="220" width="160" height="68" rx="34"/>
+      <text class="middle" x="108" y="248">Service front</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
+      <rect class="running" x="284" y="220" width="160" height="68" rx="10"/>
+      <text class="middle" x="364" y="248">Pod front</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
+    </svg>
+  node-port-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+      </style>
+      <rect class="lit" x="8" y="2" width="200" height="66" rx="12"/><text class="middle dim" x="108" y="23">내 컴퓨터</text>
+      <rect class="water" x="18" y="31" width="180" height="30" rx="15"/><text class="middle" x="108" y="52" font-size="18">10.0.0.23:30080</text>
+      <rect class="card" x="0" y="136" width="464" height="172" rx="12"/>
+      <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <text x="448" y="162" text-anchor="end">노드 worker-3 · 10.0.0.23</text>
+      <path class="wire" d="M108 68v24m-6-7 6 7 6-7M108 186v30m-6-7 6 7 6-7M188 254h92m-7-6 7 6-7 6"/>
+      <path class="kernel" d="M60 186v-42a48 48 0 0 1 96 0v42z"/>
+      <text class="middle blue" x="108" y="143">nodePort</text><text class="middle blue" x="108" y="170" font-size="22">30080</text>
+      <rect class="card" x="28" y="220" width="160" height="68" rx="34"/>
+      <text class="middle" x="108" y="248">Service front</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
+      <rect class="running" x="284" y="220" width="160" height="68" rx="10"/>
+      <text class="middle" x="364" y="248">Pod front</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
+    </svg>
+  https-en: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+        .encrypted { fill: none; stroke: var(--green) }
+      </style>
+      <rect class="card" x="0" y="116" width="464" height="192" rx="12"/>
+      <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <path class="encrypted" stroke-width="8" d="M124 44v90"/>
+      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29" font-size="18">https://shop.example</text>
+      <circle class="running" cx="124" cy="80" r="23"/><path class="encrypted" stroke-width="3" d="M117 78v-5a7 7 0 0 1 14 0v5"/>
+      <rect class="green" x="112" y="76" width="24" height="17" rx="3"/><path class="tick" d="M124 82v5"/>
+      <text class="green" x="158" y="86" font-size="18">HTTPS, encrypted</text>
+      <path class="wire" d="M124 188v36M78 248v-10q0-14 14-14h280q14 0 14 14v10M232 224v24M72 241l6 7 6-7M226 241l6 7 6-7M380 241l6 7 6-7"/>
+      <text class="blue" x="136" y="213" font-size="18">plain HTTP</text>
+      <rect class="kernel" x="34" y="130" width="180" height="58" rx="10"/><text class="middle" x="124" y="165">Ingress controller</text>
+      <path class="encrypted" stroke-width="2" d="M286 159h-68m7-6-7 6 7 6"/>
+      <rect class="card" x="286" y="130" width="156" height="58" rx="10"/>
+      <text class="middle" x="364" y="154">Secret shop-tls</text><text class="middle dim" x="364" y="176">certificate</text>
+      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">front</text>
+      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">cart</text>
+      <rect class="running" x="330" y="252" width="112" height="40" rx="10"/><text class="middle" x="386" y="278">blog</text>
+    </svg>
+  https-ko: |
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
+      <style>
+        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --tint: #e4edfc; --water: #daeff7; --green: #08735a }
+        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --tint: #1b2b45; --water: #1a3644; --green: #3cc79b } }
+        text { fill: var(--ink) }
+        .card { fill: var(--panel); stroke: var(--line) }
+        .running { fill: var(--panel); stroke: var(--green) }
+        .lit { fill: var(--panel); stroke: var(--blue); stroke-width: 2 }
+        .kernel { fill: var(--tint); stroke: var(--blue) }
+        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
+        .tick { fill: none; stroke: var(--panel); stroke-width: 2 }
+        .middle { text-anchor: middle }
+        .dim { fill: var(--dim) }
+        .blue { fill: var(--blue) }
+        .water { fill: var(--water) }
+        .green { fill: var(--green) }
+        .encrypted { fill: none; stroke: var(--green) }
+      </style>
+      <rect class="card" x="0" y="116" width="464" height="192" rx="12"/>
+      <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
+      <path class="encrypted" stroke-width="8" d="M124 44v90"/>
+      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29" font-size="18">https://shop.example</text>
+      <circle class="running" cx="124" cy="80" r="23"/><path class="encrypted" stroke-width="3" d="M117 78v-5a7 7 0 0 1 14 0v5"/>
+      <rect class="green" x="112" y="76" width="24" height="17" rx="3"/><path class="tick" d="M124 82v5"/>
+      <text class="green" x="158" y="86" font-size="18">HTTPS(암호화)</text>
+      <path class="wire" d="M124 188v36M78 248v-10q0-14 14-14h280q14 0 14 14v10M232 224v24M72 241l6 7 6-7M226 241l6 7 6-7M380 241l6 7 6-7"/>
+      <text class="blue" x="136" y="213" font-size="18">평문 HTTP</text>
+      <rect class="kernel" x="34" y="130" width="180" height="58" rx="10"/><text class="middle" x="124" y="165">Ingress 컨트롤러</text>
+      <path class="encrypted" stroke-width="2" d="M286 159h-68m7-6-7 6 7 6"/>
+      <rect class="card" x="286" y="130" width="156" height="58" rx="10"/>
+      <text class="middle" x="364" y="154">Secret shop-tls</text><text class="middle dim" x="364" y="176">인증서</text>
+      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">front</text>
+      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">cart</text>
+      <rect class="running" x="330" y="252" width="112" height="40" rx="10"/><text class="middle" x="386" y="278">blog</text>
     </svg>

@@ -52,12 +52,12 @@ chapters:
           ko: 요청이 두 번째 관문인 **인가**에서 막혔습니다. 허용한 적 없는 일은 모두 거부됩니다. 여기서 403 Forbidden은 권한이 없다는 뜻이고, 헷갈리기 쉬운 401 Unauthorized는 첫 관문인 인증에 실패했다는 뜻입니다.
 
       - id: role
-        kind: do
-        view: application
-        show: access
-        subject: User/intern
-        access: { verb: list, resource: pods }
-        yaml: true
+        kind: file
+        file: reader
+        lines: [7, 8]
+        remarks:
+          7: { en: which objects, ko: 어떤 오브젝트에 }
+          8: { en: which actions, ko: 어떤 동작을 }
         do:
           - apply: reader
         until: { run: kubectl auth can-i list pods --as=intern, fails: true }
@@ -65,8 +65,8 @@ chapters:
           en: '**In RBAC, a Role lists permissions.** By itself, it gives them to nobody.'
           ko: '**RBAC의 Role은 권한의 목록입니다.** 만들기만 해서는 누구의 권한도 아닙니다.'
         prose:
-          en: Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the **resources**, or types of object, that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But it does not mention the intern, and every cell in the table still says “denied.”
-          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 종류의 오브젝트(**리소스**)에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 인턴의 이름은 없습니다. 표의 모든 칸이 아직 “거부”입니다.
+          en: Permissions come from role-based access control, or **RBAC**. A **Role** lists actions, called **verbs**, and the **resources**, or types of object, that they apply to. Our Role, `reader`, allows `get`, to read one Pod, and `list`, to read them all. But no line mentions the intern, whose requests are still denied.
+          ko: 권한은 역할 기반 접근 제어, 곧 **RBAC**로 관리합니다. **Role**(롤)에는 어떤 종류의 오브젝트(**리소스**)에 어떤 동작을 허용할지 **동사**(verb)로 적습니다. `reader`에는 Pod 하나를 읽는 `get`과 목록 전체를 읽는 `list`를 적었습니다. 그런데 Role 어디에도 인턴의 이름은 없습니다. 그래서 인턴의 요청은 여전히 거부됩니다.
 
       - id: binding
         kind: do
@@ -83,8 +83,8 @@ chapters:
           en: '**A RoleBinding gives a Role to someone.** The intern can now read Pods in `default`.'
           ko: '**RoleBinding이 Role을 사용자에게 줍니다.** 이제 인턴은 `default`의 Pod를 읽을 수 있습니다.'
         prose:
-          en: Follow the chain from `intern` through the **RoleBinding** to the Role. The Role says what, and the binding says who and where. Two cells turn green, in the binding’s namespace, `default`. To check a cell yourself, run `kubectl auth can-i list pods --as=intern`.
-          ko: '`intern`에서 **RoleBinding**(롤바인딩)을 거쳐 Role까지 이어졌습니다. Role은 “무엇을”, 바인딩은 “누가, 어디서”를 정합니다. 바인딩이 속한 네임스페이스 `default`에서 두 칸이 “허용”으로 바뀌었습니다. 직접 확인하려면 `kubectl auth can-i list pods --as=intern`을 실행하세요.'
+          en: Follow the chain from `intern` through the **RoleBinding** to the Role. The Role says what, and the binding says who and where. Two cells of the table say “allowed,” both in the binding’s namespace, `default`. To check a cell yourself, run `kubectl auth can-i list pods --as=intern`.
+          ko: '`intern`에서 **RoleBinding**(롤바인딩)을 거쳐 Role까지 이어졌습니다. Role은 “무엇을”, 바인딩은 “누가, 어디서”를 정합니다. 바인딩이 속한 네임스페이스 `default`에서 표의 두 칸이 “허용”입니다. 직접 확인하려면 `kubectl auth can-i list pods --as=intern`을 실행하세요.'
 
       - id: no-deny
         kind: question
@@ -95,10 +95,11 @@ chapters:
         takes: 90s
         do:
           - run: kubectl create clusterrolebinding editors --clusterrole=edit --user=intern
+        output: true
         observe: { run: kubectl auth can-i delete pods --as=intern, cel: ok }
         text:
-          en: Can a read-only Role deny what a broader role allows?
-          ko: 다른 역할이 허용한 일을 읽기 전용 Role로 막을 수 있을까요?
+          en: We also grant `edit`. Can the read-only Role still deny deleting?
+          ko: '`edit` 권한도 주면, 읽기 전용인 `reader`가 삭제를 막아 줄까요?'
         prose:
           en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Can `reader` still stop the intern from deleting Pods in `default`?
           ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `reader`가 `default`의 Pod 삭제를 막아 줄까요?
@@ -140,6 +141,8 @@ chapters:
         do:
           - run: kubectl create serviceaccount monitor
           - run: kubectl create rolebinding monitor --role=reader --serviceaccount=default:monitor
+          - apply: monitor
+        yaml: true
         until:
           run: for name in monitor default; do kubectl auth can-i list pods --as=system:serviceaccount:default:$name; done | xargs
           equals: yes no
@@ -164,7 +167,7 @@ chapters:
       - id: namespaces
         kind: question
         view: application
-        stop: 9
+        stop: 3
         focus: [Pod/default/orders, Pod/test/stranger]
         takes: 90s
         do:
@@ -211,8 +214,8 @@ chapters:
         until:
           run: kubectl exec deploy/web -- curl -sSf -m 1 orders && ! kubectl exec -n test stranger -- curl -m 1 orders.default
         text:
-          en: '**A NetworkPolicy is a firewall for Pods.** Now only `web` may call `orders`.'
-          ko: '**NetworkPolicy는 Pod의 방화벽입니다.** 이제 `web`만 `orders`에 접속할 수 있습니다.'
+          en: '**A NetworkPolicy is a firewall for Pods.** Of the other Pods, only `web` may call `orders`.'
+          ko: '**NetworkPolicy는 Pod의 방화벽입니다.** 다른 Pod 중에는 `web`만 `orders`에 접속할 수 있습니다.'
         prose:
           en: A **NetworkPolicy** selects Pods by label, and lists the connections that they accept. Ours selects `orders` and allows `web`. Only the `orders` column changes, because Pods that no policy selects stay open. A Pod can also always reach itself. The cluster’s network plugin does the blocking, and some plugins silently ignore policies, so always test yours.
           ko: '**NetworkPolicy**(네트워크 정책)는 보호할 Pod를 레이블로 고르고, 허용할 연결을 적습니다. `orders`를 골라 `web`을 허용하자 `orders` 열만 바뀌었습니다. 정책이 고르지 않은 Pod와 자기 자신으로 가는 연결은 그대로 열려 있습니다. 실제 차단은 네트워크 플러그인이 하는데, 정책을 무시하는 플러그인도 있으니 꼭 시험해 보세요.'
@@ -245,6 +248,7 @@ chapters:
         do:
           - apply: only-orders
           - wait: 1s
+        yaml: true
         until: { run: 'kubectl exec deploy/web -- curl -sSf -m 1 ${{ ip }}' }
         observe: { run: kubectl exec deploy/web -- curl -sSf -m 2 orders, cel: ok }
         text:
@@ -289,6 +293,8 @@ chapters:
         do:
           - apply: mailer
           - wait: 6s
+          - run: kubectl logs deploy/mailer
+        output: true
         until: { run: kubectl logs deploy/mailer, contains: uid=0(root) }
         text:
           en: '**Containers run as root by default.** The image chooses the user.'
@@ -365,6 +371,7 @@ chapters:
         kind: scene
         scene: gates
         beat: refused
+        command: kubectl run tool --image=busybox:1.36 --privileged
         do:
           - run: kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
           - wait: 1s
@@ -425,6 +432,17 @@ files:
       - apiGroups: ['']
         resources: [pods]
         verbs: [get, list]
+  monitor: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: monitor
+    spec:
+      serviceAccountName: monitor
+      containers:
+        - name: app
+          image: busybox:1.36
+          command: [sleep, infinity]
   only-web: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy

@@ -56,11 +56,16 @@ chapters:
             mayFail: true
         until: { request: 'http://${{ ip }}:8080', from: front, fails: true }
         text:
+          en: '**Can `front` just remember that address?** It works, until we delete the Pod.'
+          ko: '**이 주소를 기억해 두면 될까요?** 지금은 잘됩니다. Pod를 지워 보겠습니다.'
+        after:
           en: '**A Pod’s IP changes when it is replaced.** The old address leads nowhere.'
           ko: '**Pod가 교체되면 IP도 바뀝니다.** 이전 주소에는 아무도 없습니다.'
         prose:
-          en: We delete the cart’s Pod. Its replacement is ready, but `front` still calls the old address, the one with the question mark, and times out. Every rollout replaces Pods, so each one would break the shop this way.
-          ko: '`cart`의 Pod를 지웠습니다. 새 Pod는 준비되었는데, `front`는 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.'
+          - en: Note the address under the cart Pod’s name. We delete that Pod, wait for the Deployment to replace it, and call the same address again.
+            ko: '`cart` Pod의 이름 아래에 적힌 주소를 봐 두세요. 이 Pod를 지우고, Deployment가 새 Pod를 만들면 같은 주소를 다시 호출하겠습니다.'
+          - en: The replacement is ready, at a new address. But `front` still calls the old one, marked with a question mark, and times out. Every rollout replaces Pods, so each one would break the shop this way.
+            ko: 새 Pod는 다른 주소를 받았습니다. 그런데 `front`는 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.
 
       - id: service
         kind: do
@@ -78,11 +83,13 @@ chapters:
           ko: Deployment가 Pod를 유지한다면, **Service**(서비스)는 그 Pod를 찾아가게 해 줍니다. Service 이름 아래의 주소가 **클러스터 IP**이고, Service를 지우기 전에는 바뀌지 않습니다. 여기로 보낸 요청은 선을 따라 `app=cart` 레이블이 붙은 Pod로 갑니다. 이 조건을 **셀렉터**라고 합니다.
 
       - id: endpoints
-        kind: do
+        kind: tour
         view: service
         select: Service/default/cart
+        command: kubectl scale deployment cart --replicas=2
         do:
           - run: kubectl scale deployment cart --replicas=2
+          - run: kubectl run test --image=gcr.io/google-samples/hello-app:1.0
           - wait: 8s
           - run: kubectl get endpointslices -l app=cart
         output: { columns: [NAME, ENDPOINTS] }
@@ -101,21 +108,21 @@ chapters:
         kind: question
         view: application
         select: Service/default/cart
-        focus: [Service/default/cart]
+        focus: [Service/default/cart, Pod/default/test]
         takes: 90s
         do:
-          - run: kubectl run test --image=gcr.io/google-samples/hello-app:1.0 --labels=app=cart
-          - wait: 6s
+          - run: kubectl label pod test app=cart
+          - wait: 2s
         observe:
           get: endpointslices
           labels: { app: cart }
           cel: "items[0].endpoints.exists(e, e.targetRef.name == 'test' && e.conditions.ready)"
         text:
-          en: Can a Pod outside the Deployment get the Service’s requests?
-          ko: Deployment에 속하지 않은 Pod도 Service의 요청을 받을까요?
+          en: We label `test` with `app=cart`. Does it get the Service’s requests?
+          ko: '`test`에도 `app=cart`를 붙이면 Service의 요청을 받을까요?'
         prose:
-          en: We made this Service with `kubectl expose deployment`, and both of its Pods are in the Deployment’s box. Now a colleague starts a separate Pod, `test`, and copies the label `app=cart`.
-          ko: 이 Service는 `kubectl expose deployment`로 만들었고, Pod 2개도 모두 Deployment 상자 안에 있습니다. 그런데 동료가 `test`라는 Pod를 따로 만들면서 `app=cart` 레이블을 그대로 붙입니다.
+          en: We made this Service with `kubectl expose deployment`, and both of its Pods are in the Deployment’s box. The Pod `test`, outside the box, belongs to a colleague, who is about to copy the label `app=cart` onto it.
+          ko: 이 Service는 `kubectl expose deployment`로 만들었고, Pod 2개도 모두 Deployment 상자 안에 있습니다. 상자 밖의 `test`는 동료가 따로 만든 Pod입니다. 여기에도 `app=cart` 레이블을 붙이려고 합니다.
         options:
           - { value: 'true', text: { en: 'Yes', ko: 받음 } }
           - { value: 'false', text: { en: 'No', ko: 받지 않음 } }
@@ -183,26 +190,43 @@ chapters:
           en: 'We correct the selector and look inside the Service. `front` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the cart’s program **listens** on 8080: it waits for connections there. `front` gets 200 OK, the web’s code for success. Ignore the outside callers for now.'
           ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `front`는 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
 
+      - id: new-port
+        kind: file
+        file: cart-9090
+        lines: [14, 24]
+        remarks:
+          14: { en: in the Pod template, ko: Pod 템플릿의 필드 }
+          24: { en: in the Service, ko: Service의 필드 }
+        takes: 30s
+        until:
+          get: deployment/cart
+          cel: 'object.spec.template.spec.containers[0].ports[0].containerPort == 8080'
+        text:
+          en: '**The Pod template names a port too.** We change both numbers from 8080 to 9090.'
+          ko: '**Pod 템플릿에도 포트를 적는 곳이 있습니다.** 두 곳 모두 8080에서 9090으로 고칩니다.'
+        prose:
+          en: We want to move the cart from 8080 to 9090. Its manifest has that number in two places, so we edit both highlighted lines.
+          ko: '`cart`의 포트를 8080에서 9090으로 옮기려 합니다. 매니페스트에 이 번호가 두 번 나오므로, 강조된 두 줄을 모두 고칩니다.'
+
       - id: container-port
         kind: question
         view: application
         show: service
         subject: Service/default/cart
-        takes: 90s
         do:
           - apply: cart-9090
           - wait: 12s
         until: { ready: deployment/cart }
         observe: { request: 'http://cart', from: front, cel: ok }
         text:
-          en: 'Does `containerPort: 9090` open that port?'
-          ko: '`containerPort: 9090`이라고 적으면 포트가 열릴까요?'
+          en: Does `containerPort` change the port that the cart listens on?
+          ko: '`containerPort`를 고치면 `cart`가 리슨하는 포트도 바뀔까요?'
         prose:
-          en: We want to move the cart from 8080 to 9090. A Pod’s template has a field called `containerPort`, so we set both that and `targetPort` to 9090. Does `front` still get 200 OK?
-          ko: '`cart`의 포트를 8080에서 9090으로 옮기려 합니다. Pod 템플릿에 `containerPort`라는 필드가 있으니, 이 값과 `targetPort`를 모두 9090으로 바꿉니다. `front`는 여전히 200 OK를 받을까요?'
+          en: So far, the plug and the port marked “cart listens” both say 8080. Applying our file turns the plug into 9090, and replaces the Pods. Will it still fit?
+          ko: 아직은 플러그도, `cart`가 리슨하는 포트도 8080입니다. 고친 파일을 적용하면 플러그는 9090이 되고 Pod도 교체됩니다. 그때도 플러그가 맞을까요?
         options:
-          - { value: 'true', text: { en: 'Yes, 9090 opens', ko: 9090이 열림 } }
-          - { value: 'false', text: { en: 'No, the request fails', ko: 열리지 않아 실패 } }
+          - { value: 'true', text: { en: 'Yes, it moves to 9090', ko: 9090으로 바뀜 } }
+          - { value: 'false', text: { en: 'No, it stays on 8080', ko: 그대로 8080 } }
         after:
           en: Connection refused. Only the program can open a port.
           ko: 연결이 거부됩니다. 포트는 프로그램만 열 수 있습니다.
@@ -231,21 +255,23 @@ chapters:
 
       - id: localhost
         kind: question
-        view: application
-        inside: Pod/default/${{ pod }}
+        view: terminal
+        lines: [4, 6]
         takes: 90s
         do:
           - run: kubectl exec ${{ pod }} -c tools -- wget -qO- localhost:8080
           - run: kubectl exec front -- curl -sS localhost:8080
             mayFail: true
-        output: { lines: [1] }
+        until:
+          run: kubectl exec ${{ pod }} -c tools -- wget -qO- localhost:8080
+          contains: 'Hostname: cart-'
         observe: { request: 'http://localhost:8080', from: front, cel: "ok ? 'both' : 'tools'" }
         text:
           en: Who can reach the cart at `localhost:8080`?
           ko: '`localhost:8080`으로 `cart`에 접속할 수 있는 쪽은 어디일까요?'
         prose:
-          en: On your laptop, programs call each other at **localhost**, which means “this computer.” We try that from `tools`, in the cart’s Pod, and from `front`, in another.
-          ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. `cart`와 같은 Pod에 있는 `tools`에서, 그리고 다른 Pod인 `front`에서 각각 시도해 보겠습니다.
+          en: On your laptop, programs call each other at **localhost**, which means “this computer.” The first command tries that from `tools`, in the cart’s Pod. The second tries it from `front`, another Pod.
+          ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. 첫 번째 명령은 `cart`와 같은 Pod에 있는 `tools`에서, 두 번째 명령은 다른 Pod인 `front`에서 호출합니다.
         options:
           - { value: neither, text: { en: Nobody, ko: 아무도 못 함 } }
           - { value: tools, text: { en: Only tools, ko: tools만 } }
@@ -254,8 +280,8 @@ chapters:
           en: In a Pod, `localhost` means that Pod.
           ko: Pod 안에서 `localhost`는 그 Pod 자신입니다.
         explanation:
-          en: The two containers in this Pod share one IP address, so `tools` gets through, and the cart logs “Serving request.” `front` calls only itself, and fails to connect. Between Pods, use the Service’s name.
-          ko: 그림의 두 컨테이너는 IP 주소 하나를 함께 쓰므로 `tools`는 접속되고, `cart`의 로그에 “Serving request”가 남습니다. `front`는 자기 자신을 호출한 셈이어서 실패합니다. 다른 Pod를 부를 때는 Service의 이름을 쓰세요.
+          en: The containers in a Pod share one IP address, so `tools` gets the cart’s “Hello, world!” `front` calls only itself, and fails to connect. Between Pods, use the Service’s name.
+          ko: 같은 Pod의 컨테이너는 IP 주소 하나를 함께 쓰므로 `tools`는 `cart`의 응답 “Hello, world!”를 받습니다. `front`는 자기 자신을 호출한 셈이어서 실패합니다. 다른 Pod를 부를 때는 Service의 이름을 쓰세요.
 
       - id: loopback
         kind: tour
@@ -264,7 +290,7 @@ chapters:
         subject: Service/default/cart
         do:
           - run: kubectl delete deployment cart
-          - run: kubectl create deployment cart --image=hashicorp/http-echo:1.0 -- /http-echo -text=cart -listen=127.0.0.1:9090
+          - apply: cart-loopback
           - wait: 35s
         until:
           run: kubectl get deployment cart | grep 1/1 && ! kubectl exec front -- curl -s -m 2 cart
@@ -340,35 +366,36 @@ chapters:
         let:
           ours: { get: pods, jsonpath: '{.items[*].spec.nodeName}' }
         do:
-          - run: kubectl -n billing create deployment pay --image=nginx:1.27 --replicas=3
+          - run: kubectl -n billing run pay --image=nginx:1.27
           - wait: 8s
+        output: true
         observe:
           get: pods
           namespace: billing
           cel: "items.exists(p, !has(p.spec.nodeName)) ? 'waits' : items.all(p, vars.ours.contains(p.spec.nodeName)) ? 'shared' : 'own'"
         text:
-          en: Where do another namespace’s Pods run?
-          ko: 다른 네임스페이스의 Pod는 어디서 실행될까요?
+          en: Every worker has a Pod from `default`. Where will one from `billing` run?
+          ko: 워커마다 `default`의 Pod가 있습니다. `billing`의 Pod는 어디로 갈까요?
         prose:
-          en: Is a namespace a separate cluster? All three workers already run a Pod from `default`. Now the new team starts three `pay` Pods in `billing`.
-          ko: 네임스페이스는 별개의 클러스터일까요? 워커 3대에는 이미 `default`의 Pod가 하나씩 있습니다. 이제 결제 팀이 `billing`에 `pay` Pod 3개를 만듭니다.
+          en: Is a namespace a separate cluster? All three workers already run a Pod from `default`. Now the new team starts the Pod `pay` in `billing`.
+          ko: 네임스페이스는 별개의 클러스터일까요? 워커 3대에는 이미 `default`의 Pod가 하나씩 있습니다. 이제 결제 팀이 `billing`에 `pay` Pod를 만듭니다.
         options:
-          - { value: own, text: { en: On new nodes, ko: 새 노드에서 } }
+          - { value: own, text: { en: On a new node, ko: 새 노드에서 } }
           - { value: waits, text: { en: Nowhere yet, ko: 노드가 없어 대기 } }
-          - { value: shared, text: { en: On our nodes, ko: 같은 노드에서 } }
+          - { value: shared, text: { en: On one of ours, ko: 같은 노드에서 } }
         after:
           en: All namespaces share one cluster’s nodes.
           ko: 모든 네임스페이스가 한 클러스터의 노드를 함께 씁니다.
         explanation:
-          en: The `pay` Pods share the workers with `front` and `cart`. Nodes belong to no namespace, so if one fails, both teams lose a Pod.
-          ko: '`pay` Pod가 `front`, `cart`와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 노드 하나가 고장 나면 두 팀 모두 Pod를 잃습니다.'
+          en: The Pod `pay`, marked “billing,” shares a worker with one of ours. Nodes belong to no namespace, so if this one fails, both teams lose a Pod.
+          ko: '“billing”이라고 표시된 `pay`가 우리 Pod와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 이 노드가 고장 나면 두 팀 모두 Pod를 잃습니다.'
 
       - id: short-name
         kind: scene
         scene: lookup
         beat: fail
         do:
-          - run: kubectl -n billing expose deployment pay --port=80
+          - run: kubectl -n billing expose pod pay --port=80
           - wait: 2s
           - run: kubectl exec front -- curl -sS pay
             mayFail: true
@@ -404,8 +431,10 @@ chapters:
         do:
           - run: kubectl -n kube-system scale deployment coredns --replicas=0
           - wait: 10s
+          - run: kubectl exec front -- curl -s ${{ address }}
           - run: kubectl exec front -- curl -sS cart
             mayFail: true
+        output: { of: '${{ address }}', lines: [1] }
         until:
           run: "kubectl exec front -- sh -c 'curl -s cart || echo unresolved; curl -s ${{ address }}'"
           matches: 'unresolved\s+Hello'
@@ -503,6 +532,19 @@ files:
       ports:
         - port: 80
           targetPort: 9090
+  cart-loopback: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: {name: cart}
+    spec:
+      selector: {matchLabels: {app: cart}}
+      template:
+        metadata: {labels: {app: cart}}
+        spec:
+          containers:
+            - name: cart
+              image: hashicorp/http-echo:1.0
+              command: [/http-echo, -text=cart, '-listen=127.0.0.1:9090']
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>

@@ -185,7 +185,7 @@ chapters:
           en: The desired state is still three.
           ko: 원하는 상태는 여전히 3개입니다.
         explanation:
-          en: Three Pods are running, with new names. Kubernetes did not run our command once and forget it. It keeps comparing the desired state with what exists, and fixes the difference, even while you sleep.
+          en: Three Pods are running, each marked “new.” Kubernetes did not run our command once and forget it. It keeps comparing the desired state with what exists, and fixes the difference, even while you sleep.
           ko: 새로 만든 Pod 3개가 실행 중입니다. 쿠버네티스는 요청을 한 번 처리하고 잊어버리지 않습니다. 원하는 상태와 지금 상태를 계속 비교해서 차이를 메웁니다. 내가 자는 동안에도 마찬가지입니다.
 
       - id: recap
