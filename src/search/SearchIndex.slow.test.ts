@@ -202,7 +202,9 @@ describe('the search', () => {
 
   it('lets the other words decide what an ambiguous word means', () => {
     expect(topThree('YAML 파일 가져오기')).toContain('docs/page.ko.html#파일');
-    expect(topThree('이미지 가져오기')).toContain('?lang=ko&lesson=bad-image');
+    expect(topThree('이미지 가져오기')).toContain(
+      '?lang=ko&lecture=chapter-pods&read=1&step=registry',
+    );
   });
 
   it('does not mistake an unknown word for a typo of another word', () => {
