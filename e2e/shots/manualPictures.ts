@@ -141,7 +141,7 @@ const PICTURES: Readonly<Record<string, Picture>> = {
     link: 'panel=lessons',
     hasKorean: true,
     parts: ['.course-layout'],
-    viewport: { width: 1280, height: 720 },
+    viewport: { width: 1080, height: 720 },
   },
   reader: {
     link: 'lecture=chapter-controllers&read=1&step=replace',
