@@ -72,9 +72,9 @@ async function run(line: string): Promise<string> {
 }
 
 it('opens a tab for a file that a command writes, and none for a whole folder', async () => {
-  await run('helm create web; cp -r web copy');
+  await run('helm create web; cp -r web twin');
   await run('helm pull oci://registry-1.docker.io/bitnamicharts/nginx --untar');
-  for (const folder of ['web', 'copy', 'nginx'])
+  for (const folder of ['web', 'twin', 'nginx'])
     expect(readContent(`${folder}/Chart.yaml`)).toBeDefined();
   expect(useEditor.getState().files.filter(({ isClosed }) => !isClosed)).toEqual(FIRST_FILES);
   expect(shown().id).toBe(1);
