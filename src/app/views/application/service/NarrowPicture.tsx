@@ -177,7 +177,7 @@ function ForwardWay({ access }: Props) {
 
 const WAYS = { service: ServiceWay, entrance: EntranceWay, forward: ForwardWay };
 
-/** Returns the sizes of a way's picture, the fullest first. A lower one leaves out places from which nobody calls. */
+/** Returns the sizes of a way's picture, the fullest first. A lower one omits places from which no client calls. */
 export function narrowSizes(access: ServiceAccess, way: Way): Size[] {
   const within = (wall: number): Size => ({ ...NARROW, height: NARROW.height - wall + 4 });
   const hasInternet = way === 'service' || placeOf(access, way) === 'internet';
