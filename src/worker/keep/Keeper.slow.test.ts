@@ -89,6 +89,13 @@ class Visitor {
     }
   }
 
+  /** Lets the keeper work until its first write, and changes the present once that has begun. */
+  async changeWhileWriting(next: Present): Promise<void> {
+    void this.#keeper.now();
+    this.#keeper.turn(this.present);
+    while (!(await this.store.get(['a', 'moment']))) this.#keeper.turn(next);
+  }
+
   /** Returns what the next visit would load. */
   async found(engine = 'engine'): Promise<Kept> {
     return (await new VisitRows('a', engine).read(this.store, 'a'))!;
@@ -102,6 +109,19 @@ function opened({ clusters, last }: Kept): Run {
 }
 
 describe('clusters that are kept', () => {
+  it('do not get the paused clock of a lecture that opens while they are written', async () => {
+    const own = new Run(scenarioConfig('small', 3));
+    const visitor = new Visitor(own);
+    await visitor.changeWhileWriting({
+      run: new Run(scenarioConfig('small', 4)),
+      profiles: { open: 'lecture', aside: new Map([['lab', own]]) },
+      running: false,
+      pace: 10,
+    });
+    const { clusters, last } = await visitor.found();
+    expect([clusters.open, last.running, last.pace]).toEqual(['lab', true, 1]);
+  });
+
   it('[WO20] come back at the exact moment, with commands given since, and go on alike', async () => {
     const run = new Run(scenarioConfig('small', 3));
     const visitor = new Visitor(run);

@@ -41,8 +41,7 @@ const SLICE_MS = 2;
 const BURST = 0.2;
 
 /** Describes the stored rows. Any change other than further steps requires new rows. */
-interface Written {
-  readonly run: Run;
+interface Written extends Pick<Present, 'run' | 'running' | 'pace'> {
   readonly version: number;
   readonly profiles: string;
   readonly moment: Moment;
@@ -165,9 +164,11 @@ export class Keeper {
 
   #begin(p: Present, now: number): void {
     const row = this.#rows.begin((knows) => recordOf(p, knows));
-    const { run } = p;
+    const { run, running, pace } = p;
     const written: Written = {
       run,
+      running,
+      pace,
       version: run.version,
       profiles: namesOf(p.profiles),
       moment: run.moment(),
@@ -198,7 +199,10 @@ export class Keeper {
   }
 
   /** Returns the commands since the rows were written and the current moment, for storing. */
-  #later({ run, running, pace }: Present, w: Written): Change['put'] {
+  #later(p: Present, w: Written): Change['put'] {
+    const { run } = p;
+    // Another cluster may have opened meanwhile, such as the paused one of a lecture.
+    const { running, pace } = run === w.run ? p : w;
     // The run may have switched to another moment since writing began.
     const same = run === w.run && run.version === w.version;
     const moment = same ? run.moment() : w.moment;
