@@ -347,7 +347,7 @@ chapters:
         view: application
         stop: 99
         focus: [Service/default/cart]
-        hide: [all]
+        hide: [all, path]
         takes: 30s
         command: kubectl scale deployment cart --replicas=0
         do:

@@ -56,14 +56,17 @@ function clearOfBorder(sheet: Sheet, thing: Thing, tag: Text): Thing {
   const at = (top: number): Thing => ({ ...thing, tag, sizes: { ...thing.sizes, 'tag-top': top } });
   if (shape === 'item' && text!.w + tag.w + BESIDE_TILE_TEXT <= box.w)
     return at((box.h - tag.h) / 2);
+  const roomAt = (top: number) =>
+    rectAt(box.x + box.w - PADDING - tag.w, box.y + top, tag.w + PADDING, tag.h);
+  const isCovered = (other: Thing): boolean =>
+    other.shape === 'note' && overlaps(other.box, roomAt(-tag.h / 2));
+  // The label of an item's tether is just above it.
+  if (shape === 'item' && sheet.things.some(isCovered)) return at(box.h - tag.h / 2);
   // A callout or the bar of a rollout may be above it.
   const isBusy = sheet.findingsAt(id).length > 0 || workload?.pods.some((pod) => !pod.updated);
   if (!sheet.setting.isSlide || isBusy || shape === 'gate') return { ...thing, tag };
   const tops = [-tag.h - TAG_GAP, ...(shape === 'small' ? [box.h + TAG_GAP] : [])];
-  const free = tops.find((top) => {
-    const room = rectAt(box.x + box.w - PADDING - tag.w, box.y + top, tag.w + PADDING, tag.h);
-    return !sheet.things.some((other) => overlaps(other.box, room));
-  });
+  const free = tops.find((top) => !sheet.things.some((other) => overlaps(other.box, roomAt(top))));
   return free === undefined ? { ...thing, tag } : at(free);
 }
 
@@ -103,7 +106,7 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   return { ...outline, text, tag, look: text.w + tag.w < width ? 'tag-inside' : '' };
 }
 
-/** The note about a Service's callers gives way to a tag that would cover it. */
+/** Drops the note about a Service's callers if a tag would cover it. */
 function withoutCoveredNotes(things: readonly Thing[]): Thing[] {
   const tagStarts = new Map<string, number>(
     things.flatMap(({ id, shape, box, tag }) =>

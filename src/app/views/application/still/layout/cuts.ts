@@ -260,7 +260,9 @@ export function entranceCutsOf({ subject, states }: Stills, cut: Cut): Cut[] {
     cut.states.flatMap(workloadsOf).some(({ key }) => subject.includes(key)) ||
     states.some(({ findings }) => findings.some(({ at }) => !ENTRANCE.test(at)));
   const isAboutWaysIn = services.some(isOpenToOutside) || subject.some((key) => ENTRANCE.test(key));
-  if (isAboutPods || !isAboutWaysIn) return [];
+  // The next choice of an experiment may reach the Pods, so its runs keep them.
+  const comparesRuns = states.some(({ changes }) => changes.side === 'was');
+  if (isAboutPods || comparesRuns || !isAboutWaysIn) return [];
   const upTo = (endsAt: NonNullable<Brevity['endsAt']>): Cut => ({
     states: cut.states.map(({ namespaces }) => ({
       namespaces: namespaces.map((ns) => ({

@@ -576,6 +576,14 @@ describe('when space is short', () => {
     expect(JSON.stringify(things.map(({ text }) => text))).toContain(status);
   });
 
+  it('the changed value of a ConfigMap does not cover the label above it', () => {
+    const text = JSON.stringify(shop([workload('web')], [])).replaceAll('Secret', 'ConfigMap');
+    const [facts, key] = [JSON.parse(text) as Application, 'ConfigMap/shop/keys'];
+    const states = pair(facts, facts, [[key, 'data.MODE', 'test', 'live']]);
+    const item = thingsOf(layOut({ states, of: 'moments' }), 1).find(({ id }) => id === key)!;
+    expect(item.sizes?.['tag-top']).toBeGreaterThan(item.box.h / 2);
+  });
+
   it('nothing is dropped while all fits', () => {
     const two = shop(many.namespaces[0]!.workloads.slice(0, 2), []);
     expect(layOut(one(two), { select: WEB }).omitted).toEqual([[]]);
