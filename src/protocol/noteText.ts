@@ -38,7 +38,7 @@ function basisText({ origin, trait }: NonNullable<TimeNote['basis']>): Worded {
   const { en, ko } = origin === 'assumed' && trait === 'cpu' ? ESTIMATED_CPU : TRAITS[trait];
   return origin === 'assumed'
     ? { en: `${en} assumed`, ko: `가정한 ${ko} 기준` }
-    : { en: `${en} assumed for this simulation`, ko: `${ko}: 시뮬레이션용 가정` };
+    : { en: `${en} set for this simulation`, ko: `${ko}: 시뮬레이션용 설정` };
 }
 
 /** Returns the text of a note. Any language but `ko` gives English. */

@@ -64,7 +64,7 @@ describe('an explanation', () => {
     };
     expect(await source({}, '')).toBe('(default; reaction to the signal assumed)');
     expect(await source({ terminationGracePeriodSeconds: 30 }, 'stop=drain')).toBe(
-      '(reaction to the signal assumed for this simulation)',
+      '(reaction to the signal set for this simulation)',
     );
   });
 
@@ -253,7 +253,7 @@ describe('what is said', () => {
     const { notes, outcome } = explanation;
     expect(notes.map(({ kind }) => kind)).toEqual(['scalesUp', 'scaleCapped']);
     expect([outcome.tone, outcome.says.en]).toEqual(['warning', 'Pods: 1 → 3, at the maximum']);
-    expect(noteText(notes[0]!, 'en').source).toBe('(CPU per request assumed for this simulation)');
+    expect(noteText(notes[0]!, 'en').source).toBe('(CPU per request set for this simulation)');
     expect(recording.autoscaler!.decisions.at(-1)).toHaveProperty('heldUntil');
   });
 
