@@ -79,12 +79,11 @@ export async function* visitPlaces(
         leastText,
       ] as const);
       const lines = faults.map(lineOf);
-      const isShown = [texts.join(''), texts.join(' ')].some((text) =>
-        text.includes(example.shows),
-      );
+      const subject = example.showsInBrowser ?? example.shows;
+      const isShown = [texts.join(''), texts.join(' ')].some((text) => text.includes(subject));
       yield {
         place,
-        faults: isShown ? lines : [...lines, `subject | "${example.shows}" is not in view`],
+        faults: isShown ? lines : [...lines, `subject | "${subject}" is not in view`],
       };
     }
   }

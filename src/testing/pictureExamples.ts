@@ -11,6 +11,8 @@ export interface PictureExample {
   readonly picture: Readonly<Record<string, unknown>>;
   /** A text that names its subject, and that every place must draw. */
   readonly shows: string;
+  /** The text that a browser must draw instead, because it is placed only after measuring. */
+  readonly showsInBrowser?: string;
   /** The action that it is about, and the variables that are read before it. */
   readonly do?: readonly object[];
   readonly let?: object;

@@ -5,7 +5,8 @@
 - picture: { view: profiles }
   shows: default
 - picture: { view: cluster, focus: [Pod/default/picky] }
-  shows: nodeSelector
+  shows: picky
+  showsInBrowser: nodeSelector
   cluster: small
   do:
     - run: >-
