@@ -233,6 +233,15 @@ test.describe('the course of 1.3.0 @release', () => {
     await expect(summary(page)).toContainText('1 of 3');
   });
 
+  test('continues an unfinished lesson with its cluster', async ({ page }) => {
+    await loadStorage(page, sample('1.3.0-unfinished.storage.json.gz'));
+    await page.goto('/?lang=en&panel=lessons');
+    await page.locator('[data-id="course/start"]').click();
+    await page.locator('[data-id="region/task"][data-phase="open"]').waitFor();
+    const { stdout } = await page.evaluate(() => window.kubarium.kubectl('get configmaps'));
+    expect(stdout).toContain('halfway');
+  });
+
   test('opens from its backup, with its progress and a cluster', async ({ page }) => {
     await open(page);
     await dropFiles(page.locator('body'), [['backup.gz', [...sample('1.3.0.backup.gz')]]]);
