@@ -9,6 +9,7 @@ import {
 } from '../../../base/stores/terminalFiles.ts';
 import type { BackupEntry, VisitEntry } from './BackupEntry.ts';
 import { readBackup, writeBackup } from './backupFile.ts';
+import { withinFileLimit } from './fileLimit.ts';
 
 const ROW = { id: 'a', at: 1, touched: true, selected: '', history: [], namespaces: {} };
 
@@ -56,6 +57,13 @@ it('remembers what a file was made from and called, so that sharing still leaves
   const [restored] = (await readBackup(backup)) as VisitEntry[];
   restoreTerminalFiles(restored!.files!.terminal!);
   expect([sourcesOf('copy'), formerNamesOf('__proto__')]).toEqual([['.env'], ['old']]);
+});
+
+it('knows the sources of files in every part of a split visit', () => {
+  const terminal = { sources: new Map([['copy', ['.env']]]) };
+  const whole = visit(MAX_FILES + 1);
+  const parts = withinFileLimit({ ...whole, files: { ...whole.files!, terminal } }) as VisitEntry[];
+  expect(parts.map(({ files }) => files!.terminal)).toEqual([terminal, terminal]);
 });
 
 it('writes and reads up to the same size', async () => {

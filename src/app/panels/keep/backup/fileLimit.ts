@@ -33,6 +33,8 @@ function splitDocument(whole: SavedDocument): readonly BackupEntry[] {
 function splitVisit(whole: VisitEntry): readonly BackupEntry[] {
   const { files, aside = [], binaries, ...rest } = whole.files!;
   const work = workOf(whole.row);
+  // Sharing withholds the copy of a secret file, in whichever part it is.
+  const origins = rest.terminal?.sources && { terminal: { sources: rest.terminal.sources } };
   return inParts([...aside, ...files, ...binaries]).map((some, part) => {
     const texts = some.filter((file) => 'id' in file);
     const own = {
@@ -44,7 +46,7 @@ function splitVisit(whole: VisitEntry): readonly BackupEntry[] {
     const active = own.files[0]!.id;
     if (part === 0) return { ...whole, row, files: { ...rest, ...own, active } };
     const more = { id: `${row.id}/${part + 1}`, work: { ...work, name, clusters: {} } };
-    return { is: 'visit', row: { ...row, ...more }, files: { ...own, active } };
+    return { is: 'visit', row: { ...row, ...more }, files: { ...origins, ...own, active } };
   });
 }
 
