@@ -157,14 +157,17 @@ const PLACED = sweep(
 );
 
 test('a picture has its subject in view and legible labels in every place', async () => {
+  test.slow();
   const examples = PICTURE_EXAMPLES.filter((one) => PLACED.some((name) => name.test(nameOf(one))));
   expect(examples).toHaveLength(PLACED.length);
-  const page = await host.newPage();
   const faults: string[] = [];
-  for (const example of examples)
+  for (const example of examples) {
+    // The examples' files share their ids, so one profile would ask which of them to keep.
+    const page = await host.newPage();
     for await (const visit of host.visits(page, example))
       faults.push(...visit.faults.map((fault) => `${nameOf(example)} | ${visit.place} | ${fault}`));
-  await page.close();
+    await page.close();
+  }
   expect(faults).toEqual([]);
 });
 
