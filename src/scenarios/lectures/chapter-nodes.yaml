@@ -123,7 +123,7 @@ chapters:
           - { value: 'false', text: { en: Not yet, ko: 아직 안 생김 } }
           - { value: 'true', text: { en: 'Yes, on another node', ko: 다른 노드에 생김 } }
         after:
-          en: Two minutes later, Kubernetes still waits in case the node comes back.
+          en: Two minutes later, Kubernetes is still waiting for the node to return.
           ko: 노드가 돌아올지도 모르니 2분이 지나도 쿠버네티스는 기다립니다.
         explanation:
           en: This time the container runtime is down too. But the Pod is still listed on `worker-2`, so its ReplicaSet still counts three. Meanwhile, the other two replicas keep the shop open.
@@ -166,7 +166,7 @@ chapters:
           - { value: 'false', text: { en: It disappears, ko: 사라짐 } }
           - { value: 'true', text: { en: It stays, ko: 계속 남음 } }
         after:
-          en: After 30 seconds, it is stuck. No kubelet confirms that it has stopped.
+          en: It stays past the 30 seconds. No kubelet confirms that it has stopped.
           ko: 종료를 확인해 줄 kubelet이 없어 30초가 지나도 남아 있습니다.
         explanation:
           en: 'The Pod on `worker-2` is still Terminating. Its record stays, and any disk stays attached, until its kubelet reports back or someone steps in. Remember Monday: for all the control plane knows, it is still running.'
@@ -207,7 +207,7 @@ chapters:
         until: { ready: node/node-a }
         output: true
         text:
-          en: '**`kubeadm join` adds a node.** A token from the control plane has let `node-a` in.'
+          en: '**`kubeadm join` adds a node.** A token from the control plane lets `node-a` in.'
           ko: '**노드는 `kubeadm join`으로 추가합니다.** 컨트롤 플레인이 발급한 토큰으로 `node-a`가 합류했습니다.'
         prose:
           en: On Wednesday, the only worker of a smaller cluster needs repairs, so we add another. While kubectl talks to a cluster, **kubeadm** builds one. Inside `$(…)`, `cp-1` prints a `kubeadm join` command with a **token**, a temporary password. `node-a` runs it, and its kubelet registers the new, empty node. The other spare machine, `node-b`, has not joined.

@@ -340,8 +340,8 @@ chapters:
           en: '**If a Pod never starts, read its events.** They are at the end of `kubectl describe`.'
           ko: '**Pod가 시작되지 않으면 이벤트를 읽습니다.** `kubectl describe`의 맨 끝에 나옵니다.'
         prose:
-          en: 'A container that never ran has no logs. But the components leave short notes, called **events**. `grep -E` keeps the lines with any of the quoted words, which leaves two events: the scheduler assigned a node, and then the kubelet failed to pull. When you see `not found`, check the image’s name and tag.'
-          ko: 실행된 적이 없는 컨테이너에는 로그도 없습니다. 대신 구성 요소들이 남긴 짧은 기록인 **이벤트**가 있습니다. 따옴표 안의 단어가 든 줄만 남기는 `grep -E`로 그중 2개를 골랐습니다. 스케줄러는 노드를 배정했고, kubelet은 pull에 실패했습니다. `not found`가 보이면 이미지 이름과 태그를 확인하세요.
+          en: 'A container that never ran has no logs. But the components leave short notes, called **events**. `grep -E` keeps the lines with any of three patterns, which leaves two events: the scheduler assigned a node, and then the kubelet failed to pull. When you see `not found`, check the image’s name and tag.'
+          ko: 실행된 적이 없는 컨테이너에는 로그도 없습니다. 대신 구성 요소들이 남긴 짧은 기록인 **이벤트**가 있습니다. 따옴표 안의 문구가 든 줄만 남기는 `grep -E`로 그중 2개를 골랐습니다. 스케줄러는 노드를 배정했고, kubelet은 pull에 실패했습니다. `not found`가 보이면 이미지 이름과 태그를 확인하세요.
 
   - title: { en: Your own image, ko: 내 이미지 }
     parts: []
@@ -406,7 +406,7 @@ chapters:
           en: '**Nodes don’t look on your computer.** They try their cache and the registry.'
           ko: '**노드는 내 컴퓨터를 보지 않습니다.** 자기 캐시와 레지스트리만 찾아봅니다.'
         prose:
-          en: Each node looked in its cache, then asked the registry, and found nothing. The only copy is on your computer, where no node looks. The exception is a local cluster that shares Docker’s images, as Docker Desktop’s can.
+          en: Each node looked in its cache, then asked the registry, and found nothing. The only copy is on your computer, where no node looks. The exception is a local cluster that shares Docker’s images, as in Docker Desktop.
           ko: 노드는 자기 캐시를 보고 레지스트리에도 물었지만 찾지 못했습니다. 이미지는 내 컴퓨터에만 있고, 노드는 그곳을 볼 수 없습니다. Docker Desktop처럼 Docker와 이미지를 함께 쓸 수 있는 로컬 클러스터는 예외입니다.
 
       - id: recap

@@ -369,8 +369,8 @@ chapters:
           en: The Pod now uses 170m, 4% of its node. Will an HPA with a 50% target add a Pod?
           ko: 방금 CPU가 170m(노드의 4%)으로 올랐습니다. 목표 50%인 HPA는 곧 Pod를 늘릴까요?
         prose:
-          en: The visitors have just returned. In the CPU row, the Pod now uses about `170m`, on a node with four CPUs. The autoscaler has yet to take its first reading. Will it come out above the target line?
-          ko: 방문자가 막 돌아왔습니다. CPU 줄을 보면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 씁니다. 오토스케일러는 아직 측정 전입니다. 첫 측정값은 목표선을 넘을까요?
+          en: The visitors have just returned. In the CPU row, the Pod now uses about `170m`, on a node with four CPUs. The autoscaler has yet to take its first reading. Will it then add a Pod?
+          ko: 방문자가 막 돌아왔습니다. CPU 줄을 보면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 씁니다. 오토스케일러는 아직 측정 전입니다. 측정 후 Pod가 늘어날까요?
         options:
           - { value: 'true', text: { en: It adds a Pod, ko: 늘어남 } }
           - { value: 'false', text: { en: It stays at one Pod, ko: 그대로임 } }

@@ -336,7 +336,7 @@ chapters:
           en: '**Topology spread shares Pods evenly between zones.** Each zone gets two.'
           ko: '**토폴로지 분산 제약은 Pod를 존마다 고르게 나눕니다.** 각 존에 2개씩 배정됩니다.'
         prose:
-          en: 'The frames around the workers are **zones**: groups of machines that can fail together, such as those in one data center. To survive that, we replace the anti-affinity with a **topology spread constraint**. With `maxSkew: 1`, a new Pod may not put its zone more than one ahead, so `zone-a` and `zone-b` have two each.'
+          en: 'The frames around the workers are **zones**: groups of machines that can fail together, such as those in one data center. To survive that, we replace the anti-affinity with a **topology spread constraint**. With `maxSkew: 1`, the scheduler lets a zone lead by one Pod at most, so `zone-a` and `zone-b` have two each.'
           ko: '워커를 둘러싼 테두리는 **존**입니다. 데이터 센터 하나처럼 장애를 함께 겪을 수 있는 머신의 묶음입니다. 규칙을 **토폴로지 분산 제약**으로 바꾸고 `maxSkew: 1`을 적으면, 새 Pod를 배정할 때 존 사이의 개수 차이를 1개까지만 허용합니다. `zone-a`와 `zone-b`에 2개씩 배정되었습니다.'
 
       - id: cordon

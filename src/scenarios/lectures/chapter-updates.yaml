@@ -104,7 +104,7 @@ chapters:
           ko: '**Running인데 READY는 0/1입니다.** readiness 프로브가 실패한 Pod는 Service에서 빠집니다.'
         prose:
           en: The probe keeps checking for as long as the container runs. We delete one Pod’s front page, and the failures pile up. Once there are three or more in a row (the default), the Service sends it no requests. Nothing tries to repair the Pod, so `RESTARTS` stays at 0. A typo in the probe’s path would shut out every Pod in the same way.
-          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지우자 실패가 이어지고, 연속 3번(기본값)부터는 Service가 요청을 보내지 않습니다. 요청만 끊을 뿐 고쳐 주지는 않으므로 `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
+          ko: 검사는 컨테이너가 실행되는 내내 계속됩니다. 한 Pod의 첫 페이지를 지웠습니다. 연속 3번(기본값) 실패한 뒤로는 Service가 요청을 보내지 않습니다. 요청만 끊을 뿐 고쳐 주지는 않으므로 `RESTARTS`는 그대로 0입니다. 프로브의 경로에 오타가 있으면 멀쩡한 Pod도 모두 이렇게 빠집니다.
 
       - id: liveness
         kind: scene
