@@ -170,6 +170,8 @@ function prepare(
     // The cluster that is left records the visitor's file before its first wait.
     const started = startLessonCluster(entry.lesson);
     putOwnFilesAside();
+    // Set at once, so that it does not replace a pace that the learner chooses while the lesson loads.
+    if (pace) choosePace(pace);
     await started;
     save([]);
     const files = left && (await reopenLessonWork(left.copy).catch(() => undefined));
@@ -185,7 +187,8 @@ function prepare(
       await loadShellFor([start, tasks.slice(0, task), readAtOnce]);
       await attempt.prepare(task);
     }
-    if (pace) choosePace(pace);
+    // The hops of the preparation appear at once, as after any change of pace.
+    if (pace) director.paceChanged(useView.getState().pace);
     director.play();
     await arrangePage(attempt, show(attempt, await attempt.unchecked()));
     if (files && attempt === current) takeWorkBack(left, files);
