@@ -86,6 +86,9 @@ test('a phone opens the terminal that a task needs, and scrolls to each hint @re
     await strip.press('hint');
     await expect(strip.part('hint-text').nth(index)).toBeInViewport({ ratio: 0.9 });
   }
+  // A check that ends late adds its result above the hint.
+  await page.locator('.task-main').evaluate((main) => void (main.style.paddingBottom = '60px'));
+  await expect(strip.part('hint-text').last()).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a task hides the causes until it is done, and the whole shop is in view @release', async ({

@@ -117,6 +117,20 @@ function useTopOn(textId: string) {
   return box;
 }
 
+/** Keeps a hint in view while the conditions above it get their results, unless the learner has scrolled. */
+function keepInView(hint: HTMLParagraphElement): () => void {
+  const box = hint.closest('.task-text')!;
+  reveal(hint);
+  let top = box.scrollTop;
+  const observer = new ResizeObserver(() => {
+    if (box.scrollTop !== top) return;
+    reveal(hint);
+    top = box.scrollTop;
+  });
+  observer.observe(hint.parentElement!);
+  return () => observer.disconnect();
+}
+
 /** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
 export function TaskBody({ entry, status }: Props) {
   const { t } = useTranslation('lessons');
@@ -164,7 +178,7 @@ export function TaskBody({ entry, status }: Props) {
             {!done && <Conditions lesson={lesson} status={status} />}
           </div>
           {task.hints.slice(0, hints).map((text, i) => (
-            <p key={i} ref={reveal} data-id="lesson/hint-text">
+            <p key={i} ref={i === hints - 1 ? keepInView : null} data-id="lesson/hint-text">
               <b>{t('hint.label', { n: i + 1 })}</b> {say(text)}
             </p>
           ))}
