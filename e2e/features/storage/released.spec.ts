@@ -6,6 +6,7 @@ import { dropFiles } from '../../fixtures/dropFiles.ts';
 import '../../fixtures/kubarium.ts';
 import { loadStorage } from '../../fixtures/loadStorage.ts';
 import { SavedWork } from '../../fixtures/SavedWork.ts';
+import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/diskTest.ts';
 
 const sample = (name: string) => readFileSync(new URL(`../../released/${name}`, import.meta.url));
@@ -237,7 +238,7 @@ test.describe('the course of 1.3.0 @release', () => {
     await loadStorage(page, sample('1.3.0-unfinished.storage.json.gz'));
     await page.goto('/?lang=en&panel=lessons');
     await page.locator('[data-id="course/start"]').click();
-    await page.locator('[data-id="region/task"][data-phase="open"]').waitFor();
+    await new TaskStrip(page).expectPhase('open');
     const { stdout } = await page.evaluate(() => window.kubarium.kubectl('get configmaps'));
     expect(stdout).toContain('halfway');
   });
