@@ -33,7 +33,7 @@ function splitDocument(whole: SavedDocument): readonly BackupEntry[] {
 function splitVisit(whole: VisitEntry): readonly BackupEntry[] {
   const { files, aside = [], binaries, ...rest } = whole.files!;
   const work = workOf(whole.row);
-  // Sharing withholds the copy of a secret file, in whichever part it is.
+  // Every part keeps the sources, so that sharing withholds the copy of a file such as `.env`.
   const origins = rest.terminal?.sources && { terminal: { sources: rest.terminal.sources } };
   return inParts([...aside, ...files, ...binaries]).map((some, part) => {
     const texts = some.filter((file) => 'id' in file);
