@@ -74,6 +74,36 @@ spec:
   await expect(hint).toBeHidden();
 });
 
+test('Tab completes, Enter ends the line, and the caret keeps room below it', async ({
+  page,
+  editor,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await page.goto('/?lang=en&paused=1');
+  await editor.paste('apiVersion: v1\n');
+  await editor.apply.focus();
+  await editor.text.focus();
+  const hint = editor.region.locator('.leave-hint');
+  await expect(hint).toBeVisible();
+  await page.keyboard.type('kind: ConfigM');
+  await expect(hint).toBeHidden();
+  await expect(page.locator('.suggest-widget.visible .focused')).toContainText('ConfigMap');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('\ndata:\npage: |\nhello');
+  await expect(editor.text).toHaveValue(
+    'apiVersion: v1\nkind: ConfigMap\ndata:\n  page: |\n    hello',
+  );
+
+  await page.keyboard.type(`${'\n'.repeat(25)}end`);
+  const last = editor.region.locator('.view-line', { hasText: 'end' });
+  const linesBelow = () =>
+    last.evaluate((line) => {
+      const { bottom, height } = line.getBoundingClientRect();
+      return (line.closest('.monaco-pane')!.getBoundingClientRect().bottom - bottom) / height;
+    });
+  await expect.poll(linesBelow).toBeGreaterThan(1.9);
+});
+
 test('Monaco loads with the first touch, in the same place, and keeps caret and keys', async ({
   page,
   editor,

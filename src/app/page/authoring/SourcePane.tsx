@@ -7,6 +7,11 @@ import type { Problem } from '../../../lessons/readDocument.ts';
 import { actAsField } from '../../panels/editor/monaco/actAsField.ts';
 import { letTabLeave } from '../../panels/editor/monaco/letTabLeave.ts';
 import { startMonaco } from '../../panels/editor/monaco/startMonaco.ts';
+import {
+  indentWhileBusy,
+  TYPING_OPTIONS,
+  YAML_NESTING,
+} from '../../panels/editor/monaco/typing.ts';
 import { setDraft } from '../curriculum/draft/draft.ts';
 
 /** A language of its own, so that the completion and the checks of manifests leave it alone. */
@@ -59,7 +64,7 @@ function registerLanguage(): void {
   monaco.languages.register({ id: LANGUAGE });
   monaco.languages.setLanguageConfiguration(LANGUAGE, {
     comments: { lineComment: '#' },
-    folding: { offSide: true },
+    ...YAML_NESTING,
   });
   monaco.languages.setMonarchTokensProvider(LANGUAGE, {
     tokenizer: {
@@ -81,16 +86,13 @@ function create(host: HTMLElement, value: string, ariaLabel: string) {
     fontFamily,
     language: LANGUAGE,
     automaticLayout: true,
-    // Scripts can fill only a real field.
-    editContext: false,
+    ...TYPING_OPTIONS,
     fontSize: 13,
     lineHeight: 20,
     lineNumbersMinChars: 4,
-    tabSize: 2,
     wordWrap: 'on',
     wrappingIndent: 'indent',
     wordBreak: 'keepAll',
-    wordBasedSuggestions: 'off',
     minimap: { enabled: false },
     scrollBeyondLastLine: false,
     padding: { top: 6, bottom: 6 },
@@ -119,6 +121,7 @@ export function SourcePane({ text, problems, warnings, reveal, onCaret }: Props)
     editor.current = made;
     letTabLeave(made);
     actAsField(made);
+    indentWhileBusy(made);
     made.focus();
     made.onDidChangeModelContent((e) => e.isFlush || setDraft(made.getValue()));
     made.onDidChangeCursorPosition((e) => onCaret(e.position.lineNumber));

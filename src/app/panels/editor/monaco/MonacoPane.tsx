@@ -13,6 +13,7 @@ import { letTabLeave } from './letTabLeave.ts';
 import { NoteMarks } from './NoteMarks.tsx';
 import { ProblemMarks } from './ProblemMarks.tsx';
 import { startMonaco } from './startMonaco.ts';
+import { indentWhileBusy, TYPING_OPTIONS } from './typing.ts';
 
 interface Props {
   readonly file: EditorFile;
@@ -47,6 +48,9 @@ function modelOf(file: EditorFile): monaco.editor.ITextModel {
 const LINES_MIN = 8;
 const PADDING = { top: 10, bottom: 6 };
 
+/** The lines that stay in view around the caret. */
+const SPARE_LINES = 2;
+
 /** Returns the metrics that the stylesheet gives the plain field, which depend on the window. */
 function metricsOf(host: HTMLElement) {
   const style = getComputedStyle(host);
@@ -58,12 +62,26 @@ function metricsOf(host: HTMLElement) {
   };
 }
 
+/** Returns the height of the text with its usual padding. */
+function textHeight(editor: Instance): number {
+  const { bottom } = editor.getOption(monaco.editor.EditorOption.padding);
+  return editor.getContentHeight() - bottom + PADDING.bottom;
+}
+
+/** Lets a text that is higher than the pane scroll past its end, so that the caret is never at the edge. */
+function keepSpareLines(editor: Instance): void {
+  const lines = textHeight(editor) > editor.getLayoutInfo().height + 1 ? SPARE_LINES : 0;
+  const spare = lines * editor.getOption(monaco.editor.EditorOption.lineHeight);
+  editor.updateOptions({ padding: { ...PADDING, bottom: PADDING.bottom + spare } });
+}
+
 /** Makes the pane as high as its text. The stylesheet shrinks it where there is less room. */
 function fitHeight(editor: Instance): void {
   const least = LINES_MIN * editor.getOption(monaco.editor.EditorOption.lineHeight);
-  const height = Math.max(editor.getContentHeight(), least + PADDING.top + PADDING.bottom);
+  const height = Math.max(textHeight(editor), least + PADDING.top + PADDING.bottom);
   editor.getContainerDomNode().parentElement!.style.height = `${height}px`;
   editor.layout();
+  keepSpareLines(editor);
 }
 
 function create(host: HTMLElement, label: string): Instance {
@@ -71,8 +89,7 @@ function create(host: HTMLElement, label: string): Instance {
     model: null,
     ariaLabel: label,
     automaticLayout: true,
-    // Scripts can fill only a real field.
-    editContext: false,
+    ...TYPING_OPTIONS,
     ...metricsOf(host),
     wordWrap: 'off',
     scrollBeyondLastColumn: 0,
@@ -83,7 +100,6 @@ function create(host: HTMLElement, label: string): Instance {
     guides: { indentation: false },
     glyphMargin: false,
     folding: true,
-    tabSize: 2,
     insertSpaces: true,
     renderLineHighlight: 'line',
     renderLineHighlightOnlyWhenFocus: true,
@@ -92,6 +108,7 @@ function create(host: HTMLElement, label: string): Instance {
     overviewRulerLanes: 0,
     overviewRulerBorder: false,
     padding: PADDING,
+    cursorSurroundingLines: SPARE_LINES,
     scrollbar: {
       verticalScrollbarSize: 8,
       horizontalScrollbarSize: 8,
@@ -101,7 +118,10 @@ function create(host: HTMLElement, label: string): Instance {
   });
 }
 
-/** Returns whether the editor was focused by keyboard; mouse users need no exit hint. */
+/**
+ * Returns whether the keyboard has just brought the focus here. Mouse users need no exit hint, and
+ * from the first key on it could cover the caret. Tab keeps it, because that may be an attempt to leave.
+ */
 function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
   const [byKey, setByKey] = useState(false);
   useEffect(() => {
@@ -110,10 +130,14 @@ function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
     const kinds = ['keydown', 'pointerdown'];
     for (const kind of kinds) document.addEventListener(kind, onInput, true);
     const focus = editor.current?.onDidFocusEditorText(() => setByKey(key));
+    const typing = editor.current?.onKeyDown(({ browserEvent }) => {
+      if (!['Tab', 'Shift'].includes(browserEvent.key)) setByKey(false);
+    });
     const blur = editor.current?.onDidBlurEditorText(() => setByKey(false));
     return () => {
       for (const kind of kinds) document.removeEventListener(kind, onInput, true);
       focus?.dispose();
+      typing?.dispose();
       blur?.dispose();
     };
   }, [editor]);
@@ -230,11 +254,13 @@ export function MonacoPane({ file, from }: Props) {
     editor.current = made;
     letTabLeave(made);
     actAsField(made);
+    indentWhileBusy(made);
     made.setModel(modelOf(file));
     fitHeight(made);
     made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
     made.onDidChangeModel(() => fitHeight(made));
     takeOver(made, from);
+    made.onDidLayoutChange(() => keepSpareLines(made));
     // Notes that appear below must not hide the caret.
     made.onDidLayoutChange(() => made.hasTextFocus() && made.revealPosition(made.getPosition()!));
     const resize = (): void => made.updateOptions(metricsOf(made.getContainerDomNode()));

@@ -1,3 +1,4 @@
+import * as monaco from 'monaco-editor/editor';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController';
 import 'monaco-editor/features/bracketMatching/register';
@@ -21,11 +22,12 @@ import 'monaco-editor/features/toggleTabFocusMode/register';
 import 'monaco-editor/features/tokenization/register';
 import 'monaco-editor/features/wordHighlighter/register';
 import 'monaco-editor/features/wordOperations/register';
-import 'monaco-editor/languages/definitions/yaml/register';
+import { language } from 'monaco-editor/languages/definitions/yaml/yaml';
 import { configureMonacoYaml, type JSONSchema } from 'monaco-yaml';
 import { FIRST_SCHEMA, followSchema } from './followSchema.ts';
 import { addHoverHints } from './hoverHints.ts';
 import { applyMonacoTheme } from './monacoTheme.ts';
+import { YAML_NESTING } from './typing.ts';
 import YamlWorker from './yaml.worker?worker';
 import { withYamlWorker } from './yamlWorker.ts';
 
@@ -51,6 +53,9 @@ export function startMonaco(): void {
     hover: true,
     schemas: schemasOf(FIRST_SCHEMA),
   });
+  // Monaco's own registration of YAML loads late, and would then replace these rules for Enter.
+  monaco.languages.setMonarchTokensProvider('yaml', language);
+  monaco.languages.setLanguageConfiguration('yaml', YAML_NESTING);
   followSchema((schema) => yaml.update({ schemas: schemasOf(schema) }));
   addHoverHints();
   applyMonacoTheme();

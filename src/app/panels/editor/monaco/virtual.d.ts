@@ -3,3 +3,8 @@ declare module 'virtual:kubernetes-schema' {
   const schema: JSONSchema;
   export default schema;
 }
+
+declare module 'monaco-editor/languages/definitions/yaml/yaml' {
+  import type { languages } from 'monaco-editor/editor';
+  export const language: languages.IMonarchLanguage;
+}
