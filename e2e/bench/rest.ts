@@ -10,6 +10,10 @@ const SAMPLE_MS = 20_000;
 /** The time in which the browser finishes compiling and collecting garbage, ms. */
 const SETTLE_MS = 10_000;
 
+const UNIT = '% of a core';
+
+const rounded = (value: number): number => Number(value.toFixed(3));
+
 interface Tab {
   readonly browser: Browser;
   readonly page: Page;
@@ -46,6 +50,36 @@ async function pause({ page }: Tab): Promise<void> {
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
 }
 
+/** Returns a lesson with a used terminal. It is the tab's second page, as it is after Next. */
+async function openLesson(url: string): Promise<Tab> {
+  const tab = await open(`${url}?lesson=pod-network`);
+  const { page } = tab;
+  await page.locator('.xterm').waitFor();
+  await page.reload();
+  await page.locator('.xterm').click();
+  await page.keyboard.type('echo 한글; kubectl get nodes\n');
+  await page.locator('.xterm', { hasText: 'Ready' }).waitFor();
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  return tab;
+}
+
+test('rest in a lesson', async () => {
+  test.slow();
+  const shares: number[] = [];
+  // One build at a time, because a busy one would take the other's core.
+  for (const { url } of BUILDS) {
+    const tab = await openLesson(url);
+    await wait(2 * SETTLE_MS);
+    shares.push(await sample(tab));
+    await tab.browser.close();
+  }
+  const [own = 0, other] = shares;
+  report({
+    ...figure('rest-lesson', 'a lesson with its terminal, after a reload', own, { unit: UNIT }),
+    ...(other !== undefined && { other: rounded(other), ratio: rounded(own / other) }),
+  });
+});
+
 test('rest', async () => {
   const blank = await open('about:blank');
   const tabs = await Promise.all(BUILDS.map(({ url }) => open(url)));
@@ -54,15 +88,13 @@ test('rest', async () => {
   await Promise.all(tabs.map(pause));
   const [base = 0, paused = 0, otherPaused] = await Promise.all([blank, ...tabs].map(sample));
   await Promise.all([blank, ...tabs].map(({ browser }) => browser.close()));
-  const unit = '% of a core';
-  const rounded = (value: number): number => Number(value.toFixed(3));
   report({
-    ...figure('rest-home', 'the untouched home page', home, { unit }),
+    ...figure('rest-home', 'the untouched home page', home, { unit: UNIT }),
     ...(otherHome !== undefined && { other: rounded(otherHome), ratio: rounded(home / otherHome) }),
   });
   report({
     ...figure('rest-paused', 'the paused home page, minus a blank tab', paused - base, {
-      unit,
+      unit: UNIT,
       target: '<= 1',
     }),
     ...(otherPaused !== undefined && { other: rounded(otherPaused - base) }),

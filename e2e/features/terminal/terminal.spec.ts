@@ -1,3 +1,4 @@
+import type { Route } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
 
@@ -28,4 +29,20 @@ test('a pasted block waits at vi, and a second shell reaches the port of the fir
   await expect(terminal.getByRole('log')).toContainText('Welcome to nginx!');
   await terminal.getByRole('button', { name: 'Shell 1' }).click();
   await expect(terminal.getByRole('log')).toContainText('Handling connection for 8080');
+});
+
+test('Korean text lines up when its font arrives late', async ({ page, terminal }) => {
+  const font = new Promise<Route>((held) => void page.route('**/d2coding*.woff2', held));
+  await page.goto('/?lang=en&paused=1&panel=terminal');
+  await terminal.enter(`echo ${'한'.repeat(20)}Z; echo ${'ab'.repeat(20)}Z`);
+  const rows = page.locator('.xterm-rows > div', { hasText: /^(한{20}|(ab){20})Z/ });
+  await expect(rows).toHaveCount(2);
+  await (await font).continue();
+  await page.evaluate(() => document.fonts.load('1em D2Coding', '한').then(() => undefined));
+  const offset = () =>
+    rows.evaluateAll((all) => {
+      const [korean, latin] = all.map((row) => row.lastElementChild!.getBoundingClientRect().right);
+      return Math.abs(korean! - latin!);
+    });
+  await expect.poll(offset).toBeLessThan(2);
 });

@@ -7,6 +7,7 @@ import { UNICODE_WIDTHS } from '../../../terminal/textWidth.ts';
 import { KEPT } from './lastLines.ts';
 import { prefetchViFor } from './LateVi.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
+import { onFontArrival } from './onFontArrival.ts';
 import { passAppleHangul } from './passAppleHangul.ts';
 import { ScreenView } from './ScreenView.ts';
 import type { TerminalSession } from './TerminalSession.ts';
@@ -59,11 +60,10 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
     const sizes = new ResizeObserver(resize);
     sizes.observe(element);
     // xterm.js keeps the widths that it measured in a fallback font until its font option changes.
-    const measureAgain = (): void => {
+    const stopMeasuring = onFontArrival(fontOf(element).fontFamily, () => {
       term.options.fontFamily = `${term.options.fontFamily}, monospace`;
       resize();
-    };
-    document.fonts.addEventListener('loadingdone', measureAgain);
+    });
     const themes = new MutationObserver(() => (term.options.theme = xtermTheme()));
     themes.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     passBrowserKeys(term);
@@ -76,7 +76,7 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
     return () => {
       view.close();
       sizes.disconnect();
-      document.fonts.removeEventListener('loadingdone', measureAgain);
+      stopMeasuring();
       themes.disconnect();
       term.dispose();
     };
