@@ -50,3 +50,18 @@ test('routine work is neither painted nor sent at the full rate, until Details s
   await details.click();
   await page.waitForFunction(() => window.told.isUnseen);
 });
+
+test.describe('with the downloads of an idle page', () => {
+  test.use({ idleLoads: 'all' });
+
+  test('no stylesheet is linked twice', async ({ page }) => {
+    await page.goto('/?lang=en&lesson=pod-network');
+    // The service worker is registered after the last download.
+    const urls = await page.evaluate(async () => {
+      await navigator.serviceWorker.ready;
+      return [...document.styleSheets].flatMap(({ href }) => href ?? []);
+    });
+    expect(urls.length).toBeGreaterThan(1);
+    expect(urls).toEqual([...new Set(urls)]);
+  });
+});

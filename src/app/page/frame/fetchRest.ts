@@ -29,9 +29,16 @@ function linkTo(file: string): HTMLLinkElement {
   return link;
 }
 
+function hasStylesheet(url: string): boolean {
+  const links = document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]');
+  return [...links].some(({ href }) => href === url);
+}
+
 /** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
 async function fetchPart(file: string): Promise<boolean> {
   const link = linkTo(file);
+  // Once a stylesheet is linked twice, Chromium restyles the page and reloads its fonts for every new link.
+  if (isStyle(file) && hasStylesheet(link.href)) return true;
   // Safari before 17 fetches no scripts ahead.
   if (!link.relList.supports(link.rel)) return fillCache(file);
   return new Promise((resolve) => {
