@@ -77,8 +77,8 @@ export interface SchedulingAnswer {
   readonly first: DecisionView;
   /** The next decision for a Pod of the same controller. */
   readonly second?: DecisionView;
-  /** All Pods that are placed after the first, `second` included. */
-  readonly later: readonly Assignment[];
+  /** All Pods that are placed after the first, `second` included, with the command that led to each. */
+  readonly later: readonly (Assignment & { readonly root: number })[];
   /** The number of Pods that wait for the same reasons, this one included; 0 if it has a node. */
   readonly waiting: number;
   /** Changes after which the waiting Pod fits, and the Pod that they refer to. */

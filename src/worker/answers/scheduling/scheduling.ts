@@ -3,7 +3,6 @@ import { podRef } from '../../../engine/scheduler/why/rooms.ts';
 import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type {
-  Assignment,
   DecisionView,
   SchedulingAnswer,
   SchedulingQuestion,
@@ -42,16 +41,20 @@ function followBatch(copy: Run, first: DecisionView) {
   const { cluster } = copy;
   const { trace } = cluster.sim;
   const objects = storedObjects(cluster);
-  const later: Assignment[] = [];
+  const later: SchedulingAnswer['later'][number][] = [];
   let second: DecisionView | undefined;
   let end = cluster.sim.now + BATCH_US;
   let read = trace.marks().caused;
+  // Unlike the trace, the scheduler's log also has the refusals.
+  const log = schedulerOf(cluster)?.log;
+  let age = log?.state.age;
   const collect = (): boolean => {
+    if (log?.state.age !== age) end = Math.max(end, cluster.sim.now + BURST_US);
+    age = log?.state.age;
     for (const row of trace.caused(read)) {
       if (row.verb !== 'Decided') continue;
       const pod = shownPod(objects, podRef(schedulerOf(cluster)!.info(row.object)!));
-      later.push({ pod, node: String(row.body) });
-      end = Math.max(end, row.at + BURST_US);
+      later.push({ pod, node: String(row.body), root: row.root });
       if (pod.owner !== '' && pod.owner === first.pod.owner)
         second ??= decisionView(cluster, pod.key, true);
     }

@@ -55,10 +55,10 @@ export function arrivals({ show, step }: ShowProps): {
   all: readonly Assignment[];
   landed: number;
 } {
-  const { pod, winner } = show.first;
-  const first = winner && show.steps.includes('bind') ? [{ pod, node: winner.name }] : [];
-  if (step === 'rest') return { all: [...first, ...show.flights], landed: first.length };
-  return { all: step === 'bind' ? first : [], landed: 0 };
+  const { explained, flights } = show;
+  const landed = flights.length > 0 ? explained.length : 1;
+  if (step === 'rest') return { all: [...explained, ...flights], landed };
+  return { all: step === 'bind' ? explained.slice(0, 1) : [], landed: 0 };
 }
 
 /** The Pods on their way from the slot to their nodes, with the way lit. A Pod alone on its node keeps its card. */

@@ -8,6 +8,7 @@ import { mapBoard } from './mapBoard.ts';
 import { OnBoard } from './OnBoard.tsx';
 import { SceneGroup } from './SceneGroup.tsx';
 import type { ShowProps } from './Show.ts';
+import { drawnKeys } from './Show.ts';
 import { Tray } from './Tray.tsx';
 
 /** The font size of the grouped form, px, on a phone and on other maps. */
@@ -19,8 +20,8 @@ function selector(ids: readonly string[]): string {
 
 /** Exempts the components that take part from the dimming, and hides the map's own copies of the Pods. */
 function useSpotlight(p: ShowProps): void {
-  const { first, flights } = p.show;
-  const pods = [first.pod, ...flights.map((a) => a.pod)].map((pod) => `Pod/${pod.key}`);
+  const { first } = p.show;
+  const pods = [...drawnKeys(p.show)].map((key) => `Pod/${key}`);
   const own = ['kube-scheduler', 'kube-apiserver'].map((binary) => `${first.scheduler}/${binary}`);
   const kubelets = arrivals(p).all.map((a) => `${a.node}/kubelet`);
   const rules = [

@@ -22,7 +22,8 @@ export interface Show {
   readonly steps: readonly Step[];
   readonly first: Picture;
   readonly second: Picture | undefined;
-  /** The Pods that fly in the step `rest`. */
+  /** The Pods that have steps of their own, and the others, which fly in the step `rest`. */
+  readonly explained: readonly Assignment[];
   readonly flights: readonly Assignment[];
   /** The number of Pods that wait for the same reasons. */
   readonly waiting: number;
@@ -40,38 +41,55 @@ export interface NodeProps extends ShowProps {
   readonly node: NodeResult;
 }
 
-/** What a scene leaves out. */
-interface ShowOptions {
+/** What a scene leaves to the other scenes of its story. */
+export interface StoryPart {
   /** The Pods only fly. */
   readonly brief: boolean;
+  /** Only the Pods of this command are shown. */
+  readonly root?: number;
+}
+
+interface ShowOptions extends StoryPart {
   readonly withFixes: boolean;
 }
 
 /** Maps the worker's answer to the steps of the scene. */
-export function showOf(answer: SchedulingAnswer, { brief, withFixes }: ShowOptions): Show {
+export function showOf(answer: SchedulingAnswer, { brief, withFixes, root }: ShowOptions): Show {
   const first = pictureOf(answer.first);
-  const later = answer.later.filter((a) => !isSystem(namespaceIn(a.pod)));
-  const show = { first, second: undefined, flights: [], waiting: answer.waiting, fixes: [] };
+  const later = answer.later.filter(
+    (a) => !isSystem(namespaceIn(a.pod)) && a.root === (root ?? a.root),
+  );
+  const { waiting } = answer;
+  const show = { first, second: undefined, explained: [], flights: [], waiting, fixes: [] };
   if (!first.winner) {
     const steps: Step[] = answer.first.victims.length > 0 ? ['pending', 'preempt'] : ['pending'];
     return { ...show, steps, fixes: withFixes ? fixesOf(answer.help, first) : [] };
   }
-  if (brief) {
-    const flights = [{ pod: first.pod, node: first.winner.name }, ...later];
-    return { ...show, steps: ['rest'], flights };
-  }
-  const second = answer.second && pictureOf(answer.second);
+  const explained = [{ pod: first.pod, node: first.winner.name }];
+  if (brief) return { ...show, steps: ['rest'], flights: [...explained, ...later] };
+  const hasSecond = later.some(({ pod }) => pod.key === answer.second?.pod.key);
+  const second = hasSecond ? pictureOf(answer.second!) : undefined;
   const steps: Step[] = ['filter'];
   if (first.winner.score) steps.push('score', 'choose');
   steps.push('bind');
-  if (second?.winner && (second.winner.score ?? laterRefusal(first, second))) steps.push('second');
+  if (second?.winner && (second.winner.score ?? laterRefusal(first, second))) {
+    steps.push('second');
+    explained.push({ pod: second.pod, node: second.winner.name });
+  }
+  const flights = later.filter(({ pod }) => explained.every((a) => a.pod.key !== pod.key));
+  // With two Pods, it shows the second one's way to its node. Saved lectures can name this step.
   if (later.length > 0) steps.push('rest');
-  return { ...show, steps, second, flights: later };
+  return { ...show, steps, second, explained, flights };
 }
 
 /** Returns the decision that a step is about. */
 export function pictureAt({ show, step }: ShowProps): Picture {
   return (step === 'second' && show.second) || show.first;
+}
+
+/** Returns the keys of the Pods that the scene draws in place of the map. */
+export function drawnKeys({ first, explained, flights }: Show): ReadonlySet<string> {
+  return new Set([first, ...explained, ...flights].map(({ pod }) => pod.key));
 }
 
 /** Whether a step shows the filters' verdicts in full, and no scores. */

@@ -27,7 +27,9 @@ const STAGE_OF: Readonly<Record<Step, number>> = {
 function useResults(p: ShowProps): readonly string[] {
   const { t } = useTranslation('schedule');
   const { nodes, ranked, winner } = pictureAt(p);
-  if (p.step === 'rest') return ['', '', `× ${p.show.flights.length}`];
+  const { flights, explained } = p.show;
+  if (p.step === 'rest')
+    return ['', '', flights.length > 0 ? `× ${flights.length}` : explained.at(-1)!.node];
   const score = winner?.score?.lead === 0 ? t('tie') : String(winner?.score?.total ?? '–');
   return [
     `${formatNumber(nodes.length)} → ${formatNumber(ranked.length)}`,

@@ -65,7 +65,8 @@ function secondSentence(first: Picture, second: Picture): Sentence {
   return [spreads ? 'second.spread' : 'second', { next }];
 }
 
-function restSentence({ first, flights }: Show): Sentence {
+function restSentence({ first, explained, flights }: Show): Sentence {
+  if (flights.length === 0) return ['rest.kubelet', { node: explained.at(-1)!.node }];
   const { pod, node } = flights[0]!;
   if (flights.length === 1) return ['rest.single', { pod: shownName(pod, NAME_MAX), node }];
   // With its prefix, the label would not fit in a line on a phone.

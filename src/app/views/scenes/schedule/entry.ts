@@ -9,6 +9,7 @@ import type { SceneEntry } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
+import type { StoryPart } from './Show.ts';
 
 /** The scene can also play on the map, and offers fixes there. */
 const loadCode = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
@@ -42,10 +43,9 @@ function repeats(refusal: Hop, later: Hop): boolean {
   return later.code === 'request.status' && binaryOf(later.from) === 'kube-scheduler';
 }
 
-/** With `brief`, the scene has only its Pods' flight. */
-function sourceOf(question: SchedulingQuestion, brief = false) {
+function sourceOf(question: SchedulingQuestion, part: StoryPart = { brief: false }) {
   return sceneSource(
-    async () => (await loadCode()).scheduleScene.bind(undefined, question, brief),
+    async () => (await loadCode()).scheduleScene.bind(undefined, question, part),
     async (order) => {
       const answer = await order({ ask: 'scheduling', ...question });
       return answer?.first.nodes.length ? answer : undefined;
@@ -66,7 +66,7 @@ const cue = (hop: Hop, story: Story) => {
   if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
   const [first] = decisions;
   return {
-    ...sourceOf({ key, hopAt: at }, placed && first?.n !== hop.n),
+    ...sourceOf({ key, hopAt: at }, { brief: placed && first?.n !== hop.n, root }),
     covers: (later: Hop) =>
       later.root === root &&
       later.at - at < BATCH_US &&

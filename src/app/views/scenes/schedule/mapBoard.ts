@@ -8,7 +8,7 @@ import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { Board, Card } from './Board.ts';
 import { scoresHeight } from './ScoreRows.tsx';
 import type { Show } from './Show.ts';
-import { needsBody } from './Show.ts';
+import { drawnKeys, needsBody } from './Show.ts';
 
 /** Font sizes, px, and the least size of a card's body, em. */
 const EMS = [14, 13, 12];
@@ -19,9 +19,9 @@ const ABOVE_EDGE = 7;
 const ABOVE_BOTTOM = 23;
 
 /** Whether the map shows Pods on a node, other than those that the scene draws. */
-function isOccupied(node: string, { first, flights }: Show): boolean {
+function isOccupied(node: string, show: Show): boolean {
   const { pods, podsOn } = readCluster();
-  const drawn = new Set([first.pod.key, ...flights.map((a) => a.pod.key)]);
+  const drawn = drawnKeys(show);
   const rows = (podsOn[node] ?? []).flatMap((uid) => pods.get(uid) ?? []);
   return rows.some((p) => !isSystem(p.namespace) && !drawn.has(`${p.namespace}/${p.name}`));
 }

@@ -257,7 +257,7 @@ describe('the scheduling scene', () => {
     expect(captions(show)[4]).toContain(
       `${show.first.winner!.name} scores lower because it already has a replica`,
     );
-    expect(captions(show)[5]).toContain('29 more Pods');
+    expect(captions(show)[5]).toContain('28 more Pods');
     expect(showOf(answer, { brief: true, withFixes: true }).flights).toHaveLength(30);
     pass(lab.run, 3);
     const real = new Map(lab.decisions().map((d) => [d.key, d.node]));

@@ -9,18 +9,19 @@ import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
 import { OnMap } from './OnMap.tsx';
 import { SchedulePicture } from './SchedulePicture.tsx';
+import type { StoryPart } from './Show.ts';
 import { showOf } from './Show.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 
 /** Returns the scene of a decision. */
 export function scheduleScene(
   question: SchedulingQuestion,
-  brief: boolean,
+  part: StoryPart,
   answer: NonNullable<Answers['scheduling']>,
 ): Scene {
   // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
   const withFixes = !useLessonOpen.getState() && useLectureMode.getState() !== 'script';
-  const show = showOf(answer, { brief, withFixes });
+  const show = showOf(answer, { ...part, withFixes });
   const { key } = question;
   const { uid } = answer.first;
   const openTable = (): void => {

@@ -1,0 +1,117 @@
+import i18next from 'i18next';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Prng } from '../../../../engine/sim/Prng.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { podWith, specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
+import { sweep } from '../../../../testing/sweep.ts';
+import { loadStoryTexts, Viewer } from '../../../../testing/Viewer.ts';
+import { readCluster } from '../../../base/stores/clusterStore.ts';
+import ruleMarks from '../../../base/draw/rules/ruleMarks.en.json';
+import { chooseReadingSpeed } from '../../../base/stores/reading.ts';
+import type { Beat, Scene } from '../../../base/stores/Scene.ts';
+import { currentBeat, useScene } from '../../../base/stores/sceneStore.ts';
+import { entry } from './entry.ts';
+import schedule from './schedule.en.json';
+// Importing the scene takes too long for a test's time limit.
+import './scheduleScene.tsx';
+
+const SMALL = { cpu: '100m' };
+const NAMES = ['a', 'b', 'c'];
+const PLACES = /say\.(?:bind|second|rest(?!\.kubelet))/;
+const WAITS = /say\.pending/;
+
+function randomWorkload(random: Prng, name: string): object {
+  const pick = <T>(...choices: T[]): T => choices[random.int(choices.length)]!;
+  const term = {
+    topologyKey: 'kubernetes.io/hostname',
+    labelSelector: { matchLabels: { app: name } },
+  };
+  const spread = { ...term, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' };
+  const apart = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+  const spec = pick(
+    specWith(SMALL),
+    specWith({ cpu: pick('1', '3', '5') }),
+    specWith(SMALL, { affinity: apart }),
+    specWith(SMALL, {
+      topologySpreadConstraints: [{ ...spread, nodeTaintsPolicy: pick('Honor', 'Ignore') }],
+    }),
+    specWith(SMALL, { nodeSelector: { [term.topologyKey]: pick('worker-2', 'missing') } }),
+  );
+  const kind = pick('Deployment', 'Deployment', 'ReplicaSet', 'Pod');
+  return kind === 'Pod'
+    ? podWith(name, spec)
+    : workloadWith(name, pick(1, 2, 3, 4, 5, 7, 12, 60), spec, kind);
+}
+
+/** Applies a file at Story pace, and returns the beats that appear. */
+async function watchBeats(objects: readonly object[]): Promise<readonly Beat[]> {
+  const viewer = new Viewer();
+  const order = (async (question) => viewer.worker.order(question as never)) as SendOrder;
+  let loading: Promise<Scene | undefined> | undefined;
+  viewer.director.scenes.connect((hop, story) => {
+    const cue = entry.cue(hop, story);
+    if (!cue) return undefined;
+    const load = async () => {
+      const [sceneOf, answer] = await Promise.all([cue.code(), cue.read(order)]);
+      return answer && (sceneOf as (facts: unknown) => Scene)(answer);
+    };
+    return { ...cue, load: () => (loading = load()) };
+  });
+  const beats = new Set<Beat | undefined>();
+  viewer.onTick = () => void beats.add(currentBeat(useScene.getState()));
+  await viewer.apply(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
+  for (let second = 0; second < 60; second++) {
+    await viewer.watch(1);
+    await loading;
+  }
+  viewer.director.scenes.reset();
+  return [...beats].filter((beat) => beat !== undefined);
+}
+
+/** Adds up the Pods that some captions announce. A caption without a number announces one. */
+function countTold(beats: readonly Beat[], captions: RegExp): number {
+  return beats
+    .filter(({ caption }) => captions.test(caption))
+    .reduce((sum, { params }) => sum + Number(params['count'] ?? 1), 0);
+}
+
+/** Checks the story of a file whose workloads are named `a`, `b` and `c`. */
+async function expectTrueCounts(objects: readonly object[]): Promise<void> {
+  const beats = await watchBeats(objects);
+  const pods = [...readCluster().pods.values()].filter(({ namespace }) => namespace === 'default');
+  expect(pods.length).toBeGreaterThanOrEqual(objects.length);
+  for (const workload of NAMES) {
+    const told = beats.filter(({ params }) => String(params['pod']).startsWith(workload));
+    const real = pods.filter(({ name }) => name.startsWith(workload));
+    const waiting = real.filter(({ node }) => node === '').length;
+    expect(countTold(told, PLACES), workload).toBe(real.length - waiting);
+    // A long story tells only its first refusal.
+    const mayOmit = countTold(beats, WAITS) > 0;
+    expect(mayOmit ? [waiting, 0] : [waiting], workload).toContain(countTold(told, WAITS));
+  }
+}
+
+beforeAll(async () => {
+  await loadStoryTexts();
+  for (const [name, texts] of Object.entries({ schedule, ruleMarks }))
+    i18next.addResourceBundle('en', name, texts);
+  chooseReadingSpeed('none');
+});
+
+afterAll(() => chooseReadingSpeed('normal'));
+
+it.each([
+  ['two replicas', [workloadWith('a', 2, specWith(SMALL))]],
+  ['four replicas of which one waits', [workloadWith('a', 4, specWith({ cpu: '3' }))]],
+  ['replicas that are refused for seconds', [workloadWith('a', 60, specWith({ cpu: '5' }))]],
+  [
+    'workloads that are scheduled together',
+    NAMES.map((name) => workloadWith(name, 25, specWith(SMALL))),
+  ],
+])('counts each Pod once in the story of %s', (_, objects) => expectTrueCounts(objects));
+
+it.each([...Array(sweep(60, 4)).keys()])('counts each Pod of random file %i once', (seed) => {
+  const random = new Prng(seed);
+  const names = NAMES.slice(0, 1 + random.int(NAMES.length));
+  return expectTrueCounts(names.map((name) => randomWorkload(random, name)));
+});
