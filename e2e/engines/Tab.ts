@@ -26,6 +26,7 @@ export interface Tab {
 }
 
 const KEY_CODES: Readonly<Record<string, string>> = {
+  Backspace: '\uE003',
   Control: '\uE009',
   Enter: '\uE007',
   Meta: '\uE03D',

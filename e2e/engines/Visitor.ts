@@ -128,8 +128,18 @@ export class Visitor {
     await this.call(() => document.getElementById('copied')!.remove());
   }
 
+  /** Presses a key for each character, and Enter for each line break. */
+  async type(text: string): Promise<void> {
+    for (const key of text) await this.tab.press(key === '\n' ? 'Enter' : key);
+  }
+
+  async selectAll(): Promise<void> {
+    await this.tab.press(MODIFIER, 'a');
+  }
+
   /** Replaces the text of the focused field with that of the clipboard. */
   async paste(): Promise<void> {
-    for (const key of 'av') await this.tab.press(MODIFIER, key);
+    await this.selectAll();
+    await this.tab.press(MODIFIER, 'v');
   }
 }

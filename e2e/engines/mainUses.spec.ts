@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { sweep } from '../../src/testing/sweep.ts';
 import { PRESET_HASH, presetHashInNode } from '../fixtures/presetHash.ts';
 import { StaticHost } from '../fixtures/StaticHost.ts';
+import { BY_HAND } from './byHand.ts';
 import { startChromium } from './chromium.ts';
 import { startFirefox } from './firefox.ts';
 import { walkMainUses, WINDOWS } from './mainUses.ts';
@@ -41,7 +42,7 @@ async function useTerminal(visitor: Visitor): Promise<void> {
   await visitor.open('lang=en&details=0&paused=1&panel=terminal');
   await visitor.click('.terminal input[type=checkbox]');
   await visitor.click('.terminal textarea:not(.xterm *)');
-  for (const key of [...'kubectl get no'.split(''), 'Enter']) await visitor.tab.press(key);
+  await visitor.type('kubectl get no\n');
   await visitor.sees('.terminal', /worker-1\s+Ready/);
   expect(await visitor.tab.evaluate(PRESET_HASH)).toBe(await presetHashInNode());
 }
@@ -62,7 +63,7 @@ for (const { name, isInstalled, start } of ENGINES) {
       };
       await walkMainUses(await start(size), {
         isWholeLecture: sweep(true, false),
-        moreUses: { ...(isWide && { useTerminal }), checkWidth },
+        moreUses: { ...(isWide && { ...BY_HAND, useTerminal }), checkWidth },
       });
     });
   }
