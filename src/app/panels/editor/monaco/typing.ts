@@ -1,5 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import { INDENT_RULES } from './indentRules.ts';
+import './typing.css';
 
 /** How every editor of the page takes keys: Enter ends the line, and only Tab completes. */
 export const TYPING_OPTIONS = {
