@@ -59,16 +59,15 @@ async function openLesson(url: string): Promise<Tab> {
   await page.locator('.xterm').click();
   await page.keyboard.type('echo 한글; kubectl get nodes\n');
   await page.locator('.xterm', { hasText: 'Ready' }).waitFor();
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   return tab;
 }
 
 test('rest in a lesson', async () => {
-  test.slow();
   const shares: number[] = [];
   // One build at a time, because a busy one would take the other's core.
   for (const { url } of BUILDS) {
     const tab = await openLesson(url);
+    // A page that is never idle puts its downloads off for minutes, so their end is not awaited.
     await wait(2 * SETTLE_MS);
     shares.push(await sample(tab));
     await tab.browser.close();
