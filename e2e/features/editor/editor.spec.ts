@@ -95,11 +95,15 @@ test('Tab completes, Enter ends the line, and the caret keeps room below it', as
   );
 
   await page.keyboard.type(`${'\n'.repeat(25)}end`);
-  const last = editor.region.locator('.view-line', { hasText: 'end' });
+  // Monaco replaces a line's element when it colors it, so the line is found and measured at once.
   const linesBelow = () =>
-    last.evaluate((line) => {
+    editor.region.locator('.monaco-pane').evaluate((pane) => {
+      const line = [...pane.querySelectorAll('.view-line')].find((l) =>
+        l.textContent.includes('end'),
+      );
+      if (!line) return 0;
       const { bottom, height } = line.getBoundingClientRect();
-      return (line.closest('.monaco-pane')!.getBoundingClientRect().bottom - bottom) / height;
+      return (pane.getBoundingClientRect().bottom - bottom) / height;
     });
   await expect.poll(linesBelow).toBeGreaterThan(1.9);
 });

@@ -39,8 +39,10 @@ test('Korean text lines up when its font arrives late', async ({ page, terminal 
   await expect(rows).toHaveCount(2);
   await (await font).continue();
   await page.evaluate(() => document.fonts.load('1em D2Coding', '한').then(() => undefined));
+  // xterm.js can replace its rows, so they are found and measured at once.
   const offset = () =>
-    rows.evaluateAll((all) => {
+    page.locator('.xterm-rows').evaluate(({ children }) => {
+      const all = [...children].filter((row) => /^(한|ab)+Z/.test(row.textContent));
       const [korean, latin] = all.map((row) => row.lastElementChild!.getBoundingClientRect().right);
       return Math.abs(korean! - latin!);
     });
