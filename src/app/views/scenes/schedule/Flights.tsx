@@ -56,6 +56,7 @@ export function arrivals({ show, step }: ShowProps): {
   landed: number;
 } {
   const { explained, flights } = show;
+  // The second Pod flies only if no others follow it.
   const landed = flights.length > 0 ? explained.length : 1;
   if (step === 'rest') return { all: [...explained, ...flights], landed };
   return { all: step === 'bind' ? explained.slice(0, 1) : [], landed: 0 };

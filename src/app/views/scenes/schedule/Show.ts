@@ -22,8 +22,9 @@ export interface Show {
   readonly steps: readonly Step[];
   readonly first: Picture;
   readonly second: Picture | undefined;
-  /** The Pods that have steps of their own, and the others, which fly in the step `rest`. */
+  /** The Pods that have steps of their own. */
   readonly explained: readonly Assignment[];
+  /** The other Pods, which fly in the step `rest`. */
   readonly flights: readonly Assignment[];
   /** The number of Pods that wait for the same reasons. */
   readonly waiting: number;
@@ -77,7 +78,7 @@ export function showOf(answer: SchedulingAnswer, { brief, withFixes, root }: Sho
     explained.push({ pod: second.pod, node: second.winner.name });
   }
   const flights = later.filter(({ pod }) => explained.every((a) => a.pod.key !== pod.key));
-  // With two Pods, it shows the second one's way to its node. Saved lectures can name this step.
+  // With two Pods, `rest` shows the second one's way to its node. Saved lectures can name this step.
   if (later.length > 0) steps.push('rest');
   return { ...show, steps, second, explained, flights };
 }
