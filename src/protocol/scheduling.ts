@@ -4,6 +4,7 @@ import type { Counterfactual } from '../engine/scheduler/why/counterfactuals.ts'
 import type {
   CpuAndMemory,
   Finding,
+  FindingKind,
   PodRef,
   Room,
   ScoreFacts,
@@ -58,6 +59,9 @@ export interface DecisionView {
   readonly scoredFields: readonly string[];
   /** The node labels that the Pod's topology spread constraints name. */
   readonly spreadKeys: readonly string[];
+  /** The manifest's rules that can rule nodes out, and those that give points. */
+  readonly requires: readonly FindingKind[];
+  readonly prefers: readonly ('label' | 'near' | 'away' | 'spread')[];
   /** The Pod's profile does not prefer empty nodes. */
   readonly packs: boolean;
   /** The Pods that are preempted for it. */

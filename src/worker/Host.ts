@@ -455,6 +455,8 @@ export class Host {
   /** Advances the clock at full speed, exactly until the goal or response is reached. */
   #hurry(run: Run, started: number): void {
     const { sim } = run.cluster;
+    // After a read in the middle of a story, the clock goes on waiting for the story's captions.
+    const keepsWaiting = this.#running && !this.#goals.first && this.#pacer.waitsForStory;
     let n = 0;
     while (this.#hurried) {
       const goal = this.#goals.first;
@@ -470,7 +472,8 @@ export class Host {
       if (stoppingFault(sim.faults)) break;
       if ((++n & (LOOK_STEPS - 1)) === 0 && this.#clock() - started > SLICE_MS) break;
     }
-    this.#restart();
+    if (keepsWaiting) this.#pacer.look(started, sim);
+    else this.#restart();
   }
 
   /** Returns true when no chain has scheduled work and no request is pending. */

@@ -2,6 +2,7 @@ import type { ClusterCommand, Fault } from '../../../engine/api/ClusterCommand.t
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
+import type { Call } from './session.ts';
 import { session } from './session.ts';
 import { readCluster } from '../stores/clusterStore.ts';
 import { proxyModeOrder } from '../stores/proxyModes.ts';
@@ -12,6 +13,12 @@ function command(c: ClusterCommand): void {
   void session.order({ ask: 'command', command: c });
 }
 
+/** Sends the first request of a button's action. */
+async function request(call: Call): Promise<void> {
+  session.separate();
+  await session.call(call);
+}
+
 function fault(f: Fault): void {
   command({ do: 'fault', fault: f });
 }
@@ -19,7 +26,7 @@ function fault(f: Fault): void {
 /** Deletes a Pod through the API server, with the Pod's own grace period. */
 export function deletePod(namespace: string, name: string): void {
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
-  void session.call({ method: 'DELETE', path });
+  void request({ method: 'DELETE', path });
 }
 
 /** Kills the main process of a Pod's container, by default the first, as a crash would. */
@@ -35,7 +42,7 @@ export function killContainer(namespace: string, name: string, container?: strin
 export async function scale(workload: ObjectRow, replicas: number): Promise<void> {
   const { kind, namespace, name } = workload;
   const path = `/apis/apps/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}/scale`;
-  await session.call({ method: 'PATCH', path, headers: MERGE, body: { spec: { replicas } } });
+  await request({ method: 'PATCH', path, headers: MERGE, body: { spec: { replicas } } });
 }
 
 /** Pauses or resumes a Deployment (`Deployment/shop/web`), like `kubectl rollout pause`. */
@@ -43,14 +50,13 @@ export async function setPaused(key: string, paused: boolean): Promise<void> {
   const { namespace, name } = parseKey(key);
   const path = `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`;
   const body = { spec: { paused: paused || null } };
-  session.separate();
-  await session.call({ method: 'PATCH', path, headers: MERGE, body, run: true, hurry: true });
+  await request({ method: 'PATCH', path, headers: MERGE, body, run: true, hurry: true });
 }
 
 /** Cordons or uncordons a node. */
 export async function setSchedulable(node: string, on: boolean): Promise<void> {
   const body = { spec: { unschedulable: on ? null : true } };
-  await session.call({ method: 'PATCH', path: `/api/v1/nodes/${node}`, headers: MERGE, body });
+  await request({ method: 'PATCH', path: `/api/v1/nodes/${node}`, headers: MERGE, body });
 }
 
 /**

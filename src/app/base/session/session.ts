@@ -18,6 +18,7 @@ import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/pla
 import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
 import { noteCommand } from '../stores/workStore.ts';
+import { ActionTracker } from './ActionTracker.ts';
 import { presentReads } from './fileReads.ts';
 import { Pictures } from './Pictures.ts';
 import { Silence } from './Silence.ts';
@@ -33,8 +34,8 @@ export type Open = Omit<Message<'open'>, 'type' | 'id'>;
 /** Gets a step of a stream with its virtual time, µs. */
 export type OnStream = (step: Stream['step'], at: number) => void;
 
-/** Requests that follow each other faster belong to one action (an Apply of many documents), ms. */
-const PAUSE_MS = 120;
+/** The terminal's commands can run while a button's requests are still open. */
+export type Sender = 'page' | 'terminal';
 
 /** Orders that replace the cluster, even during a seek. */
 const ANEW: ReadonlySet<Order['ask']> = new Set(['start', 'restore', 'recover']);
@@ -81,14 +82,10 @@ class Session {
   #epochsBefore = 0;
   #version = 0;
   #starting = 0;
-  /** Requests that wait for their answer, and when the last was answered, ms. */
-  #calls = 0;
-  #answeredAt = 0;
-  /** The present action has sent a write. */
-  #wrote = false;
-  #separated = false;
-  /** Is set during `together`; `begun` after its first request. */
-  #span: { begun: boolean } | undefined;
+  readonly #actions = {
+    page: new ActionTracker(pageClock),
+    terminal: new ActionTracker(pageClock),
+  };
   /** Virtual time of the worker's latest message, µs. Its frame may not have arrived yet. */
   #now = 0;
   /** Virtual time of the latest frame, µs, and what waits for the next one. */
@@ -112,7 +109,7 @@ class Session {
 
   /** An action is under way: a request is open, or the next one may follow at once. */
   get calling(): boolean {
-    return this.#calls > 0 || pageClock.now() - this.#answeredAt <= PAUSE_MS;
+    return this.#actions.page.isUnderWay || this.#actions.terminal.isUnderWay;
   }
 
   constructor() {
@@ -229,45 +226,33 @@ class Session {
       await new Promise<void>((resolve) => this.#onFrame.push(resolve));
   }
 
-  /** Makes the next request begin a change of its own for Undo, however soon it follows. */
-  separate(): void {
-    this.#separated = true;
+  /** Makes a sender's next request begin an action of its own, however soon it follows. */
+  separate(sender: Sender = 'page'): void {
+    this.#actions[sender].separate();
   }
 
-  /**
-   * Makes the requests of `work` one change for Undo, however far apart they are. With `joins`,
-   * they belong to the change before them.
-   */
-  async together<T>(work: () => Promise<T>, joins = false): Promise<T> {
-    const span = (this.#span = { begun: joins });
-    try {
-      return await work();
-    } finally {
-      if (this.#span === span) this.#span = undefined;
-    }
+  /** Makes the page's requests during `work` one action; with `joins`, a part of the last one. */
+  together<T>(work: () => Promise<T>, joins = false): Promise<T> {
+    return this.#actions.page.together(work, joins);
   }
 
   /** Sends an API request and returns the API server's response. */
-  async call(request: Call): Promise<Reply> {
-    const calling = this.calling || this.#span?.begun === true;
-    const continues = calling && !this.#separated;
-    this.#separated = false;
-    if (this.#span) this.#span.begun = true;
-    if (!calling) {
-      this.#wrote = false;
-      director.action();
-    }
+  async call(request: Call, sender: Sender = 'page'): Promise<Reply> {
+    const actions = this.#actions[sender];
+    const other = this.#actions[sender === 'page' ? 'terminal' : 'page'];
+    const writes = request.method !== 'GET';
+    const { continues, followsWrite } = actions.begin(writes, other.isUnderWay);
+    if (writes && !followsWrite) director.action();
+    else if (!continues) director.read();
     noteCommand({ do: 'request', ...request });
-    this.#wrote ||= request.method !== 'GET';
     // Reads before an action's first write have no hops, and do not wait for those of another story.
-    const hurry = request.hurry === true || (!this.#wrote && useView.getState().pace === 'story');
-    this.#calls++;
+    const onlyReads = !writes && !followsWrite;
+    const hurry = request.hurry === true || (onlyReads && useView.getState().pace === 'story');
     try {
       const notes = { hurry, continues, reads: presentReads() };
       return await this.#ask<Reply>((id) => ({ type: 'call', id, ...request, ...notes }));
     } finally {
-      this.#calls--;
-      this.#answeredAt = pageClock.now();
+      actions.end();
     }
   }
 

@@ -8,7 +8,7 @@ import type {
 import { needEveryFrame } from '../stores/everyFrame.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { scripted } from '../stores/workStore.ts';
-import type { OnStream, Open } from './session.ts';
+import type { OnStream, Open, Sender } from './session.ts';
 import { session } from './session.ts';
 
 /** How a transport handles a paused clock, and the callback for its commands. */
@@ -26,6 +26,7 @@ interface TransportOptions {
    * clock. This callback gets a promise that settles when that wait ends.
    */
   readonly onStanding?: (over: Promise<unknown>) => void;
+  readonly sender?: Sender;
   readonly onRoot?: (root: number) => void;
 }
 
@@ -73,7 +74,7 @@ export function watchThrough(
 
 /** Returns kubectl's transport in the page, which uses the session with the worker. */
 export function sessionTransport(options: TransportOptions): Transport {
-  const { run, onRoot, onStanding, background = false } = options;
+  const { run, onRoot, onStanding, sender, background = false } = options;
   const runs = run && !onStanding;
   const stands = (): boolean => !useTime.getState().running;
   const waits = <T>(over: Promise<T>): Promise<T> => {
@@ -82,9 +83,9 @@ export function sessionTransport(options: TransportOptions): Transport {
   };
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
-      if (r.background) return waits(session.call({ ...r, run: runs }));
+      if (r.background) return waits(session.call({ ...r, run: runs }, sender));
       const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
-      const call = () => session.call({ ...r, run, hurry, background });
+      const call = () => session.call({ ...r, run, hurry, background }, sender);
       const { code, body, headers, root } = await (options.isScripted ? scripted(call) : call());
       onRoot?.(root);
       return { code, body, ...(headers ? { headers } : {}) };

@@ -20,6 +20,8 @@ interface Claim extends Partial<Pick<ViewScene, 'onNext' | 'holdsClock' | 'giveW
   readonly note?: CaptionNote | undefined;
   /** Called when the reading time of the last beat has passed. */
   readonly onEnd?: () => void;
+  /** Returns the beat to play at or after `from`. A press skips none. */
+  readonly nextBeat?: (from: number) => number;
   beat: number;
   hasEnded?: boolean;
   /** It plays even while the clock is paused, until the user steps in it. */
@@ -112,7 +114,8 @@ export class CaptionPlayer {
     const { beats } = claim.scene;
     const ms = beats[claim.beat]!.ms * READING_SPEEDS[useReading.getState().speed];
     const next = (): void => {
-      if (claim.beat < beats.length - 1) return this.#showBeat(claim, claim.beat + 1);
+      const from = claim.beat + 1;
+      if (from < beats.length) return this.#showBeat(claim, claim.nextBeat?.(from) ?? from);
       this.#end(claim);
       claim.onEnd?.();
     };

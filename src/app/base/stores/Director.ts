@@ -5,7 +5,7 @@ import { pageClock } from '../kit/pageClock.ts';
 import type { Clock } from '../kit/Timer.ts';
 import { Timer } from '../kit/Timer.ts';
 import type { Hop, Story } from '../story/Hop.ts';
-import { changesPicture, ranAhead } from '../story/hopTimes.ts';
+import { changesPicture, isBacklog, ranAhead } from '../story/hopTimes.ts';
 import { CaptionPlayer } from './CaptionPlayer.ts';
 import { CaptionTimer } from './CaptionTimer.ts';
 import { mirror, readCluster } from './clusterStore.ts';
@@ -21,14 +21,13 @@ import type { Seek, Seeker } from './SeekQueue.ts';
 import { SeekQueue } from './SeekQueue.ts';
 import { StoryFeed } from './StoryFeed.ts';
 import { advanceClock, readTime } from './timeStore.ts';
+import { ToldSteps } from './ToldSteps.ts';
 import { traffic } from './traffic.ts';
 import { captionMs } from './useSay.ts';
 import { useView } from './viewStore.ts';
 
 /** How long a hop travels at Story pace, ms of the viewer's time. */
 export const HOP_MS = 450;
-/** Number of queued frames with hops from which they are no longer shown hop by hop. */
-const BEHIND_MIN = 3;
 /** How far a rehearsal runs beyond the last known hop, and in the story of a fault, µs. */
 const AHEAD_US = 30e6;
 const FAULT_AHEAD_US = 380e6;
@@ -64,6 +63,9 @@ export class Director {
     () => this.#worker,
     () => this.#resumes && this.play(),
   );
+  readonly #told = new ToldSteps();
+  /** The number of callers of `hurry` that still wait. */
+  #hurries = 0;
   #queue: Frame[] = [];
   #current: Frame | undefined;
   #waiting = 0;
@@ -87,7 +89,7 @@ export class Director {
     this.#reading = new CaptionTimer(clock, readingTime, () => this.#pump());
     this.#stories = new StoryFeed(clock);
     this.captions = new CaptionPlayer(clock, () => this.#skipStory());
-    this.scenes = new ScenePlayer(clock, this.captions, () => this.#pump());
+    this.scenes = new ScenePlayer(clock, this.captions, this.#told, () => this.#pump());
   }
 
   /** Sets the worker; called once by the frame. */
@@ -102,7 +104,8 @@ export class Director {
     this.#stepper.received();
     this.#taken = taken;
     const isShowing = this.#timer.running || this.scenes.holds;
-    if (isShowing && !this.scenes.chosen && this.#behind()) this.#interrupt();
+    const isOver = this.#isDropped() || isBacklog(this.#queue);
+    if (isShowing && !this.scenes.chosen && isOver) this.#interrupt();
     this.#pump();
   }
 
@@ -150,13 +153,35 @@ export class Director {
     this.#pump();
   }
 
-  /** Marks a user action, whose effects form a separate story. */
+  /** Marks a change by the user, whose story replaces the present one. */
   action(): void {
-    this.#stories.separate();
-    playback.offerRedo(undefined);
+    this.read();
+    this.#told.nextStory();
     this.scenes.cancel();
     this.#reading.end();
+    // The old story's next caption would flash up before the action's first frame arrives.
+    if (this.#waiting > 0) this.#holdHop();
     this.#pump();
+  }
+
+  /** Marks a read by the user. The present story plays on, unless the read is denied or fails. */
+  read(): void {
+    this.#stories.separate();
+    playback.offerRedo(undefined);
+  }
+
+  /** Skips captions while the user waits for something that they hold up. Returns the release. */
+  hurry(): () => void {
+    this.#hurries++;
+    if (this.#isDropped() && !this.scenes.chosen) this.#interrupt();
+    this.#pump();
+    return () => void this.#hurries--;
+  }
+
+  /** Plays the present story again, with all its steps. */
+  replay(): void {
+    this.look(1);
+    this.#resumes = true;
   }
 
   /** Steps back to the previous hop's moment, or by a second if there is no hop. */
@@ -233,6 +258,7 @@ export class Director {
 
   #request(seeking: number, seeks: readonly Seek[]): void {
     this.#resumes = false;
+    this.#told.tellAll();
     if (this.#seeks.request(seeking, seeks)) this.#stepper.stop();
   }
 
@@ -302,8 +328,9 @@ export class Director {
     while (!this.#timer.running && !this.#recalling) {
       if (this.#waiting > 0) {
         const moved = this.#queue.some((f) => f.trace.length > 0);
-        if (this.captions.skipsStory || this.#behind() || (moved && !this.#mayShow()))
+        if (this.captions.skipsStory || isBacklog(this.#queue) || (moved && !this.#mayShow()))
           this.#showAll();
+        else if (this.#isDropped()) this.#pass(usePlayback.getState().shown + 1, playback.skipHop);
         else if (!this.#mayShow() || !this.#advance()) return;
         continue;
       }
@@ -322,6 +349,8 @@ export class Director {
     const unread = this.#reading.running && shown > 0;
     if (this.scenes.coveredBy(story, hop.n) > 0) this.#pass(hop.n);
     else if (this.scenes.prepare(story, hop.n)) return false;
+    else if (!this.scenes.opensAt(hop.n) && this.#told.skipsHop(hop, story))
+      this.#pass(hop.n, playback.skipHop);
     else if (role === 'head' || this.scenes.opensAt(hop.n)) return !unread && this.#showNext(story);
     else if (role === 'member' && this.scenes.coveredBy(story, hop.head) === 0)
       this.#showNext(story);
@@ -330,17 +359,16 @@ export class Director {
     return true;
   }
 
-  /** Passes a hop that a scene has shown, or that the caption does not describe. */
-  #pass(n: number): void {
-    playback.reachHop(n);
+  /** Passes a hop that a scene has shown, that the caption does not describe, or that is skipped. */
+  #pass(n: number, reach: (n: number) => void = playback.reachHop): void {
+    reach(n);
     if (--this.#waiting === 0 && this.#current) this.#draw(this.#current);
   }
 
-  /** Returns whether the clock ran ahead of the story, as after a hurried request. */
-  #behind(): boolean {
-    return (
-      this.#stories.superseded || this.#queue.filter((f) => f.trace.length > 0).length >= BEHIND_MIN
-    );
+  /** Returns whether the user has moved on, so that the story's next captions are not wanted. */
+  #isDropped(): boolean {
+    const isHurried = this.#hurries > 0 && usePlayback.getState().playing;
+    return isHurried || this.#stories.isSuperseded(this.#queue);
   }
 
   #mayShow(): boolean {
@@ -358,7 +386,7 @@ export class Director {
     this.#waiting = found;
     const hops = this.#stories.newestHops(found);
     if (found === 0) this.#draw(f);
-    else if (pace !== 'story' || !this.#mayShow() || ranAhead(hops, f.now)) this.#showAll();
+    else if (pace !== 'story' || !this.#mayShow() || ranAhead(hops, f)) this.#showAll();
     else if (!hops.some(changesPicture)) this.#mirror(f);
   }
 
@@ -388,14 +416,19 @@ export class Director {
     // A pull has to end before its image is used.
     if (hop) advanceClock(hop.at);
     const head = captionHop(usePlayback.getState());
-    this.#timer.set(() => {
-      this.#landed();
-      this.#pump();
-    }, HOP_MS);
+    if (head) this.#told.tellHop(head, story);
+    this.#holdHop();
     this.scenes.reach(story, n);
     if (head && was.playing && !this.scenes.holds && head.n !== captionHop(was)?.n)
       this.#reading.begin(head);
     return true;
+  }
+
+  #holdHop(): void {
+    this.#timer.set(() => {
+      this.#landed();
+      this.#pump();
+    }, HOP_MS);
   }
 
   /** Draws a frame's changes once its last hop has arrived. */

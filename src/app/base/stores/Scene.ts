@@ -2,6 +2,7 @@ import type { ComponentType } from 'react';
 import type { TextKey } from '../kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Layout } from '../graph/layout.ts';
+import type { CommonStep } from '../story/commonStep.ts';
 import type { Hop, HopParams, Story } from '../story/Hop.ts';
 import type { ClusterView } from './clusterStore.ts';
 
@@ -18,6 +19,8 @@ export interface Beat {
   readonly at?: number | undefined;
   /** Replaces the caption's number by the mark of a result. */
   readonly result?: 'good' | 'progress' | 'waiting' | 'failed';
+  /** Is set if it shows nothing that is particular to this story, which may then skip it. */
+  readonly common?: CommonStep;
   /** Screen readers do not announce the caption. */
   readonly silent?: boolean;
 }
@@ -40,6 +43,8 @@ export interface Scene {
   readonly Large?: ComponentType<BeatIndex>;
   /** Keeps the last beat open while it returns true, until the user's next action. */
   readonly staysWhile?: (cluster: ClusterView) => boolean;
+  /** Reads a scene that stays again before it comes back, because later hops have changed its facts. */
+  readonly renew?: SceneCue['load'];
   /** Called when the user closes the scene with Escape, before it closes. */
   readonly onEscape?: () => void;
   /** Handles Step back at the first beat. */

@@ -5,7 +5,9 @@ import type { Story } from '../story/Hop.ts';
 import type { CaptionPlayer } from './CaptionPlayer.ts';
 import { readCluster, useCluster } from './clusterStore.ts';
 import { reportFailure } from './failureStore.ts';
+import { usePlayback } from './playback.ts';
 import type { CueOf, Scene, SceneCue } from './Scene.ts';
+import type { ToldSteps } from './ToldSteps.ts';
 import { useView } from './viewStore.ts';
 
 /** How long a scene stays after its last beat, and waits before it comes back, ms. */
@@ -24,6 +26,7 @@ interface HopScene {
 export class ScenePlayer {
   #cueOf: CueOf = () => undefined;
   readonly #captions: CaptionPlayer;
+  readonly #told: ToldSteps;
   readonly #timer: Timer;
   /** Called when the story may go on. */
   readonly #released: () => void;
@@ -39,9 +42,10 @@ export class ScenePlayer {
   /** A scene that stays, while later hops need the map. */
   #hidden: HopScene | undefined;
 
-  constructor(clock: Clock, captions: CaptionPlayer, released: () => void) {
+  constructor(clock: Clock, captions: CaptionPlayer, told: ToldSteps, released: () => void) {
     this.#timer = new Timer(clock);
     this.#captions = captions;
+    this.#told = told;
     this.#released = released;
     useCluster.subscribe((cluster) => {
       const staysWhile = this.#scene?.staysWhile;
@@ -146,10 +150,17 @@ export class ScenePlayer {
   idle(): void {
     const hidden = this.#hidden;
     if (!hidden || this.#timer.running || this.holds || this.#captions.skipsStory) return;
-    this.#timer.set(() => {
+    const bringBack = (scene: Scene | undefined): void => {
+      if (this.#hidden !== hidden || this.holds || usePlayback.getState().reading) return;
+      if (!scene?.staysWhile) return this.cancel();
       this.#hidden = undefined;
-      this.#show(hidden, hidden.scene.beats.length - 1, true);
-    }, AFTER_MS);
+      this.#show({ ...hidden, scene }, scene.beats.length - 1, true);
+    };
+    const { scene } = hidden;
+    this.#timer.set(
+      () => (scene.renew ? void scene.renew().then(bringBack, reportFailure) : bringBack(scene)),
+      AFTER_MS,
+    );
   }
 
   /** Closes the scene and lets the story go on. */
@@ -212,7 +223,8 @@ export class ScenePlayer {
     if (scene.staysWhile || hop === 0) this.#hidden = undefined;
     else this.#hide();
     const last = scene.beats.length - 1;
-    this.#show({ scene, hop }, beat < 0 ? last : Math.min(beat, last), false);
+    const from = beat < 0 ? last : Math.min(beat, last);
+    this.#show({ scene, hop }, hop > 0 ? this.#told.nextBeat(scene.beats, from) : from, false);
   }
 
   #show(open: HopScene, beat: number, hasEnded: boolean): void {
@@ -226,6 +238,7 @@ export class ScenePlayer {
       runsAlone: hop === 0,
       // Nothing may happen behind a hop's scene that covers the map.
       holdsClock: hop > 0 && !scene.OnMap,
+      nextBeat: (from) => (hop > 0 ? this.#told.nextBeat(scene.beats, from) : from),
       onEnd: () => this.#end(scene),
     });
   }

@@ -27,9 +27,9 @@ export class StoryFeed {
     return this.#clock.now() - this.#publishedAt < CALM_MS;
   }
 
-  /** Is true when a newer story has begun and has no hop yet. */
-  get superseded(): boolean {
-    return this.#stories.superseded;
+  /** Returns whether a newer story has begun and has no hop yet, or begins in frames that wait. */
+  isSuperseded(queue: readonly Frame[]): boolean {
+    return this.#stories.superseded || queue.some((f) => this.#stories.beginsStory(f.trace));
   }
 
   /** Returns the last `count` hops that were read. */

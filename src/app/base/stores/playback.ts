@@ -18,6 +18,8 @@ export interface Playback {
   readonly travels: boolean;
   /** The caption is that of the lit hop's group. False after a step or a jump. */
   readonly grouped: boolean;
+  /** The numbers of the hops that have passed without a caption. */
+  readonly skipped: ReadonlySet<number>;
   /** The caption's reading time has not passed yet. */
   readonly reading: boolean;
   /** The target of the seek in progress in µs, or 0. */
@@ -41,6 +43,7 @@ export const usePlayback = create<Playback>(() => ({
   shown: 0,
   travels: false,
   grouped: false,
+  skipped: new Set(),
   reading: false,
   seeking: 0,
   progress: undefined,
@@ -50,7 +53,7 @@ export const usePlayback = create<Playback>(() => ({
 export function litHop(p: Playback): Hop | undefined {
   const hops = p.story?.hops ?? [];
   let i = p.lit - 1;
-  while (p.grouped && i > 0 && hops[i] && !isDescribed(hops[i]!)) i--;
+  while (p.grouped && i > 0 && hops[i] && (!isDescribed(hops[i]!) || p.skipped.has(i + 1))) i--;
   return hops[i];
 }
 
@@ -77,12 +80,12 @@ export function pauseForStep(): void {
 
 /** Displays another chain, of which `shown` hops have happened. */
 export function showStory(story: Story | undefined, lit: number, shown: number): void {
-  usePlayback.setState({ story, lit, shown });
+  usePlayback.setState({ story, lit, shown, skipped: new Set() });
 }
 
 /** Displays a chain at the hop that the user went to, with that hop's own caption. */
 export function jumpToStory(story: Story | undefined, lit: number, shown: number): void {
-  usePlayback.setState({ story, lit, shown, grouped: false });
+  usePlayback.setState({ story, lit, shown, grouped: false, skipped: new Set() });
 }
 
 /** Takes a version of the chain with more hops. The lit hop stays. */
@@ -101,6 +104,12 @@ export function reachHop(
   how: Partial<Pick<Playback, 'travels' | 'grouped'>> = {},
 ): void {
   usePlayback.setState({ lit: n, shown: n, travels: false, ...how });
+}
+
+/** Passes the next hop, and leaves the caption and the light where they are. */
+export function skipHop(n: number): void {
+  const skipped = new Set(usePlayback.getState().skipped).add(n);
+  usePlayback.setState({ lit: n, shown: n, travels: false, grouped: true, skipped });
 }
 
 /** Ends the animation of the lit hop. */

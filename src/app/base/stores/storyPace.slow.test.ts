@@ -75,7 +75,7 @@ describe('Story pace', () => {
     await v.fault({ kind: 'stop', target: 'worker-1', how: 'power' });
     await v.watch(45);
     expect(v.secondsTo('as NotReady')).toBeLessThan(15);
-    expect(v.secondsTo('TaintManagerEviction')).toBeLessThan(45);
+    expect(v.secondsTo('evicted from')).toBeLessThan(45);
   });
 });
 

@@ -17,6 +17,12 @@ function begins(r: TraceRowView): boolean {
   return r.kind === 'work' || (r.kind === 'request' && !READS.has(r.verb));
 }
 
+/** Returns whether the clock has passed these rows only to answer the user's reads. */
+export function answersReads(rows: readonly TraceRowView[]): boolean {
+  const own = rows.filter((r) => isClient(r.from) || isClient(r.to));
+  return own.some((r) => READS.has(r.verb)) && !own.some(begins);
+}
+
 /** Returns the version of a story that has more hops; of equal ones the second. */
 export function longer(known: Story, read: Story | undefined): Story {
   return read && read.hops.length >= known.hops.length ? read : known;
@@ -63,6 +69,12 @@ export class Stories {
   /** Makes the next command begin a story. */
   separate(): void {
     this.#commandAt = -Infinity;
+  }
+
+  /** Returns whether rows that are not read yet begin the story of a new action. */
+  beginsStory(rows: readonly TraceRowView[]): boolean {
+    const isNew = (row: TraceRowView): boolean => row.root > 0 && !this.#storyOf.has(row.root);
+    return this.#commandAt === -Infinity && rows.some((row) => isNew(row) && begins(row));
   }
 
   /** Forgets the rows, so that they can be read again up to another moment. */

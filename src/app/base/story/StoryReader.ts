@@ -4,7 +4,7 @@ import { ALL_MACHINES } from '../../../engine/api/machines.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { binaryOf, isClient, machineOf } from './actors.ts';
 import type { NewHop } from './groups.ts';
-import { Groups, RUNNING } from './groups.ts';
+import { ALL_READY, Groups, RUNNING } from './groups.ts';
 import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
 import type { ObjectRef } from './objectKey.ts';
 import { fullName, kindNameOf, objectRef } from './objectKey.ts';
@@ -33,8 +33,6 @@ const STUCK = /BackOff|ErrImage|OOMKilled/;
 const STORES = new Set(['put', 'delete']);
 /** Resources that the API server writes on the way to another object. */
 const CHARGED = new Set(['resourcequotas', 'poddisruptionbudgets']);
-/** Matches the end of a rollout, which is shown however many states preceded it. */
-const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
 /** Maximum rows retained, since a chain may last for days (a container in a crash loop). */
 const ROWS_MAX = 4_000;
 /** How far a cause is followed over rows that are not shown. */
@@ -238,7 +236,8 @@ export class StoryReader {
     // An event's name is that of its object with a suffix.
     const object = put.object.replace(/\.\w+$/, '');
     if (reason === 'FailedScheduling') this.#effect(request, { ...put, object });
-    const params = { event: put.object, reason, message: words.join(' ') };
+    const subject = fullName(objectRef(object));
+    const params = { event: put.object, subject, reason, message: words.join(' ') };
     this.#addRow(request, 'event', params, type === 'Warning');
   }
 
@@ -355,8 +354,9 @@ export class StoryReader {
     const ref = objectRef(r.object);
     const kinds = `${binaryOf(r.from)} ${binaryOf(r.to)} ${r.verb}`;
     // Each object of a file is a command of its own, whose Pods get their own decision.
-    const cause = code === 'work.Decided' ? r.root : (params['reason'] ?? '');
-    const what = `${ref.resource} ${ref.subresource} ${cause}`;
+    const { reason = '' } = params;
+    const isDecision = code === 'work.Decided' || reason === 'FailedScheduling';
+    const what = `${ref.resource} ${ref.subresource} ${reason} ${isDecision ? r.root : ''}`;
     const key = `${code} ${kinds} ${what} ${r.note === RUNNING || ALL_READY.test(r.note)} ${failed}`;
     const sibling = this.#growing
       .slice(-REACH)

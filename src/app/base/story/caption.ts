@@ -34,7 +34,8 @@ const countOf = (h: Hop): number => h.objects?.length ?? h.count;
  * itself.
  */
 function keyOf(h: Hop, w: Words): TextKeys['story'] {
-  const own = h.kind === 'request' && h.code.startsWith('call.') ? `${h.code}.${h.verb}` : h.code;
+  const variant = h.code.startsWith('call.') ? h.verb : h.params['reason'];
+  const own = variant === undefined ? h.code : `${h.code}.${variant}`;
   for (const code of [own, h.code]) {
     if (!w.exists(code)) continue;
     const many = countOf(h) > 1 ? '.many' : '';

@@ -1,5 +1,5 @@
 import type { TextKeys } from '../kit/translate.ts';
-import { isClient } from './actors.ts';
+import { binaryOf, isClient } from './actors.ts';
 import type { Hop } from './Hop.ts';
 
 /** A hop before it has a group. */
@@ -9,6 +9,8 @@ export type NewHop = Omit<Hop, 'head' | 'role'>;
 const APART_US = 3e6;
 /** The note of the status with which a Pod becomes ready. */
 export const RUNNING = 'Running, ready';
+/** Matches the end of a rollout, which is shown however many states preceded it. */
+export const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
 /** States that are worth a sentence; other status writes are bookkeeping. */
 const NEWS = /Running, ready|OOMKilled|Ready=True|^([1-9]\d*)\/\1 ready$/;
 /** Calls to the runtime that are worth a sentence. */
@@ -69,6 +71,8 @@ function contradicts(hop: NewHop, head: NewHop | undefined): boolean {
 export class Groups {
   #head: NewHop | undefined;
   #topic = '';
+  /** Until a kubelet or a deletion has changed the Pods, a count of ready ones is the old count. */
+  #havePodsChanged = false;
   readonly #captioned = new Set<string>();
 
   /** Returns the place of the next hop in the groups. Hops with equal `kind` have the same sentence. */
@@ -80,11 +84,14 @@ export class Groups {
     const asked = isClient(hop.from) && !hop.params['further'];
     const own = contradicts(hop, head) || asked || (isClient(hop.to) && hop.failed);
     const isRecent = head !== undefined && hop.at - head.at < APART_US;
+    const deletes = hop.code === 'request.DELETE' && !asked;
+    this.#havePodsChanged ||= deletes || binaryOf(hop.from) === 'kubelet';
+    const isStale = !this.#havePodsChanged && ALL_READY.test(String(hop.params['note']));
     if (head && !own) {
       // The sentence of an Event names who has recorded it.
       const isOther = hop.code === 'event' && hop.from !== head.from;
       if (isRecent && topic === this.#topic && !isOther) return { head: head.n, role: 'member' };
-      if (isRecent && saysLittle(hop)) return { head: head.n, role: 'bookkeeping' };
+      if (isRecent && (isStale || saysLittle(hop))) return { head: head.n, role: 'bookkeeping' };
       if (isRecent && this.#captioned.has(topic)) return { head: head.n, role: 'repeat' };
     }
     this.#head = hop;

@@ -5,6 +5,7 @@ import { LateNextProblem } from '../../views/application/problems/lateProblems.t
 import { Button } from '../../base/kit/Button.tsx';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
+import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -24,6 +25,7 @@ import { redo } from './undo.ts';
 import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
+import { useApplying } from '../../panels/editor/applying.ts';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */
@@ -71,10 +73,31 @@ function TrafficLink() {
   );
 }
 
+/** Offers the steps that the story has skipped. */
+function AgainLink() {
+  const { t } = useTranslation('story');
+  const hasSkipped = usePlayback((p) => p.skipped.size > 0);
+  const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
+  // Going back would cut an Apply short.
+  const isApplying = useApplying((s) => s.pending);
+  if (!hasSkipped || !isReplayable || isApplying) return null;
+  return (
+    <Button
+      look="link"
+      title={t('again.hint')}
+      data-id="button/watch-again"
+      onClick={() => director.replay()}
+    >
+      {t('again')}
+    </Button>
+  );
+}
+
 /** What just happened, in one sentence, with its steps and its cause. */
 export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
   const { t } = useTranslation('story');
   const details = useView((s) => s.details);
+  const isOnMap = useView((s) => s.view === 'cluster');
   const about = useCaptionHop();
   const scene = useScene((s) => s.scene);
   const undone = usePlayback((p) => p.undone);
@@ -118,6 +141,7 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
       {inApplication && <StoryLink />}
       {hasMap && about === undefined && !scene && !undone && <ModesLink />}
+      {hasMap && isOnMap && !undone && scene?.kind !== 'offers' && <AgainLink />}
       <OffersLink />
       <StopLoad />
       {troubled && inApplication && !scene && <LateNextProblem />}

@@ -38,6 +38,7 @@ function outdatedAfter(p: Playback, storyPace: boolean, isApplication: boolean):
   if (isAtEnd && (p.story?.more || conclusionOf(p.story))) return 3e6;
   // After a fault, minutes pass between the hops, and the last one explains the wait.
   if (p.story?.hops[0]?.kind === 'work') return Infinity;
+  if (isAtEnd && p.skipped.has(p.lit) && !litHop(p)?.failed) return 3e6;
   return isApplication ? APPLICATION_US : 60e6;
 }
 

@@ -9,7 +9,6 @@ import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { FIRST_FILE } from '../../base/stores/editorStore.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import type { Guide } from './Guide.ts';
@@ -18,7 +17,8 @@ import type { Offer } from './offers.ts';
 import { isOffered, OFFERS } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
-/** The caption's link after the last offer. */
+/** The caption's links before the first offer and after the last. */
+const AGAIN = { text: 'story:again', act: () => director.replay() } as const;
 const COURSE = { text: 'offers:course', act: () => void startCourse() } as const;
 
 function ownPods({ pods }: ClusterView): readonly PodRow[] {
@@ -28,15 +28,6 @@ function ownPods({ pods }: ClusterView): readonly PodRow[] {
 
 function nginxPods(cluster: ClusterView): readonly PodRow[] {
   return ownPods(cluster).filter((p) => p.labels['app'] === 'nginx');
-}
-
-function watchAgain(): void {
-  director.look(1);
-  const stop = usePlayback.subscribe(({ seeking }) => {
-    if (seeking !== 0) return;
-    stop();
-    director.play();
-  });
 }
 
 /** The three offers for the first nginx. Those not yet taken come back after each. */
@@ -74,7 +65,7 @@ class NginxGuide implements Guide {
       beats: [{ name: 'offers:name', caption, params, ms: 0, result: 'good' }],
       OnMap: () => left.length > 0 && <OfferCards {...cards} onTake={onTake} onClose={dismiss} />,
       staysWhile: (cluster) => pods.some((p) => cluster.pods.get(p.uid)),
-      ...(this.#done === 'first' && { link: { text: 'offers:again', act: watchAgain } }),
+      ...(this.#done === 'first' && { link: AGAIN }),
       ...(this.#done === 'break' && {
         link: { text: 'offers:break.more', act: () => void openBreaking(node, 'pods') },
       }),

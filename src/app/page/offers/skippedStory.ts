@@ -31,10 +31,5 @@ export function offerStory(before: number | undefined): void {
 export function playStory(): void {
   forget();
   showView('cluster');
-  director.look(1);
-  stop = usePlayback.subscribe(({ seeking }) => {
-    if (seeking !== 0) return;
-    forget();
-    director.play();
-  });
+  director.replay();
 }

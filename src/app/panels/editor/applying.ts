@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { whileSending } from '../../base/session/fileReads.ts';
 import { session } from '../../base/session/session.ts';
+import { director } from '../../base/stores/Director.ts';
 import type { EditorFile, Verdict } from '../../base/stores/editorStore.ts';
 import {
   activeFile,
@@ -89,10 +90,29 @@ export function markSent({ id, text }: EditorFile): void {
   setVerdicts(id, []);
 }
 
+function isAnotherRunning(text: string): boolean {
+  const { pending, last } = useApplying.getState();
+  return pending && last?.text !== text && usePlayback.getState().playing;
+}
+
+/** Lets the Apply in progress send its remaining objects without captions, so that none is lost. */
+function finishRunning(): Promise<void> {
+  const release = director.hurry();
+  return new Promise((resolve) => {
+    const stop = useApplying.subscribe(({ pending }) => {
+      if (pending) return;
+      stop();
+      release();
+      resolve();
+    });
+  });
+}
+
 /** Ends the Apply in progress and begins that of `last`. Returns the signal that stops it. */
 function begin(last: EditorFile): AbortSignal {
   running?.abort();
   running = new AbortController();
+  session.separate();
   useApplying.setState({ pending: true, progress: undefined, last });
   clearCommandNote();
   closeNotesForApply();
@@ -117,6 +137,7 @@ export async function applySeveral<T>(
   work: (signal: AbortSignal, onProgress: (done: number, documents: number) => void) => Promise<T>,
 ): Promise<T | undefined> {
   const last = { ...activeFile(useEditor.getState()), text };
+  if (isAnotherRunning(text)) await finishRunning();
   const signal = begin(last);
   const onProgress = (done: number, documents: number): void => {
     if (!signal.aborted) useApplying.setState({ progress: { done, documents, stopped: false } });
@@ -164,6 +185,7 @@ export async function applyActive(
   }
   const last = { ...activeFile(useEditor.getState()) };
   const { id, text } = last;
+  if (isAnotherRunning(text)) await finishRunning();
   const signal = begin(last);
   markSent(last);
   if (kept.length > 0) setVerdicts(id, kept);

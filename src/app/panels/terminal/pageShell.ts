@@ -6,6 +6,7 @@ import { noteRead, noteWritten } from '../../base/session/fileReads.ts';
 import { keptKubeconfig } from '../../base/session/keptKubeconfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { noteFileRead, noteScript } from '../../base/session/scriptJournal.ts';
+import { session as connection } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { freeName, useEditor, writeFile } from '../../base/stores/editorStore.ts';
 import { setForwards } from '../../base/stores/forwardStore.ts';
@@ -28,7 +29,11 @@ async function wait(over: Promise<unknown>): Promise<void> {
   useTerminals.setState(({ waiting }) => ({ waiting: waiting - 1 }));
 }
 
-const TYPED = sessionTransport({ run: true, onStanding: (over) => void wait(over) });
+const TYPED = sessionTransport({
+  run: true,
+  sender: 'terminal',
+  onStanding: (over) => void wait(over),
+});
 const SCRIPTED = sessionTransport({ run: true });
 const transport: Transport = { ...TYPED };
 
@@ -43,6 +48,12 @@ function read(name: string) {
   return content;
 }
 
+/** A line that was typed ahead follows at once, but has its own story and its own Undo. */
+const beginLine: typeof noteScript = (...line) => {
+  connection.separate('terminal');
+  return noteScript(...line);
+};
+
 const first = new TerminalSession(
   new Shell(transport, {
     config: keptKubeconfig(),
@@ -56,7 +67,7 @@ const first = new TerminalSession(
     live: true,
   }),
   addresses,
-  noteScript,
+  beginLine,
 );
 
 /** The page's terminals. Their commands continue while another panel is shown; `waiting` of them wait for a paused clock. */
@@ -64,7 +75,7 @@ export const useTerminals = create(() => ({ all: [first], shown: first, waiting:
 
 /** Opens and shows another terminal. */
 export function addTerminal(): TerminalSession {
-  const shown = new TerminalSession(first.shell.sibling(), addresses, noteScript);
+  const shown = new TerminalSession(first.shell.sibling(), addresses, beginLine);
   useTerminals.setState(({ all }) => ({ all: [...all, shown], shown }));
   return shown;
 }

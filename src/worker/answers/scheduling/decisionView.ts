@@ -8,6 +8,7 @@ import type { DecisionView, NodeAtDecision, ShownPod } from '../../../protocol/s
 import { GROUPED_NODES_MIN, rankingOf } from '../../../protocol/scheduling.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { claimedDisks } from './claimedDisks.ts';
+import { placementRules } from './placementRules.ts';
 import { shownPod } from './shownPod.ts';
 
 /** Returns each node's first refusal in a decision. */
@@ -87,6 +88,7 @@ export function decisionView(
     requests: cpuAndMemory(pod.requests),
     scoredFields: findings.scoredFields,
     spreadKeys: (pod.pod.spec?.topologySpreadConstraints ?? []).map((c) => c.topologyKey ?? ''),
+    ...placementRules(pod),
     packs: findings.packs,
     victims,
     ...(disks.length > 0 && { disks }),

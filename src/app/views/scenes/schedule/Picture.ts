@@ -53,6 +53,17 @@ export function isReserved({ kind, subject }: Finding): boolean {
   return kind === 'taint' && subject.startsWith('node-role.kubernetes.io/control-plane');
 }
 
+/** Returns a node that fits only because the Pod tolerates its taint. */
+export function toleratedNode({ ranked }: Picture): NodeResult | undefined {
+  return ranked.find(({ facts }) => facts?.tolerated.length);
+}
+
+/** Returns whether the Pod's manifest says anything about its place. */
+export function hasRule(picture: Picture): boolean {
+  const { requires, prefers } = picture;
+  return requires.length + prefers.length > 0 || toleratedNode(picture) !== undefined;
+}
+
 /** Returns why the node that got the first replica is ruled out for the second, if it is. */
 export function laterRefusal(first: Picture, second: Picture): Finding | undefined {
   return second.nodes.find((n) => n.name === first.winner?.name)?.refusal?.finding;

@@ -3,7 +3,7 @@ import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { Fix } from './fixesOf.ts';
 import { fixesOf } from './fixesOf.ts';
 import type { NodeResult, Picture } from './Picture.ts';
-import { laterRefusal, pictureOf } from './Picture.ts';
+import { hasRule, laterRefusal, pictureOf } from './Picture.ts';
 import { namespaceIn } from './podName.ts';
 
 /** A beat of the scene. `second` has the next replica's verdicts; in `rest` Pods fly together. */
@@ -44,7 +44,7 @@ export interface NodeProps extends ShowProps {
 
 /** What a scene leaves to the other scenes of its story. */
 export interface StoryPart {
-  /** The Pods only fly. */
+  /** The Pods only fly, unless they have a rule of their own. */
   readonly brief: boolean;
   /** Only the Pods of this command are shown. */
   readonly root?: number;
@@ -67,7 +67,8 @@ export function showOf(answer: SchedulingAnswer, { brief, withFixes, root }: Sho
     return { ...show, steps, fixes: withFixes ? fixesOf(answer.help, first) : [] };
   }
   const explained = [{ pod: first.pod, node: first.winner.name }];
-  if (brief) return { ...show, steps: ['rest'], flights: [...explained, ...later] };
+  if (brief && !hasRule(first))
+    return { ...show, steps: ['rest'], flights: [...explained, ...later] };
   const hasSecond = later.some(({ pod }) => pod.key === answer.second?.pod.key);
   const second = hasSecond ? pictureOf(answer.second!) : undefined;
   const steps: Step[] = ['filter'];

@@ -3,7 +3,14 @@ import type { Beat } from '../../../base/stores/Scene.ts';
 import type { HopParams } from '../../../base/story/Hop.ts';
 import { amountText, resourceName } from './amountText.ts';
 import type { NodeResult, Picture } from './Picture.ts';
-import { groupsOf, isReserved, laterRefusal, shortfall } from './Picture.ts';
+import {
+  groupsOf,
+  hasRule,
+  isReserved,
+  laterRefusal,
+  shortfall,
+  toleratedNode,
+} from './Picture.ts';
 import { shownName } from './podName.ts';
 import { winningReason } from './scores.ts';
 import type { Show, Step } from './Show.ts';
@@ -18,15 +25,18 @@ const MS: Readonly<Record<Step, number>> = {
   pending: 3200,
   preempt: 3600,
 };
+/** The time for a caption that introduces a rule. */
+const RULE_MS = 3400;
 const NAME_MAX = 22;
 
 /** A caption's key and its parameters. */
 type Sentence = readonly [key: string, params?: HopParams];
 
-/** Returns the most frequent sort of refusal, on the workers if any of them is refused. */
+/** Returns the most frequent sort of refusal: by the Pod's own rules, else on the workers, else anywhere. */
 function mainReason(picture: Picture): string {
   const refused = groupsOf(picture).flatMap((g) => (g.nodes[0]!.refusal ? [g.nodes[0]!] : []));
-  const node = refused.find((n) => !n.controlPlane) ?? refused[0];
+  const byRule = refused.find((n) => picture.requires.includes(n.refusal!.finding.kind));
+  const node = byRule ?? refused.find((n) => !n.controlPlane) ?? refused[0];
   const finding = node?.refusal?.finding;
   if (!finding) return 'other';
   return isReserved(finding) ? 'reserved' : finding.kind;
@@ -38,8 +48,15 @@ function filterSentence(picture: Picture): Sentence {
     nodes.filter((n) => n.verdict === verdict).length;
   const [out, unseen] = [count('refused'), count('unseen')];
   if (unseen > 0) return ['filter.enough', { count: ranked.length, unseen }];
+  const kind = mainReason(picture);
+  const tolerated = toleratedNode(picture)?.name;
+  if (tolerated && (out === 0 || kind === 'reserved')) return ['filter.tolerated', { tolerated }];
   if (out === 0) return ['filter.all', { count: nodes.length }];
-  return ['filter', { out, nodes: nodes.length, kind: mainReason(picture) }];
+  return ['filter', { out, nodes: nodes.length, kind }];
+}
+
+function scoreSentence({ ranked: { length: count }, prefers: [rule] }: Picture): Sentence {
+  return rule ? ['score.rule', { count, rule }] : ['score', { count }];
 }
 
 function chooseSentence({ ranked: [winner, next], spreadKeys }: Picture): Sentence {
@@ -48,7 +65,11 @@ function chooseSentence({ ranked: [winner, next], spreadKeys }: Picture): Senten
   return ['choose', { count: lead, other: next?.name ?? '', why: winningReason(reason) }];
 }
 
-function bindSentence({ winner }: Picture): Sentence {
+/** Names a rule that the filter's caption has not, such as one that affects only later replicas. */
+function bindSentence(picture: Picture): Sentence {
+  const { winner, requires } = picture;
+  const kind = requires.find((rule) => rule !== mainReason(picture));
+  if (kind) return ['bind.rule', { kind }];
   if (!winner?.score) return ['bind.only'];
   return [winner.score.reason ? 'bind' : 'bind.drawn'];
 }
@@ -100,7 +121,7 @@ function preemptSentence({ nodes }: Picture): Sentence {
 
 const SENTENCES: Readonly<Record<Step, (show: Show) => Sentence>> = {
   filter: ({ first }) => filterSentence(first),
-  score: ({ first }) => ['score', { count: first.ranked.length }],
+  score: ({ first }) => scoreSentence(first),
   choose: ({ first }) => chooseSentence(first),
   bind: ({ first }) => bindSentence(first),
   second: ({ first, second = first }) => secondSentence(first, second),
@@ -109,17 +130,41 @@ const SENTENCES: Readonly<Record<Step, (show: Show) => Sentence>> = {
   preempt: ({ first }) => preemptSentence(first),
 };
 
+/** Refusals that say nothing about the Pod's manifest. */
+const OF_CLUSTER = new Set(['taint', 'cordon', 'repelled']);
+/** Points that every Pod gets. */
+const USUAL_POINTS = new Set<string | undefined>([undefined, 'room', 'balance', 'image', 'spread']);
+
+/** Returns the steps that would look much the same for any Pod. */
+function commonSteps(picture: Picture): readonly Step[] {
+  const { nodes, winner, prefers, requests } = picture;
+  const isPlain = !hasRule(picture);
+  const filters = nodes.some(
+    ({ refusal }) =>
+      refusal && !isReserved(refusal.finding) && (isPlain || !OF_CLUSTER.has(refusal.finding.kind)),
+  );
+  const topic = winner?.score?.reason?.topic;
+  const byRequests = isPlain && !filters && topic && requests.milliCPU + requests.memory > 0;
+  const steps: Step[] = filters || toleratedNode(picture) ? [] : ['filter'];
+  if (prefers.length > 0) return steps;
+  return byRequests || !USUAL_POINTS.has(topic)
+    ? [...steps, 'score']
+    : [...steps, 'score', 'choose'];
+}
+
 /** Returns the name, caption and duration of each step. */
 export function beatsOf(show: Show): readonly Beat[] {
   const { pod, winner } = show.first;
-  const common = { pod: shownName(pod, NAME_MAX), node: winner?.name ?? '' };
+  const common = commonSteps(show.first);
+  const names = { pod: shownName(pod, NAME_MAX), node: winner?.name ?? '' };
   return show.steps.map((step) => {
     const [key, params] = SENTENCES[step](show);
     return {
       name: `schedule:step.${step}`,
       caption: computedKey(`schedule:say.${key}`),
-      params: { ...common, ...params },
-      ms: MS[step],
+      params: { ...names, ...params },
+      ms: key.endsWith('.rule') ? RULE_MS : MS[step],
+      ...(common.includes(step) && { common: { topic: step, delays: hasRule(show.first) } }),
       ...(!winner && { result: 'waiting' as const }),
     };
   });

@@ -1,11 +1,11 @@
-import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
+import type { SchedulingAnswer, SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
 import { isSystem } from '../../../base/stores/isSystem.ts';
-import type { SceneEntry } from '../SceneEntry.ts';
+import type { SceneEntry, SceneSource } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
@@ -43,9 +43,13 @@ function repeats(refusal: Hop, later: Hop): boolean {
   return later.code === 'request.status' && binaryOf(later.from) === 'kube-scheduler';
 }
 
-function sourceOf(question: SchedulingQuestion, part: StoryPart = { brief: false }) {
+function sourceOf(
+  question: SchedulingQuestion,
+  part: StoryPart = { brief: false },
+): SceneSource<SchedulingAnswer> {
+  const renew = () => loadScheduling({ key: question.key });
   return sceneSource(
-    async () => (await loadCode()).scheduleScene.bind(undefined, question, part),
+    async () => (await loadCode()).scheduleScene.bind(undefined, question, part, renew),
     async (order) => {
       const answer = await order({ ask: 'scheduling', ...question });
       return answer?.first.nodes.length ? answer : undefined;
@@ -56,7 +60,7 @@ function sourceOf(question: SchedulingQuestion, part: StoryPart = { brief: false
 /** Loads the scene of a decision. */
 export const loadScheduling = (question: SchedulingQuestion) => sourceOf(question).load();
 
-/** Opens the scheduling scene for a decision. Only the first Pod that a story places gets every beat. */
+/** Opens the scheduling scene for a decision. Pods after a story's first are shown briefly. */
 const cue = (hop: Hop, story: Story) => {
   const key = podOf(hop);
   if (key === '' || useCausesHidden.getState()) return undefined;

@@ -3,7 +3,7 @@ import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
-import type { Scene } from '../../../base/stores/Scene.ts';
+import type { Scene, SceneCue } from '../../../base/stores/Scene.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
@@ -17,6 +17,7 @@ import type { Answers } from '../../../../protocol/questions.ts';
 export function scheduleScene(
   question: SchedulingQuestion,
   part: StoryPart,
+  renew: SceneCue['load'],
   answer: NonNullable<Answers['scheduling']>,
 ): Scene {
   // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
@@ -41,7 +42,7 @@ export function scheduleScene(
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {
       OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
     }),
-    ...(!show.first.winner && { staysWhile: waits }),
+    ...(!show.first.winner && { staysWhile: waits, renew }),
     link: { text: 'schedule:table', act: openTable },
   };
 }

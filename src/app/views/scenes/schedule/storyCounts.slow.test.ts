@@ -1,19 +1,13 @@
-import i18next from 'i18next';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Prng } from '../../../../engine/sim/Prng.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
+import { Lecturer } from '../../../../testing/Lecturer.ts';
 import { podWith, specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
 import { sweep } from '../../../../testing/sweep.ts';
-import { loadStoryTexts, Viewer } from '../../../../testing/Viewer.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import ruleMarks from '../../../base/draw/rules/ruleMarks.en.json';
 import { chooseReadingSpeed } from '../../../base/stores/reading.ts';
-import type { Beat, Scene } from '../../../base/stores/Scene.ts';
-import { currentBeat, useScene } from '../../../base/stores/sceneStore.ts';
-import { entry } from './entry.ts';
-import schedule from './schedule.en.json';
-// Importing the scene takes too long for a test's time limit.
-import './scheduleScene.tsx';
+import type { Beat } from '../../../base/stores/Scene.ts';
+
+const lecturer = new Lecturer();
 
 const SMALL = { cpu: '100m' };
 const NAMES = ['a', 'b', 'c'];
@@ -43,31 +37,6 @@ function randomWorkload(random: Prng, name: string): object {
     : workloadWith(name, pick(1, 2, 3, 4, 5, 7, 12, 60), spec, kind);
 }
 
-/** Applies a file at Story pace, and returns the beats that appear. */
-async function watchBeats(objects: readonly object[]): Promise<readonly Beat[]> {
-  const viewer = new Viewer();
-  const order = (async (question) => viewer.worker.order(question as never)) as SendOrder;
-  let loading: Promise<Scene | undefined> | undefined;
-  viewer.director.scenes.connect((hop, story) => {
-    const cue = entry.cue(hop, story);
-    if (!cue) return undefined;
-    const load = async () => {
-      const [sceneOf, answer] = await Promise.all([cue.code(), cue.read(order)]);
-      return answer && (sceneOf as (facts: unknown) => Scene)(answer);
-    };
-    return { ...cue, load: () => (loading = load()) };
-  });
-  const beats = new Set<Beat | undefined>();
-  viewer.onTick = () => void beats.add(currentBeat(useScene.getState()));
-  await viewer.apply(objects.map((object) => JSON.stringify(object)).join('\n---\n'));
-  for (let second = 0; second < 60; second++) {
-    await viewer.watch(1);
-    await loading;
-  }
-  viewer.director.scenes.reset();
-  return [...beats].filter((beat) => beat !== undefined);
-}
-
 /** Adds up the Pods that some captions announce. A caption without a number announces one. */
 function countTold(beats: readonly Beat[], captions: RegExp): number {
   return beats
@@ -77,7 +46,10 @@ function countTold(beats: readonly Beat[], captions: RegExp): number {
 
 /** Checks the story of a file whose workloads are named `a`, `b` and `c`. */
 async function expectTrueCounts(objects: readonly object[]): Promise<void> {
-  const beats = await watchBeats(objects);
+  await lecturer.start();
+  lecturer.apply(...objects);
+  await lecturer.watch(60);
+  const { beats } = lecturer;
   const pods = [...readCluster().pods.values()].filter(({ namespace }) => namespace === 'default');
   expect(pods.length).toBeGreaterThanOrEqual(objects.length);
   for (const workload of NAMES) {
@@ -85,19 +57,13 @@ async function expectTrueCounts(objects: readonly object[]): Promise<void> {
     const real = pods.filter(({ name }) => name.startsWith(workload));
     const waiting = real.filter(({ node }) => node === '').length;
     expect(countTold(told, PLACES), workload).toBe(real.length - waiting);
-    // A long story tells only its first refusal.
-    const mayOmit = countTold(beats, WAITS) > 0;
-    expect(mayOmit ? [waiting, 0] : [waiting], workload).toContain(countTold(told, WAITS));
+    // The scene of the Pods that wait comes back after other captions.
+    const refusals = told.filter(({ caption }) => WAITS.test(caption));
+    expect(countTold(refusals.slice(-1), WAITS), workload).toBe(waiting);
   }
 }
 
-beforeAll(async () => {
-  await loadStoryTexts();
-  for (const [name, texts] of Object.entries({ schedule, ruleMarks }))
-    i18next.addResourceBundle('en', name, texts);
-  chooseReadingSpeed('none');
-});
-
+beforeAll(() => chooseReadingSpeed('none'));
 afterAll(() => chooseReadingSpeed('normal'));
 
 it.each([
