@@ -77,8 +77,12 @@ export class Lecturer {
     for (let ms = 0; ms < seconds * 1000 && !isDone(); ms += TICK_MS) {
       this.#worker.slices(TICK_MS / 10);
       this.#worker.frames();
-      for (const message of this.#worker.messages.splice(0)) this.#receive(message);
-      await (ms % IMPORT_MS === 0 ? vi.dynamicImportSettled() : new Promise(setImmediate));
+      for (const message of this.#worker.messages.splice(0)) {
+        this.#receive(message);
+        // In a browser, each message is a task of its own.
+        await new Promise(setImmediate);
+      }
+      if (ms % IMPORT_MS === 0) await vi.dynamicImportSettled();
       this.#readCaption();
       this.#clock.pass(TICK_MS);
     }

@@ -166,7 +166,7 @@ export class Director {
 
   /** Marks a read by the user. The present story plays on, unless the read is denied or fails. */
   read(): void {
-    this.#stories.separate();
+    this.#stories.separate(this.#queue);
     playback.offerRedo(undefined);
   }
 
@@ -380,6 +380,7 @@ export class Director {
     const calm = pace !== 'story' && f.running && this.#stories.isFresh;
     this.#stories.read(f);
     const found = calm ? 0 : this.#stories.publish();
+    if (usePlayback.getState().shown === 0) this.scenes.beginStory();
     this.#pausedAt = f.running ? Infinity : Math.min(this.#pausedAt, f.now);
     if (!f.base) traffic.receive(f.trace, pace, f.now > this.#pausedAt);
     this.#current = f;

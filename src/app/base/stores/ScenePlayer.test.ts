@@ -5,6 +5,7 @@ import type { Story } from '../story/Hop.ts';
 import { CaptionPlayer } from './CaptionPlayer.ts';
 import type { Scene } from './Scene.ts';
 import { ScenePlayer } from './ScenePlayer.ts';
+import { ToldSteps } from './ToldSteps.ts';
 import { useScene } from './sceneStore.ts';
 
 const SCENE: Scene = {
@@ -14,7 +15,7 @@ const SCENE: Scene = {
 
 const clock = new HandClock();
 const page = new KeyWindow();
-const player = new ScenePlayer(clock, new CaptionPlayer(clock, vi.fn()), vi.fn());
+const player = new ScenePlayer(clock, new CaptionPlayer(clock, vi.fn()), new ToldSteps(), vi.fn());
 
 const storyOf = (root: number) => ({ root, hops: [] }) as Partial<Story> as Story;
 const takesEscape = (): boolean => page.pressEscape().defaultPrevented;

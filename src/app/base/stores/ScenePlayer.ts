@@ -183,6 +183,11 @@ export class ScenePlayer {
     this.#next = undefined;
   }
 
+  /** Forgets the last story's scenes. After Undo or in a new cluster, another story may get its root. */
+  beginStory(): void {
+    this.#opened.clear();
+  }
+
   #cue(story: Story, n: number): SceneCue | undefined {
     if (story.root !== this.#root) {
       this.#opened.clear();

@@ -29,7 +29,10 @@ export class StoryFeed {
 
   /** Returns whether a newer story has begun and has no hop yet, or begins in frames that wait. */
   isSuperseded(queue: readonly Frame[]): boolean {
-    return this.#stories.superseded || queue.some((f) => this.#stories.beginsStory(f.trace));
+    // A command during a replay may get the root of one that the old branch has later.
+    const begins = ({ past, trace }: Frame): boolean =>
+      (past?.branch ?? this.#branch) !== this.#branch || this.#stories.beginsStory(trace);
+    return this.#stories.superseded || queue.some(begins);
   }
 
   /** Returns the last `count` hops that were read. */
@@ -43,9 +46,9 @@ export class StoryFeed {
     return read && read.root === story?.root ? read.hops.length : 0;
   }
 
-  /** Makes the next command begin a story of its own. */
-  separate(): void {
-    this.#stories.separate();
+  /** Makes the next command begin a story of its own, after those of the frames that wait. */
+  separate(queue: readonly Frame[]): void {
+    this.#stories.separate(queue.flatMap((f) => f.trace));
   }
 
   /** Reads a frame's rows into their stories. */

@@ -66,15 +66,15 @@ export class Stories {
     return known ? longer(known, this.newest) : this.newest;
   }
 
-  /** Makes the next command begin a story. */
-  separate(): void {
+  /** Makes the next command begin a story. The `unread` rows are of earlier commands. */
+  separate(unread: readonly TraceRowView[] = []): void {
+    for (const row of unread) if (this.#isNew(row)) this.#assign(row);
     this.#commandAt = -Infinity;
   }
 
   /** Returns whether rows that are not read yet begin the story of a new action. */
   beginsStory(rows: readonly TraceRowView[]): boolean {
-    const isNew = (row: TraceRowView): boolean => row.root > 0 && !this.#storyOf.has(row.root);
-    return this.#commandAt === -Infinity && rows.some((row) => isNew(row) && begins(row));
+    return this.#commandAt === -Infinity && rows.some((row) => this.#isNew(row) && begins(row));
   }
 
   /** Forgets the rows, so that they can be read again up to another moment. */
@@ -125,6 +125,10 @@ export class Stories {
         this.#newest = Math.max(this.#newest, story);
     }
     this.#readers.get(this.#newest)?.omit(omitted);
+  }
+
+  #isNew({ root }: TraceRowView): boolean {
+    return root > 0 && !this.#storyOf.has(root);
   }
 
   #assign(row: TraceRowView): number {

@@ -53,13 +53,14 @@ async function expectTrueCounts(objects: readonly object[]): Promise<void> {
   const pods = [...readCluster().pods.values()].filter(({ namespace }) => namespace === 'default');
   expect(pods.length).toBeGreaterThanOrEqual(objects.length);
   for (const workload of NAMES) {
+    const message = [workload, ...lecturer.captions].join('\n');
     const told = beats.filter(({ params }) => String(params['pod']).startsWith(workload));
     const real = pods.filter(({ name }) => name.startsWith(workload));
     const waiting = real.filter(({ node }) => node === '').length;
-    expect(countTold(told, PLACES), workload).toBe(real.length - waiting);
+    expect(countTold(told, PLACES), message).toBe(real.length - waiting);
     // The scene of the Pods that wait comes back after other captions.
     const refusals = told.filter(({ caption }) => WAITS.test(caption));
-    expect(countTold(refusals.slice(-1), WAITS), workload).toBe(waiting);
+    expect(countTold(refusals.slice(-1), WAITS), message).toBe(waiting);
   }
 }
 
