@@ -43,6 +43,8 @@ export interface Scene {
   readonly Large?: ComponentType<BeatIndex>;
   /** Keeps the last beat open while it returns true, until the user's next action. */
   readonly staysWhile?: (cluster: ClusterView) => boolean;
+  /** Delays its closing while the map has not caught up with what the scene has shown. */
+  readonly isAheadOf?: (cluster: ClusterView) => boolean;
   /** Reads a scene that stays again before it comes back, because later hops have changed its facts. */
   readonly renew?: SceneCue['load'];
   /** Called when the user closes the scene with Escape, before it closes. */

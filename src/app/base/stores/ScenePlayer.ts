@@ -12,6 +12,8 @@ import { useView } from './viewStore.ts';
 
 /** How long a scene stays after its last beat, and waits before it comes back, ms. */
 const AFTER_MS = 1000;
+/** How often a scene that has ended checks whether the map has caught up, ms. */
+const CATCH_UP_MS = 250;
 
 /** A scene and its hop, which is 0 if the user opened it. */
 interface HopScene {
@@ -249,9 +251,13 @@ export class ScenePlayer {
   }
 
   #end(scene: Scene): void {
-    // Meanwhile the user may go back to a beat.
-    if (!scene.staysWhile?.(readCluster()))
-      this.#timer.set(() => this.#isPlaying || this.#remove(), AFTER_MS);
+    const remove = (): void => {
+      // Meanwhile the user may go back to a beat.
+      if (this.#isPlaying) return;
+      if (this.hop > 0 && scene.isAheadOf?.(readCluster())) this.#timer.set(remove, CATCH_UP_MS);
+      else this.#remove();
+    };
+    if (!scene.staysWhile?.(readCluster())) this.#timer.set(remove, AFTER_MS);
     this.#released();
   }
 

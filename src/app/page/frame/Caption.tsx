@@ -25,7 +25,7 @@ import { redo } from './undo.ts';
 import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { finishApplying, useApplying } from '../../panels/editor/applying.ts';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */
@@ -73,20 +73,27 @@ function TrafficLink() {
   );
 }
 
+async function watchAgain(): Promise<void> {
+  // Going back would cut an Apply short.
+  if (useApplying.getState().pending) {
+    director.play();
+    await finishApplying();
+  }
+  director.replay();
+}
+
 /** Offers the steps that the story has skipped. */
 function AgainLink() {
   const { t } = useTranslation('story');
   const hasSkipped = usePlayback((p) => p.skipped.size > 0);
   const isReplayable = useCluster((s) => Boolean(s.past) && !s.large);
-  // Going back would cut an Apply short.
-  const isApplying = useApplying((s) => s.pending);
-  if (!hasSkipped || !isReplayable || isApplying) return null;
+  if (!hasSkipped || !isReplayable) return null;
   return (
     <Button
       look="link"
       title={t('again.hint')}
       data-id="button/watch-again"
-      onClick={() => director.replay()}
+      onClick={() => void watchAgain()}
     >
       {t('again')}
     </Button>

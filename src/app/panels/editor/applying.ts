@@ -96,7 +96,7 @@ function isAnotherRunning(text: string): boolean {
 }
 
 /** Lets the Apply in progress send its remaining objects without captions, so that none is lost. */
-function finishRunning(): Promise<void> {
+export function finishApplying(): Promise<void> {
   const release = director.hurry();
   return new Promise((resolve) => {
     const stop = useApplying.subscribe(({ pending }) => {
@@ -137,7 +137,7 @@ export async function applySeveral<T>(
   work: (signal: AbortSignal, onProgress: (done: number, documents: number) => void) => Promise<T>,
 ): Promise<T | undefined> {
   const last = { ...activeFile(useEditor.getState()), text };
-  if (isAnotherRunning(text)) await finishRunning();
+  if (isAnotherRunning(text)) await finishApplying();
   const signal = begin(last);
   const onProgress = (done: number, documents: number): void => {
     if (!signal.aborted) useApplying.setState({ progress: { done, documents, stopped: false } });
@@ -185,7 +185,7 @@ export async function applyActive(
   }
   const last = { ...activeFile(useEditor.getState()) };
   const { id, text } = last;
-  if (isAnotherRunning(text)) await finishRunning();
+  if (isAnotherRunning(text)) await finishApplying();
   const signal = begin(last);
   markSent(last);
   if (kept.length > 0) setVerdicts(id, kept);

@@ -1,16 +1,17 @@
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
-import { GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
+import { BATCH_US, GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import type { Scene, SceneCue } from '../../../base/stores/Scene.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
 import { select } from '../../../base/stores/viewStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { beatsOf } from './beatsOf.ts';
 import { OnMap } from './OnMap.tsx';
 import { SchedulePicture } from './SchedulePicture.tsx';
 import type { StoryPart } from './Show.ts';
-import { showOf } from './Show.ts';
+import { drawnKeys, showOf } from './Show.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 
 /** Returns the scene of a decision. */
@@ -34,6 +35,15 @@ export function scheduleScene(
     const row = pods.get(uid);
     return row ? row.node === '' : large;
   };
+  // Without the scene, Pods that it has placed would go back to the queue.
+  const isAheadOf = ({ pods, large }: ClusterView): boolean => {
+    if (large || readTime().now > (question.hopAt ?? 0) + BATCH_US) return false;
+    const drawn = drawnKeys(show);
+    const placed = [...pods.values()].filter(
+      (p) => p.node && drawn.has(`${p.namespace}/${p.name}`),
+    );
+    return placed.length < drawn.size;
+  };
   return {
     kind: 'schedule',
     origin: { at: question.hopAt, select: `Pod/${key}` },
@@ -42,7 +52,7 @@ export function scheduleScene(
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {
       OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
     }),
-    ...(!show.first.winner && { staysWhile: waits, renew }),
+    ...(show.first.winner ? { isAheadOf } : { staysWhile: waits, renew }),
     link: { text: 'schedule:table', act: openTable },
   };
 }
