@@ -17,7 +17,7 @@ export interface Entry {
   readonly prompt: string;
 }
 
-/** A change of a session: a new entry, an emptied transcript, or only another prompt. */
+/** A change of a session: a new entry, an emptied transcript, or only another prompt or state. */
 export type Change = Entry | 'clear' | 'prompt';
 
 /** A running command waits for a line. */
@@ -63,7 +63,7 @@ export class TerminalSession {
   readonly #addresses: TypedAddresses;
   readonly #note: typeof noteScript | undefined;
   #noted: ReturnType<typeof noteScript> | undefined;
-  readonly #queue: string[] = [];
+  readonly #queue: { readonly line: string; readonly by: 'user' | 'page' }[] = [];
   /** Lines that were typed into programs. */
   readonly #answers: string[] = [];
   /** The lines of an incomplete command. */
@@ -71,7 +71,7 @@ export class TerminalSession {
   #running: AbortController | undefined;
   #question: Question | undefined;
   #interrupted = false;
-  #hasDraft = false;
+  #draft = '';
   /** Characters since the transcript was last trimmed. */
   #added = 0;
 
@@ -94,12 +94,20 @@ export class TerminalSession {
 
   /** A command runs, a file is open, or a line is being typed. */
   get isInUse(): boolean {
-    return this.prompt === undefined || this.#hasDraft;
+    return this.prompt === undefined || this.#draft !== '';
+  }
+
+  /** A command runs without asking for a line, and the user has begun or entered the next one. */
+  get isTypingAhead(): boolean {
+    if (this.prompt !== undefined) return false;
+    return this.#draft !== '' || this.#queue.some(({ line, by }) => by === 'user' && line !== '');
   }
 
   /** Takes the line that is being typed in its view. */
   setDraft(line: string): void {
-    this.#hasDraft = line !== '';
+    const was = this.isTypingAhead;
+    this.#draft = line;
+    if (this.isTypingAhead !== was) this.#changed('prompt');
   }
 
   /** The line is for a shell on a node, and no command runs there. */
@@ -122,7 +130,7 @@ export class TerminalSession {
   enter(text: string, by: 'user' | 'page' = 'user'): void {
     if (by === 'user') this.#addresses.typed(text);
     else this.#addresses.entered();
-    for (const line of text.split('\n')) this.#queue.push(line);
+    for (const line of text.split('\n')) this.#queue.push({ line, by });
     this.#work();
   }
 
@@ -149,6 +157,7 @@ export class TerminalSession {
   stop(): void {
     this.#queue.length = 0;
     this.#running?.abort();
+    this.#changed('prompt');
   }
 
   clear(): void {
@@ -214,7 +223,7 @@ export class TerminalSession {
 
   #work(): void {
     while (this.prompt !== undefined && this.#queue.length > 0) {
-      const line = this.#queue.shift()!;
+      const { line } = this.#queue.shift()!;
       this.#add('input', `${line}\n`, this.prompt);
       if (this.#question) this.#question.answer(line);
       else this.#command(this.#begun + line);
