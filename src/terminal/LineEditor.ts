@@ -11,19 +11,35 @@ export type EditResult =
 const EDIT: EditResult = { did: 'edit' };
 const NOTHING: EditResult = { did: 'nothing' };
 
+/** The words of a command, with their quotes. */
+const WORDS = /(?:\\.|'[^']*'|"(?:\\.|[^"\\])*"|[^\s|;&<>])+/g;
+
 /** A line being typed: its characters, the cursor, the history it may come from. */
 export class LineEditor {
-  readonly #history: readonly string[];
+  readonly #readHistory: () => readonly string[];
   #chars: string[] = [];
   #cursor = 0;
-  /** Index in the history; equals its length for the line being typed. */
-  #place: number;
+  /** Index in the history; undefined for the line being typed, during which the history can grow. */
+  #recalled: number | undefined;
   #draft = '';
   #search: string | undefined;
+  /** What Ctrl+Y inserts. */
+  #cutText = '';
+  /** Counts the keys, because a cut or Alt+. that follows another continues it. */
+  #presses = 0;
+  #cutAt = -1;
+  #argument = { at: -1, back: 0, length: 0 };
 
-  constructor(history: readonly string[]) {
-    this.#history = history;
-    this.#place = history.length;
+  constructor(readHistory: () => readonly string[]) {
+    this.#readHistory = readHistory;
+  }
+
+  get #history(): readonly string[] {
+    return this.#readHistory();
+  }
+
+  get #place(): number {
+    return Math.min(this.#recalled ?? Infinity, this.#history.length);
   }
 
   get text(): string {
@@ -42,6 +58,7 @@ export class LineEditor {
 
   /** Handles one key: a character or what a terminal sends for a key. */
   key(key: string): EditResult {
+    this.#presses++;
     if (this.#search !== undefined) {
       const found = this.#searchKey(key);
       if (found) return found;
@@ -61,6 +78,11 @@ export class LineEditor {
       case '\x12':
         this.#search = '';
         return EDIT;
+      case '\x19':
+        this.insert(this.#cutText);
+        return EDIT;
+      case '\x1b.':
+        return this.#insertLastArgument();
       default:
         return this.#move(key) ?? this.#erase(key) ?? this.#insert(key);
     }
@@ -71,6 +93,30 @@ export class LineEditor {
     const chars = Array.from(text);
     this.#chars.splice(this.#cursor, 0, ...chars);
     this.#cursor += chars.length;
+    this.#presses++;
+  }
+
+  /** Returns the line and begins a new one. */
+  take(): string {
+    const { text } = this;
+    this.#replace('');
+    this.#recalled = undefined;
+    this.#search = undefined;
+    return text;
+  }
+
+  #insertLastArgument(): EditResult {
+    const isRepeated = this.#argument.at === this.#presses - 1;
+    const { back, length } = isRepeated ? this.#argument : { back: 0, length: 0 };
+    const word =
+      this.#history
+        .at(-back - 1)
+        ?.match(WORDS)
+        ?.at(-1) ?? '';
+    this.#delete(this.#cursor - length, length);
+    this.insert(word);
+    this.#argument = { at: this.#presses, back: back + 1, length: Array.from(word).length };
+    return EDIT;
   }
 
   #insert(key: string): EditResult {
@@ -120,11 +166,12 @@ export class LineEditor {
       case '\x1b[3~':
         return this.#delete(this.#cursor, 1);
       case '\x15':
-        return this.#delete(0, this.#cursor);
+        return this.#cut(0, this.#cursor);
       case '\x0b':
-        return this.#delete(this.#cursor, this.#chars.length);
+        return this.#cut(this.#cursor, this.#chars.length);
       case '\x17':
-        return this.#delete(this.#wordStart(), this.#cursor - this.#wordStart());
+      case '\x1b\x7f':
+        return this.#cut(this.#wordStart(), this.#cursor);
       default:
         return undefined;
     }
@@ -139,6 +186,15 @@ export class LineEditor {
     if (from < 0) return NOTHING;
     this.#chars.splice(from, count);
     return this.#to(from);
+  }
+
+  #cut(from: number, to: number): EditResult {
+    if (from === to) return NOTHING;
+    const text = this.#chars.slice(from, to).join('');
+    const earlier = this.#cutAt === this.#presses - 1 ? this.#cutText : '';
+    this.#cutText = from < this.#cursor ? text + earlier : earlier + text;
+    this.#cutAt = this.#presses;
+    return this.#delete(from, to - from);
   }
 
   #wordStart(): number {
@@ -158,7 +214,7 @@ export class LineEditor {
   #recall(place: number): EditResult {
     if (place < 0 || place > this.#history.length) return NOTHING;
     if (this.#place === this.#history.length) this.#draft = this.text;
-    this.#place = place;
+    this.#recalled = place < this.#history.length ? place : undefined;
     this.#replace(this.#history[place] ?? this.#draft);
     return EDIT;
   }
@@ -174,9 +230,8 @@ export class LineEditor {
     if (key === '\x12') return this.#find(search, this.#place - 1);
     if (key === '\x7f' || key === '\b')
       return this.#find(search.slice(0, -1), this.#history.length);
-    if (key === '\x03' || key === '\x1b') {
-      this.#search = undefined;
-      this.#replace('');
+    if (key === '\x03') {
+      this.take();
       return EDIT;
     }
     if (key >= ' ' && !key.startsWith('\x1b')) return this.#find(search + key, this.#place);
@@ -188,7 +243,7 @@ export class LineEditor {
     this.#search = search;
     for (let i = Math.min(from, this.#history.length - 1); i >= 0; i--) {
       if (!this.#history[i]!.includes(search)) continue;
-      this.#place = i;
+      this.#recalled = i;
       this.#replace(this.#history[i]!);
       return EDIT;
     }
@@ -199,5 +254,5 @@ export class LineEditor {
 /** Splits a chunk of terminal input into characters and escape sequences. */
 export function splitKeys(data: string): readonly string[] {
   // oxlint-disable-next-line no-control-regex -- keys are control characters
-  return data.match(/\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-Z]|\x1b[bf]|\r\n|[^]/gu) ?? [];
+  return data.match(/\x1b\[[0-9;]*[A-Za-z~]|\x1bO[A-Z]|\x1b[bf.\x7f]|\r\n|[^]/gu) ?? [];
 }

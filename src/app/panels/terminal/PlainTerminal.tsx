@@ -1,16 +1,16 @@
 import type { FormEvent, KeyboardEvent } from 'react';
-import { memo, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react';
+import { memo, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOpen } from '../../../terminal/isOpen.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
+import { takeEarlyKeys } from './earlyKeys.ts';
 import { inPageLanguage } from './inPageLanguage.ts';
 import { lastLines } from './lastLines.ts';
+import { mayTakeFocus } from './mayTakeFocus.ts';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
 import { toneOf } from './toneOf.ts';
-
-// oxlint-disable-next-line no-control-regex -- colours and cursor movements
-const ESCAPES = /\x1b\[[\d;?]*[A-Za-z]/g;
+import { withoutEscapes } from './withoutEscapes.ts';
 
 /** Joins the entries that share a line. */
 function wholeLines(entries: readonly Entry[]): readonly Entry[] {
@@ -44,6 +44,7 @@ function useLines(session: TerminalSession): readonly Entry[] {
 const Log = memo(function Log({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
   const lines = useLines(session);
+  const waiting = useSyncExternalStore(session.subscribe, () => session.waitingLines);
   const [log, setLog] = useState<HTMLDivElement | null>(null);
   // A line of help takes some of the log's height, and must not push the error out of view.
   useSize(log);
@@ -62,24 +63,39 @@ const Log = memo(function Log({ session }: { session: TerminalSession }) {
     >
       {lines.map((entry) => (
         <pre key={entry.id} className={toneOf(entry)}>
-          {entry.prompt + inPageLanguage(entry).replace(ESCAPES, '')}
+          {entry.prompt + withoutEscapes(inPageLanguage(entry))}
         </pre>
       ))}
+      {waiting && <pre className="input">{waiting}</pre>}
     </div>
   );
 });
+
+/** Enters the lines that were typed while the terminal loaded, and returns the unfinished one. */
+function enterEarlyKeys(session: TerminalSession): string {
+  let text = session.draft;
+  for (const key of takeEarlyKeys())
+    if (key !== '\t') text = key === '\b' ? text.replace(/.$/u, '') : text + key;
+  const lines = text.split(/\r?\n/);
+  if (text === session.draft || lines.length === 1) return text;
+  session.enter(lines.slice(0, -1).join('\n'));
+  return lines.at(-1)!;
+}
 
 /** The same terminal as a log and a text field: for screen readers, touch, and composed input. */
 export function PlainTerminal({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
   const isRunning = useSyncExternalStore(session.subscribe, () => session.isRunning);
   const prompt = useSyncExternalStore(session.subscribe, () => session.prompt);
-  const [line, setLine] = useState('');
+  const line = useSyncExternalStore(session.subscribe, () => session.draft);
+  const field = useRef<HTMLTextAreaElement>(null);
+  useEffect(() => {
+    session.setDraft(enterEarlyKeys(session));
+    if (mayTakeFocus() && !session.editing) field.current!.focus({ preventScroll: true });
+  }, [session]);
   const submit = (e: FormEvent): void => {
     e.preventDefault();
-    if (!isRunning && isOpen(line)) return setLine(`${line}\n`);
-    setLine('');
-    session.setDraft('');
+    if (!isRunning && isOpen(line)) return session.setDraft(`${line}\n`);
     session.enter(line);
   };
   const onKeyDown = (e: KeyboardEvent<HTMLTextAreaElement>): void => {
@@ -97,15 +113,13 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
       <form className="flex-row" onSubmit={submit}>
         {isRunning && prompt && <code>{prompt}</code>}
         <textarea
+          ref={field}
           aria-label={t('input')}
           rows={Math.min(8, line.split('\n').length)}
           value={line}
           spellCheck={false}
           autoCapitalize="off"
-          onChange={({ target: { value } }) => {
-            setLine(value);
-            session.setDraft(value);
-          }}
+          onChange={({ target }) => session.setDraft(target.value)}
           onKeyDown={onKeyDown}
         />
         {isRunning && <Button onClick={() => session.stop()}>{t('stop')}</Button>}

@@ -4,6 +4,7 @@ import { Terminal as Xterm } from '@xterm/xterm';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { UNICODE_WIDTHS } from '../../../terminal/textWidth.ts';
+import { takeEarlyKeys } from './earlyKeys.ts';
 import { KEPT } from './lastLines.ts';
 import { prefetchViFor } from './LateVi.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
@@ -72,6 +73,7 @@ export function ScreenTerminal({ session }: { session: TerminalSession }) {
     const view = new ScreenView(session, term);
     term.onData((data) => void view.type(data).then(() => prefetchViFor(view.line)));
     passAppleHangul(term.element!, (data) => term.input(data));
+    for (const data of takeEarlyKeys()) term.input(data);
     if (mayTakeFocus() && !session.editing) term.focus();
     return () => {
       view.close();

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
+import { guardControlW } from './guardLeaving.ts';
 import { lastErrors } from './lastErrors.ts';
 import { LateVi } from './LateVi.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
@@ -34,17 +35,30 @@ const REMEMBERED = 'kubarium.terminal.plain';
 /** What each terminal did when it was shown last. Only a new login or file begins the job Type. */
 const lastSeen = new WeakMap<TerminalSession, { editing: unknown; isOnNode: boolean }>();
 
+/** Says why a command waits. Until the first command, it names the keys. */
+function Hint({ session, isEditing }: { session: TerminalSession; isEditing: boolean }) {
+  const { t } = useTranslation('terminal');
+  const running = useTime((s) => s.running);
+  const { all, waiting } = useTerminals();
+  const isStory = useView((s) => s.pace === 'story');
+  const hint = useSyncExternalStore(session.subscribe, () => {
+    if (waiting > 0 && !running) return 'standing';
+    if (isStory && running && session.prompt === undefined && !session.isTypingAhead)
+      return 'story';
+    return all.some(({ wasUsed }) => wasUsed) ? undefined : 'hint';
+  });
+  return (
+    <output className={hint === 'hint' ? 'keys-hint' : ''}>{!isEditing && hint && t(hint)}</output>
+  );
+}
+
 /** kubectl against the cluster: as a screen of characters, or as plain text. */
 export function Terminal() {
   const { t } = useTranslation('terminal');
   const [plain, setPlain] = useState(() => storage.read(REMEMBERED) === '1');
-  const running = useTime((s) => s.running);
-  const waits = useTerminals((s) => s.waiting > 0) && !running;
   const session = useTerminals((s) => s.shown);
   const editing = useSyncExternalStore(session.subscribe, () => session.editing);
-  const busy = useSyncExternalStore(session.subscribe, () => session.prompt === undefined);
   const errors = useSyncExternalStore(session.subscribe, () => lastErrors(session));
-  const slow = useView((s) => s.pace === 'story') && running && busy;
   const node = useSyncExternalStore(session.subscribe, () => session.shell.logins.at(-1) ?? '');
   const isOnNode = node !== '';
   useEffect(() => {
@@ -63,6 +77,15 @@ export function Terminal() {
       shell.current!.querySelector('textarea')?.focus();
     wasEditing.current = editing !== undefined;
   }, [editing]);
+  useEffect(() => {
+    const shown = new AbortController();
+    const { signal } = shown;
+    guardControlW(shell.current!, () => session.draft !== '', signal);
+    // People also click the tab of a terminal that is open, and begin to type.
+    const focus = (): void => shell.current?.querySelector('textarea')?.focus();
+    document.getElementById('tab-terminal')?.addEventListener('click', focus, { signal });
+    return () => shown.abort();
+  }, [session]);
   const choose = (value: boolean): void => {
     storage.write(REMEMBERED, value ? '1' : '0');
     setPlain(value);
@@ -71,9 +94,7 @@ export function Terminal() {
     <div className="terminal flex-column">
       <div className="terminal-bar flex-row fine-print">
         <TerminalChoice />
-        <output className={waits || slow ? '' : 'keys-hint'}>
-          {!editing && t(waits ? 'standing' : slow ? 'story' : 'hint')}
-        </output>
+        <Hint session={session} isEditing={editing !== undefined} />
         <ServiceLink session={session} />
         <ManualLink page="terminal" />
         <label className="flex-row nowrap">

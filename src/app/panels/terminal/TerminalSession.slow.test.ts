@@ -30,6 +30,12 @@ class Desk {
     await this.#view.type(data);
     await new Promise((resolve) => setImmediate(resolve));
     while (!isDone()) await new Promise((resolve) => session.subscribe(resolve));
+    return this.press();
+  }
+
+  /** Presses keys without waiting for a command. Returns the screen. */
+  async press(...keys: readonly string[]): Promise<string> {
+    for (const key of keys) await this.#view.type(key);
     await new Promise<void>((resolve) => this.#term.write('', resolve));
     const { active } = this.#term.buffer;
     return Array.from({ length: active.length }, (_, i) =>
@@ -82,6 +88,35 @@ it('says what a typed command got wrong, in an entry that has the colour of hint
     /^hint hint: you are logged in to cp-1\. .*-n NODE"\n$/,
   );
   await desk.type('exit\r');
+});
+
+it('echoes keys between the output of a running command, and runs their lines afterwards', async () => {
+  const desk = new Desk();
+  const { session } = desk;
+  // An open file keeps its command running for as long as the test needs.
+  await desk.type('vi f\r');
+  const ahead: boolean[] = [];
+  session.subscribe(() => ahead.push(session.isTypingAhead));
+  await desk.press('\r');
+  expect(ahead).not.toContain(true);
+  session.print('a\t한.');
+  expect(await desk.press('echo onx', '\x7f', 'e')).toBe('default $ vi f\n\na       한.echo one');
+  expect(ahead.at(-1)).toBe(true);
+  await desk.press('\r', 'x'.repeat(100));
+  session.print('.\nb\n');
+  expect(await desk.press('\x15', '\x1b[A')).toBe(
+    'default $ vi f\n\na       한..\nb\necho one\nvi f',
+  );
+  expect(await desk.edit()).toMatch(/\nb\ndefault \$\ndefault \$ echo one\none\ndefault \$ vi f$/);
+  expect(ahead.at(-1)).toBe(false);
+});
+
+it('keeps empty lines and Ctrl-D that are typed ahead', async () => {
+  const desk = new Desk();
+  await desk.type('vi f\r');
+  await desk.press('cat > g', '\r', 'a', '\r', '\r', '\x04');
+  await desk.edit();
+  expect([desk.files.get('g'), desk.session.isRunning]).toEqual(['a\n\n', false]);
 });
 
 it('recalls a command of several lines and redraws it in place', async () => {

@@ -17,13 +17,19 @@ export interface Entry {
   readonly prompt: string;
 }
 
-/** A change of a session: a new entry, an emptied transcript, or only another prompt or state. */
+/** A change of a session: a new entry, an emptied transcript, or only another prompt or draft. */
 export type Change = Entry | 'clear' | 'prompt';
 
 /** A running command waits for a line. */
 interface Question {
   readonly prompt: string;
   readonly answer: (line?: string) => void;
+}
+
+/** A line that waits for a prompt. Ctrl-D has no text. */
+interface Waiting {
+  readonly line: string | undefined;
+  readonly by: 'user' | 'page';
 }
 
 /** A file that is open in the terminal's place. Its command continues when it is closed. */
@@ -43,6 +49,8 @@ export interface Editing {
 const ENTRIES_MAX = 2 * KEPT.lines;
 /** Characters of the errors of a scripted command that its caller gets. */
 const STDERR_MAX = 10_000;
+/** More waiting lines would push the output out of a small terminal. */
+const WAITING_SHOWN = 3;
 
 let openedFiles = 0;
 
@@ -59,11 +67,13 @@ export class TerminalSession {
   editing: Editing | undefined;
   /** Grows with every change. */
   version = 0;
+  /** The user has entered a command. */
+  wasUsed = false;
   readonly #listeners = new Set<(change: Change) => void>();
   readonly #addresses: TypedAddresses;
   readonly #note: typeof noteScript | undefined;
   #noted: ReturnType<typeof noteScript> | undefined;
-  readonly #queue: { readonly line: string; readonly by: 'user' | 'page' }[] = [];
+  readonly #queue: Waiting[] = [];
   /** Lines that were typed into programs. */
   readonly #answers: string[] = [];
   /** The lines of an incomplete command. */
@@ -100,14 +110,25 @@ export class TerminalSession {
   /** A command runs without asking for a line, and the user has begun or entered the next one. */
   get isTypingAhead(): boolean {
     if (this.prompt !== undefined) return false;
-    return this.#draft !== '' || this.#queue.some(({ line, by }) => by === 'user' && line !== '');
+    return this.#draft !== '' || this.#queue.some(({ line, by }) => by === 'user' && line);
+  }
+
+  /** The last lines that wait for the running command, each with its line end. */
+  get waitingLines(): string {
+    const lines = this.#queue.slice(-WAITING_SHOWN).map(({ line = '' }) => `${line}\n`);
+    return lines.join('').replace(/^\n+/, '');
+  }
+
+  /** The line that is being typed. Another view continues it. */
+  get draft(): string {
+    return this.#draft;
   }
 
   /** Takes the line that is being typed in its view. */
   setDraft(line: string): void {
-    const was = this.isTypingAhead;
+    if (line === this.#draft) return;
     this.#draft = line;
-    if (this.isTypingAhead !== was) this.#changed('prompt');
+    this.#changed('prompt');
   }
 
   /** The line is for a shell on a node, and no command runs there. */
@@ -127,17 +148,23 @@ export class TerminalSession {
   };
 
   /** Takes typed or pasted lines, or those of a button. They wait while a command runs. */
-  enter(text: string, by: 'user' | 'page' = 'user'): void {
-    if (by === 'user') this.#addresses.typed(text);
-    else this.#addresses.entered();
+  enter(text: string, by: Waiting['by'] = 'user'): void {
+    if (by === 'user') {
+      this.#addresses.typed(text);
+      this.#draft = '';
+      this.wasUsed ||= text !== '';
+    } else this.#addresses.entered();
+    // People press Enter to set the next output of a watch apart.
+    if (text === '' && this.prompt === undefined && this.waitingLines === '')
+      this.#add('out', '\n');
     for (const line of text.split('\n')) this.#queue.push({ line, by });
     this.#work();
   }
 
   /** Handles Ctrl-D. */
   endInput(): void {
-    if (this.#question?.prompt) this.#add('input', '\n', this.#question.prompt);
-    this.#question?.answer();
+    this.#queue.push({ line: undefined, by: 'user' });
+    this.#work();
   }
 
   /** Handles Ctrl-C. A second one ends a command that has ignored the first. */
@@ -153,8 +180,9 @@ export class TerminalSession {
     this.#changed('prompt');
   }
 
-  /** Ends the running command and drops the lines that wait. */
+  /** Ends the running command and drops what was typed ahead. */
   stop(): void {
+    this.#draft = '';
     this.#queue.length = 0;
     this.#running?.abort();
     this.#changed('prompt');
@@ -224,9 +252,10 @@ export class TerminalSession {
   #work(): void {
     while (this.prompt !== undefined && this.#queue.length > 0) {
       const { line } = this.#queue.shift()!;
-      this.#add('input', `${line}\n`, this.prompt);
+      if (line !== undefined || this.#question?.prompt)
+        this.#add('input', `${line ?? ''}\n`, this.prompt);
       if (this.#question) this.#question.answer(line);
-      else this.#command(this.#begun + line);
+      else if (line !== undefined) this.#command(this.#begun + line);
     }
     this.#changed('prompt');
   }

@@ -4,6 +4,7 @@ import { Compartment, EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, keymap, panels } from '@codemirror/view';
 import { getCM, vim, Vim } from '@replit/codemirror-vim';
 import { translate } from '../../../base/kit/translate.ts';
+import { guardLeaving } from '../guardLeaving.ts';
 import type { Editing } from '../TerminalSession.ts';
 import { draftCommands } from './draftCommands.ts';
 import { hintAtHangul, withHangulHint } from './hangulHint.ts';
@@ -87,8 +88,7 @@ export class ViEditor implements VimHost {
     this.say(`"${name}" ${text === undefined ? '[New]' : sizeOf(text)}`);
     editing.unsaved = () =>
       this.#isModified ? this.#text(1, this.view.state.doc.lines) : undefined;
-    const warn = (e: Event): void => void (this.#isModified && e.preventDefault());
-    window.addEventListener('beforeunload', warn, { signal: editing.closed });
+    guardLeaving(() => this.#isModified, editing.closed);
     editing.closed.addEventListener('abort', () => this.view.destroy());
   }
 
