@@ -100,7 +100,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
     setStage(view.current, { width, height });
   }, [view, width, height]);
   const scale = Math.min(stage.width / width, stage.height / height);
-  const { shown, error, busy, slow } = open;
+  const { shown, error, busy, slow, cover } = open;
   return (
     <div className="lecture-stage grow" ref={setBox}>
       <div style={{ ...size, scale: String(scale) }}>
@@ -115,7 +115,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
                   {...open}
                   shown={shown}
                   size={size}
-                  away={busy ? { photo: photoOf(shown) } : undefined}
+                  away={busy ? { photo: photoOf(shown) } : cover && { photo: cover }}
                 />
               </OnVote>
             </Guard>

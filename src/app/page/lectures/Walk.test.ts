@@ -65,6 +65,18 @@ describe('Walk', () => {
     expect(fast.page.cluster).toBe(`${Math.floor(n / 4)}@${n % 4}`);
   });
 
+  it('keeps the cluster of a live demo until the slide changes', async () => {
+    const { page, walk, press } = start();
+    await press(...times(11, 1));
+    page.cluster = 'demo';
+    walk.keepDemo();
+    await press(walk.place, 1);
+    await walk.detour({ step: 5, slide: 0, visit: async () => undefined });
+    expect(page).toMatchObject({ shown: '5.2 2@3', cluster: 'demo' });
+    await press(-1, 1);
+    expect([page.cluster, walk.hasDemo]).toEqual(['2@3', false]);
+  });
+
   it('stops at both ends', async () => {
     const { page, press } = start();
     await press(-1, -1, ...times(20, 1), -1);

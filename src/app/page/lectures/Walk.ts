@@ -55,6 +55,8 @@ export class Walk<View> {
   /** The current slide needs its cluster even if it draws none. */
   #wantsCluster = false;
   #detour: Detour<View> | undefined;
+  /** The slide whose live demo the page's cluster has. */
+  #demo: Place | undefined;
   #running: Promise<void> | undefined;
 
   constructor(outline: readonly OutlineEntry[], port: WalkPort<View>) {
@@ -95,6 +97,17 @@ export class Walk<View> {
   forgetCluster(): void {
     this.#hasEntered = false;
     this.#reached = '';
+    this.#demo = undefined;
+  }
+
+  /** Leaves the cluster to a live demo until the slide changes. Detours are skipped meanwhile. */
+  keepDemo(): void {
+    this.forgetCluster();
+    this.#demo = this.#place;
+  }
+
+  get hasDemo(): boolean {
+    return this.#demo !== undefined;
   }
 
   get place(): Place {
@@ -121,6 +134,7 @@ export class Walk<View> {
       const { step } = this.#place;
       const slide = Math.min(this.#place.slide, (slides?.length ?? Infinity) - 1);
       this.#place = { step, slide };
+      if (step !== this.#demo?.step || slide !== this.#demo.slide) this.#demo = undefined;
       const [move] = this.#moves;
       if (move === undefined) return this.#show(slides);
       if (typeof move === 'object') this.#place = move;
@@ -156,6 +170,7 @@ export class Walk<View> {
 
   /** Starts to bring the cluster nearer to the current place. Returns undefined if it is there. */
   #approach(): Promise<unknown> | undefined {
+    if (this.#demo) return undefined;
     const detour = this.#detour;
     const { step, slide } = detour ?? this.#place;
     const entry = this.#outline[step]!;

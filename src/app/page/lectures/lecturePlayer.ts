@@ -8,6 +8,7 @@ import type { Size } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { discardFile, openFile, useEditor } from '../../base/stores/editorStore.ts';
 import {
@@ -24,13 +25,13 @@ import { setFullScreen } from '../presenter/fullScreen.ts';
 import { closeArticle, setRehearsed, useArticle, useRehearsed } from './articleStore.ts';
 import { readClassName } from './class/className.ts';
 import type { Deck } from './Deck.ts';
-import { needsCluster, SLIDE } from './Deck.ts';
+import { needsCluster, readsPageCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { branchAt, leaveLectureCluster, repeatRun, showMoment } from './lectureCluster.ts';
 import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from './lectureLink.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import { DRAFT_LECTURE } from './NamedLecture.ts';
-import { fileAt, rememberView, screenOfStep, showRequestOf } from './liveView.ts';
+import { fileAt, rememberView, screenOfStep, showRequestOf, suspendDemo } from './liveView.ts';
 import type { Photo } from './photograph.tsx';
 import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
@@ -52,6 +53,8 @@ export interface OpenLecture extends Deck {
   readonly shown: Shown<Moment> | undefined;
   /** The cluster is not yet that of the last press. */
   readonly busy: boolean;
+  /** The photograph that stands in for a picture whose cluster has a live demo. */
+  readonly cover?: Element | undefined;
   /** The number of presses so far. */
   readonly presses: number;
   /** The time of the last press, until its slide is shown. */
@@ -104,6 +107,9 @@ let lent: { readonly id: number; readonly text: string } | undefined;
 /** Restores the view that the user had before the lecture. */
 let restoreView: (() => void) | undefined;
 
+/** Continues the live demo that was left for its slide. */
+let resumeDemo: (() => void) | undefined;
+
 function update(change: Partial<OpenLecture>): void {
   useOpenLecture.setState((open) => ({ ...open!, ...change }), true);
 }
@@ -125,7 +131,6 @@ function enterScript(): void {
   setPresenting(false);
   navigate({ view: 'cluster', tab: 'path' });
   director.scenes.close();
-  takeBack();
   setLectureMode('script');
 }
 
@@ -148,6 +153,8 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   };
   return new Walk(outline, {
     async enter(step) {
+      takeBack();
+      change({ cover: undefined });
       // The step's code downloads meanwhile. The walk's next turn reports a failure.
       if ('do' in step.step) rehearsals.approach(step, false).catch(() => undefined);
       await seek(step);
@@ -201,6 +208,7 @@ export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide
 function keepPhoto(): void {
   const { shown, busy, outline, error } = useOpenLecture.getState()!;
   const { element, size } = stage;
+  if (current?.walk.hasDemo) return;
   if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
   if (error === '' && isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
 }
@@ -228,6 +236,14 @@ async function slideDrawn(signal: AbortSignal): Promise<void> {
   if (stage.element?.isConnected && !signal.aborted) await settle(stage.element, signal);
 }
 
+/** A picture that reads the page's cluster would show the demo. Without a photograph, the demo ends. */
+function coverDemo({ walk }: Playing, open: OpenLecture): void {
+  if (!walk.hasDemo || !readsPageCluster(open.outline[walk.place.step]!.step)) return;
+  const cover = showsArticle() ? undefined : (open.cover ?? photoOf(walk.place));
+  if (cover) update({ cover });
+  else walk.forgetCluster();
+}
+
 /** Shows another slide, and then prepares the others. */
 export function moveLecture(move: Move): void {
   const [playing, open] = [current, useOpenLecture.getState()];
@@ -236,6 +252,7 @@ export function moveLecture(move: Move): void {
   if (move === 1 && open.busy && open.shown && now - (open.awaitedSince ?? now) > REPEAT_MS) return;
   background.abort();
   const { signal } = (background = new AbortController());
+  coverDemo(playing, open);
   update({ presses: open.presses + 1, awaitedSince: now });
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
@@ -281,6 +298,10 @@ export async function goLive({ paused = false } = {}): Promise<void> {
     return;
   const { walk, rehearsals } = playing;
   background.abort();
+  if (walk.hasDemo) {
+    flushSync(() => setLectureMode('live'));
+    return resumeDemo?.();
+  }
   const { presses } = useOpenLecture.getState()!;
   await follow(playing, () => walk.openCluster());
   const run = await runOnSlide(playing);
@@ -320,6 +341,7 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   );
   await branching;
   if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
+  walk.keepDemo();
   // The subject of an experiment exists only now.
   if (run) navigate(screen);
   showRequestOf(slide);
@@ -334,9 +356,11 @@ function lendFile(name: string, text: string): void {
   if (files.length > before) lent = { id: active, text };
 }
 
-/** Returns from live use to the slide that was left, with its cluster as the script has it. */
+/** Returns from live use to the slide that was left, where the demo waits until the slide changes. */
 export function returnToScript(): void {
   if (!current) return;
+  resumeDemo = suspendDemo();
+  if (readCluster().crash !== '') current.walk.forgetCluster();
   enterScript();
   moveLecture(current.walk.place);
 }

@@ -6,6 +6,8 @@ import { navigate } from '../../base/screen/navigate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import { FIRST_SCREEN, pickFields, viewFields } from '../../base/screen/screenFields.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
+import { director } from '../../base/stores/Director.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
 import { screenOfPicture } from '../pictures/pictureTable.ts';
@@ -40,6 +42,21 @@ export function showRequestOf({ journey, isBefore }: Slide): void {
 export function rememberView(): () => void {
   const screen = viewFields(currentScreen());
   return () => navigate(screen);
+}
+
+/** Pauses a live demo and closes what would show on a slide. Returns the function that continues it. */
+export function suspendDemo(): () => void {
+  const screen = currentScreen();
+  const { playing } = usePlayback.getState();
+  director.pause();
+  navigate({ select: '', why: '', namespace: '' });
+  return () => {
+    navigate({
+      ...viewFields(screen),
+      ...pickFields(screen, ['select', 'panel', 'enlarged', 'why']),
+    });
+    if (playing) director.play();
+  };
 }
 
 /** Returns the name of a step's file, or else of the last one that its chapter has shown or applied. */
