@@ -13,6 +13,7 @@ import { repairLocale } from './app/base/i18n/repairLocale.ts';
 import { startI18n } from './app/base/i18n/startI18n.ts';
 import { listenForEscape } from './app/base/kit/escapeStack.ts';
 import { Guard } from './app/base/kit/Guard.tsx';
+import { followFocus } from './app/base/kit/followFocus.ts';
 import { holdPresses } from './app/base/kit/holdPresses.ts';
 import { pageClock } from './app/base/kit/pageClock.ts';
 import { followTypeScale } from './app/base/kit/typeScale.ts';
@@ -49,6 +50,7 @@ if (!isExperiment) startScreen(settings);
 if (namesExperiment(window.location))
   window.addEventListener('hashchange', () => window.location.reload());
 listenForEscape(window);
+followFocus(window);
 holdPresses(window);
 allowTranslation(window);
 followTypeScale();

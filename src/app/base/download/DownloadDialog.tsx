@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DownloadQuestion } from '../stores/downloadStore.ts';
 import { Button } from '../kit/Button.tsx';
@@ -21,7 +20,6 @@ export function DownloadDialog({
   onClose: () => void;
 }) {
   const { t } = useTranslation('download');
-  const [focused] = useState(() => document.activeElement as HTMLElement | null);
   return (
     <Dialog
       className="download-question"
@@ -29,7 +27,6 @@ export function DownloadDialog({
       onClose={onClose}
       aria-describedby="download-about"
       onOpenAutoFocus={focusDialog}
-      onCloseAutoFocus={() => focused?.focus()}
       onInteractOutside={(e) => e.preventDefault()}
     >
       <Facts

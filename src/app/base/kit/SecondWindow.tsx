@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { allowTranslation } from '../translation/allowTranslation.ts';
 import { listenForEscape } from './escapeStack.ts';
+import { followFocus } from './followFocus.ts';
 import { pageClock } from './pageClock.ts';
 
 const SIZE = 'popup,width=1100,height=720';
@@ -61,6 +62,7 @@ export function SecondWindow({ where, onClosed, children }: Props) {
     return () => where.removeEventListener('pagehide', onClosed);
   }, [where, onClosed]);
   useEffect(() => {
+    followFocus(where);
     return listenForEscape(where);
   }, [where]);
   useEffect(() => {

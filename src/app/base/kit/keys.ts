@@ -1,4 +1,5 @@
 import { byMode } from '../../../engine/api/ProxyMode.ts';
+import { isFocusByPointer, POPUPS } from './followFocus.ts';
 
 /**
  * The keys of the page by the place where they work. Handlers look presses up here with `keyIn`, and the
@@ -145,9 +146,9 @@ export function keyIn<P extends KeyPlace>(
   return found?.[0] as (keyof (typeof KEYS)[P] & string) | undefined;
 }
 
-/** Returns whether a key belongs to its target: Space or Enter on a button, any key in a field. */
+/** Returns whether a key belongs to its target: Space or Enter on a button that the keyboard has reached, any key in a field. */
 export function meantFor(target: EventTarget | null, key: string): boolean {
   const el = target as HTMLElement | null;
-  if (hasOwnKeys(el) || el?.closest?.('[role=dialog], [role=menu], textarea')) return true;
-  return (key === ' ' || key === 'Enter') && el?.closest?.('button') != null;
+  if (hasOwnKeys(el) || el?.closest?.(`${POPUPS}, textarea`)) return true;
+  return (key === ' ' || key === 'Enter') && !isFocusByPointer() && el?.closest?.('button') != null;
 }

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { isInEditor } from '../../base/kit/escapeStack.ts';
+import { isFocusByPointer, POPUPS, TEXT_FIELDS } from '../../base/kit/followFocus.ts';
 import { keyIn } from '../../base/kit/keys.ts';
 import { director } from '../../base/stores/Director.ts';
 import { showsArticle } from '../../base/stores/lectureMode.ts';
@@ -8,15 +9,18 @@ import { usePlayback } from '../../base/stores/playback.ts';
 import { setSearchOpen, useSearch } from './search/searchStore.ts';
 import { undo } from './undo.ts';
 
-/** Elements in which every key types text. */
-const WRITES =
-  'input:not([type=radio], [type=checkbox], [type=range]), textarea, select, [contenteditable], .monaco-editor, .xterm';
 /** Widgets in which arrows and Space mean something else, and the diagram that they scroll. */
-const MOVES =
-  'input, [role=tab], [role=menu], [role=dialog], [role=radiogroup], [role=separator], summary, .drawn, .experiment';
+const MOVES = 'select, [role=tab], [role=radiogroup], [role=separator], .drawn';
+const USES_ARROWS = `${MOVES}, input:not([type=checkbox]), .dg`;
+const USES_SPACE = `${MOVES}, input, button, summary`;
 
-/** The application's diagram, in which only the arrows mean something else. */
-const WALKS = '.dg';
+/** Returns whether the element with the focus needs a key. After a click, Space must not repeat that click. */
+function isUsedBy(on: HTMLElement, key: string): boolean {
+  if (on.closest?.(TEXT_FIELDS)) return true;
+  if (key !== '?' && on.closest?.(`${POPUPS}, .experiment`)) return true;
+  if (key === ' ') return !isFocusByPointer() && on.closest?.(USES_SPACE) != null;
+  return key.startsWith('Arrow') && on.closest?.(USES_ARROWS) != null;
+}
 
 /** Whether the list of keys is open. */
 export const useKeysOpen = create(() => false);
@@ -43,11 +47,13 @@ export function useShortcuts(hasSearch: boolean): void {
       // In an article, the keys scroll.
       if (showsArticle()) return;
       // The editor handles Apply.
-      if (!meant || meant === 'apply' || e.defaultPrevented || on.closest?.(WRITES)) return;
-      if (meant !== 'keys' && on.closest?.(MOVES)) return;
-      if (e.key.startsWith('Arrow') && on.closest?.(WALKS)) return;
-      if (meant === 'play' && on instanceof HTMLButtonElement) return;
+      if (!meant || meant === 'apply' || e.defaultPrevented || isUsedBy(on, e.key)) return;
       e.preventDefault();
+      if (meant === 'play') {
+        if (e.repeat) return;
+        // Firefox operates a control when Space is released.
+        window.addEventListener('keyup', (release) => release.preventDefault(), { once: true });
+      }
       ACTIONS[meant]();
     };
     window.addEventListener('keydown', press);

@@ -1,5 +1,5 @@
 import { SlidersHorizontal } from 'lucide-react';
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageEntry } from '../../../protocol/imageAnswers.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
@@ -23,7 +23,6 @@ interface Props {
 export function DescribeButton({ entry, hasIcon, children }: Props) {
   const { t } = useTranslation('images');
   const [isOpen, setOpen] = useState(false);
-  const opener = useRef<HTMLButtonElement>(null);
   const isHidden = useCausesHidden();
   if (!entry?.isDescribable || isHidden) return null;
   const label = t('describe');
@@ -34,16 +33,10 @@ export function DescribeButton({ entry, hasIcon, children }: Props) {
       : ({ look: 'link' } as const);
   return (
     <>
-      <Button {...look} ref={opener} aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      <Button {...look} aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {children ?? <span className="describe-label">{label}</span>}
       </Button>
-      {isOpen && (
-        <Form
-          entry={entry}
-          onClose={() => setOpen(false)}
-          returnFocus={() => opener.current?.focus()}
-        />
-      )}
+      {isOpen && <Form entry={entry} onClose={() => setOpen(false)} />}
     </>
   );
 }

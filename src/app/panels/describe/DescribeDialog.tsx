@@ -32,12 +32,10 @@ function focusField(form: HTMLFormElement | null, { field }: Mistake): void {
 interface Props {
   readonly entry: ImageEntry;
   readonly onClose: () => void;
-  /** Is called once the dialog has gone. */
-  readonly returnFocus: () => void;
 }
 
 /** The form for what an image and tag does. */
-export function DescribeDialog({ entry, onClose, returnFocus }: Props) {
+export function DescribeDialog({ entry, onClose }: Props) {
   const { t } = useTranslation('describe');
   const { image, isAbsent } = entry;
   const form = useRef<HTMLFormElement>(null);
@@ -84,7 +82,6 @@ export function DescribeDialog({ entry, onClose, returnFocus }: Props) {
         e.preventDefault();
         form.current?.querySelector<HTMLElement>(':checked')?.focus();
       }}
-      onCloseAutoFocus={returnFocus}
     >
       <form
         id="describe-form"

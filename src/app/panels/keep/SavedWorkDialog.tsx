@@ -6,6 +6,7 @@ import { CopyQuestion } from './copies/CopyQuestion.tsx';
 import { DOCUMENT_KINDS } from '../../base/documents/SavedDocument.ts';
 import { Button, CloseButton } from '../../base/kit/Button.tsx';
 import { useStorageProblems } from '../../base/kit/storage.ts';
+import { returnFocus } from '../../base/kit/followFocus.ts';
 import { useCloseOnBack } from '../../base/kit/useCloseOnBack.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
 import { BackupButtons } from './backup/BackupButtons.tsx';
@@ -115,7 +116,11 @@ export function SavedWorkDialog({ onClose }: { onClose: () => void }) {
     <Dialog.Root open onOpenChange={(open) => !open && (asked ? setAsked(undefined) : onClose())}>
       <Dialog.Portal>
         <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content ref={content} className="dialog saved-work fields">
+        <Dialog.Content
+          onCloseAutoFocus={returnFocus}
+          ref={content}
+          className="dialog saved-work fields"
+        >
           <Dialog.Title>{t('list.title')}</Dialog.Title>
           <div className="dialog-corner">
             <CloseButton onClick={onClose} />

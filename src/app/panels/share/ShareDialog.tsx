@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { clockParts } from '../../base/kit/clock.ts';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { download } from '../../base/kit/download.ts';
+import { returnFocus } from '../../base/kit/followFocus.ts';
 import { useCloseOnBack } from '../../base/kit/useCloseOnBack.ts';
 import { ShareError } from '../../base/link/shareCode.ts';
 import { readContent } from '../editor/fileContents.ts';
@@ -116,7 +117,11 @@ export function ShareDialog({
     <Dialog.Root open onOpenChange={(o) => !o && onClose()}>
       <Dialog.Portal>
         <Dialog.Overlay className="dialog-overlay" />
-        <Dialog.Content className="dialog share" aria-describedby={undefined}>
+        <Dialog.Content
+          onCloseAutoFocus={returnFocus}
+          className="dialog share"
+          aria-describedby={undefined}
+        >
           <Dialog.Title>{t('title')}</Dialog.Title>
           <Tabs.Root className="share-column" defaultValue={tab}>
             <Tabs.List className="tabs">

@@ -62,7 +62,6 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   );
   const hasResults = results.length > 0;
   const [active, setActive] = useState(0);
-  const [opener] = useState(document.activeElement as HTMLElement | null);
   const field = useRef<HTMLInputElement>(null);
   const ask = (text: string): void => {
     setSearchQuery(text);
@@ -82,12 +81,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   };
   const withoutResults = query && !index ? <Loading /> : <Examples query={query} onChoose={ask} />;
   return (
-    <Dialog
-      className="search-dialog"
-      title={t('title')}
-      onClose={onClose}
-      onCloseAutoFocus={() => opener?.focus()}
-    >
+    <Dialog className="search-dialog" title={t('title')} onClose={onClose}>
       <label className="search-field flex-row">
         <Search size={18} strokeWidth={1.75} aria-hidden />
         <input

@@ -1,5 +1,5 @@
 import { Check, Download } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
@@ -15,7 +15,6 @@ export function HandIn() {
   const [open, setOpen] = useState(false);
   const [isSaved, setSaved] = useState(false);
   const Icon = isSaved ? Check : Download;
-  const opener = useRef<HTMLButtonElement>(null);
   const onClose = (): void => setOpen(false);
   const save = (): void => {
     exportProgress();
@@ -27,7 +26,6 @@ export function HandIn() {
       <Button
         look="bare"
         icon={Icon}
-        ref={opener}
         aria-haspopup="dialog"
         onClick={() => setOpen(true)}
         data-id="lesson/hand-in"
@@ -40,7 +38,6 @@ export function HandIn() {
           title={t('handIn.title')}
           about={t('handIn.about')}
           onClose={onClose}
-          onCloseAutoFocus={() => opener.current?.focus()}
         >
           <form
             className="flex-wrap"
