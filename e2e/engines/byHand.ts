@@ -20,6 +20,11 @@ async function typePod(visitor: Visitor): Promise<void> {
   await visitor.type('spec:\ncontainers:\n- name: web\nimage: httpd:2.4\n');
   await visitor.click('[data-id="button/apply"]');
   await visitor.sees('[data-id="Pod/default/typed"][aria-label*=Running]');
+  // Space does not press the clicked button again.
+  for (const label of ['Play', 'Pause']) {
+    await visitor.type(' ');
+    await visitor.sees(`[data-id="button/play"][aria-label=${label}]`);
+  }
 }
 
 /** Runs in the page. Returns how often the terminal rewrites its styles when no new font has loaded. */
@@ -36,11 +41,14 @@ function countRestyles(): number {
 
 async function typeCommands(visitor: Visitor): Promise<void> {
   await visitor.click('[data-id="tab/terminal"]');
-  await visitor.click('.xterm');
   await visitor.type('kubectl get pods\n');
   await visitor.sees('.xterm-rows', /typed\s+1\/1\s+Running/);
   await visitor.type('kubectl label pod typed by=hand\n');
   await visitor.sees('.xterm-rows', /pod\/typed\slabeled/);
+  await visitor.type('sleep 1d\nnext');
+  await visitor.sees('.xterm-rows', /sleep\s1d\s*next/);
+  await visitor.tab.press('Control', 'c');
+  await visitor.sees('.xterm-rows', /next\^C/);
   expect(await visitor.call(countRestyles)).toBe(0);
 }
 

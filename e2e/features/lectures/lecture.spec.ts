@@ -46,6 +46,10 @@ test('the lecture goes forwards and back by Page Down and Page Up', async ({ pag
     if (!['created.1', 'no-command.1'].includes(slide)) continue;
     await expectSlide(page, slide);
     hashes.set(slide, await hash(page));
+    if (slide !== 'no-command.1') continue;
+    const answers = (await page.locator('main .slide-choices').boundingBox())!;
+    const bar = (await page.locator('.presenter-bar').boundingBox())!;
+    expect(answers.y + answers.height).toBeLessThan(bar.y);
   } while (seen.at(-1)![0] !== 'recap.1');
   const texts = new Map(seen);
   expect(texts.size).toBe(seen.length);
@@ -88,6 +92,7 @@ chapters:
 
 test("a teacher's lecture plays from the editor, goes live and leaves the visitor's cluster alone", async ({
   page,
+  terminal,
 }) => {
   await page.goto('/?lang=en&paused=1&lecture=none');
   await expect(byId(page, 'region/lessons')).toContainText('There is no lecture named “none”');
@@ -118,8 +123,22 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   });
   const pods = await page.evaluate(() => window.kubarium.kubectl('get pods -o name'));
   expect(pods.stdout).toBe('pod/live\npod/web\n');
+  await terminal.enter('expr 40 + 2');
+  await expect(terminal.region).toContainText('42');
   await page.keyboard.press('PageDown');
   await expectSlide(page, 'run.1');
+  await expect(byId(page, 'Pod/default/live')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(terminal.region).toContainText('42');
+  expect(await page.evaluate(() => window.kubarium.kubectl('get pods -o name'))).toEqual(pods);
+  for (const [key, slide] of [
+    ['F2', 'run.1'],
+    ['PageDown', 'later.1'],
+    ['PageUp', 'run.1'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expectSlide(page, slide);
+  }
   expect(await hash(page)).toBe(scripted);
 
   await page.keyboard.press('Control+p');

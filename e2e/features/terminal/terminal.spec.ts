@@ -31,6 +31,40 @@ test('a pasted block waits at vi, and a second shell reaches the port of the fir
   await expect(terminal.getByRole('log')).toContainText('Handling connection for 8080');
 });
 
+test('no key is lost while the terminal loads, after a dialog or to a clicked button', async ({
+  page,
+  terminal,
+}) => {
+  const code = new Promise<Route>((held) => void page.route('**/ScreenTerminal-*.js', held));
+  const asksToLeave = () =>
+    page.evaluate(() => !window.dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await page.goto('/?lang=en&paused=1');
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await terminal.type('expr 40 + 3<Backspace>2\nsleep 1d\nec');
+  await (await code).continue();
+  await expect(terminal.region).toContainText(/42.*sleep 1d\s*ec/);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('dialog').press('Escape');
+  await expect(terminal.line).toBeFocused();
+  await expect.poll(asksToLeave).toBe(false);
+  await page.keyboard.down('Control');
+  expect(await asksToLeave()).toBe(true);
+  await page.keyboard.up('Control');
+  await terminal.region.getByRole('checkbox').check();
+  await terminal.type('ho next\n');
+  await expect(terminal.region.getByRole('log')).toContainText('echo next');
+
+  const details = page.getByRole('switch', { name: 'Details' });
+  const checked = await details.isChecked();
+  await details.click();
+  await page.keyboard.press('Space');
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(details).toBeChecked({ checked: !checked });
+  await terminal.type('<Shift+Tab><Tab> ');
+  await expect(details).toBeChecked({ checked });
+  await expect(terminal.region).not.toContainText('kubectl is connected');
+});
+
 test('Korean text lines up when its font arrives late', async ({ page, terminal }) => {
   const font = new Promise<Route>((held) => void page.route('**/d2coding*.woff2', held));
   await page.goto('/?lang=en&paused=1&panel=terminal');

@@ -91,6 +91,7 @@ export function PlainTerminal({ session }: { session: TerminalSession }) {
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     session.setDraft(enterEarlyKeys(session));
+    field.current!.selectionStart = session.draft.length;
     if (mayTakeFocus() && !session.editing) field.current!.focus({ preventScroll: true });
   }, [session]);
   const submit = (e: FormEvent): void => {

@@ -169,8 +169,9 @@ export class TerminalSession {
 
   /** Handles Ctrl-C. A second one ends a command that has ignored the first. */
   interrupt(typed = ''): void {
+    const dropped = this.waitingLines + typed;
     this.#queue.length = 0;
-    this.#add('input', `${typed}^C\n`, this.prompt);
+    this.#add('input', `${dropped}^C\n`, this.prompt);
     this.#begun = '';
     if (this.#interrupted) this.#running?.abort();
     else if (this.#running) {
