@@ -6,6 +6,7 @@ import { ManualLink } from '../../base/kit/ManualLink.tsx';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { guardControlW } from './guardLeaving.ts';
+import { hurryWhileTyping } from './hurryWhileTyping.ts';
 import { lastErrors } from './lastErrors.ts';
 import { LateVi } from './LateVi.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
@@ -81,6 +82,7 @@ export function Terminal() {
     const shown = new AbortController();
     const { signal } = shown;
     guardControlW(shell.current!, () => session.draft !== '', signal);
+    hurryWhileTyping(shell.current!, session, signal);
     // People also click the tab of a terminal that is open, and begin to type.
     const focus = (): void => shell.current?.querySelector('textarea')?.focus();
     document.getElementById('tab-terminal')?.addEventListener('click', focus, { signal });
