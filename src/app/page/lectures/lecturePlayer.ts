@@ -10,7 +10,6 @@ import { reportFailure } from '../../base/stores/failureStore.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { discardFile, openFile, useEditor } from '../../base/stores/editorStore.ts';
 import {
   beginLiveUse,
   setLectureMode,
@@ -29,6 +28,7 @@ import { needsCluster, readsPageCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { branchAt, leaveLectureCluster, repeatRun, showMoment } from './lectureCluster.ts';
 import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from './lectureLink.ts';
+import { lendFile, takeBack } from './lendFile.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import { DRAFT_LECTURE } from './NamedLecture.ts';
 import { fileAt, rememberView, screenOfStep, showRequestOf, suspendDemo } from './liveView.ts';
@@ -101,9 +101,6 @@ let switching: Promise<unknown> = Promise.resolve();
 /** The seek with which live use began, or the run for the handout. */
 let branching: Promise<unknown> | undefined;
 
-/** The step's file, while it is in the editor for live use. */
-let lent: { readonly id: number; readonly text: string } | undefined;
-
 /** Restores the view that the user had before the lecture. */
 let restoreView: (() => void) | undefined;
 
@@ -116,13 +113,6 @@ function update(change: Partial<OpenLecture>): void {
 
 function inTurn(work: () => Promise<unknown>): Promise<unknown> {
   return (switching = switching.then(work).catch(reportFailure));
-}
-
-/** Takes back what the page was given for live use. */
-function takeBack(): void {
-  const { files } = useEditor.getState();
-  if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) discardFile(lent.id);
-  lent = undefined;
 }
 
 /** Gives the window to the script. Views that send requests or have the caption are closed first. */
@@ -347,13 +337,6 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   showRequestOf(slide);
   choosePace('story');
   if (!paused) director.play();
-}
-
-function lendFile(name: string, text: string): void {
-  const before = useEditor.getState().files.length;
-  openFile(name, text);
-  const { files, active } = useEditor.getState();
-  if (files.length > before) lent = { id: active, text };
 }
 
 /** Returns from live use to the slide that was left, where the demo waits until the slide changes. */
