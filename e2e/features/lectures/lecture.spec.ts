@@ -81,6 +81,7 @@ chapters:
       - id: run
         kind: do
         text: Run it.
+        show: workers
         notes: Point at the Pod.
         do: [run: kubectl run web --image=nginx:1.27, wait: 10s]
         hops: []
@@ -123,6 +124,9 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   });
   const pods = await page.evaluate(() => window.kubarium.kubectl('get pods -o name'));
   expect(pods.stdout).toBe('pod/live\npod/web\n');
+  await expect(page.locator('.lecture-room .band')).toHaveCount(2);
+  await byId(page, 'switch/details').uncheck();
+  await expect(page.locator('.lecture-room .band')).toHaveText([/Worker nodes/]);
   await terminal.enter('expr 40 + 2');
   await expect(terminal.region).toContainText('42');
   await page.keyboard.press('PageDown');
@@ -162,7 +166,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
 
   const endless = OWN.replace('kubectl delete pod web --wait=false', 'kubectl get pods -w');
   await page.getByRole('textbox', { name: 'Lesson file' }).fill(endless);
-  await expect(page.getByRole('alert')).toContainText(/15.*never exits.*kubectl get pods -w/);
+  await expect(page.getByRole('alert')).toContainText(/16.*never exits.*kubectl get pods -w/);
   await expect(preview).toContainText('later: did not end within 3 s: kubectl get pods -w');
 });
 

@@ -13,12 +13,25 @@ export function setLectureMode(mode: LectureMode): void {
   useLectureMode.setState(mode, true);
 }
 
-/** Of the slide that was left for live use: whether it has a file, which is then in the editor, and its moment, µs. */
-export const useLeftSlide = create(() => ({ hasFile: false, at: 0 }));
+interface LeftSlide {
+  /** Its file is then in the editor. */
+  readonly hasFile: boolean;
+  /** Its picture has the workers without the control plane. */
+  readonly isOfWorkers: boolean;
+  /** Its moment, µs. */
+  readonly at: number;
+}
+
+/** The slide that was left for live use. */
+export const useLeftSlide = create<LeftSlide>(() => ({
+  hasFile: false,
+  isOfWorkers: false,
+  at: 0,
+}));
 
 /** Gives the window to the page, while the lecture waits. */
-export function beginLiveUse(hasFile: boolean, at: number): void {
-  useLeftSlide.setState({ hasFile, at });
+export function beginLiveUse(slide: LeftSlide): void {
+  useLeftSlide.setState(slide);
   setLectureMode('live');
 }
 

@@ -3,7 +3,9 @@ import { Group, Panel, Separator } from 'react-resizable-panels';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { useLeftSlide } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { Editor } from '../../panels/editor/Editor.tsx';
+import { useDemoOfWorkers } from '../lectures/useDemoOfWorkers.ts';
 import './lectureRoom.css';
 import { SmallMapArea } from './MapArea.tsx';
 import { Place } from './Place.tsx';
@@ -15,6 +17,7 @@ export function LectureRoom({ machines, dock }: RoomProps) {
   // The pictures of Traffic need the whole height.
   const isTall = useView((s) => s.view === 'traffic');
   const hasFile = useLeftSlide().hasFile && !isTall;
+  const isOfWorkers = useDemoOfWorkers();
   return (
     <Group className="panels lecture-room" orientation="horizontal" id="live">
       {hasFile && (
@@ -34,7 +37,9 @@ export function LectureRoom({ machines, dock }: RoomProps) {
           style={{ height: '100%' }}
         >
           <Panel id="upper" minSize={200}>
-            <SmallMapArea machines={machines} />
+            <ControlPlaneFolded value={isOfWorkers}>
+              <SmallMapArea machines={machines} />
+            </ControlPlaneFolded>
           </Panel>
           <Separator aria-label={t('separator.dock')} />
           <Panel id="dock" className="panel" defaultSize="35%" minSize={120}>

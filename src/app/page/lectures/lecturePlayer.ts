@@ -31,7 +31,14 @@ import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from
 import { lendFile, takeBack } from './lendFile.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import { DRAFT_LECTURE } from './NamedLecture.ts';
-import { fileAt, rememberView, screenOfStep, showRequestOf, suspendDemo } from './liveView.ts';
+import {
+  fileAt,
+  rememberView,
+  screenOfStep,
+  showRequestOf,
+  showsOnlyWorkers,
+  suspendDemo,
+} from './liveView.ts';
 import type { Photo } from './photograph.tsx';
 import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
@@ -318,7 +325,9 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
-  flushSync(() => beginLiveUse(Boolean(text), at));
+  flushSync(() =>
+    beginLiveUse({ hasFile: Boolean(text), isOfWorkers: showsOnlyWorkers(step), at }),
+  );
   // After a reload, the selection of the visitor's own cluster may have been restored.
   select('');
   // The dock would finish opening later, and then replace the slide's own panel.

@@ -33,6 +33,14 @@ export async function screenOfStep(
   };
 }
 
+/** Returns whether the step on screen draws the workers without the control plane. */
+export function showsOnlyWorkers(step: LectureStep): boolean {
+  if (step.kind === 'scene') return step.scene === 'schedule';
+  if ('view' in step && step.show === 'workers') return true;
+  // A map also leaves it out for lack of room, which only its drawing knows.
+  return document.querySelector('main .slide-map')?.querySelector('.band.controlPlane') === null;
+}
+
 /** Draws a slide's request in the live page. Call it after the seek, which removes requests. */
 export function showRequestOf({ journey, isBefore }: Slide): void {
   if (journey && !isBefore) drawJourney(journey, journey.stops.length - 1);
