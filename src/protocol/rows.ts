@@ -43,6 +43,12 @@ export interface RaftRow {
   readonly quorum: number;
 }
 
+/** What the controllers will do to a node at `until`, µs: mark it NotReady, or evict `count` of its Pods. */
+export type NodeWait = { readonly until: number } & (
+  | { readonly what: 'notReady' }
+  | { readonly what: 'eviction'; readonly count: number }
+);
+
 /** A machine. */
 export interface NodeRow {
   readonly name: string;
@@ -83,6 +89,7 @@ export interface NodeRow {
   readonly isUnseen?: boolean;
   /** Pressure conditions, such as `MemoryPressure`. */
   readonly pressure: readonly string[];
+  readonly wait?: NodeWait | undefined;
 }
 
 /** Class of a Pod's state, by which it is drawn. */

@@ -9,6 +9,7 @@ import type {
   ComponentRow,
   KubeEventRow,
   NodeRow,
+  NodeWait,
   ObjectRow,
   PodRow,
   TraceRowView,
@@ -21,6 +22,7 @@ import { newestMember } from './simulated/newestMember.ts';
 import { controlPlaneRows, otherRows, symptomsOf } from './simulated/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';
+import { nodeWaits } from './rows/nodeWaits.ts';
 import { objectRow } from './rows/objectRow.ts';
 import { podRow } from './rows/podRow.ts';
 import { podWait, worksiteOf } from './rows/podWait.ts';
@@ -120,6 +122,7 @@ export class Observer {
   readonly #sent = new Map<number, number>();
   readonly #components = new Map<string, ComponentRow>();
   readonly #nodes = new Map<string, NodeRow>();
+  #waits: ReadonlyMap<string, NodeWait> = new Map();
   /** Id of the row that the page has for each key of the store: a uid, or the key of an Event. */
   readonly #ids = new Map<string, string>();
   /** Index of each existing machine. */
@@ -146,6 +149,7 @@ export class Observer {
     const { state } = newestMember(this.#cluster);
     this.#revision = state.revision;
     this.#count();
+    this.#waits = nodeWaits(this.#cluster);
     state.kvs.range(REGISTRY, REGISTRY_END, (kv) => this.#present(kv.key, kv.value, out));
     this.#podsOfOwners(out);
     this.#machines(out);
@@ -158,6 +162,7 @@ export class Observer {
     if (this.#large) return this.#controlPlane();
     const out = none();
     this.#objects = storedObjects(this.#cluster);
+    this.#readWaits(out);
     const { state, store } = newestMember(this.#cluster);
     const isOther = state.cluster.id !== (this.#etcdId ?? state.cluster.id);
     this.#etcdId = state.cluster.id;
@@ -247,6 +252,13 @@ export class Observer {
     else (out.gone.objects ??= []).push(id);
   }
 
+  /** Timers begin and end without a write to the store. */
+  #readWaits(out: RowChanges): void {
+    const before = this.#waits;
+    this.#waits = nodeWaits(this.#cluster);
+    for (const name of new Set([...before.keys(), ...this.#waits.keys()])) this.#node(name, out);
+  }
+
   #node(name: string, out: RowChanges): void {
     const { machines, sim, kubeadm } = this.#cluster;
     const i = this.#index.get(name);
@@ -256,7 +268,7 @@ export class Observer {
       | Node
       | undefined;
     const powered = sim.find(`${name}/kernel`)?.up ?? false;
-    const fresh = nodeRow(machine, node, kubeadm, powered);
+    const fresh = { ...nodeRow(machine, node, kubeadm, powered), wait: this.#waits.get(name) };
     if (!changed(this.#nodes.get(name), fresh)) return;
     this.#nodes.set(name, fresh);
     out.nodes.push(fresh);

@@ -17,6 +17,7 @@ import { containerView, imageNotes } from './answers/machine/imageAnswers.ts';
 import { puzzleOf } from './answers/tasks/puzzle.ts';
 import { plainProblem } from './answers/diagnosis/wording.ts';
 import { effects } from './answers/effects/effects.ts';
+import { presentRefusals } from './answers/effects/presentRefusals.ts';
 import { rulesInForce } from './answers/effects/rulesInForce.ts';
 import { election } from './answers/failover/election.ts';
 import { losses } from './answers/failover/losses.ts';
@@ -288,6 +289,8 @@ export const QUESTIONS = {
   effects,
   /** The quotas, budgets and other rules that exist, and the refusals that still block something. */
   rulesInForce,
+  /** The first rule by which each node refuses a waiting Pod (`Pod/default/web`) now. */
+  presentRefusals,
   /** The newest fault that was set as a puzzle, and whether it is mended. */
   puzzle: puzzleOf,
   ...RUN_QUESTIONS,

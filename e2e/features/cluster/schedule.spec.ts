@@ -41,6 +41,9 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
 
   await scene.getByRole('button', { name: 'Close' }).click();
   await expect(scene).toBeHidden();
+  const card = page.locator('.rule-spot[data-place="Node/worker-1"]');
+  await expect(card).toBeVisible();
+  await expect(card).toContainText('1.1 CPU short');
   await cluster.pod('default/search', 'Pending').getByRole('button').click();
   const fix = scene.getByRole('button', { name: 'Request 3.9 CPU instead' });
   await expect(fix).toBeVisible();
@@ -49,6 +52,7 @@ test('a Pod that fits nowhere shows what is missing, and one press gives it a no
   await page.keyboard.press('Enter');
   await expect(editor.region).toContainText(/cpu:\s3\.9/);
   await expect(cluster.pod('default/search', 'Running')).toBeVisible({ timeout: 30_000 });
+  await expect(card).toHaveCount(0);
 
   await cluster.pod('default/search', 'Running').getByRole('button').click();
   await expect(scene).toBeHidden();

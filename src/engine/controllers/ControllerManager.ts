@@ -127,6 +127,14 @@ export class ControllerManager extends Actor implements Part, ContainedProgram {
     return this.#controllers.find((c) => c instanceof AttachDetachController)!;
   }
 
+  get nodeLifecycle(): NodeLifecycleController {
+    return this.#controllers.find((c) => c instanceof NodeLifecycleController)!;
+  }
+
+  get taintEviction(): TaintEvictionController {
+    return this.#controllers.find((c) => c instanceof TaintEvictionController)!;
+  }
+
   configure(container: OwnContainer): void {
     const start = new ServerStart(this, container, MANAGER_FLAGS);
     const controllers = readControllers(start);

@@ -12,6 +12,7 @@ import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf } from '../../base/graph/stations.ts';
 import { late } from '../../base/kit/late.tsx';
+import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { editNode, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
@@ -29,6 +30,7 @@ import { StationBox } from './StationBox.tsx';
 import { Water } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
 
+const NodeCountdown = late(async () => (await import('./NodeCountdown.tsx')).NodeCountdown);
 const TileBody = late(async () => (await import('./TileBody.tsx')).TileBody);
 
 const COMPONENTS = ['etcd', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'];
@@ -105,6 +107,8 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
   // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
   const withheld = useCausesHidden() && { labels: [], taints: [] };
+  // A countdown would tell a lesson's cause, or answer a slide's question.
+  const wait = useIsPinned() || withheld ? undefined : node?.wait;
   const model = present && !place.aside ? { ...nodeModel(node), ...withheld } : undefined;
   const fittings = model &&
     (model.isCordoned || model.labels.length + model.taints.length + volumes.length > 0) && {
@@ -165,6 +169,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
           details={layout.details}
         />
       )}
+      {wait && <NodeCountdown wait={wait} box={hasTank ? cells : undefined} />}
       <div className="tank-facts" id={factsId}>
         <span hidden id={stateId}>
           {status} {node?.zone}

@@ -7,14 +7,14 @@ import type { Layout } from '../../base/graph/layout.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { usePodMarks } from './rules/podMarks.ts';
 import { podsOn, useOfPods, usePods } from './usePods.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 
-/** Returns the first Pod for which the scheduler has found no node, as a list. */
-function firstRefused(node: string, cluster: ClusterView): readonly PodRow[] {
-  return podsOn(node, cluster)
-    .filter(({ note }) => note.startsWith('0/'))
-    .slice(0, 1);
+/** Returns the Pods for which the scheduler has found no node. */
+function refusedPods(node: string, cluster: ClusterView): readonly PodRow[] {
+  return podsOn(node, cluster).filter(({ note }) => note.startsWith('0/'));
 }
 
 interface Props {
@@ -26,14 +26,16 @@ interface Props {
 /** Renders a node's cells with the requests of its Pods, and those of a Pod that fits nowhere. */
 export function NodeRequests({ node, box, layout }: Props) {
   const pods = usePods(node.name);
-  const refused = useOfPods('', firstRefused);
+  const refused = useOfPods('', refusedPods);
+  const explained = usePodMarks((s) => s.explained);
+  const shown = refused.find((pod) => keyOfRow('Pod', pod) === explained) ?? refused[0];
   const isKnown = layout.apiOnly?.allPods ?? true;
   const showsWaiting = !useCausesHidden() && isKnown;
   return (
     <RequestCells
       node={node}
       shares={isKnown ? sharesOf(pods) : undefined}
-      waiting={showsWaiting ? sharesOf(refused)[0] : undefined}
+      waiting={showsWaiting && shown ? sharesOf([shown])[0] : undefined}
       cellWidths={cellWidths(layout)}
       form={cellsForm(box.h)}
       style={rectStyle(box)}

@@ -42,6 +42,8 @@ const WORD_W = 140;
 /** In one line a status is written only in full, after the chip and the start of the name. */
 const WORD_CHARACTER = 6.3;
 const NAME_LEAST_W = 84;
+/** The characters of the rest of a wait: ` · 34 s` and ` · 4 m 12 s`. */
+const WAIT_LENGTH = { seconds: 7, minutes: 11 };
 /** A slimmer system Pod has no chip. */
 const SYSTEM_CHIP_W = 130;
 /** In a slimmer row the second line takes the whole width, below the chip and the mark. */
@@ -102,11 +104,15 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
   const type = isStill ? STILL_TYPE : size === 'card' ? 12 : 11;
   const isCut = two && textWidth(full, type) > statusRoom;
   const word = isCut && !lost && isUnready(pod) ? t('readyCount', { ...pod }) : full;
-  const fits = roomy && word.length * WORD_CHARACTER + NAME_LEAST_W <= w;
-  const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits);
+  const fits = (length: number): boolean => roomy && length * WORD_CHARACTER + NAME_LEAST_W <= w;
+  const timedLength =
+    word.length + WAIT_LENGTH[wait && wait.until - wait.from > 60e6 ? 'minutes' : 'seconds'];
+  const isTimed = wait && (two || (!isStill && fits(timedLength)));
+  const statusLength = isTimed ? timedLength : word.length;
+  const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits(word.length));
   const tagBelow = tagged && two && quiet;
   const beside =
-    (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? word.length : 0);
+    (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? statusLength : 0);
   const spare =
     statusRoom -
     textWidth(word, type) -
@@ -129,7 +135,7 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
       </span>
       {worded && (
         <span className="line status" translate={word === pod.status ? 'no' : undefined}>
-          {wait && two ? (
+          {isTimed ? (
             <WaitingStatus word={word} wait={wait} />
           ) : (
             <span className="fitting w">

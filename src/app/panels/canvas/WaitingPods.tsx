@@ -3,22 +3,27 @@ import { useTranslation } from 'react-i18next';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { queueOf } from '../../base/graph/queue.ts';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { PodItem } from './PodItem.tsx';
+import { usePodMarks } from './rules/podMarks.ts';
 import { usePods } from './usePods.ts';
 
 /** Renders the Pods without a node on the API line, until they are bound. */
 export function WaitingPods({ layout }: { layout: Layout }) {
   const { t } = useTranslation('canvas');
   const pods = usePods('');
+  const explained = usePodMarks((s) => s.explained);
   if (pods.length === 0) return null;
   const queue = queueOf(layout, pods.length);
   const { shown, podWidth, h } = queue;
   const size = h > 40 ? 'card' : 'slim';
   const more = pods.length - shown;
+  const last =
+    pods.slice(shown).find((pod) => keyOfRow('Pod', pod) === explained) ?? pods[shown - 1]!;
   const style = { ...rectStyle(queue), '--gap': `${queue.gap}px` } as CSSProperties;
   return (
     <ul className="unplaced" style={style} aria-label={t('waitingPods')}>
-      {pods.slice(0, shown).map(({ uid }) => (
+      {[...pods.slice(0, shown - 1), last].map(({ uid }) => (
         <PodItem key={uid} uid={uid} size={size} w={podWidth} h={h} lost={false} />
       ))}
       {more > 0 && (

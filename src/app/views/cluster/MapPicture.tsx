@@ -96,8 +96,12 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
   );
   const pins = useMemo(() => {
     const isInTanks = ['taint', 'nodeSelector', 'budget'].includes(ruling?.rule ?? '');
-    return [pinPodMarks({ ...drawPodMarks(marks, t), ruleRoom: isInTanks ? RULE_H : 0 })];
+    const explained = marks.ruling?.subject.key;
+    return [
+      pinPodMarks({ ...drawPodMarks(marks, t), explained, ruleRoom: isInTanks ? RULE_H : 0 }),
+    ];
   }, [marks, ruling, t]);
+  const rulings = useMemo(() => ruling && [ruling], [ruling]);
   const map = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     markLit(map.current!, { parts, hop, light: lit }, layout);
@@ -110,7 +114,7 @@ function FramedMap({ box, marks, ruling, ...props }: FramedProps) {
           <SubjectPods value={isSubject}>
             <StillMap layout={layout} hop={hop}>
               <AddOns l={layout} named={[...parts, ...light]} />
-              {ruling && <MapRules {...{ ruling, layout, onPlaced }} />}
+              {rulings && <MapRules {...{ rulings, layout, onPlaced }} />}
             </StillMap>
           </SubjectPods>
         </Pinned>

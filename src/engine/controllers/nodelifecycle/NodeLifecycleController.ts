@@ -7,7 +7,7 @@ import { keyOfObject } from '../../client/Informer.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import { rfc3339 } from '../../sim/rfc3339.ts';
-import { MS, SECOND } from '../../sim/time.ts';
+import { MS, SECOND, type SimTime } from '../../sim/time.ts';
 import type { Step } from '../common/Controller.ts';
 import { Controller } from '../common/Controller.ts';
 import type { Informers } from '../common/Informers.ts';
@@ -107,6 +107,25 @@ export class NodeLifecycleController extends Controller<Lifecycle, NodeLifecycle
 
   rebuild(): void {
     this.#monitored = [];
+  }
+
+  /** Returns the time of the check that will mark a Ready node as lost, if its kubelet stays silent. */
+  lostAt(name: string): SimTime | undefined {
+    const node = this.#nodes.get(name);
+    const old = this.state.health.get(name);
+    if (!this.active || !node || !old || readyOf(node)?.status !== 'True') return undefined;
+    const checkAfter = (time: SimTime): SimTime =>
+      time + MONITOR_US - ((time - old.probedAt) % MONITOR_US);
+    const m = monitoredNode(node);
+    // The next check may still find a last heartbeat.
+    const { probedAt } = looked(old, m, this.#leases.get(m.leaseKey), checkAfter(this.actor.now));
+    return checkAfter(probedAt + this.#periods().graceUs);
+  }
+
+  /** Returns whether a node has one of this controller's NoExecute taints. */
+  isTainted(name: string): boolean {
+    const node = this.#nodes.get(name);
+    return node !== undefined && monitoredNode(node).isTainted;
   }
 
   protected override queueOf(key: string): WorkQueue {

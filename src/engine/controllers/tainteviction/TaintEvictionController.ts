@@ -65,6 +65,16 @@ export class TaintEvictionController extends Controller<Evictions, TaintEviction
     });
   }
 
+  /** Returns the evictions that are planned for the Pods of a node, unless those are already being deleted. */
+  plannedOn(node: string): readonly { readonly namespace: string; readonly at: SimTime }[] {
+    if (!this.active) return [];
+    return this.#pods.byIndex('node', node).flatMap((pod) => {
+      const { namespace = '', deletionTimestamp } = pod.metadata ?? {};
+      const at = this.state.planned.get(keyOfObject(pod))?.fireAt;
+      return at === undefined || deletionTimestamp ? [] : { namespace, at };
+    });
+  }
+
   protected begin(): void {
     for (const n of this.#nodes.list()) this.#nodeChanged(undefined, n);
   }

@@ -53,7 +53,8 @@ function countedPods(objects: Snapshot, scheduler: Scheduler, { pod, at }: Short
   };
 }
 
-function roomRuling(
+/** Returns what a Pod lacks on some nodes, with the one that lacks the least first. */
+export function roomRuling(
   objects: Snapshot,
   scheduler: Scheduler,
   shortage: Shortage,
@@ -141,7 +142,7 @@ function rulingsOf(objects: Snapshot, scheduler: Scheduler, info: PodInfo): read
 }
 
 /** Adds what the nodes' Pods use now, which the scheduler does not look at. */
-function withUsage({ cluster }: Snapshot, ruling: Ruling): Ruling {
+export function withUsage({ cluster }: Snapshot, ruling: Ruling): Ruling {
   if (ruling.rule !== 'room') return ruling;
   const { resource } = ruling.required;
   const nodes = ruling.found.nodes.map((one) => {

@@ -7,6 +7,7 @@ import { worksiteOf } from '../../rows/podWait.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { scalingDecisions } from '../load/usageAnswers.ts';
+import { isDisconnected } from '../../simulated/isDisconnected.ts';
 import { ActionObserver } from './observe/ActionObserver.ts';
 import { MachineObserver } from './observe/MachineObserver.ts';
 import { RequestObserver } from './observe/RequestObserver.ts';
@@ -132,16 +133,15 @@ export class TimeRecorder {
     return this.#machines.get(name);
   }
 
-  #isCutOff(machine: number): boolean {
-    const { sim, kubelets, apiServers } = this.#cluster;
-    return apiServers.every((server) => sim.silent(kubelets[machine]!, server));
-  }
-
   #readMachines(): void {
     const { sim, machines, kernels, kubelets } = this.#cluster;
     this.#lifecycle = sim.lifecycle;
     for (const [i, { name }] of machines.entries())
-      this.log.nodes.takeMachine(name, !kernels[i]!.up, !kubelets[i]!.up || this.#isCutOff(i));
+      this.log.nodes.takeMachine(
+        name,
+        !kernels[i]!.up,
+        !kubelets[i]!.up || isDisconnected(this.#cluster, i),
+      );
     for (const machine of this.#machines.values()) machine.read();
     this.#readRules();
   }
@@ -150,7 +150,8 @@ export class TimeRecorder {
     const { proxies, kernels } = this.#cluster;
     const { pods } = this.log;
     const working = proxies.filter(
-      (_, i) => kernels[i]!.up && kernels[i]!.kernel.state.rules && !this.#isCutOff(i),
+      (_, i) =>
+        kernels[i]!.up && kernels[i]!.kernel.state.rules && !isDisconnected(this.#cluster, i),
     );
     const listed = new Set<PodLog | undefined>();
     for (const { choice } of new Set(working.flatMap(({ proxier }) => proxier.state.inForce)))

@@ -2,7 +2,6 @@ import { type CSSProperties, type ReactNode, useLayoutEffect, useRef, useState }
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../kit/Button.tsx';
-import { overlaps, rectAt } from '../../kit/geometry.ts';
 import { groupedBy } from '../../kit/groupedBy.ts';
 import { useEscape } from '../../kit/useEscape.ts';
 import type { DrawnRule } from './DrawnRule.ts';
@@ -31,8 +30,6 @@ interface Props {
   /** The id of the rule that the user has pressed, or ''. */
   readonly selected: string;
   readonly onSelect: (id: string) => void;
-  /** Nothing can be drawn below the picture, so a rule without free room is a tab. */
-  readonly hasNoDock?: boolean;
   /** Gets all spots, and that of the first open rule. */
   readonly onPlaced?: ((spots: readonly RuleSpot[], open?: OpenRule) => void) | undefined;
   readonly children?: ReactNode;
@@ -47,10 +44,7 @@ interface Count extends Pick<AnchoredRule, 'anchor'> {
 type Spots = ReadonlyMap<string, RuleSpot | undefined>;
 
 /** A slimmer pair has only its values. */
-const LABELLED_FROM = 175;
-
-/** What the verdict's icon and the bold type add to a tab. */
-const ICON_ROOM = 30;
+export const LABELLED_FROM = 175;
 
 const keyOf = ({ rule }: AnchoredRule): string => `${rule.id} ${rule.place}`;
 
@@ -62,14 +56,10 @@ function countsOf(rules: readonly LaidRule[], unfolded: string): readonly Count[
   });
 }
 
-/** Returns the size of an open rule with its outline, even if it is drawn as a tab now. */
+/** Returns the size of an open rule with its outline. */
 function openSizeOf(element: HTMLElement): RuleWish['open'] {
-  const wasShut = element.hasAttribute('data-shut');
-  element.toggleAttribute('data-shut', false);
   const above = element.querySelector<HTMLElement>('.rule-mark')!.offsetTop;
-  const size = { width: element.offsetWidth, height: element.offsetHeight, above };
-  element.toggleAttribute('data-shut', wasShut);
-  return size;
+  return { width: element.offsetWidth, height: element.offsetHeight, above };
 }
 
 function styleOf(spot: RuleSpot | undefined): CSSProperties {
@@ -78,20 +68,19 @@ function styleOf(spot: RuleSpot | undefined): CSSProperties {
   return { left: box.x, top: box.y, '--beak': beak && `${beak.at}px` } as CSSProperties;
 }
 
-interface ItemProps extends Pick<Props, 'selected' | 'onSelect' | 'hasNoDock'> {
+interface ItemProps extends Pick<Props, 'selected' | 'onSelect'> {
   readonly laid: LaidRule;
   readonly spot: RuleSpot | undefined;
 }
 
-function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
+function Item({ laid, spot, selected, onSelect }: ItemProps) {
   const { t } = useTranslation('ruleMarks');
   const { rule, isOpen, hasOutline, buttons, showHow } = laid;
   const isSelected = rule.id === selected;
   const how = isSelected && showHow;
   const maxWidth = isSelected ? undefined : laid.widthMax;
-  const isShut = hasNoDock && spot?.isDocked;
   // Away from its edge, a rule has to name it.
-  const isDocked = spot?.isDocked && !isShut;
+  const isDocked = spot?.isDocked;
   const isOutside = spot?.beak && laid.edge === 'inside' && laid.widthMax === undefined;
   const title =
     isDocked || spot?.isAway || isOutside
@@ -103,7 +92,6 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
       style={{ ...styleOf(spot), maxWidth }}
       data-slim={(maxWidth !== undefined && maxWidth < LABELLED_FROM) || undefined}
       data-beak={spot?.beak?.side}
-      data-shut={isShut ? '' : undefined}
       data-docked={isDocked || undefined}
       data-place={rule.place}
     >
@@ -132,39 +120,10 @@ function Item({ laid, spot, selected, onSelect, hasNoDock }: ItemProps) {
   );
 }
 
-/** Returns the tab that replaces an open rule which has found no room. */
-function shutSpot({ rule, anchor, edge }: LaidRule, ground: Ground): RuleSpot {
-  const { width, height } = tabSize({ ...rule, brief: undefined });
-  const open = { width: width + ICON_ROOM, height, above: 0 };
-  const [free] = placeRules([{ anchor, edge, tab: undefined, open, stays: true }], ground);
-  const { x, y, w, h } = anchor;
-  const crowded =
-    edge === 'side'
-      ? rectAt(Math.max(0, x + w - open.width), y - height, open.width, height)
-      : rectAt(x + (w - open.width) / 2, y + h - height / 2, open.width, height);
-  return { ...(free!.isDocked ? { box: crowded } : free!), isDocked: true };
-}
-
-/** Turns the docked rules into tabs. If one of those would lie on an open rule, all that are compared become tabs. */
-function withoutDock(
-  spots: readonly (RuleSpot | undefined)[],
-  rules: readonly LaidRule[],
-  ground: Ground,
-): (RuleSpot | undefined)[] {
-  const shut = spots.map((spot, i) => (spot?.isDocked ? shutSpot(rules[i]!, ground) : spot));
-  const tabs = shut.flatMap((spot) => (spot?.isDocked ? spot.box : []));
-  const isCrowded = shut.some(
-    (spot) => spot && !spot.isDocked && tabs.some((tab) => overlaps(tab, spot.box)),
-  );
-  return shut.map((spot, i) =>
-    isCrowded && rules[i]!.widthMax !== undefined ? shutSpot(rules[i]!, ground) : spot,
-  );
-}
-
 /** Draws rules over a picture, in its pixels. It moves nothing of the picture. */
 export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Props) {
   const { t } = useTranslation('ruleMarks');
-  const { selected, onSelect, hasNoDock } = choice;
+  const { selected, onSelect } = choice;
   const layer = useRef<HTMLDivElement>(null);
   const [spots, setSpots] = useState<Spots>(new Map());
   const [unfolded, unfold] = useState('');
@@ -190,21 +149,19 @@ export function RuleLayer({ rules, ground, onPlaced, children, ...choice }: Prop
     });
     const more = counts.map(({ anchor }): RuleWish => ({ anchor, edge: 'top', tab: COUNT_SIZE }));
     // A count is at the end of its edge.
-    const free = placeRules([...more, ...wishes], ground);
-    const placed = hasNoDock
-      ? [...free.slice(0, more.length), ...withoutDock(free.slice(more.length), drawn, ground)]
-      : free;
+    const placed = placeRules([...more, ...wishes], ground);
     const keys = [...counts.map(({ place }) => place), ...drawn.map(keyOf)];
     setSpots(new Map(keys.map((key, i) => [key, placed[i]])));
     const first = wishes.findIndex(({ open }) => open);
     const { id, place } = drawn[first]?.rule ?? {};
-    const open = id && place ? { ...placed[more.length + first]!, id, place } : undefined;
+    const spot = placed[more.length + first];
+    const open = id && place && spot ? { ...spot, id, place } : undefined;
     onPlaced?.(
       placed.flatMap((spot) => spot ?? []),
       open,
     );
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the lists follow from these
-  }, [rules, ground, selected, unfolded, hasNoDock, onPlaced]);
+  }, [rules, ground, selected, unfolded, onPlaced]);
   return (
     <div
       ref={layer}

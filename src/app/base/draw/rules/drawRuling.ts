@@ -79,11 +79,14 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
         ...onNode(ruling, node),
       }));
     case 'taint':
-      return ruling.required.nodes.map((node) => ({
-        title: t('node.taint'),
-        body: pairs.taintPair(ruling, node, t),
-        ...onNode(ruling, node),
-      }));
+      // A node without a taint has nothing to compare.
+      return ruling.required.nodes
+        .filter(({ taint }) => taint !== '')
+        .map((node) => ({
+          title: t('node.taint'),
+          body: pairs.taintPair(ruling, node, t),
+          ...onNode(ruling, node),
+        }));
     case 'room':
       return ruling.found.nodes.map((node) => ({
         title: `Insufficient ${ruling.required.resource}`,

@@ -127,7 +127,7 @@ export function taintPair(
   t: Say,
 ): Pair {
   const name = parseKey(subject.workload).name;
-  const has = { label: t('node.has'), value: taint || t('none') };
+  const has = { label: t('node.has'), value: taint };
   const tolerates = { label: t('node.tolerates', { name }), value: listOf(found.tolerations, t) };
   return { is: 'pair', rows: comparedRows(has, tolerates, passes) };
 }

@@ -41,6 +41,19 @@ it('docks a rule without free room, unless the user has selected it', () => {
   ]);
 });
 
+it('without a dock, draws a rule in the free room of its own node or not at all', () => {
+  const anchor = rectAt(260, 100, 230, 200);
+  const spotBelow = (podsHeight: number, width = 200) => {
+    const open = { width, height: 70, above: 0 };
+    const taken = [{ ...anchor, h: podsHeight }, rectAt(260, 280, 230, 20)];
+    const wish: RuleWish = { anchor, edge: 'inside', tab: undefined, open };
+    return placeRules([wish], { ...ground(...taken), dock: undefined })[0]?.box;
+  };
+  expect(spotBelow(105)).toEqual(rectAt(275, 208, 200, 70));
+  expect(spotBelow(120)).toBeUndefined();
+  expect(spotBelow(105, 240)).toBeUndefined();
+});
+
 it.each([
   ['a full frame', [rectAt(0, 70, 800, 330)]],
   ['a frame that its name fills', [rectAt(0, 70, 800, 330), rectAt(100, 38, 700, 24)]],

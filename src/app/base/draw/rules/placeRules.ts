@@ -37,6 +37,8 @@ export interface RuleSpot {
   readonly headroom?: number;
 }
 
+type Corner = Pick<Rect, 'x' | 'y'>;
+
 /** The drawing that rules are laid over. */
 export interface Ground {
   readonly area: Rect;
@@ -44,8 +46,8 @@ export interface Ground {
   readonly taken: readonly Rect[];
   /** What an open rule covers as little as it can, because it would seem to belong there. */
   readonly foreign?: readonly Rect[];
-  /** The corner of the first rule that is docked. */
-  readonly dock: { readonly x: number; readonly y: number };
+  /** The corner of the first rule that is docked. Without it, a rule without free room is not drawn. */
+  readonly dock: Corner | undefined;
 }
 
 /** A rule's distance from corners and neighbours, how far it reaches into a card, and the step of the search, px. */
@@ -65,9 +67,9 @@ const COST = { beside: 120, wire: 150, rise: 12, beak: 24, foreign: 0.05 };
 
 type Candidate = RuleSpot & { readonly cost: number };
 
-function steps(from: number, to: number): number[] {
-  const count = Math.max(0, Math.floor((to - from) / STEP) + 1);
-  return Array.from({ length: count }, (_, i) => from + i * STEP);
+function steps(from: number, to: number, step = STEP): number[] {
+  const count = Math.max(0, Math.floor((to - from) / step) + 1);
+  return Array.from({ length: count }, (_, i) => from + i * step);
 }
 
 /** Returns the box in which a rule lies if nothing is in its way. */
@@ -110,6 +112,15 @@ function away(home: Rect): Candidate[] {
       cost: Math.abs(dx) + Math.abs(dy),
     })),
   );
+}
+
+/** Returns the places within an anchor. Its free room is scarce, so every height is tried. */
+function within(anchor: Rect, home: Rect): Candidate[] {
+  const xs = [home.x, ...steps(anchor.x, anchor.x + anchor.w - home.w)];
+  return steps(anchor.y, anchor.y + anchor.h - home.h, 1)
+    .flatMap((y) => xs.map((x) => ({ ...home, x, y })))
+    .filter((box) => contains(anchor, box))
+    .map((box) => ({ box, cost: Math.abs(box.x - home.x) + Math.abs(box.y - home.y) }));
 }
 
 function candidatesOf(wish: RuleWish, home: Rect, area: Rect): Candidate[] {
@@ -219,7 +230,7 @@ export function placeRules(
   const { area } = ground;
   const tabs = placeTabs(wishes, ground);
   const opened: Rect[] = [];
-  let dock = { ...ground.dock, next: ground.dock.y };
+  let dock = ground.dock && { ...ground.dock, next: ground.dock.y };
   return wishes.map((wish, i) => {
     const { anchor, open, edge, insists, stays } = wish;
     const tab = tabs[i];
@@ -229,16 +240,20 @@ export function placeRules(
     const home = { ...wished, x, y: Math.max(wished.y, area.y) };
     const others = tabs.flatMap((box, n) => (n !== i && box) || []);
     const rest = { ...ground, taken: [...ground.taken, ...others, ...opened] };
-    const near = freeSpot(anchor, candidatesOf(wish, home, area), rest);
+    // A rule that may be left out does not go where it would seem to be a neighbour's.
+    const isConfined = !dock && edge === 'inside';
+    const tried = isConfined ? within(anchor, home) : candidatesOf(wish, home, area);
+    const near = freeSpot(anchor, tried, rest);
     const wanted = near ? {} : headroomOf(wish, { ...wished, x }, rest);
     const spot =
       near ??
       (insists ? { box: keptIn(area, home) } : undefined) ??
-      (stays ? undefined : freeSpot(anchor, away(home), rest));
+      (stays || isConfined ? undefined : freeSpot(anchor, away(home), rest));
     if (spot) {
       opened.push(spot.box);
       return insists ? spot : { ...spot, ...wanted };
     }
+    if (!dock || !ground.dock) return undefined;
     if (dock.x > ground.dock.x && dock.x + open.width > area.x + area.w)
       dock = { x: ground.dock.x, y: dock.next, next: dock.next };
     const box = rectAt(dock.x, dock.y, open.width, open.height);

@@ -12,6 +12,7 @@ import { drawPodMarks } from './drawPodMarks.tsx';
 import { mapMarks } from './mapMarks.ts';
 import { MapRules } from './MapRules.tsx';
 import { markPods } from './podMarks.ts';
+import { useRefusals } from './useRefusals.ts';
 
 /** The rules and changes of the live map. It marks changes with Details, or where a rule has decided. */
 export function LiveMarks({ layout }: { layout: Layout }) {
@@ -19,14 +20,14 @@ export function LiveMarks({ layout }: { layout: Layout }) {
   useFollowedRules();
   const facts = useRuleFacts();
   const marks = useMemo(() => mapMarks(facts, layout.details), [facts, layout.details]);
-  useLayoutEffect(() => {
-    return markPods(drawPodMarks(marks, t));
-  }, [marks, t]);
   // A scene and the scheduler's table draw their own decision on the nodes.
   const hasScene = useScene((s) => s.scene?.OnMap !== undefined);
   const hasTable = useWhy((s) => s.answer !== undefined);
   const hasBar = useViewBarSlots((s) => Boolean(s.start));
-  const { ruling } = marks;
+  const { waiting, rulings } = useRefusals(facts, hasScene || hasTable);
+  useLayoutEffect(() => {
+    return markPods({ ...drawPodMarks(marks, t), explained: waiting });
+  }, [marks, waiting, t]);
   return (
     <>
       {hasBar && !layout.narrow && (
@@ -34,7 +35,7 @@ export function LiveMarks({ layout }: { layout: Layout }) {
           <ChangedFields marks={marks} />
         </InViewBar>
       )}
-      {ruling && !hasScene && !hasTable && <MapRules key={ruling.action} {...{ ruling, layout }} />}
+      {rulings[0] && <MapRules key={rulings[0].subject.key} {...{ rulings, layout }} />}
     </>
   );
 }

@@ -4,19 +4,23 @@ import type { Ruling } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { drawRuling } from '../../../base/draw/rules/drawRuling.ts';
 import type { RuleSpot } from '../../../base/draw/rules/placeRules.ts';
-import { type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
+import { LABELLED_FROM, type LaidRule, RuleLayer } from '../../../base/draw/rules/RuleLayer.tsx';
 import type { Layout } from '../../../base/graph/layout.ts';
 import { clamp, overlaps, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { showHow } from '../../../base/session/showHow.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { usePodMarks } from './podMarks.ts';
 import './mapRules.css';
 
 /** What a rule must not cover. It may lie on the lines, and on the water, the system Pods and the lower programs of a node. */
 const TAKEN =
   '.host.master, .hh, .pod:not(.gone, .sys), .pod-outline, .more, .who, .band-title > *, .shelf > *, .tank-facts > *, .aside-body > *, .map-changes';
+/** The live map keeps no room for rules and can leave them out, so there they cover no label at all. */
+const TAKEN_LIVE = `${TAKEN}, .pod.sys, .folded, .port, .runtime, .edit-node, .node-wait, .zone-tray-name, .plate, .cell-legend, .add-node, .station-tag`;
 const DOCK_GAP = 4;
+const NODE_INSET = 4;
 /** A tether leaves a tile this far from its right end, where it crosses the least text. */
 const TETHER_INSET = 12;
 
@@ -27,12 +31,12 @@ interface Measured {
 }
 
 /** Measures the map in its own pixels, because the browser arranges the Pods of a tank. */
-function measure(probe: HTMLElement, layout: Layout): Measured {
+function measure(probe: HTMLElement, layout: Layout, selector: string): Measured {
   const map = probe.closest('.still-map, .react-flow')!;
   const origin = probe.getBoundingClientRect();
   const scale = origin.width / layout.width || 1;
   const pods = new Map<string, Rect>();
-  const taken = [...map.querySelectorAll<HTMLElement>(TAKEN)].flatMap((element) => {
+  const taken = [...map.querySelectorAll<HTMLElement>(selector)].flatMap((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     // A new tile grows from its middle.
     const [w, h] = [element.offsetWidth || width / scale, element.offsetHeight || height / scale];
@@ -65,14 +69,15 @@ function Tether({ tile, box }: { tile: Rect; box: Rect }) {
 }
 
 interface Props {
-  readonly ruling: Ruling;
+  /** At least one. All are about the same Pod. */
+  readonly rulings: readonly Ruling[];
   readonly layout: Layout;
-  /** Gets the places of the rules. Without it, nothing can be docked below the map. */
+  /** Gets the places of the rules. Without it, a rule that has no free room is not drawn. */
   readonly onPlaced?: (spots: readonly RuleSpot[]) => void;
 }
 
-/** Draws a decision on the map: at its Pod, or on each node that was compared. */
-export function MapRules({ ruling, layout, onPlaced }: Props) {
+/** Draws decisions on the map: at their Pod, or on each node that was compared. */
+export function MapRules({ rulings, layout, onPlaced }: Props) {
   const { t } = useTranslation('ruleMarks');
   const [probe, setProbe] = useState<HTMLElement | null>(null);
   const [measured, setMeasured] = useState<Measured>();
@@ -80,44 +85,50 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
   const [distant, setDistant] = useState<Rect>();
   const take = useCallback(
     (spots: readonly RuleSpot[]) => {
-      setDistant(spots.find((spot) => spot.isAway ?? (onPlaced && spot.isDocked))?.box);
+      setDistant(spots.find((spot) => spot.isAway ?? spot.isDocked)?.box);
       onPlaced?.(spots);
     },
     [onPlaced],
   );
   const isPinned = useIsPinned();
   const pods = useCluster((s) => s.pods);
+  const nodes = useCluster((s) => s.nodes);
+  const arranged = useView((s) => `${s.selected} ${s.namespace} ${s.system}`);
   const marks = usePodMarks();
   useLayoutEffect(() => {
     if (!probe) return undefined;
-    const update = (): void => setMeasured(measure(probe, layout));
+    const update = (): void => setMeasured(measure(probe, layout, isPinned ? TAKEN : TAKEN_LIVE));
     update();
     // The live map moves its nodes to a new layout only after this render.
     const frame = isPinned ? 0 : requestAnimationFrame(update);
     return () => cancelAnimationFrame(frame);
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- Pods and their marks move the tiles
-  }, [probe, layout, pods, marks, isPinned]);
-  const tile = measured?.pods.get(podOf(ruling) ?? '');
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the others move the tiles and the labels
+  }, [probe, layout, pods, nodes, arranged, marks, isPinned]);
+  const tile = measured?.pods.get(podOf(rulings[0]!) ?? '');
   const rules = useMemo(() => {
-    const how = isPinned ? undefined : showHow(ruling);
-    return drawRuling(ruling, t).flatMap((rule): LaidRule | [] => {
+    const drawn = rulings.flatMap((ruling) =>
+      drawRuling(ruling, t).map((rule) => ({ ruling, rule })),
+    );
+    return drawn.flatMap(({ ruling, rule }): LaidRule | [] => {
+      if (!isPinned && podOf(ruling) && !tile) return [];
       const node = ruling.rule === 'budget' ? ruling.found.node : rule.place;
       const anchor = tile ?? layout.places.get(parseKey(node).name);
-      // Every node lacks room, and the one that lacks the least shows that best.
-      const isShown = ruling.rule !== 'room' || rule.place === ruling.place;
+      // Every node lacks room, and in a still the one that lacks the least shows that best.
+      const isShown = !isPinned || ruling.rule !== 'room' || rule.place === ruling.place;
       if (!anchor || !isShown) return [];
-      // The pairs of neighbouring nodes stand side by side.
-      const widthMax = !tile && rule.body?.is === 'pair' ? anchor.w : undefined;
+      // The pairs of neighbouring nodes stand side by side. On the live map, they drop no word for that.
+      const room = isPinned ? anchor.w : Math.max(LABELLED_FROM, anchor.w - 2 * NODE_INSET);
+      const widthMax = !tile && rule.body?.is === 'pair' ? room : undefined;
       return {
         rule,
         anchor,
         widthMax,
         edge: tile ? 'side' : 'inside',
         isOpen: true,
-        showHow: how,
+        showHow: isPinned ? undefined : showHow(ruling),
       };
     });
-  }, [ruling, tile, layout, isPinned, t]);
+  }, [rulings, tile, layout, isPinned, t]);
   const { width, height } = layout;
   const home = tile ?? (rules.length === 1 ? rules[0]!.anchor : undefined);
   const ground = useMemo(
@@ -126,20 +137,15 @@ export function MapRules({ ruling, layout, onPlaced }: Props) {
         area: rectAt(0, 0, width, height),
         taken: measured.taken,
         foreign: home ? [...layout.places.values()].filter((box) => !overlaps(box, home)) : [],
-        dock: { x: DOCK_GAP, y: height + DOCK_GAP },
+        dock: onPlaced && { x: DOCK_GAP, y: height + DOCK_GAP },
       },
-    [measured, home, layout, width, height],
+    [measured, home, layout, width, height, onPlaced],
   );
   return (
     <>
       <span ref={setProbe} className="map-rules-probe" style={{ width }} />
       {ground && (
-        <RuleLayer
-          {...{ rules, ground, selected }}
-          onPlaced={take}
-          onSelect={select}
-          hasNoDock={!onPlaced}
-        >
+        <RuleLayer {...{ rules, ground, selected }} onPlaced={take} onSelect={select}>
           {tile && distant && <Tether tile={tile} box={distant} />}
         </RuleLayer>
       )}

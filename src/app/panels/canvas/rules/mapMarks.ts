@@ -40,8 +40,8 @@ export interface MapMarks {
 const isOwnPod = ({ key }: { key: string }): boolean =>
   key.startsWith('Pod/') && !isSystem(parseKey(key).namespace);
 
-/** Returns the decision that the map opens: the last action's, or else one that still blocks a Pod. */
-export function mapRuling({ effects, blocking }: RuleFacts): Ruling | undefined {
+/** Returns the decision that a still map opens: the last action's, or else one that still blocks a Pod. */
+function mapRuling({ effects, blocking }: RuleFacts): Ruling | undefined {
   return [...(effects?.rulings ?? []), ...blocking].find(({ rule }) => ON_MAP.has(rule));
 }
 

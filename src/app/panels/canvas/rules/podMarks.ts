@@ -18,6 +18,8 @@ export interface PodMarks {
     string,
     readonly (ArrangedPod & { readonly draw: (slot: PodSlot) => ReactNode })[]
   >;
+  /** The key of the Pod that the rules are about. If it waits for a node, it is among those that are drawn. */
+  readonly explained?: string | undefined;
   /** The height that a still map keeps free of Pods in each tank, for its rule. */
   readonly ruleRoom?: number;
 }

@@ -147,4 +147,8 @@ it('marks on the map what a selector, a priority and a budget have compared', as
   ]);
   const reopened = mapMarks(await user.does('kubectl uncordon worker-2'), true);
   expect(reopened.fields).toMatchObject([{ object: 'worker-2', name: 'unschedulable' }]);
+
+  await user.does('kubectl taint node worker-3 gpu=true:NoSchedule');
+  const avoided = mapMarks(await user.does(run('web', {})), false);
+  expect(drawRuling(avoided.ruling!, t).map(({ place }) => place)).toEqual(['Node/worker-3']);
 });
