@@ -22,7 +22,7 @@ import { newestMember } from './simulated/newestMember.ts';
 import { controlPlaneRows, otherRows, symptomsOf } from './simulated/componentRows.ts';
 import { eventRow } from './rows/eventRow.ts';
 import { nodeRow } from './rows/nodeRow.ts';
-import { nodeWaits } from './rows/nodeWaits.ts';
+import { nodeWaits } from './simulated/nodeWaits.ts';
 import { objectRow } from './rows/objectRow.ts';
 import { podRow } from './rows/podRow.ts';
 import { podWait, worksiteOf } from './rows/podWait.ts';

@@ -110,7 +110,14 @@ test('without Details the map shows the user’s Pods wherever they are, and all
   await run(page, ['delete pod guest', 'set image ds/kube-proxy -n kube-system *=nope:1'], '60s');
   await expect(map.locator('.pod.failed[data-id^="Pod/kube-system/"]')).toHaveCount(1);
   await page.evaluate(async () => {
-    for (const target of ['cp-1/kubelet', 'cp-2/etcd', 'cp-3/etcd']) {
+    await window.kubarium.pause();
+    await window.kubarium.fault({ kind: 'stop', target: 'cp-1/kubelet' });
+    await window.kubarium.advance('1s');
+  });
+  const countdown = byId(page, 'Node/cp-1').getByRole('timer', { name: 'NotReady in' });
+  await expect(countdown).toContainText(/[45]\d s$/);
+  await page.evaluate(async () => {
+    for (const target of ['cp-2/etcd', 'cp-3/etcd']) {
       await window.kubarium.fault({ kind: 'stop', target });
     }
     await window.kubarium.advance('5s');

@@ -38,6 +38,17 @@ function onNode({ outcome }: Ruling, { node, passes }: { node: string; passes: b
   return { place: node, verdict: passes ? 'match' : failure } as const;
 }
 
+/** A node without a taint has nothing to compare. */
+function taintContents(ruling: RulingOf<'taint'>, t: Say): readonly Content[] {
+  return ruling.required.nodes
+    .filter(({ taint }) => taint !== '')
+    .map((node) => ({
+      title: t('node.taint'),
+      body: pairs.taintPair(ruling, node, t),
+      ...onNode(ruling, node),
+    }));
+}
+
 function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
   switch (ruling.rule) {
     case 'quota':
@@ -79,14 +90,7 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
         ...onNode(ruling, node),
       }));
     case 'taint':
-      // A node without a taint has nothing to compare.
-      return ruling.required.nodes
-        .filter(({ taint }) => taint !== '')
-        .map((node) => ({
-          title: t('node.taint'),
-          body: pairs.taintPair(ruling, node, t),
-          ...onNode(ruling, node),
-        }));
+      return taintContents(ruling, t);
     case 'room':
       return ruling.found.nodes.map((node) => ({
         title: `Insufficient ${ruling.required.resource}`,

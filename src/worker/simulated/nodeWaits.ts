@@ -3,7 +3,7 @@ import type { ControllerManager } from '../../engine/controllers/ControllerManag
 import { SECOND } from '../../engine/sim/time.ts';
 import { isSystemNamespace } from '../../protocol/isSystemNamespace.ts';
 import type { NodeWait } from '../../protocol/rows.ts';
-import { isDisconnected } from '../simulated/isDisconnected.ts';
+import { isDisconnected } from './isDisconnected.ts';
 
 function waitOf(manager: ControllerManager, node: string, isSilent: boolean): NodeWait | undefined {
   const { nodeLifecycle, taintEviction } = manager;
