@@ -169,7 +169,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
           details={layout.details}
         />
       )}
-      {wait && <NodeCountdown wait={wait} box={hasTank ? cells : undefined} />}
+      {wait && <NodeCountdown wait={wait} cells={hasTank ? cells : undefined} />}
       <div className="tank-facts" id={factsId}>
         <span hidden id={stateId}>
           {status} {node?.zone}

@@ -5,16 +5,19 @@ import { type Rect, rectStyle } from '../../base/kit/geometry.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import './nodeCountdown.css';
 
+const LINE_H = 14;
+
 interface Props {
   readonly wait: NodeWait;
-  /** The node's cells, whose place it takes. Without them, it lies on the card's edge. */
-  readonly box: Rect | undefined;
+  /** The node's cells, whose place it takes. Without them, or if they are too low, it lies on the card's edge. */
+  readonly cells: Rect | undefined;
 }
 
 /** Renders the time until a node is marked NotReady, or until its next Pods are evicted. */
-export function NodeCountdown({ wait, box }: Props) {
+export function NodeCountdown({ wait, cells }: Props) {
   const { t } = useTranslation('canvas');
   const seconds = useTime(({ now }) => Math.max(0, Math.ceil((wait.until - now) / 1e6)));
+  const box = cells && cells.h >= LINE_H ? cells : undefined;
   const isEviction = wait.what === 'eviction';
   const label = isEviction ? t('until.eviction', { count: wait.count }) : t('until.notReady');
   return (
