@@ -171,7 +171,8 @@ it.each([
 ])('ends the story of %s with its failure and an explanation', async (id, reason) => {
   const v = new Viewer();
   await v.request('POST', PODS, template(id));
-  await v.watch(25);
+  // A little later, the kubelet tries the image again.
+  await v.watch(21);
   const { hop } = v.captions.at(-1)!;
   expect([hop.failed, explainMessage(String(hop.params['message']))?.id]).toEqual([true, reason]);
   // Only a message gets an explanation, so none may be left while causes are hidden.

@@ -13,6 +13,7 @@ import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { RUNNING } from '../../base/story/groups.ts';
 import { OffersLink } from '../offers/OffersLink.tsx';
 import { StoryLink } from '../offers/StoryLink.tsx';
 import { BeatDashes } from './BeatDashes.tsx';
@@ -113,6 +114,11 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
   const troubled = useProblems((all) => all.length > 0);
   const inApplication = useApplicationInSight();
   const isStatus = inApplication && about === 'now';
+  const runs = usePlayback((p) =>
+    p.story?.hops.some(({ n, params }) => n <= p.lit && params['note'] === RUNNING),
+  );
+  const isSettled =
+    about === undefined || (!details && (about === 'now' || (runs && !about.failed)));
   const back = useLookingBack();
   const playing = usePlayback((p) => p.playing);
   return (
@@ -147,7 +153,7 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
       )}
       {!scene && !undone && !isStatus && !onProblem && <TrafficLink />}
       {inApplication && <StoryLink />}
-      {hasMap && about === undefined && !scene && !undone && <ModesLink />}
+      {hasMap && isSettled && !scene && !undone && <ModesLink />}
       {hasMap && isOnMap && !undone && scene?.kind !== 'offers' && <AgainLink />}
       <OffersLink />
       <StopLoad />
