@@ -61,6 +61,11 @@ test('two clicks lead to a request, and four more to four times', async ({ page,
   await expectTimes(page, ['not tried yet', '79 µs', 'not tried yet', 'not tried yet']);
   const backends = byId(page, 'path/backends').getByRole('rowheader');
   const order = await backends.allTextContents();
+  await expect(byId(page, 'mode/equal')).toContainText('only a few rules');
+  await expect(byId(page, 'path')).not.toContainText(/\+1\s000/);
+  for (const word of ['Slide', 'Picture', 'Manual'])
+    await expect(page.locator('.view-bar').getByText(word, { exact: true })).toBeVisible();
+  const lastMode = await byId(page, 'mode/nftables').boundingBox();
   for (const [mode, hop] of Object.entries(MODES)) {
     await chooseMode(page, mode);
     await expect(hops(page)).toContainText(hop);
@@ -68,6 +73,8 @@ test('two clicks lead to a request, and four more to four times', async ({ page,
     await expect(backends).toHaveText(order);
   }
   await expectTimes(page, ['177 µs', '79 µs', '79 µs, estimated', '79 µs']);
+  await expect(byId(page, 'mode/equal')).toContainText('equally fast');
+  expect(await byId(page, 'mode/nftables').boundingBox()).toEqual(lastMode);
   await page.getByRole('slider', { name: 'Services' }).press('End');
   await expectTimes(page, ['587 µs', '174 µs', '79 µs, estimated', '79 µs']);
   await page.getByRole('button', { name: 'yours' }).click();

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { MODE_TRAITS, PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { SERVICES_MAX, setServices, setTrafficTab } from '../../../base/stores/trafficTab.ts';
@@ -60,12 +61,17 @@ function CaseNote() {
   );
 }
 
-/** Says why the kernel's modes have the same time, and leads to a size at which they differ and back. */
+/** Says why the kernel's modes have the same time once all of them show it, and leads to a size at which they differ and back. */
 function EqualNote() {
   const { t } = useTranslation('trafficView');
   const { services, own } = useServices();
   const setting = useTraffic((s) =>
     !s.later && s.parties?.target?.case === '' ? s.setting : undefined,
+  );
+  const underway = useUnderway();
+  const { requests } = useTraffic(shownKept);
+  const hasTimes = PROXY_MODES.every(
+    (mode) => MODE_TRAITS[mode].relays || (requests[mode]?.ok && requests[mode].id !== underway),
   );
   if (!setting) return null;
   const isEqual = Math.round(settingTime({ ...setting, mode: 'iptables' }, services).rules) === 0;
@@ -73,7 +79,7 @@ function EqualNote() {
   const state = isEqual ? 'equal' : 'unequal';
   return (
     <p className="traffic-note mode-equal" data-id="mode/equal">
-      {t(`time.${state}`)}{' '}
+      {t(isEqual && !hasTimes ? 'time.few' : `time.${state}`)}{' '}
       <Button look="link" onClick={() => setServices(isEqual ? SERVICES_MAX : undefined)}>
         {t(`time.${state}.link`, { services: formatNumber(SERVICES_MAX) })}
       </Button>
@@ -96,8 +102,10 @@ export function Comparison() {
         <ServiceSlider />
       </div>
       <KeptTimes />
-      <EqualNote />
-      <CaseNote />
+      <div className="mode-notes">
+        <EqualNote />
+        <CaseNote />
+      </div>
       <Button
         look="link"
         className={hasCompared ? 'is-next' : undefined}

@@ -1,14 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { MEASURED } from '../../../../engine/network/latency/measured.ts';
 import { basisOf } from '../../../../engine/network/latency/responseTime.ts';
-import { formatNumber } from '../../../base/kit/formatNumber.ts';
-import { hopUs, isRemote, requestTime } from '../path/requestTime.ts';
+import { isRemote, requestTime } from '../path/requestTime.ts';
 import { useServices } from '../services/useServices.ts';
 import { timeText } from '../timeText.ts';
 import { useTraffic } from './trafficStore.ts';
 import { useUnderway } from './useUnderway.ts';
 
-/** The response time of the drawn request, with the hop between nodes apart. */
+/** The response time of the drawn request, without the hop between nodes. */
 export function TimeStatus({ className }: { className: string }) {
   const { t } = useTranslation('trafficView');
   const { services } = useServices();
@@ -34,7 +33,7 @@ export function TimeStatus({ className }: { className: string }) {
           {assumed && t('time.assumed')} <b>{us}</b> {unit}
         </span>
       )}{' '}
-      <small>{hop ? t(hop, { us: formatNumber(hopUs(later)) }) : t('time')}</small>
+      <small>{hop ? t(hop) : t('time')}</small>
     </output>
   );
 }

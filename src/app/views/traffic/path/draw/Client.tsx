@@ -7,20 +7,19 @@ import { rectAt } from '../../../../base/kit/geometry.ts';
 import { Box, Note, Text } from '../../../../base/draw/shapes.tsx';
 import { PodShape, PodTitle, ServiceShape } from '../../../../base/draw/thingShapes.tsx';
 import { When } from './marks.tsx';
-import { formatNumber } from '../../../../base/kit/formatNumber.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { timeText } from '../../timeText.ts';
 import { memoByValue } from '../memoByValue.ts';
 import type { PathProps } from '../PathProps.ts';
 import { plateBox, policyBox } from '../places.ts';
-import { hopUs, isRemote, requestTime } from '../requestTime.ts';
+import { isRemote, requestTime } from '../requestTime.ts';
 import { ipOf } from '../steps.ts';
 import type { Drawn } from './marks.tsx';
 import { Chevron } from './marks.tsx';
 
 type Props = Drawn & Pick<PathProps, 'menus'>;
 
-/** A good answer in the large picture: its status, its time, and the hop if that was paid. */
+/** A good answer in the large picture: its status, its time, and what that leaves out. */
 function Timed({ d, request }: Drawn & { request: RequestPath }) {
   const { t } = useTranslation('path');
   const { x, y, w, h } = d.plan.client;
@@ -40,11 +39,11 @@ function Timed({ d, request }: Drawn & { request: RequestPath }) {
       </Text>
       {isRemote(d.setting, request.answeredBy) && (
         <g data-part="hop">
-          <Text at={[right, y + h / 2 + 4]} align="end" tone="ink-2" size={type.text}>
-            {`+${formatNumber(hopUs(d.later))} µs`}
-          </Text>
+          <Note at={[right, y + h / 2 + 6]} align="end" size={type.note}>
+            {t('hop.first')}
+          </Note>
           <Note at={[right, y + h - 14]} align="end" size={type.note}>
-            {t('hop')}
+            {t('hop.second')}
           </Note>
         </g>
       )}

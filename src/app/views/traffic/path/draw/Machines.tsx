@@ -12,7 +12,6 @@ import type { Card } from '../layout.ts';
 import { nodeLeft } from '../places.ts';
 import type { Plan } from '../Plan.ts';
 import { pointAt } from '../Plan.ts';
-import { hopUs } from '../requestTime.ts';
 import type { Drawn } from './marks.tsx';
 
 /** Returns the picture's far edges, along and across the flow. */
@@ -87,7 +86,7 @@ function OtherNodes({ d }: Drawn) {
     const box = rectBetween(pointAt(plan, plan.others, from), pointAt(plan, extentOf(plan)[0], to));
     const down = upright ? box.h - 14 : (large ? 24 : 17) - (from === 1 ? 4 : 0);
     const at: Point = [box.x + 12, box.y + down];
-    const width = large ? box.w - 6.9 * type.text : box.w - 20;
+    const width = box.w - 20;
     // The water begins above the first card, and ends below the last.
     const [left, top] = upright
       ? [box.x + 3, box.y + 14]
@@ -107,11 +106,6 @@ function OtherNodes({ d }: Drawn) {
           <Text at={at} tone="ink-2" size={type.text} max={width} whole>
             {nodes.length > 1 ? t('nodes', { nodes: formatNumber(nodes.length) }) : t('outside')}
           </Text>
-        )}
-        {large && (
-          <Note at={[box.x + box.w - 11, at[1]]} align="end" tone="ink-3" size={type.text}>
-            {`+${formatNumber(hopUs(d.later))} µs`}
-          </Note>
         )}
       </NodeShape>
     );
