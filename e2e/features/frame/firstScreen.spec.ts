@@ -11,6 +11,12 @@ const WINDOWS = [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ];
+/** A short window, and two laptops at 150 % zoom. */
+const LOW_WINDOWS = [
+  { width: 1366, height: 500 },
+  { width: 911, height: 427 },
+  { width: 853, height: 480 },
+];
 
 /** Runs in the page: lists the visible controls beside the parts of the map, and the words outside the YAML. */
 function census(): { controls: string[]; words: string[] } {
@@ -39,6 +45,12 @@ function census(): { controls: string[]; words: string[] } {
   return { controls, words };
 }
 
+/** Runs in the page. In a low window the caption lies over what scrolls. */
+function isUnderCaption(part: Element): boolean {
+  const { x, width, bottom } = part.getBoundingClientRect();
+  return Boolean(document.elementFromPoint(x + width / 2, bottom - 1)?.closest('.caption'));
+}
+
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
   await page.evaluate(() => window.kubarium.ready);
@@ -64,8 +76,57 @@ for (const lang of ['en', 'ko']) {
       expect(words.length, words.join(' ')).toBeLessThanOrEqual(WORDS_MAX);
       expect(words).toEqual(expect.arrayContaining(['Kubarium', 'worker-3']));
     }
+    const expectAboveCaption = async (...ids: string[]): Promise<void> => {
+      for (const size of LOW_WINDOWS) {
+        await page.setViewportSize(size);
+        await page.locator(size.width > 900 ? '.app' : '.narrow').waitFor();
+        for (const id of ids) {
+          await expect(byId(page, id)).toBeInViewport({ ratio: 0.99 });
+          await expect.poll(() => byId(page, id).evaluate(isUnderCaption), id).toBe(false);
+        }
+      }
+    };
+    await expectAboveCaption('button/apply', 'button/play', 'tab/cluster', 'Node/worker-3');
+    await byId(page, 'tab/traffic-view').click();
+    await expectAboveCaption('button/add-example');
   });
 }
+
+test('Apply, Pause and the views stay in place through six manifests', async ({ page, editor }) => {
+  const pod = (name: string, more = ''): string =>
+    `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n  - name: web\n    image: nginx\n${more}`;
+  const places = () =>
+    Promise.all(
+      ['button/apply', 'button/play', 'tab/cluster'].map((id) => byId(page, id).boundingBox()),
+    );
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await open(page, '/?lang=en&details=0&pace=10');
+  await page.evaluate(() => document.fonts.ready.then(() => undefined));
+  // A font that is still loading changes a place by a pixel or two.
+  const first = (await places()).map((box) => ({
+    x: expect.closeTo(box!.x, -1),
+    y: expect.closeTo(box!.y, -1),
+  }));
+  await editor.paste(`# ${'wide '.repeat(20)}end`);
+  await expect(editor.region.locator('.view-line')).toHaveCount(3);
+  await expect(byId(page, 'button/modes')).toBeVisible();
+  for (const [yaml, result] of [
+    [pod('short'), 'pod/short created'],
+    [pod('long', '# more\n'.repeat(60)), 'pod/long created'],
+    [pod('wide'.repeat(15)), 'widewide created'],
+    [pod('Wrong'), '1 object rejected'],
+    [pod('waiting', '  nodeSelector: { disk: none }'), 'pod/waiting created'],
+    [`${pod('one')}---\n${pod('two')}`, '2 objects created'],
+  ] as const) {
+    await editor.paste(yaml);
+    await page.keyboard.type(' # typed');
+    await expect(editor.region).toContainText('typed');
+    expect(await places()).toMatchObject(first);
+    await editor.apply.click();
+    await expect(editor.region).toContainText(result);
+    expect(await places()).toMatchObject(first);
+  }
+});
 
 test('controls join as they are needed, and the inspector opens only on a click @release', async ({
   page,

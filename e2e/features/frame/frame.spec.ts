@@ -36,7 +36,7 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await expect(editor.region).toContainText('xxx');
   expect(await widthOf(editor.region)()).toBe(400);
   await tab(page, 'Cluster').click();
-  await expect.poll(widthOf(editor.region)).toBe(568);
+  await expect.poll(widthOf(editor.region)).toBe(400);
   await expect(byId(page, 'switch/details')).toBeInViewport({ ratio: 1 });
   await cluster.node('worker-1').getByRole('button').first().click();
   await expect.poll(widthOf(editor.region)).toBe(400);
@@ -45,9 +45,9 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
     .getByRole('button', { name: 'Close' })
     .click();
   await page.setViewportSize({ width: 1024, height: 768 });
-  await expect.poll(widthOf(editor.region)).toBe(324);
+  await expect.poll(widthOf(editor.region)).toBe(300);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await expect.poll(widthOf(editor.region)).toBe(568);
+  await expect.poll(widthOf(editor.region)).toBe(400);
 
   await tab(page, 'Terminal').click();
   await terminal.enter('ssh worker-1');

@@ -6,12 +6,10 @@ import { Editor } from '../../panels/editor/Editor.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { editorShown, showEditor } from '../../base/stores/editorStore.ts';
-import { useEditorWidth } from '../../base/stores/editorWidth.ts';
-import { useView } from '../../base/stores/viewStore.ts';
 import { editorWidth, reopenEditor } from './panelSizes.ts';
 import { useWindowResize } from './useWindowResize.ts';
 
-/** The editor's resizable panel, left of the map. Its width follows the window, the file, the view and the inspector. */
+/** The editor's resizable panel, left of the map. Its width follows the window, until the user drags it. */
 export function EditorSide() {
   const { t } = useTranslation('frame');
   const panel = usePanelRef();
@@ -20,15 +18,6 @@ export function EditorSide() {
     if (panel.current?.isCollapsed() === false) panel.current.resize(editorWidth());
   }, [panel]);
   useWindowResize(fit);
-  useEffect(() => {
-    return useEditorWidth.subscribe(fit);
-  }, [fit]);
-  useEffect(() => {
-    return useView.subscribe((now, was) => {
-      const togglesInspector = (now.selected === '') !== (was.selected === '');
-      if (now.view !== was.view || togglesInspector) fit();
-    });
-  }, [fit]);
   useEffect(() => {
     return editorShown.subscribe(() => {
       if (panel.current?.isCollapsed()) panel.current.resize(reopenEditor());

@@ -8,8 +8,6 @@ import { Inspector } from '../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../views/inspector/why/WhyOverlay.tsx';
 import { Button } from '../../base/kit/Button.tsx';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { useMedia } from '../../base/kit/useMedia.ts';
-import { useEditorWidth } from '../../base/stores/editorWidth.ts';
 import { isScripted } from '../../base/link/screenUrl.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { domName } from '../../base/stores/views.ts';
@@ -20,12 +18,9 @@ import { ResultPlace } from '../lessons/LessonSlot.tsx';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
 import { PanelBody } from './PanelBody.tsx';
-import { firstSizes, rememberWidth, widensEditor } from './panelSizes.ts';
+import { firstSizes, rememberWidth } from './panelSizes.ts';
 import { useWindowResize } from './useWindowResize.ts';
 import { ViewBar } from './ViewBar.tsx';
-
-/** Windows in which a widened editor and an empty inspector leave the map enough room. */
-const ROOM_FOR_ALL = '(min-width: 1530px)';
 
 /** An inspector that the visitor has dragged shut stays shut, unless a script or a click needs it. */
 function firstWidth(): number {
@@ -131,10 +126,8 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
 export function MapArea({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
   const isInside = useView((s) => s.inPlace === 'controlplane');
-  const isWidened = useEditorWidth(widensEditor);
-  const staysOpen = (useMedia(ROOM_FOR_ALL) || !isWidened) && can('change');
   const inspecting = useView(
-    (s) => (s.details && staysOpen && s.view === 'cluster' && !s.inPlace) || s.selected !== '',
+    (s) => (s.details && can('change') && s.view === 'cluster' && !s.inPlace) || s.selected !== '',
   );
   return (
     <div className="map-area">

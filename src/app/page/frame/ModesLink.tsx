@@ -1,18 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { useFirstScreen } from '../../base/stores/firstScreen.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { can } from '../../base/stores/realStore.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
-/** Says on the first screen where the modes of kube-proxy are, which the name Traffic does not. */
+/** Says where the modes of kube-proxy are, which the name Traffic does not. */
 export function ModesLink() {
   const { t } = useTranslation('frame');
-  const isFirst = useFirstScreen();
   const isOnMap = useView(({ view, inPlace }) => view === 'cluster' && !inPlace);
-  if (useLessonOpen() || !isFirst || !isOnMap || !can('request') || handedIn().isBlock) return null;
+  if (useLessonOpen() || !isOnMap || !can('request') || handedIn().isBlock) return null;
   return (
     <Button
       look="link"

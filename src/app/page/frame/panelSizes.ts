@@ -1,6 +1,5 @@
 import type { GroupProps } from 'react-resizable-panels';
 import { withType } from '../../base/kit/typeScale.ts';
-import { useEditorWidth } from '../../base/stores/editorWidth.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
 
@@ -27,25 +26,9 @@ export function reopenEditor(): number {
   return firstSizes().editor;
 }
 
-/** The editor shows 48 characters in the first width, and each further one in the second, px. */
-const EDITOR = { width: 400, character: 7, characters: 48 } as const;
-/** A widened editor leaves this to the map, px. */
-const MAP_LEAST = 700;
-
-/** Returns whether lines of so many characters widen the editor. */
-export function widensEditor(characters: number): boolean {
-  return characters > EDITOR.characters;
-}
-
-/** Returns the editor's width: the user's own, or more for pasted lines, unless the diagram needs the room. */
+/** Returns the editor's width. It does not depend on the text, because Apply would move with it. */
 export function editorWidth(): number {
-  const own = firstSizes().editor;
-  const characters = useEditorWidth.getState();
-  const hasDiagram = useView.getState().view === 'application';
-  if (own === 0 || hasDiagram || !widensEditor(characters)) return own;
-  const needed = EDITOR.width + EDITOR.character * (characters - EDITOR.characters);
-  const inspector = useView.getState().selected === '' ? 0 : firstSizes().inspector;
-  return Math.max(own, Math.min(withType(needed), window.innerWidth - inspector - MAP_LEAST));
+  return firstSizes().editor;
 }
 
 /** The width of the folded editor, as in `app.css`, px. */

@@ -2,7 +2,7 @@ import { WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
 import { manifestObjects } from '../../../kubectl/manifest/manifestObjects.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
-import { wasPasted } from '../../base/stores/editorWidth.ts';
+import { wasPasted } from '../../base/stores/pastedFiles.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { useApplying } from '../../panels/editor/applying.ts';
 import { linkSteps } from '../../base/link/address.ts';

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roomIn } from '../../base/graph/focus.ts';
+import { NARROW_BELOW } from '../../base/graph/grid.ts';
 import type { Layout, Level, Room } from '../../base/graph/layout.ts';
 import { EXTRA_GAP, packingFor } from '../../base/graph/packing.ts';
 import { late } from '../../base/kit/late.tsx';
@@ -43,8 +44,8 @@ const PLENTY = { width: 1100, height: 720 };
 /** The same during a lecture, where the print is as large as the map allows. */
 const IN_LECTURE = { width: 634, height: 256 };
 
-/** A phone's map that is this little smaller needs no zoom tools, which would cover its foot. */
-const NARROW_SHRINK = 1.12;
+/** A map that is this little smaller needs no zoom tools, which would cover its foot. */
+const SLIGHT_SHRINK = 1.12;
 
 /** A phone's map with more rows is dragged, and does not shrink. */
 const WHOLE_ROWS = 3;
@@ -93,11 +94,13 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const levels = fullTanks || hasBars;
   const strip = legend || levels;
   const plenty = useLectureMode() === 'live' ? IN_LECTURE : PLENTY;
-  const room = roomFor(level, { width, height: height - (strip ? STRIP_PX : 0) }, plenty);
+  const hasColumn = details && !strip && width - TOOLS_WIDTH >= NARROW_BELOW;
+  const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
+  const room = roomFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
   const layout = useLayout(machines, level, { ...room, fullTanks });
   useHeightRequest(section, layout);
   const camera = useCamera(layout, {
-    leastZoom: leastZoom(layout, width, useLessonOpen()),
+    leastZoom: leastZoom(layout, mapWidth, useLessonOpen()),
     look,
     forget,
     carryOver: anchored,
@@ -117,8 +120,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const inScene = useScene((s) => s.scene !== undefined);
   useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
-  const isShrunk =
-    Math.max(layout.width / width, layout.height / height) > (layout.narrow ? NARROW_SHRINK : 1);
+  const isShrunk = Math.max(layout.width / width, layout.height / height) > SLIGHT_SHRINK;
   const tools = camera.moved || isShrunk || (details && !layout.narrow);
   const margin = (width - (layout.width * height) / layout.height) / 2;
   return (
@@ -128,14 +130,14 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
       data-id="region/cluster"
       data-level={level}
       data-narrow={layout.narrow}
-      data-tools-beside={(!details && !strip && margin >= TOOLS_WIDTH) || undefined}
+      data-tools-beside={hasColumn || (!details && !strip && margin >= TOOLS_WIDTH) || undefined}
       data-motion={plain ? 'plain' : 'full'}
       ref={setSection}
       {...keys}
     >
       {level === 'dot' && width > 0 && <DotMap width={width} height={height} />}
       {diagram && (
-        <div className="stage" ref={setBox}>
+        <div className="stage" style={{ right: width - mapWidth }} ref={setBox}>
           <Stage layout={layout} camera={camera} />
         </div>
       )}

@@ -44,7 +44,6 @@ function saveOnKey(e: React.KeyboardEvent): void {
 export function Editor() {
   const { t } = useTranslation('editor');
   const broken = useEditor((s) => s.broken);
-  const untouched = useEditor((s) => s.untouched);
   const applies = useEditor(
     (s) => isManifest(activeFile(s)) || isKustomization(activeFile(s).name),
   );
@@ -59,7 +58,7 @@ export function Editor() {
   }, []);
   return (
     <section
-      className={`editor flex-column ${untouched ? '' : 'pinned'}`}
+      className="editor flex-column"
       aria-label={t('editor')}
       onPasteCapture={takePaste}
       onKeyDownCapture={saveOnKey}

@@ -82,34 +82,29 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           </span>
         ))}
       </fieldset>
-      <Button
-        look="bare"
-        icon={Plus}
-        label={t('templates')}
-        className={tabs.length <= 2 ? 'has-word' : undefined}
-        data-id="button/templates"
-        onClick={() => onDialog('gallery')}
-      >
-        {tabs.length <= 2 && <span>{t('templates')}</span>}
-      </Button>
       {applies && (edited || details) && (
         <Button
           look="bare"
           icon={FileDiff}
-          label={t('preview')}
-          className={tabs.length === 1 ? 'has-word' : undefined}
           data-id="button/preview"
           onClick={() => onDialog('preview')}
         >
-          {tabs.length === 1 && <span>{t('preview')}</span>}
+          {t('preview')}
         </Button>
       )}
+      <Button
+        look="bare"
+        icon={Plus}
+        data-id="button/templates"
+        onClick={() => onDialog('gallery')}
+      >
+        {t('templates')}
+      </Button>
       {(!handedIn().isBlock || count > end - start) && (
         <Button
           look="bare"
           icon={Folder}
           aria-haspopup="dialog"
-          className="has-word"
           data-id="button/files"
           onClick={() => setFileListOpen(true)}
         >

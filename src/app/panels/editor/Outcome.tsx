@@ -131,7 +131,7 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
   );
 }
 
-/** Renders Apply with its result in one line, and below them what needs attention. */
+/** Renders Apply with its result in one line, and above them what needs attention. */
 export function Outcome() {
   const first = useFirstScreen();
   const verdicts = useEditor(activeVerdicts);

@@ -4,7 +4,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { session } from '../../base/session/session.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { activeFile, FIRST_FILES, isExample, useEditor } from '../../base/stores/editorStore.ts';
-import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { notePasted } from '../../base/stores/pastedFiles.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { showRefused, useFilesNotes } from './files/filesNotes.ts';
 
@@ -35,7 +35,7 @@ async function renameExample(text: string): Promise<void> {
   (await fetchClicked(() => import('./namePasted.ts')))?.namePasted(before, text);
 }
 
-/** Opens a pasted link, makes room and a file name for a text, or cancels a paste that is longer than a manifest may be. */
+/** Opens a pasted link, finds a file name for a text, or cancels a paste that is longer than a manifest may be. */
 export function takePaste(e: ClipboardEvent): void {
   // React also passes on the events of the editor's dialogs.
   if (!e.currentTarget.contains(e.target as Node)) return;
@@ -45,7 +45,7 @@ export function takePaste(e: ClipboardEvent): void {
   if (fits && /^\s*https?:\/\/\S+\s*$/.test(text)) return void openLink(text.trim());
   if (fits) {
     void renameExample(text);
-    return widenEditorFor(text);
+    return notePasted();
   }
   e.preventDefault();
   e.stopPropagation();

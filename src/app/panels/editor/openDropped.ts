@@ -5,8 +5,8 @@ import { MANIFEST_MAX } from '../../../kubectl/manifest/manifestMax.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { codeIn } from '../../base/link/shareAddress.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { activeFile, showEditor, useEditor } from '../../base/stores/editorStore.ts';
-import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { showEditor } from '../../base/stores/editorStore.ts';
+import { notePasted } from '../../base/stores/pastedFiles.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 import { openBackup } from '../../base/stores/visitStore.ts';
@@ -123,7 +123,7 @@ function deliver({ contents, course, refused, omitted }: Sorted): void {
   if (contents.size > 0) {
     if (!hasRoomFor(contents.keys())) return tell({ code: 'full', params: { most: MAX_FILES } });
     setFilesNotes({ opened: putFiles(contents), applied: undefined, zipped: undefined });
-    widenEditorFor(activeFile(useEditor.getState()).text);
+    notePasted();
   }
   setFilesNotes({ omitted: omitted.length > 0 ? omitted : undefined });
   showRefused(refused);

@@ -3,7 +3,7 @@ import { DownloadError } from '../../../download/DownloadError.ts';
 import { downloadInPage, explainDownload } from '../../base/download/pageDownloads.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setText, useEditor } from '../../base/stores/editorStore.ts';
-import { widenEditorFor } from '../../base/stores/editorWidth.ts';
+import { notePasted } from '../../base/stores/pastedFiles.ts';
 import { showRefused } from './files/filesNotes.ts';
 import { openDropped } from './openDropped.ts';
 
@@ -22,7 +22,7 @@ export function isPastedAsLink(address: string, before: string, after: string): 
 /** Takes a pasted link out of a file again, and opens what it names as a dropped file is opened. */
 export async function openPastedLink(address: string, before: EditorFile): Promise<void> {
   const after = useEditor.getState().files.find((f) => f.id === before.id)?.text ?? '';
-  if (!isPastedAsLink(address, before.text, after)) return widenEditorFor(after);
+  if (!isPastedAsLink(address, before.text, after)) return notePasted();
   setText(before.id, before.text);
   try {
     const path = pathOnHost(address);

@@ -1,5 +1,5 @@
 /** The least room of a tab, and what the active one needs beyond that for its whole name and its cross, px. */
-const TAB = { least: 70, activeExtra: 40 };
+const TAB = { least: 60, activeExtra: 40 };
 
 /**
  * Returns the range of the tabs that fit into a width. It contains the active one, and otherwise

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { useMedia } from '../../../base/kit/useMedia.ts';
 import { setBarSlot, useInExam, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { panelNamed } from '../../../base/stores/panels.ts';
@@ -27,6 +28,9 @@ import { useBegun } from '../useBegun.ts';
 import { ViewManualLink } from '../ViewManualLink.tsx';
 
 const ICON = { size: 20, strokeWidth: 1.75, 'aria-hidden': true } as const;
+
+/** Windows whose bar has room for Pause before the first command. */
+const WIDE_BAR = '(min-width: 601px)';
 
 /** What a wide window has in its bar and its dock. The other panels are part of a view. */
 const PLACES = ['lessons', 'terminal', 'history'] as const;
@@ -119,6 +123,7 @@ export function Head() {
   const [open, setOpen] = useState(false);
   const inLesson = useLessonOpen();
   const hasTime = useBegun() || inLesson;
+  const isWide = useMedia(WIDE_BAR);
   const isCourse = useView((s) => s.inPlace === 'lessons');
   const onClose = (): void => setOpen(false);
   return (
@@ -135,6 +140,7 @@ export function Head() {
             {!open && <LessonsButton />}
             <SearchButton />
             <LanguageMenu short={false} />
+            {isWide && !open && <Transport steps={false} />}
           </>
         )}
         <button

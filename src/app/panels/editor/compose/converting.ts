@@ -20,7 +20,7 @@ import {
   useEditor,
   writeFile,
 } from '../../../base/stores/editorStore.ts';
-import { widenEditorFor } from '../../../base/stores/editorWidth.ts';
+import { notePasted } from '../../../base/stores/pastedFiles.ts';
 import { beginComparing, stopComparing } from '../../../base/stores/panelPlaces.ts';
 import { setSources, sourcesOf } from '../../../base/stores/terminalFiles.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
@@ -77,7 +77,7 @@ export function editManifests(notes = ''): void {
   const { name } = activeFile(useEditor.getState());
   // Edits of the earlier conversion are kept.
   setSources(name, [...new Set([...sourcesOf(name), ...sources])]);
-  widenEditorFor(text);
+  notePasted();
   stopComparing();
   showEditor();
 }

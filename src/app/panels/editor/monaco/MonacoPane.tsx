@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../isManifest.ts';
 import type { Handover } from '../PlainText.tsx';
@@ -91,7 +92,7 @@ function create(host: HTMLElement, label: string): Instance {
     automaticLayout: true,
     ...TYPING_OPTIONS,
     ...metricsOf(host),
-    wordWrap: 'off',
+    wrappingIndent: 'deepIndent',
     scrollBeyondLastColumn: 0,
     fontLigatures: false,
     minimap: { enabled: false },
@@ -239,6 +240,14 @@ function useLitTaskLine(editor: React.RefObject<Instance | undefined>): void {
   }, [editor, line]);
 }
 
+/** Wraps the long lines of a pasted text. Other texts keep the lines that the plain field showed. */
+function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: EditorFile): void {
+  const isPasted = usePastedFiles((ids) => ids.includes(id));
+  useEffect(() => {
+    editor.current?.updateOptions({ wordWrap: isPasted ? 'on' : 'off' });
+  }, [editor, isPasted]);
+}
+
 /** The manifest in Monaco: completion, hover and problems of the served kinds. */
 export function MonacoPane({ file, from }: Props) {
   const { t } = useTranslation('editor');
@@ -320,6 +329,7 @@ export function MonacoPane({ file, from }: Props) {
     editor.current?.updateOptions({ renderValidationDecorations: isChecked ? 'on' : 'off' });
   }, [isChecked]);
 
+  useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);
   const byKey = useFocusByKey(editor);
