@@ -160,7 +160,7 @@ test.describe('on a small laptop', () => {
       .locator('.editor-text')
       .evaluate((e) => e.clientHeight / Number.parseFloat(getComputedStyle(e).lineHeight));
 
-  test('answers fold into one line, and long lines do not wrap @release', async ({
+  test('answers fold into one line, and long pasted lines wrap @release', async ({
     page,
     editor,
   }) => {
@@ -170,7 +170,7 @@ test.describe('on a small laptop', () => {
     await editor.paste([...maps, pod].join('---\n'));
     await page.keyboard.press('ControlOrMeta+Enter');
     await expect(page.getByRole('button', { name: '1 problem' })).toHaveCount(1);
-    await expect(editor.region.locator('.view-line', { hasText: '99' })).toContainText(
+    await expect(editor.region.locator('.view-line', { hasText: '99' })).not.toContainText(
       'apiVersion',
     );
     await expect(editor.answers.getByRole('listitem')).toHaveCount(0);

@@ -126,6 +126,10 @@ test('Apply, Pause and the views stay in place through six manifests', async ({ 
     await expect(editor.region).toContainText(result);
     expect(await places()).toMatchObject(first);
   }
+  await page.setViewportSize(LOW_WINDOWS[1]!);
+  await byId(page, 'tab/terminal').click();
+  for (const id of ['region/terminal', 'button/apply', 'button/play'])
+    await expect(byId(page, id)).toBeInViewport({ ratio: 0.99 });
 });
 
 test('controls join as they are needed, and the inspector opens only on a click @release', async ({
