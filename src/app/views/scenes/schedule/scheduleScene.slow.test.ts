@@ -126,7 +126,7 @@ function expectScores(d: Decision, nodes: Record<string, string>): string {
   for (const [i, node] of d.feasible.entries()) {
     const [total, ...rows] = all(
       node,
-      /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| given)/g,
+      /<b>(\d+)<\/b>(?=<\/span><\/div><div class="sched-body|<span class="cut| tied)/g,
     ).map(Number);
     expect(nodes[node]!.includes('sched-same') ? rows.slice(0, -1) : rows).toEqual(
       plugins.map((plugin) => pointsOf(plugin, node)),
