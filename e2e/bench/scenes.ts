@@ -43,7 +43,7 @@ const STARTS: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   election: (page) => stopLeader(page, 'etcd'),
   lease: (page) => stopLeader(page, 'kube-scheduler'),
   gates: (page) => showHow(page, UNHEALTHY, 'API server authenticates'),
-  write: (page) => showHow(page, UNHEALTHY, 'etcd commits the write'),
+  write: (page) => showHow(page, UNHEALTHY, 'etcd saves the change'),
   reconcile: (page) => showHow(page, DEPLOYMENT, 'creates ReplicaSet'),
   probe: (page) => showHow(page, UNHEALTHY, 'Unhealthy'),
 };

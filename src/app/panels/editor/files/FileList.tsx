@@ -1,6 +1,5 @@
 import { Undo2 } from 'lucide-react';
 import type { KeyboardEvent } from 'react';
-import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
@@ -25,7 +24,6 @@ export function FileList({ onTemplates, onClose }: Props) {
   const { t } = useTranslation(['files', 'editor']);
   const { tree, names, search, find, naming, setNaming, reveal, deleted, undo } =
     useFileList(onClose);
-  const [opener] = useState(() => document.activeElement as HTMLElement | null);
   const cancelNaming = (): void => reveal(tree.cursor.path);
   const endNaming = (path: string): void => {
     if (naming?.action === 'rename') return reveal(path);
@@ -54,7 +52,6 @@ export function FileList({ onTemplates, onClose }: Props) {
       title={t('editor:menu')}
       onClose={onClose}
       onEscapeKeyDown={stepBack}
-      onCloseAutoFocus={() => document.activeElement === document.body && opener?.focus()}
     >
       <div className="file-columns fills">
         <div className="flex-column fills">
