@@ -178,12 +178,6 @@ export class Director {
     return () => void this.#hurries--;
   }
 
-  /** Plays the present story again, with all its steps. */
-  replay(): void {
-    this.look(1);
-    this.#resumes = true;
-  }
-
   /** Steps back to the previous hop's moment, or by a second if there is no hop. */
   stepBack(): void {
     const { story, lit: shown } = usePlayback.getState();
@@ -191,20 +185,23 @@ export class Director {
     const own = scene && this.#seeks.targetHop === 0 ? this.scenes.hop : undefined;
     if (own !== undefined && beat > 0) {
       this.pause();
-      return own === 0 || own === shown ? this.captions.goTo(beat - 1) : this.look(own, beat - 1);
+      return own === 0 || own === shown
+        ? this.captions.goTo(beat - 1)
+        : this.look(own, { beat: beat - 1 });
     }
     if (own === 0) return scene?.onBack ? scene.onBack() : this.scenes.close();
     const lit = own ?? (this.#seeks.targetHop || shown);
-    if (story && lit > 1) this.look(this.scenes.coveredBy(story, lit - 1) || lit - 1, -1);
+    if (story && lit > 1) this.look(this.scenes.coveredBy(story, lit - 1) || lit - 1, { beat: -1 });
     else if (!useView.getState().presenting)
       this.seek(Math.max(readTime().now - BACK_US, readCluster().past?.from ?? 0));
   }
 
   /** Seeks to a hop's moment, in the past or the recorded future, and to a beat of its scene. */
-  look(n: number, beat = 0): void {
+  look(n: number, { beat = 0, resume = false } = {}): void {
     const hop = usePlayback.getState().story?.hops[n - 1];
     if (!hop) return;
     this.#request(hop.at, [{ at: hop.at, branch: undefined, lit: n, beat }]);
+    this.#resumes = resume;
   }
 
   /** Runs ahead unseen, so that the coming hops are known, then goes to hop `n` at the moment `at`. */

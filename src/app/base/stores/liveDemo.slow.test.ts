@@ -5,6 +5,7 @@ import { session } from '../session/session.ts';
 import { readCluster } from './clusterStore.ts';
 import { director } from './Director.ts';
 import { setLessonOpen } from './lessonStore.ts';
+import { replayStory } from './replay.ts';
 import { useView } from './viewStore.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -45,7 +46,7 @@ describe('after the first story', () => {
   const avoids = { podAntiAffinity: { [PREFERRED]: [{ weight: 1, podAffinityTerm: TERM }] } };
 
   it.each([
-    ['Anti-affinity', web(APART)],
+    ['anti-affinity', web(APART)],
     ['spread', web({ topologySpreadConstraints: [spread] })],
     ['Pod affinity', web({ affinity: { podAffinity: { [REQUIRED]: [TERM] } } })],
     ['Preferred anti-affinity', web({ affinity: avoids })],
@@ -53,6 +54,7 @@ describe('after the first story', () => {
     ['specific label', pod({ nodeSelector: { [HOST]: 'worker-2' } })],
     ['specific label', web({ nodeSelector: { disk: 'ssd' } })],
     ['tolerates', pod({ tolerations: [{ operator: 'Exists' }] })],
+    ['tolerates', pod({ tolerations: [{ operator: 'Exists' }], nodeSelector: { [HOST]: 'cp-1' } })],
     ['host port', pod({}, { ports: [{ containerPort: 80, hostPort: 80 }] })],
     ['more CPU', podWith('solo', specWith({ cpu: '50' }))],
     ['Failed', pod({}, { image: 'ngnix' })],
@@ -67,9 +69,20 @@ describe('after the first story', () => {
     lecturer.apply(pod());
     await watchUntil('is running');
     expect(commonTold()).toEqual([]);
-    director.replay();
+    replayStory();
     await watchUntil('sandbox');
     expect(commonTold()).toEqual(COMMON);
+  });
+
+  it('an Apply during a replay keeps the rest of the replayed file', async () => {
+    lecturer.apply(podWith('first', specWith({})), podWith('last', specWith({})));
+    await watchUntil('is running');
+    replayStory();
+    await watchUntil('authenticates');
+    lecturer.apply(pod());
+    await watchUntil('solo is running');
+    expect(lecturer.captions[0]).toContain('create Pod default/solo');
+    expect(podNames().sort()).toEqual(['first', 'last', 'solo']);
   });
 
   it('Step tells everything', async () => {

@@ -9,6 +9,7 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
+import { replayStory } from '../../base/stores/replay.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useSay } from '../../base/stores/useSay.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
@@ -80,7 +81,7 @@ async function watchAgain(): Promise<void> {
     director.play();
     await finishApplying();
   }
-  director.replay();
+  replayStory();
 }
 
 /** Offers the steps that the story has skipped. */

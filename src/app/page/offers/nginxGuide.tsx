@@ -9,6 +9,7 @@ import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { FIRST_FILE } from '../../base/stores/editorStore.ts';
+import { replayStory } from '../../base/stores/replay.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import type { Guide } from './Guide.ts';
@@ -18,7 +19,7 @@ import { isOffered, OFFERS } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 
 /** The caption's links before the first offer and after the last. */
-const AGAIN = { text: 'story:again', act: () => director.replay() } as const;
+const AGAIN = { text: 'story:again', act: replayStory } as const;
 const COURSE = { text: 'offers:course', act: () => void startCourse() } as const;
 
 function ownPods({ pods }: ClusterView): readonly PodRow[] {

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { useApplying } from '../../panels/editor/applying.ts';
-import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { replayStory } from '../../base/stores/replay.ts';
 import { showView } from '../../base/stores/viewStore.ts';
 
 /** Whether one caption has replaced the story that the page has now. */
@@ -31,5 +31,5 @@ export function offerStory(before: number | undefined): void {
 export function playStory(): void {
   forget();
   showView('cluster');
-  director.replay();
+  replayStory();
 }

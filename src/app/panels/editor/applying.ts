@@ -14,6 +14,7 @@ import {
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { showRejection } from '../../base/stores/rejections.ts';
+import { leaveReplay } from '../../base/stores/replay.ts';
 import { applyCommand } from './applyCommand.ts';
 import { clearCommandNote } from './commandNote.ts';
 import { closeNotesForApply, setFilesNotes } from './files/filesNotes.ts';
@@ -112,6 +113,7 @@ export function finishApplying(): Promise<void> {
 function begin(last: EditorFile): AbortSignal {
   running?.abort();
   running = new AbortController();
+  leaveReplay();
   session.separate();
   useApplying.setState({ pending: true, progress: undefined, last });
   clearCommandNote();

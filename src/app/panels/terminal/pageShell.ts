@@ -13,6 +13,7 @@ import { setForwards } from '../../base/stores/forwardStore.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { leaveReplay } from '../../base/stores/replay.ts';
 import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
 import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
@@ -50,6 +51,7 @@ function read(name: string) {
 
 /** A line that was typed ahead follows at once, but has its own story and its own Undo. */
 const beginLine: typeof noteScript = (...line) => {
+  leaveReplay();
   connection.separate('terminal');
   return noteScript(...line);
 };

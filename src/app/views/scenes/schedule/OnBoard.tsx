@@ -6,7 +6,7 @@ import { Candidate } from './Candidate.tsx';
 import { Flights } from './Flights.tsx';
 import type { Measures } from './Requested.tsx';
 import type { NodeProps, ShowProps } from './Show.ts';
-import { needsBody, pictureAt } from './Show.ts';
+import { isFiltering, needsBody, pictureAt } from './Show.ts';
 import { Stamp } from './Stamp.tsx';
 import { Tray } from './Tray.tsx';
 
@@ -27,7 +27,8 @@ function NodeOnBoard({
   ...p
 }: NodeProps & { card: Card; order: number; measures: Measures }) {
   const { name, refusal } = p.node;
-  const style = { ...rectStyle(card.box), '--order': order };
+  // Only the filters go from node to node. Later, a card that waits for its turn would look empty.
+  const style = { ...rectStyle(card.box), '--order': isFiltering(p.step) ? order : 0 };
   if (needsBody(p.node, p.show))
     return <Candidate {...p} style={{ ...style, clipPath: aroundPorts(card) }} />;
   return (

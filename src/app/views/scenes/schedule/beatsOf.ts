@@ -70,6 +70,8 @@ function bindSentence(picture: Picture): Sentence {
   const { winner, requires } = picture;
   const kind = requires.find((rule) => rule !== mainReason(picture));
   if (kind) return ['bind.rule', { kind }];
+  const isTold = filterSentence(picture)[0] === 'filter.tolerated';
+  if (!isTold && winner?.facts?.tolerated.length) return ['bind.rule', { kind: 'taint' }];
   if (!winner?.score) return ['bind.only'];
   return [winner.score.reason ? 'bind' : 'bind.drawn'];
 }

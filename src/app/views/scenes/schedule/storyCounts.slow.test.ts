@@ -52,6 +52,7 @@ async function expectTrueCounts(objects: readonly object[]): Promise<void> {
   const { beats } = lecturer;
   const pods = [...readCluster().pods.values()].filter(({ namespace }) => namespace === 'default');
   expect(pods.length).toBeGreaterThanOrEqual(objects.length);
+  expect(lecturer.captions.join()).not.toMatch(/\d (?:new|unscheduled) Pods|\d sandboxes/);
   for (const workload of NAMES) {
     const message = [workload, ...lecturer.captions].join('\n');
     const told = beats.filter(({ params }) => String(params['pod']).startsWith(workload));
