@@ -1,7 +1,7 @@
 import type { TextKeys } from '../kit/translate.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { binaryOf, isClient, machineOf } from './actors.ts';
-import { startsPod, summaryOf } from './groups.ts';
+import { isPerPod, summaryOf } from './groups.ts';
 import type { Hop } from './Hop.ts';
 
 /** The injected translation functions that captions use. */
@@ -60,7 +60,8 @@ function noteOf(h: Hop, w: Words): string | number {
 
 /** Returns what a hop did in one sentence; with `grouped`, what the group that it begins does. */
 export function caption(hop: Hop, w: Words, grouped = false): string {
-  const h = grouped && startsPod(hop) ? { ...hop, count: 1, pairs: hop.pairs.slice(0, 1) } : hop;
+  const first = { count: 1, pairs: hop.pairs.slice(0, 1), objects: [hop.object] };
+  const h = grouped && isPerPod(hop) ? { ...hop, ...first } : hop;
   const ends = { from: h.pairs.map((p) => p.from), to: h.pairs.map((p) => p.to) };
   const many = h.pairs.length > 1 && h.count > 1 && binaryOf(h.to) !== 'kernel';
   const from = end(ends.from, h.from, w);

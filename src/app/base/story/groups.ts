@@ -15,8 +15,6 @@ export const ALL_READY = /^([1-9]\d*)\/\1 ready$/;
 const NEWS = /Running, ready|OOMKilled|Ready=True|^([1-9]\d*)\/\1 ready$/;
 /** Calls to the runtime that are worth a sentence. */
 const LIFECYCLE = new Set(['RunPodSandbox', 'PullImage', 'CreateContainer', 'StopContainer']);
-const POD_START =
-  /^group\.(?:creates|scheduler|container|running)$|^watch\.kube|(?:RunPodSandbox|PullImage)$/;
 /** Events that only repeat a node's start or its conditions. */
 const NODE_EVENTS = /^(?:Starting|NodeNotReady|NodeHas(?:Sufficient|No)\w+)$/;
 /** What every new namespace gets. */
@@ -46,12 +44,12 @@ export function summaryOf({
 }
 
 /**
- * Returns whether a hop is a step on a new Pod's way. Replicas take it at different times, so its count
- * is only a part of theirs, and a group's caption names one Pod.
+ * Returns whether a hop is a step that components take for each Pod. Replicas reach it at different
+ * times, so its count is only a part of theirs, and a group's caption names one Pod.
  */
-export function startsPod(hop: NewHop): boolean {
-  const step = summaryOf(hop) ?? `${hop.code} ${hop.verb}`;
-  return POD_START.test(step);
+export function isPerPod({ code, from, params }: NewHop): boolean {
+  const codes = ['event', 'call.containerd', 'work.Decided', 'work.Exited'];
+  return !isClient(from) && (params['kind'] === 'Pod' || codes.includes(code));
 }
 
 function saysLittle({ code, verb, from, params }: NewHop): boolean {

@@ -16,7 +16,7 @@ import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { conclusionOf } from '../../base/story/conclusionOf.ts';
-import { startsPod } from '../../base/story/groups.ts';
+import { isPerPod } from '../../base/story/groups.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { BeatMark } from './BeatMark.tsx';
 import { HopMark } from './HopMark.tsx';
@@ -71,7 +71,7 @@ function SteadyText({ hop, grouped }: { hop: Hop; grouped: boolean }) {
   return (
     <>
       <HopText hop={first} grouped={grouped} />
-      {hop.count > first.count && !hop.failed && !(grouped && startsPod(hop)) && (
+      {hop.count > first.count && !hop.failed && !isPerPod(hop) && (
         <span className="joined" aria-hidden data-count={hop.count} />
       )}
     </>

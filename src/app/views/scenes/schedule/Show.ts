@@ -48,6 +48,8 @@ export interface StoryPart {
   readonly brief: boolean;
   /** Only the Pods of this command are shown. */
   readonly root?: number;
+  /** The story is about a machine, so it ends on the map even if a Pod still waits. */
+  readonly isAside?: boolean;
 }
 
 interface ShowOptions extends StoryPart {

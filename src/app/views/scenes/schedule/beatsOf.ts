@@ -158,7 +158,7 @@ function commonSteps(picture: Picture): readonly Step[] {
 export function beatsOf(show: Show): readonly Beat[] {
   const { pod, winner } = show.first;
   const common = commonSteps(show.first);
-  const names = { pod: shownName(pod, NAME_MAX), node: winner?.name ?? '' };
+  const names = { pod: shownName(pod, NAME_MAX), workload: pod.workload, node: winner?.name ?? '' };
   return show.steps.map((step) => {
     const [key, params] = SENTENCES[step](show);
     return {

@@ -69,8 +69,9 @@ const cue = (hop: Hop, story: Story) => {
   const decisions = story.hops.filter((h) => h.code === 'work.Decided' && podOf(h) !== '');
   if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
   const [first] = decisions;
+  const isAside = story.hops[0]?.kind === 'work';
   return {
-    ...sourceOf({ key, hopAt: at }, { brief: placed && first?.n !== hop.n, root }),
+    ...sourceOf({ key, hopAt: at }, { brief: placed && first?.n !== hop.n, root, isAside }),
     covers: (later: Hop) =>
       later.root === root &&
       later.at - at < BATCH_US &&

@@ -52,7 +52,7 @@ export function scheduleScene(
     ...(show.first.nodes.length < GROUPED_NODES_MIN && {
       OnMap: ({ beat, l }) => <OnMap show={show} step={show.steps[beat]!} l={l} />,
     }),
-    ...(show.first.winner ? { isAheadOf } : { staysWhile: waits, renew }),
+    ...(show.first.winner ? { isAheadOf } : !part.isAside && { staysWhile: waits, renew }),
     link: { text: 'schedule:table', act: openTable },
   };
 }
