@@ -65,6 +65,16 @@ test('no key is lost while the terminal loads, after a dialog or to a clicked bu
   await expect(terminal.region).not.toContainText('kubectl is connected');
 });
 
+test('a command that is typed ahead skips the captions', async ({ page, terminal }) => {
+  await page.goto('/?lang=en&panel=terminal');
+  await expect(terminal.line).toBeFocused();
+  await page.keyboard.insertText('kubectl create configmap mine\nkubectl get configmaps -o name\n');
+  await expect(terminal.region).toContainText('configmap/kube-root-ca.crt');
+  // A visit's first story skips nothing by itself.
+  await page.getByRole('button', { name: 'Watch again' }).click();
+  await expect(page.getByRole('button', { name: 'Watch again' })).toBeHidden();
+});
+
 test('Korean text lines up when its font arrives late', async ({ page, terminal }) => {
   const font = new Promise<Route>((held) => void page.route('**/d2coding*.woff2', held));
   await page.goto('/?lang=en&paused=1&panel=terminal');

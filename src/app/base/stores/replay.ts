@@ -2,21 +2,20 @@ import { readCluster } from './clusterStore.ts';
 import { director } from './Director.ts';
 import { usePlayback } from './playback.ts';
 
-/** The story that is replayed, if it is that of a file with several objects. */
-let fileStory: number | undefined;
+/** The root of the story that is replayed. */
+let replayed: number | undefined;
 
 /** Plays the present story again, with all its steps. */
 export function replayStory(): void {
-  const { story } = usePlayback.getState();
   director.look(1, { resume: true });
-  fileStory = story?.hops.some(({ params }) => params['further']) ? story.root : undefined;
+  replayed = usePlayback.getState().story?.root;
 }
 
-/** Returns to the present before a command, whose branch would lack the file's later objects. */
+/** Returns to the present before a command, which would otherwise cut off what the replay has not reached. */
 export function leaveReplay(): void {
   const { past } = readCluster();
   const { story, playing } = usePlayback.getState();
-  if (past?.inPast && story && story.root === fileStory)
+  if (past?.inPast && story && story.root === replayed)
     director.seek(past.until, { resume: playing });
-  fileStory = undefined;
+  replayed = undefined;
 }

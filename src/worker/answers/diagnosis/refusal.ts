@@ -4,7 +4,14 @@ import { conditionOf, isReady } from './WorkloadSubject.ts';
 
 /** Returns whether a rollout or a deletion may yet make room for a workload's next Pod. */
 export function isMakingRoom(w: WorkloadSubject): boolean {
-  if (w.allPods.some((pod) => pod.metadata?.deletionTimestamp !== undefined)) return true;
+  // Without its kubelet, a Pod stays Terminating.
+  const isStuck = ({ spec }: Pod): boolean =>
+    w.evidence
+      .nodes()
+      .some(
+        (node) => node.metadata?.name === spec?.nodeName && conditionOf(node, 'Ready', 'Unknown'),
+      );
+  if (w.allPods.some((pod) => pod.metadata?.deletionTimestamp && !isStuck(pod))) return true;
   return w.oldPods.length > 0 && w.pods.some((pod) => pod.spec?.nodeName && !isReady(pod));
 }
 

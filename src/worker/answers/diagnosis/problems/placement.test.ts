@@ -232,6 +232,13 @@ describeRule('no-node-fits', {
         says: 'No node has 3 CPUs free; the most is 2. No node has 2Gi of memory free; the most is 1Gi.',
       },
     ],
+    'the replacement of a Pod on a lost node': [
+      [
+        workload({ pods: [unschedulable(TAINT), DELETED] }),
+        node('node-1', '2', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
+      ],
+      noFit(TAINT, 'tolerations'),
+    ],
     'no negative room': [
       [wanting('3'), node('node-1'), workload({ name: 'api', container: requests({ cpu: '3' }) })],
       { says: 'No node has 3 CPUs free; the most is 0.' },
