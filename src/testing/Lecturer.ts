@@ -2,6 +2,7 @@ import i18next from 'i18next';
 import { vi } from 'vitest';
 import ruleMarks from '../app/base/draw/rules/ruleMarks.en.json';
 import { pageClock } from '../app/base/kit/pageClock.ts';
+import { translate } from '../app/base/kit/translate.ts';
 import { session } from '../app/base/session/session.ts';
 import { sessionTransport } from '../app/base/session/transport.ts';
 import { director } from '../app/base/stores/Director.ts';
@@ -97,7 +98,7 @@ export class Lecturer {
     this.#shown = shown;
     if (!beat && hop?.n === 1) [this.captions, this.beats] = [[], []];
     if (beat) this.beats.push(beat);
-    const text = beat ? i18next.t(beat.caption, beat.params) : hopSentence(hop!, playback.grouped);
+    const text = beat ? translate(beat.caption, beat.params) : hopSentence(hop!, playback.grouped);
     this.captions.push(plainText(text));
   }
 }

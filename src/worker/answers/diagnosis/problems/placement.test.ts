@@ -237,7 +237,7 @@ describeRule('no-node-fits', {
         workload({ pods: [unschedulable(TAINT), DELETED] }),
         node('node-1', '2', { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } }),
       ],
-      noFit(TAINT, 'tolerations'),
+      noFit(TAINT),
     ],
     'no negative room': [
       [wanting('3'), node('node-1'), workload({ name: 'api', container: requests({ cpu: '3' }) })],
