@@ -465,7 +465,8 @@ export class Host {
       const stepped = run.step(goal?.until ?? Infinity, goal?.lastStep);
       const byStory = goal?.of === 'hop' && this.#pacer.pace === 'story';
       const made = byStory ? this.#pacer.look(started, sim) : sim.trace.marks().caused > rows;
-      const hop = made || (this.#ended(run) && !(byStory && this.#pacer.awaitsFault(sim)));
+      const haveChainsEnded = sim.caused === 0 && !this.#requests.calling;
+      const hop = made || (haveChainsEnded && !(byStory && this.#pacer.awaitsFault(sim)));
       if (goal && this.#goals.progress(run, stepped, hop)) this.#frames.repeat();
       else if (goal?.untilResponse && this.#requests.received > received) this.#goals.stop(run);
       else if (!goal && !stepped) break;
@@ -474,11 +475,6 @@ export class Host {
     }
     if (keepsWaiting) this.#pacer.look(started, sim);
     else this.#restart();
-  }
-
-  /** Returns true when no chain has scheduled work and no request is pending. */
-  #ended(run: Run): boolean {
-    return run.cluster.sim.caused === 0 && !this.#requests.calling;
   }
 
   #faults(run: Run): void {

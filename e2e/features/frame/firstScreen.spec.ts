@@ -126,6 +126,10 @@ test('Apply, Pause and the views stay in place through six manifests', async ({ 
     await expect(editor.region).toContainText(result);
     expect(await places()).toMatchObject(first);
   }
+  await page.reload();
+  await expect(byId(page, 'note/keep')).toContainText('was restored');
+  expect(await places()).toMatchObject(first);
+  await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
   await page.setViewportSize(LOW_WINDOWS[1]!);
   await byId(page, 'tab/terminal').click();
   for (const id of ['region/terminal', 'button/apply', 'button/play'])

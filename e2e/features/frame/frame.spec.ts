@@ -68,7 +68,6 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await page.evaluate(() => window.kubarium.keep());
   await page.goto('/?lang=en&lesson=broken-kubelet');
   await expect.poll(widthOf(strip.region)).toBe(500);
-  // The note about the earlier work takes a row until it is closed.
   await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
   await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 1 });
   const room = await terminal.region.boundingBox();

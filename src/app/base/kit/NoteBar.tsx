@@ -11,7 +11,7 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** A note about the whole page. It has its own row below the frame, so it never covers a control. */
+/** A note about the whole page. It has its own room at the bottom, so it never covers a control. */
 export function NoteBar({ name, text, isAlert, onClose, children }: Props) {
   return (
     <div className="note-bar" role={isAlert ? 'alert' : 'status'} data-id={`note/${name}`}>

@@ -20,7 +20,8 @@ const TRAY_SIZES = {
 /** Lights the lines of the shown manifest that a step is about. */
 function LitFields({ show, step }: ShowProps) {
   const fields = useMemo(() => litFields({ show, step }), [show, step]);
-  const lines = usePodLines(pictureAt({ show, step }).pod.key, fields);
+  // The second replica has the same manifest, and may not exist yet.
+  const lines = usePodLines(show.first.pod.key, fields);
   useLitLines(lines, show.first.winner ? 'blue' : 'amber');
   return null;
 }
