@@ -126,8 +126,9 @@ test('Apply, Pause and the views stay in place through six manifests', async ({ 
     await expect(editor.region).toContainText(result);
     expect(await places()).toMatchObject(first);
   }
+  await page.evaluate(() => window.kubarium.keep());
   await page.reload();
-  await expect(byId(page, 'note/keep')).toContainText('was restored');
+  await expect(byId(page, 'note/keep')).toContainText('as you left it');
   expect(await places()).toMatchObject(first);
   await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
   await page.setViewportSize(LOW_WINDOWS[1]!);

@@ -4,7 +4,7 @@ import { activeVerdicts, useEditor } from '../../base/stores/editorStore.ts';
 import { applyActive, useApplying } from './applying.ts';
 
 const call = vi.hoisted(() => vi.fn<() => Promise<object>>());
-vi.mock('../../base/session/session.ts', () => ({ session: { now: 0, call } }));
+vi.mock('../../base/session/session.ts', () => ({ session: { now: 0, call, separate: vi.fn() } }));
 await import('./applyManifest.ts');
 
 it('does not blame the manifest when the page switches clusters during an Apply', async () => {
