@@ -68,7 +68,10 @@ test('no key is lost while the terminal loads, after a dialog or to a clicked bu
 test('a command that is typed ahead skips the captions', async ({ page, terminal }) => {
   await page.goto('/?lang=en&panel=terminal');
   await expect(terminal.line).toBeFocused();
-  await page.keyboard.insertText('kubectl create configmap mine\nkubectl get configmaps -o name\n');
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const lines = 'kubectl create configmap mine\nkubectl get configmaps -o name\n';
+  await page.evaluate((text) => navigator.clipboard.writeText(text), lines);
+  await page.keyboard.press('ControlOrMeta+v');
   await expect(terminal.region).toContainText('configmap/kube-root-ca.crt');
   // A visit's first story skips nothing by itself.
   await page.getByRole('button', { name: 'Watch again' }).click();

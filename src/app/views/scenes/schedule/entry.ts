@@ -1,6 +1,7 @@
 import type { SchedulingAnswer, SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { readTime } from '../../../base/stores/timeStore.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
 import { fullName, objectRef } from '../../../base/story/objectKey.ts';
@@ -47,7 +48,8 @@ function sourceOf(
   question: SchedulingQuestion,
   part: StoryPart = { brief: false },
 ): SceneSource<SchedulingAnswer> {
-  const renew = () => loadScheduling({ key: question.key });
+  // With a time, the count includes the replicas that are about to be refused.
+  const renew = () => loadScheduling({ key: question.key, hopAt: readTime().now });
   return sceneSource(
     async () => (await loadCode()).scheduleScene.bind(undefined, question, part, renew),
     async (order) => {
