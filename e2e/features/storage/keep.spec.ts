@@ -68,8 +68,11 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
   await expect(editor.region).toContainText('mine');
-  const frame = (await page.locator('.app').boundingBox())!;
-  expect((await note.boundingBox())!.y).toBeCloseTo(frame.y + frame.height);
+  const caption = (await page.locator('.app > .caption').boundingBox())!;
+  expect(await note.boundingBox()).toMatchObject({
+    x: expect.closeTo(caption.x + caption.width),
+    y: expect.closeTo(caption.y, -1),
+  });
   await expect(note).toBeInViewport({ ratio: 1 });
 
   await note.getByRole('button', { name: 'New cluster' }).click();
