@@ -19,7 +19,9 @@ const keyOf = (picture: Picture, language: string): string => `${pictureName(pic
 /** Loads a picture's code and texts. */
 export async function loadPicture(picture: Picture, language: string): Promise<void> {
   const found = await fetchLate(() => download(picture, language));
-  loaded.set(keyOf(picture, language), found);
+  const key = keyOf(picture, language);
+  // Each download can wrap the drawing in a new component, which would remount a picture that is shown.
+  if (!loaded.has(key)) loaded.set(key, found);
 }
 
 /** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
