@@ -202,6 +202,8 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Handout' }).first().click();
   const handout = byId(page, 'handout');
+  await expect(byId(page, 'handout/answers')).not.toBeChecked();
+  await byId(page, 'handout/answers').check();
   await expect(handout).toContainText(
     /The control plane manages.*Only the scheduler with the Lease/,
   );

@@ -119,7 +119,7 @@ export function Handout({ lecture, outline }: Deck) {
   const [choice, choose] = useState<Choice>({
     chapter: -1,
     everySlide: false,
-    answers: true,
+    answers: false,
     notes: false,
   });
   useEffect(() => {
