@@ -4,7 +4,10 @@ import * as v from 'valibot';
 export const PROGRESS_FORMAT = 'kubarium-progress-1';
 const EXAMS_MAX = 20;
 
-const examResult = v.object({
+/** Carries along the fields that a later release adds, without making them a part of the type. */
+const extensible = v.looseObject as unknown as typeof v.object;
+
+const examResult = extensible({
   seed: v.number(),
   /** When it began, ms since the Unix epoch. */
   begun: v.number(),
@@ -13,10 +16,10 @@ const examResult = v.object({
 });
 
 /** `chosen` and `result` name options. There is no result if none of them held in the run. */
-const guess = v.object({ chosen: v.string(), result: v.optional(v.string()) });
+const guess = extensible({ chosen: v.string(), result: v.optional(v.string()) });
 
 /** `step` is the ID of a lecture's step. */
-const place = v.object({
+const place = extensible({
   course: v.string(),
   chapter: v.string(),
   item: v.string(),
@@ -24,9 +27,11 @@ const place = v.object({
 });
 
 /** The schema of a learner's progress. */
-export const PROGRESS = v.object({
+export const PROGRESS = extensible({
   /** Random. It identifies a student's later file in a class; earlier releases wrote none. */
   id: v.optional(v.string()),
+  /** The IDs of the same learner's progress in other browsers, which was merged into this one. */
+  otherIds: v.optional(v.array(v.string())),
   name: v.optional(v.string(), ''),
   /** Tasks that are done, as `lesson.task`. */
   done: v.optional(v.array(v.string()), []),
@@ -52,7 +57,7 @@ const outline = v.object({
 });
 
 /** A file also lists the teachers' courses that its tasks belong to. Earlier releases ignore them. */
-export const PROGRESS_FILE = v.object({
+export const PROGRESS_FILE = extensible({
   ...PROGRESS.entries,
   courses: v.optional(v.array(outline), []),
 });
@@ -66,23 +71,79 @@ export type Progress = v.InferOutput<typeof PROGRESS>;
 /** An exam, under way or over. */
 export type ExamResult = v.InferOutput<typeof examResult>;
 
+/** A learner's answer to a question. */
+export type Guess = v.InferOutput<typeof guess>;
+
+/** Returns a name without the differences that typing it again can make. */
+export function comparableName(name = ''): string {
+  return name.normalize().replaceAll(/\s/g, '').toLowerCase();
+}
+
+/** Returns whether both have a name, and the names differ. */
+export function haveDifferentNames(one: Progress, other: Progress): boolean {
+  const [first, second] = [comparableName(one.name), comparableName(other.name)];
+  return first !== '' && second !== '' && first !== second;
+}
+
+/** Returns every ID under which a learner may have handed in. */
+export function idsOf({ id, otherIds = [] }: Partial<Progress>): readonly string[] {
+  return id === undefined ? otherIds : [id, ...otherIds];
+}
+
+/** Returns whether one progress has grown from the other, or both from a third. */
+export function shareAnId(one: Progress, other: Progress): boolean {
+  const ids = new Set(idsOf(one));
+  return idsOf(other).some((id) => ids.has(id));
+}
+
+/** Guesses have no time. Whoever guesses again has seen the result, so a wrong guess was probably the first. */
+export function likelyFirstGuess(one: Guess, other: Guess): Guess {
+  const result = one.result ?? other.result;
+  const rank = (each: Guess): string =>
+    `${Number(each.chosen === (each.result ?? result))} ${each.chosen} ${each.result ?? result}`;
+  const first = rank(one) <= rank(other) ? one : other;
+  return { ...first, result: first.result ?? result };
+}
+
+/** Combines guesses by their questions. */
+export function mergeGuesses(
+  entries: readonly (readonly [question: string, guess: Guess])[],
+  choose: (one: Guess, other: Guess) => Guess,
+): Progress['guesses'] {
+  const merged = new Map<string, Guess>();
+  for (const [question, next] of entries) {
+    const known = merged.get(question);
+    merged.set(question, known ? choose(known, next) : next);
+  }
+  return Object.fromEntries(merged);
+}
+
 /** Returns the progress of both. Nothing that is done in either is lost. A learner who moves to a new browser keeps the id. */
-export function mergeProgress(own: Progress, added: Partial<Progress>): Progress {
-  const both = [own, v.parse(PROGRESS, added)];
+export function mergeProgress(own: Progress, given: Partial<Progress>): Progress {
+  const added = v.parse(PROGRESS, given);
+  const both = [own, added];
   const done = [...new Set(both.flatMap((p) => p.done))];
   const unaided = new Set(both.flatMap((p) => p.done.filter((key) => !p.helped.includes(key))));
   const exams = new Map(both.flatMap((p) => p.exams).map((e) => [e.begun, e]));
-  const name = own.name || (added.name ?? '');
-  const isMoving = own.done.length === 0 && name !== '' && name === added.name;
+  const name = own.name || added.name;
+  const isOwn = name !== '' && comparableName(name) === comparableName(added.name);
+  const id = (isOwn && own.done.length === 0 && added.id) || own.id;
+  const otherIds = new Set((isOwn ? both : [own]).flatMap(idsOf).filter((other) => other !== id));
   return {
-    id: (isMoving && added.id) || own.id,
+    ...added,
+    ...own,
+    id,
+    otherIds: otherIds.size > 0 ? [...otherIds] : undefined,
     name,
     done,
     helped: done.filter((key) => !unaided.has(key)),
     exams: [...exams.values()].sort((a, b) => b.begun - a.begun).slice(0, EXAMS_MAX),
     seen: [...new Set(both.flatMap((p) => p.seen))],
     place: own.place ?? added.place,
-    guesses: { ...added.guesses, ...own.guesses },
+    guesses: mergeGuesses(
+      both.flatMap((p) => Object.entries(p.guesses)),
+      (first, later) => ({ ...later, ...first, result: first.result ?? later.result }),
+    ),
   };
 }
 

@@ -113,6 +113,9 @@ describe('progress', () => {
   it('is read as it was written, and other files are refused', () => {
     expect(readProgress(writeProgress(own))).toEqual({ value: { ...own, courses: [] } });
     expect(problemsOf(readProgress('{"done": []}'))).toEqual([':0 progress']);
+    expect(problemsOf(readProgress(writeProgress(own).slice(0, 20)))).toEqual([
+      ':2 progressDamaged',
+    ]);
     expect(problemsOf(readProgress(writeProgress(own).replace('"c"', '3')))).toEqual([
       ':7 expected',
     ]);

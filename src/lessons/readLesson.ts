@@ -85,6 +85,13 @@ function readMarkdown(front: string, body: string): Read<Located> {
   return { value: { ...doc.value, data } };
 }
 
+/** Splits a file into its YAML and, if it is Markdown, all that follows. */
+export function splitFrontMatter(source: string): readonly [yaml: string, rest: string] {
+  const text = normalized(source);
+  const yaml = FRONT_MATTER.exec(text)?.[1] ?? text;
+  return [yaml, text.slice(yaml.length)];
+}
+
 /** Returns whether a text is Markdown with front matter. */
 export function isMarkdown(text: string): boolean {
   return FRONT_MATTER.test(text.replaceAll('\r', ''));

@@ -43,7 +43,7 @@ export type KeepOrder =
       readonly visit: string;
       readonly engine: string;
     }
-  /** Replaces the open profile's cluster with a stored copy, paused. Returns false if that cannot be read. */
+  /** Replaces the open profile's cluster with a stored copy, or with the same profile of another visit, paused. Returns false if that cannot be read. */
   | { readonly ask: 'openCopy'; readonly visit: string; readonly engine: string }
   /** Completes with the next failure to read or store something, or with one that was not reported yet. */
   | { readonly ask: 'unkept' }

@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { choosePace, openPlace } from '../../fixtures/places.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+import { test as diskTest } from '../../fixtures/diskTest.ts';
 import { test } from '../../fixtures/test.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
@@ -43,26 +44,35 @@ test('Start, Next and Continue lead through a chapter, and keep the user’s clu
   await expect(secondTask).toHaveAttribute('aria-current', 'true');
 });
 
-test('an unfinished lesson goes on with its cluster and files after another lesson', async ({
-  page,
-  editor,
-}) => {
-  const strip = new TaskStrip(page);
-  const openByDot = async (id: string) => {
-    await page.locator(`.course-bar-dots a[href*="lesson=${id}"]`).click();
-    await expect(page.locator(`[data-id^="task/${id}."][aria-current="true"]`)).toBeVisible();
-  };
-  await page.goto('/?lang=en&lesson=first-deployment&pace=1');
-  await strip.expectPhase('open');
-  await kubectl(page, 'create configmap work');
-  await editor.paste('# my notes');
-  await openByDot('first-pod');
-  expect(await kubectl(page, 'get configmaps')).not.toContain('work');
-  await openByDot('first-deployment');
-  expect(await kubectl(page, 'get configmaps')).toContain('work');
-  await expect(editor.region).toContainText('my notes');
-  await strip.expectPhase('open');
-});
+diskTest(
+  'an unfinished lesson goes on after another lesson, and after the browser was closed',
+  async ({ page, editor, openBrowser }) => {
+    const strip = new TaskStrip(page);
+    const openByDot = async (id: string) => {
+      await page.locator(`.course-bar-dots a[href*="lesson=${id}"]`).click();
+      await expect(page.locator(`[data-id^="task/${id}."][aria-current="true"]`)).toBeVisible();
+    };
+    await page.goto('/?lang=en&lesson=first-deployment&pace=1');
+    await strip.expectPhase('open');
+    await kubectl(page, 'create configmap work');
+    await editor.paste('# my notes');
+    await openByDot('first-pod');
+    expect(await kubectl(page, 'get configmaps')).not.toContain('work');
+    await openByDot('first-deployment');
+    expect(await kubectl(page, 'get configmaps')).toContain('work');
+    await expect(editor.region).toContainText('my notes');
+    await strip.expectPhase('open');
+
+    await kubectl(page, 'create configmap more');
+    await page.evaluate(() => window.kubarium.keep());
+    const later = await openBrowser('restarted');
+    await later.goto('/?lang=en&lesson=first-pod&pace=1');
+    await new TaskStrip(later).expectPhase('open');
+    await later.locator('.course-bar-dots a[href*="lesson=first-deployment"]').click();
+    await expect(later.getByText('my notes').first()).toBeVisible();
+    expect(await kubectl(later, 'get configmaps')).toMatch(/more[^]*work/);
+  },
+);
 
 test('an embedded lesson leads to the next one in the same embed @release', async ({ page }) => {
   const strip = new TaskStrip(page);

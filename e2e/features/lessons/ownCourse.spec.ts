@@ -55,7 +55,8 @@ test('a course opens from its link with its own items, and a changed folder repl
   await dropFiles(page.locator('body'), [changed]);
   await expect(byId(page, 'region/lessons')).toContainText(/week \(1\)\.yml, line 5.*talk\.yaml/);
   await dropFiles(page.locator('body'), [changed, ...Object.entries(FILES)]);
-  await page.getByRole('button', { name: 'Replace the one I had' }).click();
+  await expect(page.getByRole('dialog')).toContainText('Your progress carries over.');
+  await page.getByRole('button', { name: 'Replace mine' }).click();
   await expect(byId(page, 'course/summary')).toContainText('1 of 3');
 });
 

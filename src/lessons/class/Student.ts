@@ -1,4 +1,5 @@
 import type { ProgressFile } from '../Progress.ts';
+import { comparableName, shareAnId } from '../Progress.ts';
 
 /** The most students of a class. */
 export const STUDENTS_MAX = 300;
@@ -10,10 +11,8 @@ export interface Student extends ProgressFile {
 
 /** A class after files were added. */
 export interface Added {
-  readonly students: readonly Student[];
-  /** The number of files whose id and name were in the class already. */
-  readonly updated: number;
-  /** The rows that files without an id have replaced. They may be those of other students. */
+  readonly files: readonly Student[];
+  /** The files that others without an id have replaced. They may be those of other students. */
   readonly replaced: readonly Student[];
 }
 
@@ -22,22 +21,27 @@ export function studentName({ name, file }: Student): string {
   return name.trim() || file;
 }
 
-/** Returns students in the order of the table. */
-export function sortedByName(students: readonly Student[]): Student[] {
-  return students.toSorted((a, b) =>
-    studentName(a).localeCompare(studentName(b), 'ko', { numeric: true }),
-  );
-}
-
 /** Returns the names that several rows have. */
 export function repeatedNames(students: readonly Student[]): readonly string[] {
-  const names = students.map((s) => s.name.trim()).filter(Boolean);
-  return [...new Set(names.filter((name, i) => names.indexOf(name) < i))];
+  const names = students.map(({ name }) => comparableName(name));
+  const isRepeated = (name: string, at: number): boolean =>
+    name !== '' && names.indexOf(name) === at && names.lastIndexOf(name) > at;
+  return students.filter((_, at) => isRepeated(names[at]!, at)).map(studentName);
 }
 
-/** Progress only grows under one id, so this orders a student's files by age. */
-const amountOf = ({ done, exams, seen, guesses }: Student): number =>
-  done.length + exams.length + seen.length + Object.keys(guesses).length;
+/** Groups files by student: the name must be the same, and unless `byName` is set, also an ID. */
+export function filesByStudent(files: readonly Student[], byName = false): readonly Student[][] {
+  const namesakes = new Map<string, Student[][]>();
+  for (const file of files) {
+    const name = comparableName(file.name);
+    const groups = namesakes.get(name) ?? [];
+    const own = groups.filter(
+      (group) => (byName && name !== '') || group.some((other) => shareAnId(other, file)),
+    );
+    namesakes.set(name, [...groups.filter((group) => !own.includes(group)), [...own.flat(), file]]);
+  }
+  return [...namesakes.values()].flat();
+}
 
 /** All files without a name are called alike, so only a student's own subfolder identifies one. */
 function seemsLater(old: Student, file: Student): boolean {
@@ -46,25 +50,16 @@ function seemsLater(old: Student, file: Student): boolean {
   return isNamed && old.done.every((key) => file.done.includes(key));
 }
 
-/**
- * Adds files to a class. Of those with one id and name, the latest stays. A file without an id
- * replaces at most one of the earlier rows.
- */
-export function withStudents(known: readonly Student[], added: readonly Student[]): Added {
-  const students = [...known];
+/** Adds files to a class. A file without an id replaces at most one of the earlier ones. */
+export function withFiles(known: readonly Student[], added: readonly Student[]): Added {
+  const files = [...known];
   const replaced: Student[] = [];
-  let updated = 0;
   for (const file of added) {
-    const at = students.findIndex((old, i) =>
-      file.id === undefined
-        ? old === known[i] && seemsLater(old, file)
-        : old.id === file.id && old.name === file.name,
+    const at = known.findIndex(
+      (old, i) => file.id === undefined && old === files[i] && seemsLater(old, file),
     );
-    const old = students[at];
-    if (!old) students.push(file);
-    else if (amountOf(file) >= amountOf(old) || file.id === undefined) students[at] = file;
-    if (old && file.id === undefined) replaced.push(old);
-    else if (old) updated++;
+    if (at < 0) files.push(file);
+    else replaced.push(...files.splice(at, 1, file));
   }
-  return { students: sortedByName(students), updated, replaced };
+  return { files, replaced };
 }

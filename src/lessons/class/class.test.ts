@@ -4,7 +4,8 @@ import { readProgress } from '../readProgress.ts';
 import { writeProgress } from '../Progress.ts';
 import { classTable, hardestTasks, TASKS_MAX } from './classTable.ts';
 import type { Added, Student } from './Student.ts';
-import { repeatedNames, studentName, withStudents } from './Student.ts';
+import { repeatedNames, studentName, withFiles } from './Student.ts';
+import { classRows } from './classRows.ts';
 import { writeCsv } from './writeCsv.ts';
 
 const lesson = (id: string, ...tasks: string[]) => ({ id, title: id.toUpperCase(), tasks });
@@ -88,44 +89,78 @@ describe('the table of a class', () => {
 });
 
 describe('the students of a class', () => {
-  const rows = ({ students }: Added) => students.map((s) => `${studentName(s)} ${s.done.length}`);
+  const rows = ({ files }: Pick<Added, 'files'>) =>
+    classRows(files, []).map((s) => `${studentName(s)} ${s.done.length}`);
 
-  it('are sorted, and of the files with one id and name the latest stays, in any order', () => {
-    const [early, late] = [['a.1'], ['a.1', 'a.2']].map((done, i) =>
-      student('나', done, { id: 'x', file: `나 (${i}).json` }),
-    );
-    const other = student('가', [], { id: 'y' });
-    for (const added of [
-      withStudents([early!, other], [late!]),
-      withStudents([late!, other], [early!]),
-      withStudents([], [late!, other, early!]),
-    ])
-      expect([rows(added), added.updated, added.replaced]).toEqual([['가 0', '나 2'], 1, []]);
+  it('are sorted, and each has the work of all their files, in any order', () => {
+    const guessed = (chosen: string) => ({ vote: { chosen, result: 'a' } });
+    const files = [
+      student('나', ['a.1'], { id: 'x', guesses: guessed('a') }),
+      student('가', [], { id: 'y' }),
+      student('나 ', ['a.2'], { id: 'z', guesses: guessed('b') }),
+      student('나', [], { id: 'z', otherIds: ['x'] }),
+    ];
+    expect(rows({ files })).toEqual(['가 0', '나 2']);
+    expect(classRows(files, [])[1]!.guesses).toEqual(guessed('b'));
+    expect(classRows(files.toReversed(), [])).toEqual(classRows(files, []));
   });
 
   it('stay apart when only the id or only the name is equal', () => {
     const kim = student('Kim', ['a.1'], { id: 'x' });
     const others = [{ id: 'y' }, { id: undefined }, { name: 'Lee' }].map((o) => ({ ...kim, ...o }));
-    const { students } = withStudents([kim], others);
+    const students = classRows([kim, ...others], []);
     expect(students.map(studentName)).toEqual(['Kim', 'Kim', 'Kim', 'Lee']);
     expect(repeatedNames(students)).toEqual(['Kim']);
+    expect(classRows([kim, ...others], [], true).map(studentName)).toEqual(['Kim', 'Lee']);
   });
 
   it('lose at most one row to a file without an id, and that row is returned', () => {
     const twins = [student('Kim', ['a.1']), student('Kim', ['a.1'])];
-    expect(withStudents([], twins).students).toHaveLength(2);
-    const added = withStudents(twins, [student('Kim', ['a.1', 'a.2'])]);
+    expect(withFiles([], twins).files).toHaveLength(2);
+    const added = withFiles(twins, [student('Kim', ['a.1', 'a.2'])]);
     expect([rows(added), added.replaced]).toEqual([['Kim 2', 'Kim 1'], [twins[0]]]);
     const renamed = student('Kim', ['a.1'], { file: 'Kim (1).json' });
-    expect(withStudents(twins, [renamed, student('Kim', ['b.1'])]).replaced).toEqual([]);
+    expect(withFiles(twins, [renamed, student('Kim', ['b.1'])]).replaced).toEqual([]);
   });
 
   it('without id and name are distinguished only by their subfolders', () => {
     const unnamed = (file: string) => student('', ['a.1'], { file });
     const three = [1, 2, 3].map(() => unnamed('progress.json'));
-    expect(withStudents(three, [unnamed('progress.json')]).students).toHaveLength(4);
+    expect(withFiles(three, [unnamed('progress.json')]).files).toHaveLength(4);
     const folder = () => ['c/a/p.json', 'c/b/p.json'].map(unnamed);
-    expect(withStudents(folder(), folder()).replaced).toHaveLength(2);
+    expect(withFiles(folder(), folder()).replaced).toHaveLength(2);
+  });
+});
+
+describe('a hand-in under a numbered copy of a course', () => {
+  const known = [{ id: 'week', key: 'week', outline: OWN, items: ['x'] }];
+  const copy = (change: Partial<Outline> = {}) =>
+    student('A', ['week-2/x.1'], {
+      guesses: { 'lesson/week-2/x.1': { chosen: 'a' } },
+      courses: [{ ...OWN, id: 'own:week-2', lessons: [lesson('x', 'week-2/x.1')], ...change }],
+    });
+  const table = (files: Student[], courses = known) =>
+    classTable(
+      classRows(files, courses),
+      courses.map(({ outline }) => outline),
+    ).map((c) => [c.key, ...c.states].join(' '));
+
+  it("counts for the teacher's course, also if that has grown or is not in this browser", () => {
+    expect(table([copy()])).toEqual(['week/x.1 done', 'week/x.2 stuck']);
+    expect(Object.keys(classRows([copy()], known)[0]!.guesses)).toEqual(['lesson/week/x.1']);
+    const classmate = student('B', ['week/x.2'], { courses: [OWN] });
+    expect(table([copy(), classmate], [])).toEqual(['week/x.1 done open', 'week/x.2 open done']);
+  });
+
+  it('stays apart if it has other tasks, or is another course of the teacher', () => {
+    const lessons = [lesson('x', 'week-2/x.1', 'week-2/x.other')];
+    expect(table([copy({ lessons })])[0]).toBe('week-2/x.1 done');
+    const second = copy({ title: 'Week 2' });
+    const both = [
+      ...known,
+      { id: 'week-2', key: 'week-2', outline: second.courses[0]!, items: ['x'] },
+    ];
+    expect(table([second], both)).toEqual(['week-2/x.1 done']);
   });
 });
 

@@ -52,9 +52,13 @@ export function classTable(
   listed: readonly Outline[],
 ): readonly TaskColumn[] {
   const sets = students.map((s) => ({ done: new Set(s.done), helped: new Set(s.helped) }));
+  // Students may have different revisions of a course, which share most of their tasks.
+  const shown = new Set<string>();
   const tasks = begunCourses(students, listed).flatMap((course) =>
     course.lessons.flatMap((lesson) =>
-      lesson.tasks.map((key, i) => ({ key, course, lesson, n: i + 1 })),
+      lesson.tasks
+        .map((key, i) => ({ key, course, lesson, n: i + 1 }))
+        .filter(({ key }) => !shown.has(key) && shown.add(key)),
     ),
   );
   return tasks.slice(0, TASKS_MAX + 1).map((task, i) => {

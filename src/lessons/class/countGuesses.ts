@@ -1,4 +1,4 @@
-import type { Progress } from '../Progress.ts';
+import type { Guess, Progress } from '../Progress.ts';
 
 /** How a class has answered one question. */
 export interface GuessCount {
@@ -13,8 +13,6 @@ export interface GuessCount {
   /** The number of students who made the most common wrong guess. */
   readonly wrong: number;
 }
-
-type Guess = Progress['guesses'][string];
 
 function byFrequency(options: readonly string[]): readonly (readonly [string, number])[] {
   const counts = new Map<string, number>();

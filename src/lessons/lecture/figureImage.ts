@@ -37,6 +37,19 @@ export function imageProblem(content: string): 'image' | 'imageTooLarge' | undef
   return bitmapBytes(content) > IMAGE_BYTES_MAX ? 'imageTooLarge' : undefined;
 }
 
+/** Returns whether a file is an image that lacks its end. Other data may follow the end of a whole one. */
+export function isTruncated(content: string): boolean {
+  if (!isBitmap(content)) return !!svgSize(content) && !/<\/svg\s*>|<svg\s[^<>]*\/>/.test(content);
+  const digits = content.slice(content.indexOf(',') + 1).replaceAll(/[\s=]/g, '');
+  if (digits.length % 4 === 1) return true;
+  const bytes = atob(digits);
+  if (bytes.startsWith('PNG', 1)) return !bytes.includes('IEND');
+  // A JPEG has an end marker, and a WebP states its length.
+  if (!bytes.startsWith('RIFF')) return !bytes.includes('\u00FF\u00D9');
+  const stated = [7, 6, 5, 4].reduce((sum, at) => 256 * sum + (bytes.codePointAt(at) ?? 0), 0);
+  return bytes.length < stated + 8;
+}
+
 function svgUrl(svg: string): string {
   const encoder = new TextEncoder();
   const bytes = svg.replaceAll(/\P{ASCII}/gu, (letter) =>

@@ -4,7 +4,8 @@ import type { Lecture } from './Lecture.ts';
 import { LECTURE_LIMITS } from './Lecture.ts';
 import { neverEnds } from './neverEnds.ts';
 import { lectureOutline, slideNumber } from './outline.ts';
-import { ownExperimentProblems } from './ownExperimentProblems.ts';
+import { isTruncated } from './figureImage.ts';
+import { ownFileProblems } from './ownFileProblems.ts';
 import { readLecture, surveyLecture } from './readLecture.ts';
 import { withFile } from './withFile.ts';
 
@@ -73,7 +74,7 @@ describe('readLecture', () => {
   it("reports an error in the teacher's own experiment at its line of the lecture", () => {
     const source = `${HEAD}      - {id: s, kind: experiment, text: T, experiment: mine}\nfiles:\n  mine: |\n    id: a\n    typo: 1\n`;
     const { value } = readLecture(source) as { value: Lecture };
-    expect(ownExperimentProblems(value, source)).toContainEqual({
+    expect(ownFileProblems(value, source)).toContainEqual({
       line: 10,
       code: 'unknown',
       detail: 'typo',
@@ -236,6 +237,15 @@ describe('a figure', () => {
     `data:image/png;base64,${btoa(SVG)}`,
   ])('cannot be %j', (image) => {
     expect(withImages(image)).toEqual(['8 image f0']);
+  });
+
+  it.each([
+    `${SVG} viewBox="0 0 1 1"><rect/></svg>`,
+    `data:image/png;base64,${btoa('\u0089PNG pixels IEND')}`,
+    `data:image/jpeg;base64,${btoa('\u00FF\u00D8\u00FF pixels \u00FF\u00D9')}`,
+    `data:image/webp;base64,${btoa('RIFF\u000A\0\0\0WEBPpixels')}`,
+  ])('is known to be truncated without the end of %j', (image) => {
+    expect([image, image.slice(0, -4)].map(isTruncated)).toEqual([false, true]);
   });
 
   it('has limits of its own, which no text can use', () => {

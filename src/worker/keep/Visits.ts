@@ -246,8 +246,11 @@ export class Visits {
     const { present } = this.#clusters;
     // Another profile may have been opened meanwhile.
     if (!kept || !present || present.run !== replaced) return false;
-    const run = Run.from(kept.clusters.runs[0]!.run, openingProgress(this.#post));
-    run.goTo(kept.last.moment, () => false);
+    const { runs, open } = kept.clusters;
+    const { name, run: record } =
+      runs.find((one) => one.name === present.profiles.open) ?? runs[0]!;
+    const run = Run.from(record, openingProgress(this.#post));
+    run.goTo(name === open ? kept.last.moment : record.moment, () => false);
     this.#clusters.resume({ ...present, run, running: false });
     return true;
   }

@@ -31,6 +31,8 @@ export interface NewDocument {
   readonly files: readonly DocumentFile[];
   /** The URL that it was fetched from. */
   readonly url?: string | undefined;
+  /** The origin with which the user shares a course that they have edited. */
+  readonly origin?: string | undefined;
 }
 
 /** Why a version is no longer current. */

@@ -1,5 +1,5 @@
-import { noteMove } from './copyStore.ts';
-import { clearCurrent, findDocument, setCurrent, takeFromTrash } from './documents.ts';
+import { noteMove, showNotice } from './copyStore.ts';
+import { clearCurrent, findDocument, newVersion, setCurrent, takeFromTrash } from './documents.ts';
 import { originalOf } from './importDocuments.ts';
 import { contentOf, FINISHED_FILE, NOTES_KEY, RECORDING_FILE } from './kinds.ts';
 import type { DocumentKinds, SavedDocument } from './SavedDocument.ts';
@@ -37,7 +37,8 @@ export function replaceOriginal(copy: SavedDocument, kinds: DocumentKinds): void
   const { kind, key } = original;
   clearCurrent(copy);
   const moved = setCurrent({
-    ...withKey(asSuccessor(copy, original), key),
+    // A teacher who goes back to an earlier course shares it as the newest revision.
+    ...newVersion(withKey(asSuccessor(copy, original), key)),
     copyOf: original.copyOf,
   });
   const moveBack = kinds[kind]?.move?.(copy.key, key);
@@ -50,7 +51,8 @@ export function replaceOriginal(copy: SavedDocument, kinds: DocumentKinds): void
     if (current?.id === moved.id) setCurrent(copy);
     else if (current) setCurrent({ ...withKey(current, copy.key), copyOf: key });
     moveBack?.();
-    noteMove(undefined);
+    noteMove();
   };
-  noteMove({ name: original.name, undo });
+  noteMove();
+  showNotice({ is: 'replaced', name: original.name, undo });
 }

@@ -1,20 +1,29 @@
 import { create } from 'zustand';
 
-/** A document that the user has replaced with its copy. */
-export interface Replacement {
+/** What has become of something that came in, or of what was there before. */
+interface Notice {
+  readonly is:
+    | 'replaced'
+    | 'updated'
+    | 'outdated'
+    | 'ownCourse'
+    | 'switched'
+    | 'progressAdded'
+    | 'otherLearner';
+  /** The title of a document, or the name of a learner. */
   readonly name: string;
-  readonly undo: () => void;
+  readonly undo?: () => void;
 }
 
 interface Copies {
   /** The slots of the copies about which the user is being asked, one at a time. */
   readonly asked: readonly string[];
-  readonly replacement: Replacement | undefined;
+  readonly notice: Notice | undefined;
   /** Grows whenever a document gets another key. */
   readonly moves: number;
 }
 
-const NONE = { asked: [], replacement: undefined };
+const NONE = { asked: [], notice: undefined };
 
 /** What the notice about documents with the same id shows. */
 export const useCopies = create<Copies>(() => ({ ...NONE, moves: 0 }));
@@ -23,18 +32,18 @@ export const useCopies = create<Copies>(() => ({ ...NONE, moves: 0 }));
 export function askAboutCopy(slot: string): void {
   useCopies.setState(({ asked }) => ({
     asked: [...new Set([slot, ...asked])],
-    replacement: undefined,
+    notice: undefined,
   }));
 }
 
-/** Offers to undo a replacement. Without one, records that it was undone. */
-export function noteMove(replacement: Replacement | undefined): void {
-  useCopies.setState(({ moves }) => ({ replacement, moves: moves + 1 }));
+/** Records that a document has another key now. */
+export function noteMove(): void {
+  useCopies.setState(({ moves }) => ({ moves: moves + 1 }));
 }
 
-/** Ends the offer to undo. */
-export function dismissReplacement(): void {
-  useCopies.setState({ replacement: undefined });
+/** Shows a notice in place of the last one; undefined closes it. */
+export function showNotice(notice: Notice | undefined): void {
+  useCopies.setState({ notice });
 }
 
 /** Closes the notice. Saved work goes on offering the choices that are still open. */

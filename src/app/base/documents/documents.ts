@@ -81,11 +81,18 @@ export function findDocument(kind: DocumentKind, key: string): SavedDocument | u
   return documentsOf(kind).find((document) => document.key === key);
 }
 
+/** An edit keeps the fields that a later release has added. */
+function editedVersion(document: NewDocument): SavedDocument {
+  const before = findDocument(document.kind, document.key);
+  const { url: _url, copyOf: _copyOf, ...kept }: Partial<SavedDocument> = before ?? {};
+  return newVersion({ ...kept, ...document });
+}
+
 /** Saves the user's edit. A version that another tab has saved in the meantime goes to the trash. */
 export function saveDocument(document: NewDocument): void {
   void askForPersistence();
   hasOwnChanges = true;
-  table.setCurrent(slotOf(document), newVersion(document));
+  table.setCurrent(slotOf(document), editedVersion(document));
   changed();
 }
 
@@ -109,7 +116,7 @@ export function clearCurrent(document: SavedDocument): void {
 /** Saves an edit of the user that discards something. The version before it goes to the trash. */
 export function replaceDocument(document: NewDocument): void {
   hasOwnChanges = true;
-  setCurrent(newVersion(document), true);
+  setCurrent(editedVersion(document), true);
 }
 
 /** Adds a removed version to the trash, and returns it. */

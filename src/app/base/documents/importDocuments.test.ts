@@ -66,7 +66,7 @@ describe.each(['lecture', 'course', 'experiment', 'draft', 'notes'] as const)('%
     // The URL of the open copy has the numbered id.
     expect(tab.importDocument(copy).key).toBe('week');
     expect(await storedState(tab)).toEqual([['week Theirs'], ['Mine']]);
-    tab.useCopies.getState().replacement!.undo();
+    tab.useCopies.getState().notice!.undo!();
     expect(await storedState(tab)).toEqual(BOTH);
   });
 });
@@ -169,7 +169,7 @@ it('keeps the edits that were made between replacing and undoing', async () => {
   tab.saveDocument(version('Mine'));
   tab.replaceOriginal(tab.importDocument(version('Theirs')), {});
   tab.saveDocument(version('Edited'));
-  tab.useCopies.getState().replacement!.undo();
+  tab.useCopies.getState().notice!.undo!();
   expect(contentOf(tab.findDocument('lecture', 'week-2'))).toBe(source('Edited', 'week-2'));
   expect(await storedState(tab)).toEqual([['week Mine', 'week-2 Edited'], []]);
 });

@@ -1,3 +1,6 @@
+import { isNumberedCopy, unusedId } from '../../../lessons/class/unusedId.ts';
+import type { Revision } from '../../../lessons/course/revision.ts';
+import { readRevision } from '../../../lessons/course/revision.ts';
 import { newId } from '../kit/newId.ts';
 import { askAboutCopy } from './copyStore.ts';
 import {
@@ -14,17 +17,8 @@ import { asRemoved, hasAllOf, slotOf } from './SavedDocument.ts';
 import { withKey } from './withKey.ts';
 
 // Every document that the user did not just edit comes in through `admit`. A different document with
-// the same key never displaces the listed one: it is listed beside it, under a numbered key.
-
-/** An id has at most 63 characters, including its number. */
-const STEM_MAX = 58;
-
-const numberedKey = (key: string, number: number): string => `${key.slice(0, STEM_MAX)}-${number}`;
-
-function isCopyKey(copy: string, key: string): boolean {
-  const number = Number(/-(\d+)$/.exec(copy)?.[1]);
-  return number >= 2 && copy === numberedKey(key, number);
-}
+// the same key never displaces the listed one: it is listed beside it, under a numbered key. Only
+// `updateDocument` replaces one.
 
 /**
  * Returns the listed documents that may be this one, starting with the one that has its key. A link may
@@ -32,7 +26,10 @@ function isCopyKey(copy: string, key: string): boolean {
  */
 function relativesOf({ kind, key }: NewDocument): readonly SavedDocument[] {
   return documentsOf(kind)
-    .filter((other) => other.key === key || isCopyKey(other.key, key) || isCopyKey(key, other.key))
+    .filter(
+      (other) =>
+        other.key === key || isNumberedCopy(other.key, key) || isNumberedCopy(key, other.key),
+    )
     .sort((x, y) => Number(y.key === key) - Number(x.key === key));
 }
 
@@ -40,14 +37,27 @@ function relativesOf({ kind, key }: NewDocument): readonly SavedDocument[] {
 function relativesOfSaved(version: SavedDocument): readonly SavedDocument[] {
   if (!findDocument(version.kind, version.key)) return [];
   return relativesOf(version).filter(
-    ({ key }) => key === version.key || isCopyKey(key, version.key),
+    ({ key }) => key === version.key || isNumberedCopy(key, version.key),
   );
 }
 
 /** Returns the listed document that was fetched from the same URL. */
-function findHosted(document: NewDocument): SavedDocument | undefined {
+export function findHosted(document: NewDocument): SavedDocument | undefined {
   const { url } = document;
   return url === undefined ? undefined : relativesOf(document).find((other) => other.url === url);
+}
+
+/** Returns the revision of a course that is exactly as its author shared it. Such a course is one file. */
+export function importedRevision({ kind, files }: NewDocument): Revision | undefined {
+  return kind === 'course' && files.length === 1 ? readRevision(files[0]!.content) : undefined;
+}
+
+/** Returns the listed document that has made a version from a backup obsolete. */
+function findSuccessor(version: SavedDocument): SavedDocument | undefined {
+  const own = importedRevision(version);
+  const isLater = (other: Revision | undefined): boolean =>
+    !!own && other?.origin === own.origin && other.revision > own.revision;
+  return findHosted(version) ?? relativesOf(version).find((one) => isLater(importedRevision(one)));
 }
 
 /** File names do not count, because a lesson in a link has none. A lecture may come with or without its recording. */
@@ -58,10 +68,7 @@ function contains(whole: NewDocument, part: NewDocument): boolean {
 
 /** Returns a key with the lowest number that no document of its kind has. */
 export function freeKey({ kind, key }: Pick<NewDocument, 'kind' | 'key'>): string {
-  for (let number = 2; ; number++) {
-    const numbered = numberedKey(key, number);
-    if (!findDocument(kind, numbered)) return numbered;
-  }
+  return unusedId(key, [key, ...documentsOf(kind).map((other) => other.key)]);
 }
 
 /** Returns the listed document that has everything in a version. A lecture that only lacks its recording gets it. */
@@ -126,7 +133,7 @@ interface Merged {
   readonly moved: readonly (readonly [document: SavedDocument, key: string])[];
 }
 
-/** Adds the versions of a backup that this browser lacks. That of a hosted course which is listed goes to the trash. */
+/** Adds the versions of a backup that this browser lacks. That of a course which has been updated goes to the trash. */
 export async function mergeDocuments(versions: readonly SavedDocument[]): Promise<Merged> {
   const trashed = await listTrash();
   const isTaken = ({ kind, key }: SavedDocument): boolean => findDocument(kind, key) !== undefined;
@@ -134,12 +141,12 @@ export async function mergeDocuments(versions: readonly SavedDocument[]): Promis
   const current = versions
     .filter(({ removed }) => !removed)
     .sort((x, y) => Number(isTaken(x)) - Number(isTaken(y)));
-  const hosted = new Map(current.map((version) => [version, findHosted(version)]));
+  const successors = new Map(current.map((version) => [version, findSuccessor(version)]));
   const forTrash = versions.filter(({ removed }) => removed);
   let added = 0;
   const moved = current.flatMap((version) => {
     const before = documentsOf(version.kind);
-    const live = hosted.get(version);
+    const live = successors.get(version);
     if (live) forTrash.push(asRemoved(withKey(version, live.key), 'replaced'));
     const listed = live ?? admit(version, relativesOfSaved(version));
     if (!live && !before.includes(listed)) added++;

@@ -19,6 +19,8 @@ export interface Work {
   readonly files: boolean;
   /** The profiles that the user has changed, each with the names of its first objects. */
   readonly clusters: Readonly<Record<string, readonly string[]>>;
+  /** The title of the lesson in which the user last worked. */
+  readonly lesson?: string;
 }
 
 export const NO_WORK: Work = { at: 0, name: '', files: false, clusters: {} };

@@ -1,4 +1,4 @@
-import { Check, Download, Link } from 'lucide-react';
+import { Download } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
@@ -9,7 +9,7 @@ import { isCourse } from '../../../lessons/course/isCourse.ts';
 import { refusal } from '../../../lessons/readDocument.ts';
 import { fileKindOf } from '../../../lessons/fileKindOf.ts';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
-import { ownExperimentProblems } from '../../../lessons/lecture/ownExperimentProblems.ts';
+import { ownFileProblems } from '../../../lessons/lecture/ownFileProblems.ts';
 import { readLecture, surveyLecture } from '../../../lessons/lecture/readLecture.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
@@ -17,19 +17,18 @@ import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
-import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { download } from '../../base/kit/download.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
-import { LINK_MAX, pageAddress } from '../../panels/share/makeShare.ts';
-import { encodeText } from '../../base/link/shareCode.ts';
+import { LINK_MAX } from '../../base/link/linkLimit.ts';
 import { DRAFT } from '../curriculum/catalogue.ts';
 import { IncludeExperiment } from './experiment/IncludeExperiment.tsx';
 import { FileButton } from '../curriculum/FileButton.tsx';
-import { LECTURE_LINK_MAX, PACKED_MAX } from '../lectures/lectureLink.ts';
+import { PACKED_MAX } from '../lectures/lectureLink.ts';
+import { DraftLink, draftLink } from './DraftLink.tsx';
 import { DRAFT_LECTURE } from '../lectures/NamedLecture.ts';
 import { openLesson } from '../lessons/player.ts';
 import { Problems } from '../curriculum/Problems.tsx';
@@ -101,20 +100,17 @@ function Preview({ file, source, onClose }: PreviewProps) {
 }
 
 /** Returns the link of a valid text, '' while it is made, and whether the last one was too long. */
-function useLink(text: string, valid: boolean, kind: string) {
+function useLink(text: string, valid: boolean) {
   const [made, setMade] = useState({ text: '', link: '' });
   useEffect(() => {
     if (text.length > PACKED_MAX) return undefined;
     let wanted = valid;
-    void encodeText(text).then(
-      (code) => wanted && setMade({ text, link: `${pageAddress()}#${kind}=${code}` }),
-    );
+    void draftLink(text).then((link) => wanted && setMade({ text, link }));
     return () => void (wanted = false);
-  }, [text, valid, kind]);
-  const longest = kind === 'lesson' ? LINK_MAX : LECTURE_LINK_MAX;
+  }, [text, valid]);
   return {
     link: made.text === text ? made.link : '',
-    isTooLong: text.length > PACKED_MAX || made.link.length > longest,
+    isTooLong: text.length > PACKED_MAX || made.link.length > LINK_MAX,
   };
 }
 
@@ -126,7 +122,7 @@ function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string
     return {
       lecture: file,
       stepLines,
-      warnings: [...endless, ...ownExperimentProblems(file, text)],
+      warnings: [...endless, ...ownFileProblems(file, text)],
     };
   }, [file, text]);
   const [last, setLast] = useState(now);
@@ -134,20 +130,6 @@ function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string
   const stepLine = Math.max(...(last?.stepLines.filter((first) => first <= line) ?? []));
   const step = Math.max(0, last?.stepLines.indexOf(stepLine) ?? 0);
   return { lecture: last?.lecture, step, warnings: now?.warnings ?? NONE };
-}
-
-function LinkButton({ link }: { link: string }) {
-  const { t } = useTranslation('lessons');
-  return (
-    <CopyButton text={link} dataId="editor/link">
-      {(copied) => (
-        <>
-          {copied ? <Check size={14} aria-hidden /> : <Link size={14} aria-hidden />}
-          {t(copied ? 'editor.copied' : 'editor.link')}
-        </>
-      )}
-    </CopyButton>
-  );
 }
 
 /** Saves the draft in the course for which it is written, if there is one. */
@@ -181,7 +163,7 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
   const problems = 'problems' in read ? read.problems : NONE;
   const [line, onCaret] = useState(1);
   const { lecture, step, warnings } = useSurvey(file, text, line);
-  const { link, isTooLong } = useLink(text, file !== undefined, kind);
+  const { link, isTooLong } = useLink(text, file !== undefined);
   const [title, about, fields] = HEADINGS[kind];
   const open = (chosen: readonly RawFile[]): void => {
     const files = decodeFolder(chosen);
@@ -242,7 +224,7 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
           </Button>
         )}
         <span className="grow" />
-        {!isTooLong && <LinkButton link={link} />}
+        {!isTooLong && <DraftLink text={text} link={link} />}
         <Button
           look={isTooLong ? 'primary' : 'outlined'}
           icon={Download}

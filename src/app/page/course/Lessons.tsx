@@ -8,6 +8,7 @@ import { useInExam } from '../../base/stores/lessonStore.ts';
 import { linkOpened } from '../../base/link/linkStore.ts';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
+import { useCourseQuestions } from '../curriculum/coursePage.ts';
 import { chooseCourse, useCoursesLoaded, useCurrentCourse } from '../curriculum/courses.ts';
 import { closeLessonEditor, useDraft } from '../curriculum/draft/draft.ts';
 import { useProgress } from '../curriculum/progress.ts';
@@ -22,7 +23,10 @@ import '../lessons/lessons.css';
 import './lessonsPage.css';
 
 const LessonEditor = late(
-  async () => (await import('../authoring/LessonEditor.tsx')).LessonEditor,
+  withTexts(
+    ['fileChoice', 'link'],
+    async () => (await import('../authoring/LessonEditor.tsx')).LessonEditor,
+  ),
   Loading,
 );
 
@@ -38,6 +42,10 @@ const TestPage = late(
     return code.TestPage;
   }),
   Loading,
+);
+
+const VersionDialog = late(
+  withTexts(['copies'], async () => (await import('./VersionDialog.tsx')).VersionDialog),
 );
 
 const ProgressPage = late(async () => (await import('./ProgressPage.tsx')).ProgressPage, Loading);
@@ -89,6 +97,7 @@ export function Lessons() {
   const teaches = useView(({ section }) => isTeaching(section));
   const isEditing = useDraft((draft) => draft.open);
   const isLoaded = useCoursesLoaded();
+  const isAsking = useCourseQuestions((questions) => questions.length > 0);
   const inExam = useInExam();
   useHidesView();
   if (inExam) return <ClosedForExam />;
@@ -97,6 +106,7 @@ export function Lessons() {
     <div className="lessons">
       {teaches ? <TeachPage /> : <LearnerPage />}
       {isEditing && <LessonEditor onClose={closeLessonEditor} />}
+      {isAsking && <VersionDialog />}
     </div>
   );
 }

@@ -4,12 +4,14 @@ import { isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import type { Progress } from '../../../lessons/Progress.ts';
-import { exportProgress } from '../curriculum/exportProgress.ts';
+import { haveDifferentNames, shareAnId } from '../../../lessons/Progress.ts';
+import { addImportedProgress, switchLearner } from '../curriculum/importProgress.ts';
+import { exportProgress } from '../curriculum/progressFile.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { openChosen } from './openFiles.ts';
 import {
-  addProgress,
   clearProgress,
+  progressDocument,
   setProgress,
   showImported,
   useImported,
@@ -64,6 +66,52 @@ function closeImported(): void {
   showImported(undefined);
 }
 
+/** Adds a file to the visitor's progress. Students share lab computers, so it may be someone else's. */
+function ImportChoice({ own, imported }: { own: Progress; imported: Progress }) {
+  const { t } = useTranslation('lessons');
+  const isOther = haveDifferentNames(own, imported);
+  const mayBeOther =
+    own.name.trim() === '' &&
+    imported.name !== '' &&
+    !!progressDocument(own) &&
+    !shareAnId(own, imported);
+  const names = { name: imported.name, own: own.name };
+  const choose = (take: (progress: Progress) => void) => (): void => {
+    take(imported);
+    closeImported();
+  };
+  return (
+    <>
+      {isOther || mayBeOther ? (
+        <p className="course-lead" role="alert">
+          {t(isOther ? 'progress.other' : 'progress.maybeOther', names)}
+        </p>
+      ) : (
+        <p className="course-lead">{t('progress.apart')}</p>
+      )}
+      <div className="course-controls flex-wrap">
+        {(isOther || mayBeOther) && (
+          <Button
+            look={isOther ? 'primary' : 'outlined'}
+            data-id="progress/switch"
+            onClick={choose(switchLearner)}
+          >
+            {t('progress.switch', names)}
+          </Button>
+        )}
+        <Button
+          look={isOther ? 'outlined' : 'primary'}
+          data-id="progress/add"
+          onClick={choose(addImportedProgress)}
+        >
+          {t(isOther ? 'progress.bothMine' : 'progress.add')}
+        </Button>
+        <Button onClick={closeImported}>{t('close')}</Button>
+      </div>
+    </>
+  );
+}
+
 /** Hand in: the visitor's progress by chapter, or that of an imported file. */
 export function ProgressPage({ course }: { course: Syllabus }) {
   const { t } = useTranslation('lessons');
@@ -76,21 +124,9 @@ export function ProgressPage({ course }: { course: Syllabus }) {
           ? t('progress.of', { name: imported.name || t('progress.unnamed') })
           : t('coursePage:handIn')}
       </h2>
-      <p className="course-lead">{t(imported ? 'progress.apart' : 'coursePage:handIn.about')}</p>
+      {!imported && <p className="course-lead">{t('coursePage:handIn.about')}</p>}
       {imported ? (
-        <div className="course-controls flex-wrap">
-          <Button
-            look="primary"
-            data-id="progress/add"
-            onClick={() => {
-              addProgress(imported);
-              closeImported();
-            }}
-          >
-            {t('progress.add')}
-          </Button>
-          <Button onClick={closeImported}>{t('close')}</Button>
-        </div>
+        <ImportChoice own={own} imported={imported} />
       ) : (
         <div className="course-controls fields flex-wrap">
           <label>

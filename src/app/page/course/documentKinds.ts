@@ -1,7 +1,10 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
+import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
 import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { haveDifferentNames } from '../../../lessons/Progress.ts';
 import { readProgress } from '../../../lessons/readProgress.ts';
-import { documentsOf } from '../../base/documents/documents.ts';
+import { showNotice } from '../../base/documents/copyStore.ts';
+import { documentsOf, listTrash } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type {
   CourseKeys,
@@ -12,8 +15,15 @@ import type {
 import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
-import { moveProgress, withCourseKeys } from '../curriculum/courseProgress.ts';
-import { addProgress, progressDocument, trashProgress } from '../curriculum/progress.ts';
+import { moveProgress } from '../curriculum/courseProgress.ts';
+import { switchLearner } from '../curriculum/importProgress.ts';
+import {
+  addProgress,
+  keepProgressInTrash,
+  progressDocument,
+  trashProgress,
+  useProgress,
+} from '../curriculum/progress.ts';
 import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
 
 const loadCoursePage = () => fetchLate(() => import('../curriculum/coursePage.ts'));
@@ -87,10 +97,21 @@ function moveLecture(from: string, to: string): () => void {
   };
 }
 
-function putProgressBack(document: SavedDocument, courses: CourseKeys = new Map()): Restored {
+async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Promise<Restored> {
   const before = contentOf(progressDocument());
   const read = readProgress(contentOf(document) ?? '');
-  if ('value' in read) addProgress({ ...read.value, ...withCourseKeys(read.value, courses) });
+  if ('problems' in read) return { is: 'unchanged' };
+  const { courses: _, ...progress } = withCourseKeys(read.value, (key) => keys?.get(key));
+  if (!haveDifferentNames(useProgress.getState(), progress)) addProgress(progress);
+  else if (document.removed) switchLearner(progress);
+  else {
+    // A backup replaces nothing.
+    showNotice({ is: 'otherLearner', name: progress.name });
+    const text = contentOf(progressDocument(progress));
+    if ((await listTrash()).some((one) => contentOf(one) === text)) return { is: 'unchanged' };
+    keepProgressInTrash(progress, 'replaced');
+    return { is: 'changed' };
+  }
   return { is: contentOf(progressDocument()) === before ? 'unchanged' : 'changed' };
 }
 

@@ -9,12 +9,19 @@ import type { Problem } from '../../../lessons/readDocument.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { askForPersistence } from '../../base/kit/storage.ts';
-import { addCourse } from '../curriculum/addCourse.ts';
+import { addCourse, checkedCourse } from '../curriculum/addCourse.ts';
 import { showIndex, showProblems, useProblems } from '../curriculum/coursePage.ts';
 import { openProgress } from './class/openProgress.ts';
 
 /** A file's name with its text. Progress files from different folders may have one name. */
 export type TextFile = readonly [name: string, text: string];
+
+/** Adds files as a course. Returns false if they have mistakes. */
+function addFolder(files: readonly TextFile[]): boolean {
+  const course = checkedCourse({ value: Object.fromEntries(files) });
+  if (course) void addCourse(course);
+  return course !== undefined;
+}
 
 /** Opens the files that are not `taken`. Returns true if there are none. */
 function openOthers(
@@ -43,9 +50,7 @@ function openCourses(
       if (file) used.add(file);
       return file ? [[name, file[1]]] : [];
     });
-    return addCourse({ value: Object.fromEntries([course, ...beside]) })
-      ? []
-      : useProblems.getState();
+    return addFolder([course, ...beside]) ? [] : useProblems.getState();
   });
   const unlisted = files
     .filter((file) => !used.has(file))
@@ -76,7 +81,7 @@ function open(files: readonly TextFile[], unread: readonly Problem[]): void {
   const progress = files.filter((file) => isProgressFile(...file));
   const lessons = files.filter((file) => !progress.includes(file));
   if (progress.length === 0 && unread.length > 0) return showProblems({ problems: unread });
-  const isRefused = lessons.length > 0 && !addCourse({ value: Object.fromEntries(lessons) });
+  const isRefused = lessons.length > 0 && !addFolder(lessons);
   if (progress.length === 0) return showIndex();
   openProgress(progress, [...unread, ...(isRefused ? useProblems.getState() : [])]);
 }

@@ -1,7 +1,7 @@
 import type { CourseChecks, OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
 import { readOwnCourse } from '../../../lessons/course/readOwnCourse.ts';
 import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import { ownExperimentProblems } from '../../../lessons/lecture/ownExperimentProblems.ts';
+import { ownFileProblems } from '../../../lessons/lecture/ownFileProblems.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
 import type { Folder } from '../../../lessons/readLesson.ts';
@@ -12,7 +12,7 @@ const CHECKS: CourseChecks = {
   problemsIn(kind, source) {
     const read = kind === 'lecture' ? readLecture(source) : readExperiment(source);
     if ('problems' in read) return read.problems;
-    return 'chapters' in read.value ? ownExperimentProblems(read.value, source) : [];
+    return 'chapters' in read.value ? ownFileProblems(read.value, source) : [];
   },
 };
 

@@ -9,14 +9,15 @@ import { findDocument, replaceDocument, saveDocument } from '../../base/document
 import { freeKey } from '../../base/documents/importDocuments.ts';
 import { BUILT_IN_COURSE } from './builtInSyllabus.ts';
 import { checkCourse } from './checkCourse.ts';
+import { claimOrigin } from './courseOrigin.ts';
 import { chooseCourse } from './courses.ts';
 import { documentFor, folderIn } from './readSavedCourse.ts';
 import { findSavedCourse } from './savedCourses.ts';
 
-/** Returns a course as one file. A saved one has its key as its ID, so that students' progress matches it. */
+/** Returns a course as one file. A saved one has its author's ID, even if its key has a number. */
 export function courseFileOf(id: string): CourseFile {
   const saved = findSavedCourse(id);
-  if (saved) return { ...saved.file, id: id.slice(OWN.length) };
+  if (saved) return saved.file;
   const chapters = BUILT_IN_COURSE.chapters.map(({ id: use, part }) => ({
     use,
     ...(part && { part }),
@@ -43,7 +44,7 @@ function keyFor({ id: key }: CourseFile, id: string): string {
 export function saveCourse(file: CourseFile, id = ''): Read<string> {
   const key = keyFor(file, id);
   const before = findSavedCourse(id);
-  const folder = { [COURSE_FILE]: writeCourse({ ...file, id: key }) };
+  const folder = { [COURSE_FILE]: writeCourse({ ...file, id: before?.id ?? key }) };
   const read = checkCourse(folder, before);
   if ('problems' in read) return read;
   const stored = findDocument('course', key);
@@ -54,7 +55,8 @@ export function saveCourse(file: CourseFile, id = ''): Read<string> {
     before &&
     (folderIn(stored)[COURSE_FILE]?.length !== writeCourse(before.file).length ||
       [...before.items].some(([name, { source }]) => file.files?.[name] !== source));
-  (losesText ? replaceDocument : saveDocument)(documentFor(read.value, folder));
+  const document = { ...documentFor(read.value, folder), key, origin: claimOrigin(key, stored) };
+  (losesText ? replaceDocument : saveDocument)(document);
   chooseCourse(OWN + key);
   return { value: OWN + key };
 }

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
+import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
 it('keeps progress with a course that gets another key, and takes it back', async () => {
   stubBrowserStorage();
   const { addProgress, useProgress } = await import('./progress.ts');
-  const { moveProgress, withCourseKeys } = await import('./courseProgress.ts');
+  const { moveProgress } = await import('./courseProgress.ts');
   const tasks = () => [useProgress.getState().done.toSorted(), useProgress.getState().helped];
   addProgress({ done: ['week.a', 'week/one.a'] });
   const backup = { done: ['week/one.b'], helped: ['week/one.b'], seen: [], guesses: {} };
-  addProgress(withCourseKeys(backup, new Map([['week', 'week-2']])));
+  addProgress(withCourseKeys(backup, () => 'week-2'));
   const undo = moveProgress('week-2', 'week');
   expect(tasks()).toEqual([['week.a', 'week/one.a', 'week/one.b'], ['week/one.b']]);
   addProgress({ done: ['week/one.c'] });

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
 it('records a first guess at once, and adds its result later', async () => {
@@ -12,4 +12,37 @@ it('records a first guess at once, and adds its result later', async () => {
   expect(record('none')).toEqual({ chosen: 'none' });
   expect(record('fewer', 'same')).toEqual({ chosen: 'none', result: 'same' });
   expect(record('fewer', 'fewer')).toEqual({ chosen: 'none', result: 'same' });
+});
+
+async function newTab() {
+  vi.resetModules();
+  const { listTrash } = await import('../../base/documents/documents.ts');
+  return { listTrash, ...(await import('./progress.ts')) };
+}
+
+it('keeps what a tab of an earlier release drops, and what a later release adds', async () => {
+  const later = { badges: ['x'], guesses: { a: { chosen: 'b', at: 5 } } };
+  const { local } = stubBrowserStorage({ 'kubarium.progress.1': JSON.stringify(later) });
+  const tab = await newTab();
+  tab.addProgress({ name: 'Mina', seen: ['lecture/a'] });
+  const { id } = tab.useProgress.getState();
+  local.set('kubarium.progress.1', JSON.stringify({ id, name: 'Mina Kim', helped: ['l.old'] }));
+  local.set('kubarium.lessons', '["l.old"]');
+  tab.addProgress({ done: ['l.new'] });
+  const all = { ...later, id, name: 'Mina Kim', seen: ['lecture/a'], helped: ['l.old'] };
+  expect((await newTab()).useProgress.getState()).toMatchObject({
+    ...all,
+    done: ['l.old', 'l.new'],
+  });
+  expect(JSON.parse(local.get('kubarium.progress.1')!)).toMatchObject(all);
+});
+
+it('moves the progress to the trash when an older tab starts over for someone else', async () => {
+  const { local } = stubBrowserStorage();
+  const tab = await newTab();
+  tab.addProgress({ name: 'Mina', seen: ['lecture/a'] });
+  local.set('kubarium.progress.1', '{"id":"next"}');
+  tab.setProgress({ name: 'Jun' });
+  expect(tab.useProgress.getState()).toMatchObject({ id: 'next', seen: [] });
+  expect((await tab.listTrash())[0]!.files[0]!.content).toContain('lecture/a');
 });

@@ -1,83 +1,100 @@
 import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Progress } from '../../../lessons/Progress.ts';
-import { mergeProgress, PROGRESS, writeProgress } from '../../../lessons/Progress.ts';
+import { idsOf, mergeProgress, PROGRESS, writeProgress } from '../../../lessons/Progress.ts';
 import { keepInTrash } from '../../base/documents/documents.ts';
 import { textDocument } from '../../base/documents/kinds.ts';
-import type { NewDocument, SavedDocument } from '../../base/documents/SavedDocument.ts';
+import type {
+  NewDocument,
+  RemovalReason,
+  SavedDocument,
+} from '../../base/documents/SavedDocument.ts';
 import { askForPersistence, storage } from '../../base/kit/storage.ts';
 import { newId } from '../../base/kit/newId.ts';
 import { markSaved, markUnsaved } from '../../base/kit/unsaved.ts';
+import {
+  NO_PROGRESS,
+  readStoredProgress,
+  storedVersion,
+  writeStoredProgress,
+} from './storedProgress.ts';
 
-/** The tasks that are done, and everything else. */
-const DONE_KEY = 'kubarium.lessons';
-const REST_KEY = 'kubarium.progress.1';
+/** The lesson that each of the last visits has open. */
+export const ATTEMPTS_KEY = 'kubarium.attempts.1';
 
-/** The lessons that the owner of the progress can go on with. */
+/** The lessons that can be continued. */
 export const UNFINISHED_KEY = 'kubarium.unfinished.1';
 
-const NONE = v.parse(PROGRESS, {});
-
-function stored(): Progress {
-  const list = storage.readJson(DONE_KEY);
-  const rest = storage.readJson(REST_KEY);
-  const done = Array.isArray(list) ? list.filter((key) => typeof key === 'string') : [];
-  // In the first release this lesson ended one task earlier. It stays finished.
-  if (rest === undefined && done.includes('proxy.nftables')) done.push('proxy.userspace');
-  return { ...v.parse(v.fallback(PROGRESS, NONE), rest), done };
+/** An entry under one of those two keys. */
+export interface OfLearner {
+  /** The ID of its learner's progress. It is set when someone else takes over the browser. */
+  readonly learner?: string | undefined;
 }
 
 /** The visitor's progress, stored in the browser. */
-export const useProgress = create<Progress>(stored);
+export const useProgress = create<Progress>(() => NO_PROGRESS);
 
 /** Progress from a file, shown before it is added to the visitor's own. */
 export const useImported = create<Progress | undefined>(() => undefined);
 
-window.addEventListener('storage', ({ key }) => {
-  if (key === DONE_KEY || key === REST_KEY) useProgress.setState(stored(), true);
-});
+let knownVersion: string | undefined;
+let displaced: Progress | undefined;
 
-// A page that Back revives may have missed changes, and must not write its old progress over them.
-window.addEventListener('pageshow', ({ persisted }) => {
-  if (persisted) useProgress.setState(stored(), true);
-});
+/** A tab can miss the events of others, and must not write its old progress over theirs. */
+function latestProgress(): Progress {
+  const version = storedVersion();
+  if (version !== knownVersion) {
+    knownVersion = version;
+    const stored = readStoredProgress();
+    ({ displaced } = stored);
+    useProgress.setState(stored.progress, true);
+  }
+  return useProgress.getState();
+}
+
+for (const type of ['storage', 'pageshow']) window.addEventListener(type, latestProgress);
 
 function storeProgress(): boolean {
-  const { done, ...rest } = useProgress.getState();
-  const isStored =
-    storage.write(DONE_KEY, JSON.stringify(done)) && storage.write(REST_KEY, JSON.stringify(rest));
+  if (displaced) keepProgressInTrash(displaced, 'replaced');
+  displaced = undefined;
+  const isStored = writeStoredProgress(useProgress.getState());
+  knownVersion = storedVersion();
   if (isStored) markSaved('progress');
   else markUnsaved('progress', storeProgress);
   return isStored;
 }
 
-/** Replaces parts of the progress. */
-export function setProgress(parts: Partial<Progress>): void {
-  useProgress.setState((old) => ({ ...parts, id: parts.id ?? old.id ?? newId() }));
+/** Replaces all of the progress. */
+export function replaceProgress(progress: Progress): void {
+  useProgress.setState({ ...progress, id: progress.id ?? newId() }, true);
   storeProgress();
 }
 
+/** Replaces parts of the progress. */
+export function setProgress(parts: Partial<Progress>): void {
+  replaceProgress({ ...latestProgress(), ...parts });
+}
+
 // Progress that an earlier release stored gets its id before it can be exported.
-if (!useProgress.getState().id && useProgress.getState().done.length > 0) setProgress({});
+if (!latestProgress().id && useProgress.getState().done.length > 0) setProgress({});
 
 /** Adds tasks or exams to the progress. */
 export function addProgress(added: Partial<Progress>): void {
   void askForPersistence();
-  setProgress(mergeProgress(useProgress.getState(), added));
+  replaceProgress(mergeProgress(latestProgress(), added));
 }
 
 /** Records the first guess at a question. Call it at once, and again when the result is known. */
 export function recordFirstGuess(key: string, chosen: string | undefined, result?: string): void {
-  const { guesses } = useProgress.getState();
-  const first = guesses[key];
-  if (!first && chosen !== undefined) addProgress({ guesses: { [key]: { chosen, result } } });
-  else if (first && first.result === undefined && result !== undefined)
-    setProgress({ guesses: { ...guesses, [key]: { ...first, result } } });
+  const first = latestProgress().guesses[key];
+  const option = first?.chosen ?? chosen;
+  const isNews = !first || (first.result === undefined && result !== undefined);
+  if (option !== undefined && isNews)
+    addProgress({ guesses: { [key]: { chosen: option, result } } });
 }
 
-/** Returns the progress as a document, or undefined if there is none. */
-export function progressDocument(): NewDocument | undefined {
-  const progress = useProgress.getState();
+/** Returns a progress as a document, or undefined if it is empty. */
+export function progressDocument(progress = useProgress.getState()): NewDocument | undefined {
   const { name, done, exams, seen, guesses } = progress;
   const lists = [done, exams, seen, Object.keys(guesses)];
   if (name === '' && lists.every((list) => list.length === 0)) return undefined;
@@ -85,13 +102,31 @@ export function progressDocument(): NewDocument | undefined {
   return textDocument({ kind: 'progress', key: name, name }, text);
 }
 
-/** Moves the progress to the trash, and returns that entry. */
-export function trashProgress(): SavedDocument | undefined {
-  const document = progressDocument();
-  // The next student at this computer gets a row of their own, and clean lessons.
-  setProgress({ ...NONE, place: undefined, id: newId() });
-  storage.write(UNFINISHED_KEY, '[]');
-  return document && keepInTrash(document, 'deleted');
+/** Puts a copy of a progress in the trash unless it is empty, and returns that entry. */
+export function keepProgressInTrash(
+  progress: Progress,
+  reason: RemovalReason,
+): SavedDocument | undefined {
+  const document = progressDocument(progress);
+  return document && keepInTrash(document, reason);
+}
+
+/** Returns whether a stored attempt is that of the person who uses the browser now. */
+export function isOfCurrentLearner({ learner }: OfLearner): boolean {
+  return learner === undefined || idsOf(useProgress.getState()).includes(learner);
+}
+
+/** Moves the progress to the trash, and returns that entry. The next learner gets clean lessons. */
+export function trashProgress(next = NO_PROGRESS): SavedDocument | undefined {
+  const own = latestProgress();
+  for (const key of [ATTEMPTS_KEY, UNFINISHED_KEY]) {
+    const attempts = storage.readJson(key);
+    if (!Array.isArray(attempts)) continue;
+    storage.write(key, JSON.stringify(attempts.map((one) => ({ learner: own.id ?? '', ...one }))));
+  }
+  const trashed = keepProgressInTrash(own, next === NO_PROGRESS ? 'deleted' : 'replaced');
+  replaceProgress(next);
+  return trashed;
 }
 
 /** Clears the progress. It is shown like an imported file, so that it can be added again. */

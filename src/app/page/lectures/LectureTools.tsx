@@ -1,4 +1,5 @@
 import { BookOpen, Link, List, Printer, SquareTerminal, Unlink, X } from 'lucide-react';
+import type { ComponentType } from 'react';
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -17,7 +18,6 @@ import type { Presenter } from '../presenter/usePresenter.ts';
 import type { LectureActions } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { leaveLecture, returnToScript } from './lecturePlayer.ts';
-import { SlideLinkDialog } from './SlideLinkDialog.tsx';
 import { showAsArticle } from './switchReading.ts';
 import '../../base/kit/noteBar.css';
 
@@ -30,10 +30,11 @@ interface Props {
   readonly open: OpenLecture;
   readonly presenter: Presenter;
   readonly actions: LectureActions;
+  readonly ShareDialog: ComponentType<{ onClose: () => void }>;
 }
 
 /** The presenter's bar with the buttons that only a lecture has. */
-export function LectureTools({ open, presenter, actions }: Props) {
+export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   const { t } = useTranslation(['lecture', 'keys']);
   const [isSharing, setSharing] = useState(false);
   const { shown, outline, isTooLarge } = open;
@@ -71,7 +72,7 @@ export function LectureTools({ open, presenter, actions }: Props) {
         <LanguageMenu short />
         <SavePictureButton of={shownSlide} name={`slide-${number}`} />
       </PresenterBar>
-      {isSharing && <SlideLinkDialog onClose={() => setSharing(false)} />}
+      {isSharing && <ShareDialog onClose={() => setSharing(false)} />}
     </>
   );
 }

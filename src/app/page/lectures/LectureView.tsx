@@ -1,4 +1,4 @@
-import type { ReactNode, RefObject } from 'react';
+import type { ComponentProps, ReactNode, RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useRoom } from '../../base/draw/useRoom.ts';
@@ -130,8 +130,12 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
   );
 }
 
+interface Props extends Pick<ComponentProps<typeof LectureTools>, 'ShareDialog'> {
+  readonly liveBar: ReactNode;
+}
+
 /** The open lecture: its slides in place of the page, or the way back to them above it. */
-export function LectureView({ liveBar }: { liveBar: ReactNode }) {
+export function LectureView({ liveBar, ShareDialog }: Props) {
   const open = useOpenLecture();
   const isLive = useLectureMode() === 'live';
   const view = useRef<HTMLDivElement>(null);
@@ -164,7 +168,7 @@ export function LectureView({ liveBar }: { liveBar: ReactNode }) {
           onMouseDownCapture={keepFocusOffButtons}
         >
           <Stage open={open} view={view} />
-          <LectureTools {...{ open, presenter, actions }} />
+          <LectureTools {...{ open, presenter, actions, ShareDialog }} />
           <p className="print-hint">{t('handout.hint')}</p>
         </PresenterScreen>
       )}

@@ -1,4 +1,5 @@
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
+import { LINK_MAX } from '../../base/link/linkLimit.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
 import { useReading } from '../../base/stores/lectureMode.ts';
@@ -7,9 +8,6 @@ import { readClassName } from './class/className.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import { DRAFT_LECTURE, isOwn } from './NamedLecture.ts';
 import { withoutScreen } from '../../base/link/screenUrl.ts';
-
-/** The longest code of a lecture in a link. It is in the fragment, so no server's limit applies. */
-export const LECTURE_LINK_MAX = 16_384;
 
 /** Only images make a file longer, and compressing them would take seconds. */
 export const PACKED_MAX = 1_000_000;
@@ -26,7 +24,7 @@ export async function lectureFragment(source: string): Promise<string | undefine
   if (source.length > PACKED_MAX) return undefined;
   const { encodeText } = await import('../../base/link/shareCode.ts');
   const code = await encodeText(source);
-  return code.length > LECTURE_LINK_MAX ? undefined : `#lecture=${code}`;
+  return code.length > LINK_MAX ? undefined : `#lecture=${code}`;
 }
 
 /** Returns the page's URL with a lecture and its step, or with none. */

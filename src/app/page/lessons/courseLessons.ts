@@ -11,7 +11,6 @@ import { useProgress } from '../curriculum/progress.ts';
 import { lessonKey } from './lessonKey.ts';
 import { leaveLesson, openLesson, returnToLesson } from './player.ts';
 import { usePlayer } from './playerStore.ts';
-import { findUnfinished } from './unfinished.ts';
 
 function isFinished(): boolean {
   const { entry, status, exam } = usePlayer.getState();
@@ -24,12 +23,7 @@ function openWhereLeft(entry: Entry): Promise<void> {
   const { done } = useProgress.getState();
   const task = taskKeys(entry).findIndex((key) => !done.includes(key));
   const isAgain = usePlayer.getState().entry?.source === entry.source;
-  return openLesson(
-    entry,
-    Math.max(0, task),
-    undefined,
-    isAgain ? undefined : findUnfinished(entry),
-  );
+  return openLesson(entry, Math.max(0, task), undefined, !isAgain);
 }
 
 /** Returns whether a query names another lesson than the open one, as it does after Next on another page. */

@@ -23,11 +23,12 @@ export async function openLink(query: URLSearchParams, hash: string): Promise<vo
   const code = /^\d+\.[\w-]*/.exec(id ?? '')?.[0];
   if (code !== undefined || url) {
     const links = await fetchClicked(() => import('../curriculum/openCourseLink.ts'));
-    const course = await (code ? links?.addLinkedLesson(code) : links?.addHostedCourse(url!));
-    if (!course) return;
-    const lesson = (!code && id) || course.onlyLesson;
-    if (lesson) await openNamedLesson(lesson, course.id);
-    else showIndex(course.id);
+    const open = async (course: string, onlyLesson: string | undefined): Promise<void> => {
+      const lesson = (!code && id) || onlyLesson;
+      if (lesson) await openNamedLesson(lesson, course);
+      else showIndex(course);
+    };
+    await (code ? links?.addLinkedLesson(code, open) : links?.addHostedCourse(url!, open));
   } else if (id) await openNamedLesson(id);
   else if (/^\d{1,9}$/.test(seed ?? '')) await startExam(Number(seed));
   else if (seed) showProblems(refusal('seed', seed, 0));

@@ -1,6 +1,7 @@
 import type { TaskStatus } from '../../../lessons/Attempt.ts';
 import { Attempt } from '../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
+import { shareAnId } from '../../../lessons/Progress.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -25,6 +26,7 @@ import {
   showView,
   useView,
 } from '../../base/stores/viewStore.ts';
+import { useWork } from '../../base/stores/workStore.ts';
 import {
   arrangePage,
   chooseJob,
@@ -61,8 +63,14 @@ import {
   visitId,
 } from './playerStore.ts';
 import type { Unfinished } from './unfinished.ts';
-import { forgetUnfinished, noteLeft, takeWorkBack } from './unfinished.ts';
-import { addProgress } from '../curriculum/progress.ts';
+import {
+  findUnfinished,
+  forgetUnfinished,
+  noteAttempt,
+  noteLeft,
+  takeWorkBack,
+} from './unfinished.ts';
+import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */
@@ -113,6 +121,11 @@ function isWatched({ lesson }: Attempt, index: number): boolean {
   return lesson.tasks[index]?.solution.length === 0;
 }
 
+function store(attempt: Attempt): void {
+  save(attempt.records);
+  if (attempt === current) noteAttempt(attempt);
+}
+
 function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   const { status: was, entry } = usePlayer.getState();
   if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
@@ -123,7 +136,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
-  if (moved || status.phase !== was.phase) save(attempt.records);
+  if (moved || status.phase !== was.phase) store(attempt);
   return status;
 }
 
@@ -192,7 +205,7 @@ function prepare(
     director.play();
     await arrangePage(attempt, show(attempt, await attempt.unchecked()));
     if (files && attempt === current) takeWorkBack(left, files);
-    save(attempt.records);
+    store(attempt);
     void watch(attempt);
   });
   return switching;
@@ -201,22 +214,25 @@ function prepare(
 /** Closes the files of the last lesson. What the user did in it is kept, with its cluster. */
 function putLessonAway(): void {
   const title = usePlayer.getState().entry?.lesson.title;
-  const copy = setLessonWorkAside(LESSON_PROFILE, title && plainTitle(title));
-  if (current) noteLeft(current, copy);
+  if (current) noteAttempt(current);
+  noteLeft(
+    setLessonWorkAside(LESSON_PROFILE, title ? plainTitle(title) : useWork.getState().lesson),
+  );
   closeLessonFiles('all');
   resetUnfolded();
 }
 
-/** Opens a lesson on a clean cluster, at its first task or at a later one, or goes on with the attempt that was `left`. */
+/** Opens a lesson on a clean cluster, at its first task or at a later one, unless it `continues` an unfinished attempt. */
 export function openLesson(
   entry: Entry,
   task = 0,
   exam?: ExamResult,
-  left?: Unfinished,
+  continues = false,
 ): Promise<void> {
-  const isRestart = entry === usePlayer.getState().entry && !left && !exam;
+  const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
   putLessonAway();
   if (isRestart) forgetUnfinished(entry);
+  const left = continues ? findUnfinished(entry) : undefined;
   chooseLesson(entry, exam);
   setDockOpen(false);
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
@@ -295,23 +311,35 @@ useContextOf.subscribe((now, was) => {
   if (was.profile === LESSON_PROFILE && now.profile !== LESSON_PROFILE && current) close();
 });
 
+useWork.subscribe(({ clusters }, was) => {
+  const work = clusters[LESSON_PROFILE];
+  if (current && work && work !== was.clusters[LESSON_PROFILE]) noteAttempt(current, true);
+});
+
+// The tasks of an open lesson must not count for the next person at this computer.
+useProgress.subscribe((now, was) => {
+  if (!current || was.id === undefined || shareAnId(now, was)) return;
+  replaceAttempt(undefined);
+  leaveLesson().catch(reportFailure);
+});
+
 /** Records the visitor's prediction for a task. */
 export function guess(index: number, value: string): void {
   recordGuess(index, value);
   if (current && isWatched(current, index)) director.play();
-  save(current?.records ?? []);
+  if (current) store(current);
 }
 
 /** Records that the solution of a task was shown or run. */
 export function markHelped(index: number): void {
   recordHelp(index);
-  save(current?.records ?? []);
+  if (current) store(current);
 }
 
 /** Shows the causes for the rest of a task. */
 export function revealCauses(index: number): void {
   recordReveal(index);
-  save(current?.records ?? []);
+  if (current) store(current);
 }
 
 /** Begins the next task. */
@@ -323,7 +351,7 @@ export function nextTask(): Promise<void> {
     const { question } = attempt.lesson.tasks[status.index]!;
     if (isWatched(attempt, status.index) && !question) director.play();
     await arrangePage(attempt, status);
-    save(attempt.records);
+    store(attempt);
     await refresh(attempt);
   });
 }

@@ -10,6 +10,8 @@ import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { hideCauses, hideTraffic, setInExam } from '../../base/stores/lessonStore.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
+import type { OfLearner } from '../curriculum/progress.ts';
+import { ATTEMPTS_KEY, isOfCurrentLearner } from '../curriculum/progress.ts';
 import type { Home } from './spareProfile.ts';
 
 /** The part of the player's state that survives a reload. */
@@ -113,7 +115,7 @@ usePlayer.subscribe((player) => {
 });
 
 /** The lesson of a visit. It includes the lesson's text, to which the records belong. */
-interface Saved {
+interface Saved extends OfLearner {
   readonly visit: string;
   readonly course: string;
   readonly source: string;
@@ -121,7 +123,6 @@ interface Saved {
   readonly lasting: Lasting;
 }
 
-const KEY = 'kubarium.attempts.1';
 const VISITS_MAX = 6;
 
 /** Returns the id of this tab's visit. A block in another page has none. */
@@ -130,16 +131,21 @@ export function visitId(): string | undefined {
 }
 
 function allSaved(): readonly (Saved | null)[] {
-  const saved = storage.readJson(KEY);
+  const saved = storage.readJson(ATTEMPTS_KEY);
   return Array.isArray(saved) ? saved : [];
+}
+
+/** Returns the lessons that the learner had open in the last visits, the latest first. */
+export function savedLessons(): readonly Saved[] {
+  return allSaved().filter(
+    (s): s is Saved =>
+      typeof s?.source === 'string' && Array.isArray(s.records) && isOfCurrentLearner(s),
+  );
 }
 
 /** Returns the lesson that this tab's visit had open. */
 export function readSaved(): Saved | undefined {
-  return allSaved().find(
-    (s): s is Saved =>
-      s?.visit === visitId() && typeof s?.source === 'string' && Array.isArray(s.records),
-  );
+  return savedLessons().find(({ visit }) => visit === visitId());
 }
 
 let lastSaved: Saved | undefined;
@@ -147,7 +153,7 @@ let lastSaved: Saved | undefined;
 function write(visit: string): void {
   const others = allSaved().filter((s) => s?.visit !== visit);
   const all = lastSaved ? [lastSaved, ...others] : others;
-  storage.write(KEY, JSON.stringify(all.slice(0, VISITS_MAX)));
+  storage.write(ATTEMPTS_KEY, JSON.stringify(all.slice(0, VISITS_MAX)));
 }
 
 /** Each lesson that is opened from the search has its own visit, and would push this one out of the list. */

@@ -1,25 +1,38 @@
 import type { Attempt, TaskRecord } from '../../../lessons/Attempt.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import { readLesson } from '../../../lessons/readLesson.ts';
+import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { activateFile, writeFile } from '../../base/stores/editorStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
-import { noteClusterWork, scripted } from '../../base/stores/workStore.ts';
+import {
+  noteClusterWork,
+  scripted,
+  setWork,
+  useWork,
+  workIn,
+} from '../../base/stores/workStore.ts';
 import type { FilesRow } from '../../panels/keep/PageStore.ts';
 import { trashOutdatedCopy } from '../../panels/keep/setAside.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
-import { UNFINISHED_KEY } from '../curriculum/progress.ts';
+import { taskKeys } from '../curriculum/catalogue.ts';
+import type { OfLearner } from '../curriculum/progress.ts';
+import { isOfCurrentLearner, UNFINISHED_KEY, useProgress } from '../curriculum/progress.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import type { Answers, Lasting } from './playerStore.ts';
-import { setLessonFiles, usePlayer, visitId } from './playerStore.ts';
+import { savedLessons, setLessonFiles, usePlayer, visitId } from './playerStore.ts';
 
-/** An attempt that was left before its end. It belongs to one text of its lesson. */
-export interface Unfinished extends Pick<Entry, 'course' | 'source'> {
-  /** The entry of the saved work that has its cluster and files. */
+// A browser can close without warning, so an attempt is listed from the learner's first change on.
+
+/** The attempt at a lesson in which the learner last worked. */
+export interface Unfinished extends Pick<Entry, 'course' | 'source'>, OfLearner {
+  /** The entry of the saved work that has its cluster and files: its visit, or a copy once it is left. */
   readonly copy: string;
   readonly records: readonly TaskRecord[];
   readonly answers: Answers;
   readonly opened: Lasting['opened'];
-  /** The visit that has gone on with it, and whose next copy replaces this one. */
-  readonly continuedIn?: string | undefined;
+  /** The entry of the saved work from which it was continued, and when. */
+  readonly from?: { readonly copy: string; readonly at: number } | undefined;
 }
 
 /** The work of older ones is still in the list of saved work. */
@@ -28,38 +41,98 @@ const LESSONS_MAX = 12;
 function readAll(): readonly Unfinished[] {
   const stored = storage.readJson(UNFINISHED_KEY);
   return (Array.isArray(stored) ? stored : []).filter(
-    (each) => Array.isArray(each?.records) && Array.isArray(each.opened),
+    (each) =>
+      typeof each?.source === 'string' && Array.isArray(each.records) && Array.isArray(each.opened),
   );
 }
 
 function writeAll(all: readonly Unfinished[]): void {
-  storage.write(UNFINISHED_KEY, JSON.stringify(all.slice(0, LESSONS_MAX)));
+  const text = JSON.stringify(all.slice(0, LESSONS_MAX));
+  if (text !== (storage.read(UNFINISHED_KEY) ?? '[]')) storage.write(UNFINISHED_KEY, text);
 }
 
-function isOf({ course, source }: Entry, left: Unfinished): boolean {
-  return left.course === course && left.source === source;
+/** Every key that is typed in a lesson's file leads here, so each text is parsed once. */
+const lessons = new Map<string, Lesson | undefined>();
+
+function lessonIn(source: string): Lesson | undefined {
+  if (!lessons.has(source)) {
+    const read = readLesson(source);
+    lessons.set(source, 'value' in read ? read.value : undefined);
+  }
+  return lessons.get(source);
+}
+
+/** Returns what the cluster and the records of the first tasks depend on. */
+function setupOf({ id, start, files, tasks }: Lesson, begun: number): string {
+  const applied = start.steps.map(({ apply = '' }) => files[apply]);
+  const recorded = tasks
+    .slice(0, begun)
+    .map((task) => [task.id, task.let, task.check.map(({ same }) => same !== undefined)]);
+  return JSON.stringify([id, start, applied, recorded]);
+}
+
+/** An attempt outlasts a correction of its lesson's wording or later tasks. */
+function isOf({ course, source, lesson }: Entry, left: Unfinished): boolean {
+  if (left.course !== course || !isOfCurrentLearner(left)) return false;
+  if (left.source === source) return true;
+  const earlier = left.source.includes(lesson.id) && lessonIn(left.source);
+  const begun = left.records.length;
+  return !!earlier && setupOf(earlier, begun) === setupOf(lesson, begun);
+}
+
+function attemptIn({ opened, guesses, firstGuesses, helped, revealed }: Lasting) {
+  return { opened, answers: { guesses, firstGuesses, helped, revealed } };
+}
+
+/** Release 1.3 listed only the lessons that were left within the page. */
+function closedWithBrowser(entry: Entry): readonly Unfinished[] {
+  const { done } = useProgress.getState();
+  const reached = taskKeys(entry).findIndex((key) => !done.includes(key));
+  return savedLessons()
+    .filter(({ visit, lasting }) => visit !== visitId() && !lasting.exam)
+    .filter(({ records }) => reached >= 0 && records.length >= Math.max(1, reached))
+    .map((saved) => ({ ...saved, ...attemptIn(saved.lasting), copy: saved.visit }));
 }
 
 /** Returns the attempt with which a lesson can go on. */
 export function findUnfinished(entry: Entry): Unfinished | undefined {
-  return readAll().find((left) => isOf(entry, left));
+  return [...readAll(), ...closedWithBrowser(entry)].find((left) => isOf(entry, left));
 }
 
-/** Records the attempt that is being left, in place of an earlier one at the same lesson. */
-export function noteLeft(attempt: Attempt, copy: string | undefined): void {
-  const { entry, exam, opened, guesses, firstGuesses, helped, revealed } = usePlayer.getState();
-  const { records, lesson } = attempt;
-  if (!entry || exam || records.length === 0) return;
-  const earlier = findUnfinished(entry);
-  if (copy && earlier?.continuedIn && earlier.continuedIn === visitId())
-    trashOutdatedCopy(earlier.copy, copy).catch(() => undefined);
-  const all = readAll().filter((left) => !isOf(entry, left));
-  if (!attempt.recordOf(lesson.tasks.length - 1)?.done) {
-    if (copy === undefined) return;
-    const answers = { guesses, firstGuesses, helped, revealed };
-    all.unshift({ course: entry.course, source: entry.source, copy, records, answers, opened });
+const isHere = ({ copy }: Unfinished): boolean => copy === visitId();
+
+function trashEarlier({ from }: Unfinished, later: string): void {
+  if (from) trashOutdatedCopy(from.copy, from.at, later).catch(() => undefined);
+}
+
+/** Keeps the open attempt listed. Only a change by the learner lets it replace another at the same lesson. */
+export function noteAttempt({ records, lesson }: Attempt, hasChanged = false): void {
+  const player = usePlayer.getState();
+  const { entry, exam } = player;
+  const copy = visitId();
+  if (!entry || !copy || exam || records.length === 0) return;
+  const title = plainTitle(lesson.title);
+  if (useWork.getState().lesson !== title) setWork({ lesson: title });
+  const all = readAll();
+  const listed = all.find(isHere);
+  const others = all.filter((left) => left !== listed && !isOf(entry, left));
+  if (records.some(({ index, done }) => done && index === lesson.tasks.length - 1)) {
+    if (listed) trashEarlier(listed, copy);
+    writeAll(others);
+  } else if (listed || hasChanged || (workIn(LESSON_PROFILE) && others.length === all.length)) {
+    const { course, source } = entry;
+    writeAll([{ ...listed, course, source, copy, records, ...attemptIn(player) }, ...others]);
   }
-  writeAll(all);
+}
+
+/** Records that this visit's attempt has moved to a copy, or that nothing of it was kept. */
+export function noteLeft(copy: string | undefined): void {
+  const all = readAll();
+  const left = all.find(isHere);
+  if (!left) return;
+  if (copy) trashEarlier(left, copy);
+  const others = all.filter((other) => other !== left);
+  writeAll(copy ? [{ ...left, copy, from: undefined }, ...others] : others);
 }
 
 /** Lets a lesson begin on a clean cluster the next time. */
@@ -67,8 +140,14 @@ export function forgetUnfinished(entry: Entry): void {
   writeAll(readAll().filter((left) => !isOf(entry, left)));
 }
 
+/** Keeps the attempts with a course that now has another key. */
+export function moveUnfinished(from: string, course: string): void {
+  writeAll(readAll().map((left) => (left.course === from ? { ...left, course } : left)));
+}
+
 /** Writes an attempt's files over those that its task has opened, and counts it as the user's work again. */
-export function takeWorkBack({ copy, opened }: Unfinished, { files, active }: FilesRow): void {
+export function takeWorkBack(left: Unfinished, { files, active }: FilesRow): void {
+  const { copy, opened } = left;
   for (const file of files) {
     const id = scripted(() => writeFile(file.name, file.text, file.content));
     // Its first text tells whether the user has changed it.
@@ -79,7 +158,7 @@ export function takeWorkBack({ copy, opened }: Unfinished, { files, active }: Fi
   }
   dropBlankFile();
   noteClusterWork(LESSON_PROFILE);
-  writeAll(
-    readAll().map((left) => (left.copy === copy ? { ...left, continuedIn: visitId() } : left)),
-  );
+  trashEarlier(left, copy);
+  const from = { copy, at: Date.now() };
+  writeAll(readAll().map((each) => (isHere(each) ? { ...each, from } : each)));
 }

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -9,6 +10,12 @@ import { useRetaking } from './retaking.ts';
 import { showNotice } from './useRecording.ts';
 
 const RetakeBar = late(async () => (await import('./RetakeBar.tsx')).RetakeBar);
+const SlideLinkDialog = late(
+  withTexts(
+    ['fileChoice'],
+    async () => (await import('./sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
+  ),
+);
 
 /** The open lecture, with what the recorder adds while its cluster is live. */
 export function RecordableLectureView() {
@@ -21,7 +28,10 @@ export function RecordableLectureView() {
   }, []);
   return (
     <>
-      <LectureView liveBar={retaken.id ? <RetakeBar {...retaken} /> : <LiveBar />} />
+      <LectureView
+        ShareDialog={SlideLinkDialog}
+        liveBar={retaken.id ? <RetakeBar {...retaken} /> : <LiveBar />}
+      />
       {isLive && !isPresenting && <RecordingToast />}
     </>
   );

@@ -139,7 +139,7 @@ it('hides the strip while a lecture without a recording has replaced the one in 
   const linked = lectureDocument({ key: tab.recording.id, name: 'From a link' }, source);
   tab.replaceOriginal(tab.importDocument(linked), DOCUMENT_ACTIONS);
   expect(useStripOpen.getState()).toBe(false);
-  useCopies.getState().replacement!.undo();
+  useCopies.getState().notice!.undo!();
   expect(useStripOpen.getState()).toBe(true);
   expect(tab.useRecording.getState().recording?.title).toBe('Week 2');
 });

@@ -33,9 +33,12 @@ function isWritten(now: FilesRow, before: FilesRow): boolean {
   );
 }
 
-/** Returns the names of the objects that the user created, or else of the files. */
-export function summaryOf({ clusters }: Work, { files, aside }: FilesRow): string {
-  const objects = Object.values(clusters).flat();
+/** Returns the names of the objects that the user created, or else of the files. A lesson's title stands for its objects. */
+export function summaryOf({ clusters, lesson }: Work, { files, aside }: FilesRow): string {
+  const { [LESSON_PROFILE]: inLesson, ...others } = clusters;
+  const objects = (
+    inLesson && lesson ? [lesson, ...Object.values(others)] : Object.values(clusters)
+  ).flat();
   const own = (aside ?? files).filter((file) => !isExample(file)).map(({ name }) => name);
   return [...new Set(objects.length > 0 ? objects : own)].slice(0, NAMES_MAX).join(', ');
 }

@@ -72,25 +72,36 @@ export function setLessonWorkAside(profile: string, title = ''): string | undefi
   return row.id;
 }
 
-/** Opens such a copy in the lessons' profile and returns its files, unless the user has opened or deleted it since. */
+/**
+ * Opens such a copy in the lessons' profile and returns its files, unless the user has opened or deleted
+ * it since. `id` can also be a visit that was closed in the middle of a lesson.
+ */
 export async function reopenLessonWork(id: string): Promise<FilesRow | undefined> {
   await lessonWorkStored;
   const store = OpenVisit.current?.store;
   const [rows, files] = await Promise.all([store?.visits(), store?.files(id)]);
   const row = rows?.find((each) => each.id === id);
-  if (!files || !row?.isFromLesson || row.deletedAt !== undefined) return undefined;
+  if (!files || !row || row.deletedAt !== undefined) return undefined;
+  const profile = row.isFromLesson ? 'lab' : LESSON_PROFILE;
+  if (!row.work?.clusters[profile]) return undefined;
   if (useContextOf.getState().profile !== LESSON_PROFILE) return undefined;
   if (!(await session.order({ ask: 'openCopy', visit: id, engine: revision }))) return undefined;
-  chooseNamespace(row.namespaces['lab'] ?? 'default', LESSON_PROFILE);
+  chooseNamespace(row.namespaces[profile] ?? 'default', LESSON_PROFILE);
   return files;
 }
 
-/** Moves a lesson's copy to the trash once a later one is stored, unless the user has opened or named it. */
-export async function trashOutdatedCopy(id: string, later: string): Promise<void> {
+function hasOnlyLessonWork({ work, isFromLesson }: VisitRow): boolean {
+  if (!work || work.name) return false;
+  return isFromLesson ?? (!work.files && Object.keys(work.clusters).join() === LESSON_PROFILE);
+}
+
+/** Moves an earlier state of a lesson to the trash once a later one is stored, unless the user has made more of it. */
+export async function trashOutdatedCopy(id: string, since: number, later: string): Promise<void> {
   await lessonWorkStored;
   const rows = (await OpenVisit.current?.store.visits()) ?? [];
   const row = rows.find((each) => each.id === id);
-  if (!row?.isFromLesson || row.work?.name || !rows.some((each) => each.id === later)) return;
+  if (!row || !hasOnlyLessonWork(row) || row.work!.at > since) return;
+  if (!rows.some((each) => each.id === later)) return;
   await deleteWork(id);
   await listWork();
 }

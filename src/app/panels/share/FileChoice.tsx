@@ -4,9 +4,8 @@ import './fileChoice.css';
 
 interface Props {
   readonly files: readonly ListedFile[];
-  readonly excluded?: ReadonlySet<string>;
-  /** Without it, the list only says what is shared. */
-  readonly onTick?: (names: readonly string[], isTicked: boolean) => void;
+  readonly excluded: ReadonlySet<string>;
+  readonly onTick: (names: readonly string[], isTicked: boolean) => void;
 }
 
 function Remark({ file }: { file: ListedFile }) {
@@ -24,23 +23,20 @@ function Remark({ file }: { file: ListedFile }) {
 export function FileChoice({ files, excluded, onTick }: Props) {
   const { t } = useTranslation('fileChoice');
   if (files.length === 0) return null;
-  const isTicked = ({ name }: ListedFile): boolean => !excluded?.has(name);
+  const isTicked = ({ name }: ListedFile): boolean => !excluded.has(name);
   const counts = { chosen: files.filter(isTicked).length, all: files.length };
   return (
     <fieldset className="share-files" data-id="share/files">
-      <legend>{t(onTick ? 'files' : 'files.fixed', counts)}</legend>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- without checkboxes, the keyboard could not scroll it */}
-      <ul tabIndex={onTick ? undefined : 0}>
+      <legend>{t('files', counts)}</legend>
+      <ul>
         {files.map((file) => (
           <li key={file.name}>
             <label>
-              {onTick && (
-                <input
-                  type="checkbox"
-                  checked={isTicked(file)}
-                  onChange={(e) => onTick([file.name], e.target.checked)}
-                />
-              )}
+              <input
+                type="checkbox"
+                checked={isTicked(file)}
+                onChange={(e) => onTick([file.name], e.target.checked)}
+              />
               <code>{file.name}</code>
             </label>
             <Remark file={file} />

@@ -12,7 +12,9 @@ import { openIncoming } from '../editor/incoming.ts';
 import { LinkForm } from './LinkForm.tsx';
 import { LoopbackNote } from './LoopbackNote.tsx';
 import type { Moment, Share } from './makeShare.ts';
-import { LINK_MAX, pageAddress } from './makeShare.ts';
+import { LINK_MAX } from '../../base/link/linkLimit.ts';
+import { LongLinkNote } from './LongLinkNote.tsx';
+import { pageAddress } from './makeShare.ts';
 import { hasConvertedVariables } from './privateFiles.ts';
 import { writesSecret } from './secrets.ts';
 import { SharedContents } from './SharedContents.tsx';
@@ -28,22 +30,26 @@ function Address({ share }: { share: Share }) {
     return <p className="share-note">{t('tooLong', { length: share.address.length })}</p>;
   }
   return (
-    <div className="share-row">
-      <input
-        readOnly
-        aria-label={t('link')}
-        value={share.address}
-        onFocus={(e) => e.currentTarget.select()}
-      />
-      <CopyButton text={share.address} className="primary" dataId="button/copy">
-        {(copied) => (
-          <>
-            {copied ? <Check {...ICON} /> : <Copy {...ICON} />}
-            <span aria-live="polite">{copied ? t('copied') : t('copy')}</span>
-          </>
-        )}
-      </CopyButton>
-    </div>
+    <>
+      {' '}
+      <div className="share-row">
+        <input
+          readOnly
+          aria-label={t('link')}
+          value={share.address}
+          onFocus={(e) => e.currentTarget.select()}
+        />
+        <CopyButton text={share.address} className="primary" dataId="button/copy">
+          {(copied) => (
+            <>
+              {copied ? <Check {...ICON} /> : <Copy {...ICON} />}
+              <span aria-live="polite">{copied ? t('copied') : t('copy')}</span>
+            </>
+          )}
+        </CopyButton>
+      </div>
+      <LongLinkNote link={share.address} />
+    </>
   );
 }
 

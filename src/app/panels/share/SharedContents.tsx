@@ -11,7 +11,7 @@ const NAMES_MAX = 4;
 const BUILD_COMMAND = /\b(docker|podman)( image| buildx)? build\b/;
 
 interface Props extends Choosing {
-  readonly of: 'cluster' | 'lecture' | 'experiment';
+  readonly of: 'cluster' | 'lecture' | 'experiment' | 'material';
   /** Returns whether a file is still shared when the history is left out. */
   readonly remains: (name: string) => boolean;
 }
@@ -39,18 +39,23 @@ function Conflict({ of, choice, tick, answer }: Omit<Props, 'remains'>) {
   const { t } = useTranslation('fileChoice');
   const names = choice.conflicts.map(({ name }) => name);
   const count = names.length;
+  // A lesson or a handwritten lecture has files, but no history.
+  const isMaterial = of === 'material' && count > 0;
+  const reads = choice.conflicts.filter(({ by }) => !isMaterial || by !== undefined);
   const isFromBuilds =
     count > 0 && choice.conflicts.every(({ by }) => BUILD_COMMAND.test(by ?? ''));
   return (
     <>
-      <p role="alert">{count > 0 ? t('conflict', { count }) : t('unknown')}</p>
-      {count > 0 && <Readers reads={choice.conflicts} />}
+      <p role="alert">
+        {count > 0 ? t(isMaterial ? 'needed' : 'conflict', { count }) : t('unknown')}
+      </p>
+      {reads.length > 0 && <Readers reads={reads} />}
       <p>{choice.canOmit ? t(`without.${of}`) : t('conflict.required')}</p>
       {isFromBuilds && <p>{t('conflict.build', { count })}</p>}
       <div>
         {choice.canOmit && (
           <Button look="primary" data-id="share/without-history" onClick={() => answer('without')}>
-            {t('without')}
+            {isMaterial ? t('leaveOut', { count }) : t('without')}
           </Button>
         )}
         <Button

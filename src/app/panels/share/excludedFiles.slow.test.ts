@@ -1,6 +1,7 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { readLesson } from '../../../lessons/readLesson.ts';
 import type { ToPage } from '../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
@@ -25,7 +26,9 @@ const { restoreTerminalFiles } = await import('../../base/stores/terminalFiles.t
 const { lectureSource } = await import('../../page/recorder/lectureSource.ts');
 const { withNewSlide, withRun } = await import('../../page/recorder/operations.ts');
 const { recordSlide } = await import('../../page/recorder/recordSlide.ts');
-const { recordedFiles, sharedRecording } = await import('../../page/recorder/sharedRecording.ts');
+const { recordedFiles, sharedRecording } =
+  await import('../../page/recorder/sharing/sharedRecording.ts');
+const { sharedMaterial } = await import('../../page/recorder/sharing/sharedMaterial.ts');
 const { applyActive } = await import('../editor/applying.ts');
 const { convertActive, editManifests } = await import('../editor/compose/converting.ts');
 const { writeContent } = await import('../editor/fileContents.ts');
@@ -217,6 +220,36 @@ async function expectExclusions(
     }
   }
 }
+
+it('a course leaves out the same files as its lecture does, also in handwritten items', async () => {
+  writeContent('.env', 'KEY=markerofthekey\n');
+  await run('kubectl create secret generic s --from-env-file=.env');
+  const recorded = lectureSource(await withSlide(NO_SLIDES));
+  const lesson = `---
+id: lab
+title: Lab
+tasks: [{ id: a, check: [get: pod/a] }]
+files:
+  env: 'apiVersion: v1'
+  db-password: |
+    KEY=markerofthekey
+---
+## a
+Do it.
+`;
+  const { files, history, share } = sharedMaterial([recorded, `# Edited\n${recorded}`, lesson]);
+  const shared = (edits: Edits) => share(choiceOf(files, history, edits));
+  expect([...choiceOf(files, history, NO_EDITS).excluded]).toEqual(['.env', 'db-password']);
+  expect(shared(NO_EDITS)).toBeUndefined();
+  const texts = shared({ ...NO_EDITS, history: 'without' })!;
+  expect(has(texts.join(), 'markerofthekey')).toBe(false);
+  for (const text of texts.slice(0, 2)) expect(readLecture(text)).toHaveProperty('value.id', 'a');
+  expect(readLesson(texts[2]!)).toHaveProperty('value.files', {
+    env: 'apiVersion: v1',
+    'db-password': '',
+  });
+  expect(shared(withTicks(NO_EDITS, files, ['.env', 'db-password'], true))![0]).toBe(recorded);
+});
 
 it.each(Object.keys(READERS))('an excluded file is in no link or lecture: %s', async (reader) => {
   const planted = await plant(reader, 'one', new Prng(1));

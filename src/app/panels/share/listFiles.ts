@@ -23,14 +23,13 @@ export interface ListedFile {
 export function listFiles(
   names: Iterable<string>,
   contents: ReadonlyMap<string, string>,
-  sourcesIn: typeof sourcesOf = sourcesOf,
 ): readonly ListedFile[] {
   const listed = [...new Set(names)];
-  const unknown = [...listed, ...listed.flatMap(sourcesIn)].map((name) => [name, ''] as const);
+  const unknown = [...listed, ...listed.flatMap(sourcesOf)].map((name) => [name, ''] as const);
   const secret = privateFiles(new Map([...unknown, ...contents]));
   return listed.map((name) => {
     const decoded = editorText(name, contents.get(name) ?? '');
-    const sources = sourcesIn(name);
+    const sources = sourcesOf(name);
     const isPrivate = [name, ...sources].some((one) => secret.has(one));
     return {
       name,

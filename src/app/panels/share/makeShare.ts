@@ -19,9 +19,6 @@ import type { Screen } from '../../base/screen/Screen.ts';
 import { FIRST_SCREEN } from '../../base/screen/screenFields.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 
-/** Maximum link length. Some mail and chat programs cut longer links, so those become files. */
-export const LINK_MAX = 8192;
-
 /** What the dialog offers. */
 export interface Share {
   /** The whole code; what a file holds. */

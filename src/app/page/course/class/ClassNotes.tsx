@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
+import type { Student } from '../../../../lessons/class/Student.ts';
 import { repeatedNames, studentName } from '../../../../lessons/class/Student.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { keepReplaced, useClass } from './classStore.ts';
+import { keepReplaced, setClass, useClass } from './classStore.ts';
 
 const NAMES_MAX = 8;
 
@@ -10,9 +11,10 @@ function listed(names: readonly string[]): string {
 }
 
 /** Says which rows the last files have replaced, and which may be one student twice. */
-export function ClassNotes() {
+export function ClassNotes({ students }: { students: readonly Student[] }) {
   const { t } = useTranslation('class');
-  const { students, updated, replaced } = useClass();
+  const { files, replaced, mergesByName } = useClass();
+  const updated = files.length - students.length;
   const repeated = repeatedNames(students);
   return (
     <div className="class-notes" aria-live="polite">
@@ -24,6 +26,16 @@ export function ClassNotes() {
       )}
       {updated > 0 && <p>{t('updated', { count: updated })}</p>}
       {repeated.length > 0 && <p>{t('repeated', { names: listed(repeated) })}</p>}
+      {(repeated.length > 0 || mergesByName) && (
+        <label className="flex-row">
+          <input
+            type="checkbox"
+            checked={mergesByName}
+            onChange={({ target }) => setClass({ mergesByName: target.checked })}
+          />
+          {t('mergeByName')}
+        </label>
+      )}
     </div>
   );
 }

@@ -14,7 +14,7 @@ import { siblingUrl } from '../../../base/link/experimentUrl.ts';
 import { openChosen } from '../openFiles.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { ClassNotes } from './ClassNotes.tsx';
-import { setClass, useClass } from './classStore.ts';
+import { setClass, useStudents } from './classStore.ts';
 import { ClassTable, STATES } from './ClassTable.tsx';
 import { downloadClass } from './downloadClass.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
@@ -74,7 +74,7 @@ function Legend() {
 /** The progress files of a class as one table, with the tasks at which it is stuck. */
 export function ClassPage() {
   const { t } = useTranslation('class');
-  const students = useClass((c) => c.students);
+  const students = useStudents();
   const courses = useCatalogue((c) => c.courses);
   const current = useCurrentCourse();
   const all = useMemo(() => {
@@ -113,8 +113,8 @@ export function ClassPage() {
         )}
       </header>
       {!hasStudents && <p className="class-empty empty-state">{t('empty')}</p>}
-      <ClassNotes />
-      <WrongGuesses />
+      <ClassNotes students={students} />
+      <WrongGuesses students={students} />
       {hardest.length > 0 && (
         <section className="class-hardest" aria-label={t('hardest')}>
           <h3>{t('hardest')}</h3>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { TaskColumn } from '../../../../lessons/class/classTable.ts';
-import type { Student } from '../../../../lessons/class/Student.ts';
+import type { ClassRow } from '../../../../lessons/class/classRows.ts';
 import { studentName } from '../../../../lessons/class/Student.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
@@ -10,7 +10,7 @@ import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { repeatsTitle, taskName } from './taskName.ts';
 
 interface Props {
-  readonly students: readonly Student[];
+  readonly students: readonly ClassRow[];
   readonly columns: readonly TaskColumn[];
   /** These columns are tinted. */
   readonly hardest: readonly TaskColumn[];
@@ -75,7 +75,8 @@ function Row({ students, columns, hardest, row }: Props & { row: number }) {
   const isShared = students.some((other) => other !== student && studentName(other) === name);
   const done = columns.filter((c) => c.states[row] === 'done' || c.states[row] === 'helped');
   const show = (): void => {
-    showImported(student);
+    const { file: _file, files: _files, courses: _courses, ...progress } = student;
+    showImported(progress);
     showIndex('progress');
   };
   return (

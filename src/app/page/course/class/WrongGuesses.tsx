@@ -1,16 +1,15 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { countGuesses } from '../../../../lessons/class/countGuesses.ts';
+import type { Student } from '../../../../lessons/class/Student.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useClass } from './classStore.ts';
 import { GuessBars } from './GuessBars.tsx';
 
 const AT_A_TIME = 3;
 
 /** The questions at which the most students made the same wrong guess. */
-export function WrongGuesses() {
+export function WrongGuesses({ students }: { students: readonly Student[] }) {
   const { t } = useTranslation('class');
-  const students = useClass((state) => state.students);
   const counts = useMemo(() => countGuesses(students), [students]);
   const [shown, setShown] = useState(AT_A_TIME);
   if (counts.length === 0) return null;

@@ -1,26 +1,44 @@
+import { useMemo } from 'react';
 import { create } from 'zustand';
-import type { Added, Student } from '../../../../lessons/class/Student.ts';
-import { sortedByName } from '../../../../lessons/class/Student.ts';
+import type { ClassRow } from '../../../../lessons/class/classRows.ts';
+import { classRows } from '../../../../lessons/class/classRows.ts';
+import type { Added } from '../../../../lessons/class/Student.ts';
+import { useDocuments } from '../../../base/documents/documents.ts';
+import { useCurrentCourse } from '../../curriculum/courses.ts';
+import { knownCourses } from '../../curriculum/progressFile.ts';
 
-const EMPTY: Added = { students: [], updated: 0, replaced: [] };
+interface Class extends Added {
+  /** The teacher knows that no two students have the same name. */
+  readonly mergesByName: boolean;
+}
 
-/** The students whose files a teacher has opened, and what the last files changed. Nothing of it is stored. */
-export const useClass = create<Added>(() => EMPTY);
+const EMPTY: Class = { files: [], replaced: [], mergesByName: false };
 
-/** Shows a class after files were added; without one, an empty table. */
-export function setClass(added = EMPTY): void {
-  useClass.setState(added);
+/** The files that a teacher has opened, and what the last ones replaced. Nothing of it is stored. */
+export const useClass = create<Class>(() => EMPTY);
+
+/** Returns the rows of the table. They follow the teacher's courses, which may be opened after the files. */
+export function useStudents(): readonly ClassRow[] {
+  const { files, mergesByName } = useClass();
+  const documents = useDocuments();
+  const { id } = useCurrentCourse();
+  return useMemo(
+    () => classRows(files, knownCourses(documents, id), mergesByName),
+    [files, documents, id, mergesByName],
+  );
+}
+
+/** Changes the class; without a change, empties the table. */
+export function setClass(change: Partial<Class> = EMPTY): void {
+  useClass.setState(change);
 }
 
 /** Gives the students whom the last files replaced their rows back. */
 export function keepReplaced(): void {
-  useClass.setState((c) => ({
-    students: sortedByName([...c.students, ...c.replaced]),
-    replaced: [],
-  }));
+  useClass.setState((c) => ({ files: [...c.files, ...c.replaced], replaced: [] }));
 }
 
 /** Removes a student from the class. */
-export function removeStudent(student: Student): void {
-  useClass.setState((c) => ({ students: c.students.filter((s) => s !== student) }));
+export function removeStudent({ files }: ClassRow): void {
+  useClass.setState((c) => ({ files: c.files.filter((file) => !files.includes(file)) }));
 }

@@ -1,9 +1,10 @@
 import type { Student } from '../../../../lessons/class/Student.ts';
-import { STUDENTS_MAX, withStudents } from '../../../../lessons/class/Student.ts';
+import { filesByStudent, STUDENTS_MAX, withFiles } from '../../../../lessons/class/Student.ts';
 import { readProgress } from '../../../../lessons/readProgress.ts';
 import type { Problem } from '../../../../lessons/readDocument.ts';
 import { showIndex, showProblems } from '../../curriculum/coursePage.ts';
 import { showImported } from '../../curriculum/progress.ts';
+import { localProgress } from '../../curriculum/progressFile.ts';
 import { setClass, useClass } from './classStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 
@@ -22,11 +23,11 @@ export function openProgress(
     return [];
   });
   const isAlone = files.length + unread.length === 1 && useView.getState().section !== 'class';
-  const all = withStudents(useClass.getState().students, students);
-  if (!isAlone && all.students.length > STUDENTS_MAX) return refuseMore();
+  const all = withFiles(useClass.getState().files, students);
+  if (!isAlone && filesByStudent(all.files).length > STUDENTS_MAX) return refuseMore();
   showProblems({ problems });
   if (students.length === 0) return;
-  if (isAlone) showImported(students[0]);
+  if (isAlone) showImported(localProgress(students[0]!));
   else setClass(all);
   showIndex(isAlone ? 'progress' : 'class');
 }

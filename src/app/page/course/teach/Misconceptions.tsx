@@ -6,14 +6,14 @@ import { PHASES } from '../../../../lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { turnToPage } from '../../curriculum/coursePage.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
-import { useClass } from '../class/classStore.ts';
+import { useStudents } from '../class/classStore.ts';
 import { GuessBars } from '../class/GuessBars.tsx';
 
 const QUESTIONS_MAX = 2;
 
 function ChapterGuesses({ chapter }: { chapter: CourseChapter }) {
   const { t } = useTranslation('teach');
-  const students = useClass((state) => state.students);
+  const students = useStudents();
   const keys = new Set(PHASES.flatMap((phase) => chapter[phase]).map(({ key }) => key));
   const counts = countGuesses(students).filter(({ item }) => keys.has(item));
   if (students.length === 0)

@@ -1,17 +1,16 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
 import { OWN } from '../../../../lessons/course/Syllabus.ts';
-import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
-import { ContainedFiles } from '../../../panels/share/ContainedFiles.tsx';
+import { usePacked } from '../../../panels/share/usePacked.ts';
 import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { findSavedCourse } from '../../curriculum/savedCourses.ts';
 import { courseLink, allItems, sharedSource } from '../../lectures/class/courseLink.ts';
-import { lectureFiles } from '../../lectures/lectureFiles.ts';
-import { ShareFooter } from '../../recorder/ShareFooter.tsx';
+import { useSharedMaterial } from '../../recorder/sharing/useSharedMaterial.tsx';
+import { ShareFooter } from '../../recorder/sharing/ShareFooter.tsx';
 import { hasSecret } from '../../../panels/share/secrets.ts';
 
 interface Props {
@@ -21,43 +20,32 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** Returns the files inside the course's own items, and whether a lecture has requests with other data. */
-function surveyItems(course: Syllabus) {
+/** Returns the texts of the own items that students get, by file name. */
+function ownItems(course: Syllabus): ReadonlyMap<string, string> {
   const own = findSavedCourse(course.id)?.items;
-  const contents = new Map<string, string>();
-  let hasRequests = false;
-  for (const { kind, head, source } of allItems(course).flatMap(
-    ({ file = '' }) => own?.get(file) ?? [],
-  )) {
-    const read = kind === 'lecture' ? readLecture(source) : undefined;
-    const inLecture = read && 'value' in read ? lectureFiles(read.value) : undefined;
-    for (const [name, content] of inLecture?.contents ?? Object.entries(head.files))
-      contents.set(`${head.id}/${name}`, content);
-    hasRequests ||= inLecture?.hasRequests === true;
-  }
-  return { contents, hasRequests };
+  return new Map(
+    allItems(course).flatMap(({ file = '' }) =>
+      own?.has(file) ? [[file, own.get(file)!.source]] : [],
+    ),
+  );
 }
 
 /** Offers a course as a link and as a file. */
 export function ShareCourse({ course, chapter, onClose }: Props) {
-  const { t } = useTranslation(['teach', 'recording', 'lecture']);
+  const { t } = useTranslation(['teach', 'recording']);
   const [includesNotes, setIncludesNotes] = useState(false);
-  const [plain, noted] = useMemo(
-    () => [sharedSource(course), sharedSource(course, true)] as const,
-    [course],
-  );
-  const { contents, hasRequests } = useMemo(() => surveyItems(course), [course]);
-  const source = includesNotes ? noted : plain;
-  const [packed, setPacked] = useState<{ source: string; link: string | undefined }>();
-  useEffect(() => {
-    let isWanted = true;
-    void courseLink(course.id, source, chapter?.id).then(
-      (end) => isWanted && setPacked({ source, link: end && pageAddress() + end }),
+  const items = useMemo(() => ownItems(course), [course]);
+  const { shared, fileList } = useSharedMaterial(useMemo(() => [...items.values()], [items]));
+  const [plain = '', noted = ''] = useMemo(() => {
+    if (!shared) return [];
+    const texts = Object.fromEntries(
+      [...items.keys()].map((name, index) => [name, shared[index]!]),
     );
-    return () => void (isWanted = false);
-  }, [course, source, chapter]);
-  // The previous link may still contain the notes.
-  const link = packed?.source === source ? packed.link : '';
+    return [sharedSource(course, false, texts), sharedSource(course, true, texts)];
+  }, [course, items, shared]);
+  const source = includesNotes ? noted : plain;
+  const end = usePacked(source, (text) => courseLink(course.id, text, chapter?.id));
+  const link = end && pageAddress() + end;
   const about = t(course.id.startsWith(OWN) ? 'share.own' : 'share.builtIn');
   return (
     <Dialog
@@ -66,6 +54,7 @@ export function ShareCourse({ course, chapter, onClose }: Props) {
       about={chapter ? `${t('share.opens', { title: plainTitle(chapter.title) })} ${about}` : about}
       onClose={onClose}
     >
+      {fileList}
       {plain !== noted && (
         <label className="flex-row">
           <input
@@ -76,22 +65,22 @@ export function ShareCourse({ course, chapter, onClose }: Props) {
           {t('recording:share.notes')}
         </label>
       )}
-      {contents.size > 0 && <ContainedFiles contents={contents} />}
-      {hasRequests && <p className="warning-note">{t('lecture:share.requests')}</p>}
       {hasSecret(source) && <p className="warning-note">{t('share.secret')}</p>}
       {link === undefined ? (
         <p className="warning-note">{t('share.long')}</p>
       ) : (
-        <>
-          <input
-            readOnly
-            aria-label={t('link')}
-            data-id="teach/url"
-            value={link}
-            onFocus={({ target }) => target.select()}
-          />
-          <LongLinkNote link={link} />
-        </>
+        shared && (
+          <>
+            <input
+              readOnly
+              aria-label={t('link')}
+              data-id="teach/url"
+              value={link}
+              onFocus={({ target }) => target.select()}
+            />
+            <LongLinkNote link={link} />
+          </>
+        )
       )}
       <ShareFooter
         link={link}

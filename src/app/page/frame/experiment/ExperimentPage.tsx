@@ -30,18 +30,9 @@ const STAGE = { width: 1440, height: 810 };
 const Share = late(
   withTexts(
     ['link', 'share', 'fileChoice'],
-    async () => (await import('../../../panels/share/ExperimentShare.tsx')).ExperimentShare,
+    async () => (await import('../../recorder/sharing/ExperimentShare.tsx')).ExperimentShare,
   ),
 );
-
-/** Returns the URL with the chosen values. That of the user's own experiment contains its file. */
-async function urlToShare(entry: ExperimentEntry): Promise<string> {
-  const code = await fetchClicked(() => import('../../../base/experimentFiles/experimentLink.ts'));
-  if (!code) return '';
-  const url = new URL(window.location.href);
-  url.hash = new URL(await code.experimentLink(entry), url).hash;
-  return url.href;
-}
 
 async function goOn(run: FinishedRun): Promise<void> {
   await (await fetchClicked(() => import('./continueInPage.ts')))?.continueInPage(run);
@@ -58,7 +49,7 @@ function onKeyDown(event: KeyboardEvent): void {
 export function ExperimentPage() {
   const { t } = useTranslation('frame');
   const [entry, setEntry] = useState<ExperimentEntry>();
-  const [sharedUrl, setSharedUrl] = useState('');
+  const [isSharing, setSharing] = useState(false);
   // The linked experiment is looked up again if it now has another ID.
   const moves = useCopies((s) => s.moves);
   const isPresenting = useView((s) => s.presenting);
@@ -80,12 +71,7 @@ export function ExperimentPage() {
     <>
       <Sprite />
       <div className="experiment-page">
-        {!isPresenting && (
-          <ExperimentBar
-            name={entry?.name}
-            onShare={() => void urlToShare(entry!).then(setSharedUrl)}
-          />
-        )}
+        {!isPresenting && <ExperimentBar name={entry?.name} onShare={() => setSharing(true)} />}
         <main style={isPresenting ? { zoom } : undefined}>
           <LinkedExperiment
             key={moves}
@@ -104,9 +90,7 @@ export function ExperimentPage() {
           )}
         </main>
       </div>
-      {sharedUrl && (
-        <Share url={sharedUrl} files={entry!.experiment.files} onClose={() => setSharedUrl('')} />
-      )}
+      {isSharing && entry && <Share entry={entry} onClose={() => setSharing(false)} />}
       <SearchOverlay />
       <DownloadConsent />
       <CopyNotice />

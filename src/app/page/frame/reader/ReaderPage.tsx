@@ -21,8 +21,8 @@ import './readerPage.css';
 
 const LinkDialog = late(
   withTexts(
-    ['lecture'],
-    async () => (await import('../../lectures/SlideLinkDialog.tsx')).SlideLinkDialog,
+    ['lecture', 'fileChoice'],
+    async () => (await import('../../recorder/sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
   ),
 );
 

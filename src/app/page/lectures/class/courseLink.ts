@@ -1,7 +1,11 @@
 import { sharedCourse } from '../../../../lessons/class/sharedCourse.ts';
 import { mainItems } from '../../../../lessons/course/itinerary.ts';
+import { withRevision } from '../../../../lessons/course/revision.ts';
 import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
 import { OWN, PHASES } from '../../../../lessons/course/Syllabus.ts';
+import type { Folder } from '../../../../lessons/readLesson.ts';
+import { documentsOf } from '../../../base/documents/documents.ts';
+import { revisionOf } from '../../curriculum/courseOrigin.ts';
 import { courseFileOf, writeCourse } from '../../curriculum/courseFiles.ts';
 import { lectureFragment } from '../lectureLink.ts';
 import { QR_LINK_MAX } from '../qrLimit.ts';
@@ -11,12 +15,16 @@ export function allItems({ chapters }: Syllabus): readonly CourseItem[] {
   return chapters.flatMap((chapter) => PHASES.flatMap((phase) => chapter[phase]));
 }
 
-/** Returns the file that students get. */
-export function sharedSource(course: Syllabus, includesNotes = false): string {
+/** Returns the file that students get. `items` has the texts of those that are shared without some files. */
+export function sharedSource(course: Syllabus, includesNotes = false, items: Folder = {}): string {
   const lectures = allItems(course).flatMap(({ kind, file }) =>
     kind === 'lecture' && file ? file : [],
   );
-  return writeCourse(sharedCourse(courseFileOf(course.id), includesNotes ? [] : lectures));
+  const whole = courseFileOf(course.id);
+  const files = { ...whole.files, ...items };
+  const text = writeCourse(sharedCourse({ ...whole, files }, includesNotes ? [] : lectures));
+  const saved = documentsOf('course').find(({ key }) => OWN + key === course.id);
+  return saved ? withRevision(text, revisionOf(saved)) : text;
 }
 
 /** Returns what follows the page's URL in a link to a course, or undefined if its `source` is too large. */

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import '../../../base/kit/fields.css';
-import { exportProgress } from '../../curriculum/exportProgress.ts';
+import { exportProgress } from '../../curriculum/progressFile.ts';
 import { setProgress, useProgress } from '../../curriculum/progress.ts';
 import './handIn.css';
 

@@ -5,7 +5,7 @@ import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { editRecording, presentRecording } from '../openRecording.ts';
 import { endRecording, renameLecture } from '../recordingStore.ts';
-import { ShareRecording } from '../ShareRecording.tsx';
+import { ShareRecording } from '../sharing/ShareRecording.tsx';
 import { showNotice, useRecording } from '../useRecording.ts';
 import { travel } from './slideActions.ts';
 import { focusSlide } from './stripStore.ts';

@@ -97,6 +97,7 @@ const document = v.object({
   name: text,
   at: time,
   url: v.optional(text),
+  origin: v.optional(text),
   copyOf: v.optional(text),
   files: v.array(v.object({ name: text, content: text })),
   removed: v.optional(v.object({ at: time, reason: v.picklist(['deleted', 'replaced']) })),

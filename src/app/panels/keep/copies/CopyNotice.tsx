@@ -8,6 +8,6 @@ const CopyQuestion = late(
 
 /** Loads the question about documents with the same id when there is one to ask. */
 export function CopyNotice() {
-  const isShown = useCopies(({ asked, replacement }) => asked.length > 0 || !!replacement);
+  const isShown = useCopies(({ asked, notice }) => asked.length > 0 || !!notice);
   return isShown && <CopyQuestion />;
 }

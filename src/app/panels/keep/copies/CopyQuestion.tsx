@@ -3,7 +3,7 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { keepBoth, replaceOriginal } from '../../../base/documents/chooseCopy.ts';
-import { dismissCopies, dismissReplacement, useCopies } from '../../../base/documents/copyStore.ts';
+import { dismissCopies, showNotice, useCopies } from '../../../base/documents/copyStore.ts';
 import { useDocuments } from '../../../base/documents/documents.ts';
 import { originalOf } from '../../../base/documents/importDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
@@ -27,49 +27,55 @@ interface Props {
   readonly onAnswer?: () => void;
 }
 
-/** Says that a document was added beside another one with its id, and offers to replace that one. */
+/** Says what an import has done. If it added a document beside another with its id, offers to replace that one. */
 export function CopyQuestion({ isInline = false, onAnswer }: Props) {
   const { t } = useTranslation('copies');
-  const { asked, replacement } = useCopies();
+  const { asked, notice } = useCopies();
   const documents = useDocuments();
   const copy = asked
     .flatMap((slot) => documents.find((one) => slotOf(one) === slot) ?? [])
     .find(originalOf);
-  if (!copy && !replacement) return null;
+  if (!copy && !notice) return null;
   const named = (name: string): string => name || t('untitled');
   const answer = (act: () => void) => (): void => {
     onAnswer?.();
     act();
+  };
+  const undo = (): void => {
+    showNotice(undefined);
+    notice?.undo?.();
   };
   const original = copy && originalOf(copy)!;
   return (
     <div className={`copy-question flex-row ${isInline ? '' : 'toast'}`} data-id="notice/copy">
       <div className="flex-column grow">
         <p role="alert">
-          {replacement
-            ? t('replaced', { name: named(replacement.name) })
+          {notice
+            ? t(notice.is, { name: named(notice.name) })
             : t(sentenceFor(copy!, original!), {
                 name: named(copy!.name),
                 original: named(original!.name),
               })}
+          {!notice && copy!.kind === 'course' && ` ${t('separateProgress')}`}
         </p>
-        <p className="flex-wrap">
-          {replacement ? (
-            <Button onClick={answer(replacement.undo)}>{t('undo')}</Button>
-          ) : (
-            <>
-              <Button onClick={answer(() => void replace(copy!))}>{t('replace')}</Button>
-              <Button look="primary" onClick={answer(() => keepBoth(copy!))}>
-                {t('keepBoth')}
-              </Button>
-            </>
-          )}
-        </p>
+        {notice?.undo && (
+          <p className="flex-wrap">
+            <Button onClick={answer(undo)}>{t('undo')}</Button>
+          </p>
+        )}
+        {!notice && (
+          <p className="flex-wrap">
+            <Button onClick={answer(() => void replace(copy!))}>{t('replace')}</Button>
+            <Button look="primary" onClick={answer(() => keepBoth(copy!))}>
+              {t('keepBoth')}
+            </Button>
+          </p>
+        )}
       </div>
       <CloseButton
         size="small"
         label={t('dismiss')}
-        onClick={answer(replacement ? dismissReplacement : dismissCopies)}
+        onClick={answer(notice ? () => showNotice(undefined) : dismissCopies)}
       />
     </div>
   );

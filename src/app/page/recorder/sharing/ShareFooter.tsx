@@ -1,8 +1,8 @@
 import { Check, Download, Link } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { Button } from '../../base/kit/Button.tsx';
-import { CopyButton } from '../../base/kit/CopyButton.tsx';
-import { download } from '../../base/kit/download.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { download } from '../../../base/kit/download.ts';
 
 interface Props {
   /** It is '' while it is made, and undefined if the file is too large for a link. */

@@ -1,5 +1,6 @@
-import { readExperiment } from '../../../lessons/experiment/readExperiment.ts';
-import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
+import { readExperiment } from '../../../../lessons/experiment/readExperiment.ts';
+import { imageProblem } from '../../../../lessons/lecture/figureImage.ts';
+import type { Lecture } from '../../../../lessons/lecture/Lecture.ts';
 
 type Files = readonly (readonly [name: string, content: string])[];
 
@@ -10,7 +11,7 @@ export function experimentFiles(id: string, source: string): Files {
   return files.map(([name, content]) => [`${id}/${name}`, content]);
 }
 
-/** Returns the files in a lecture, by the names that its commands use, and whether it has requests with other data. */
+/** Returns the files in a lecture except for images, by the names that its commands use, and whether it has requests with other data. */
 export function lectureFiles({ chapters, files }: Lecture) {
   const steps = chapters.flatMap((chapter) => chapter.steps);
   const actions = steps.flatMap((step) => ('do' in step ? [...step.do] : []));
@@ -19,11 +20,13 @@ export function lectureFiles({ chapters, files }: Lecture) {
   const experiments = steps.flatMap((step) => (step.kind === 'experiment' ? step.experiment : []));
   const contents = Object.entries(files).flatMap(([id, content]): Files => {
     if (experiments.includes(id)) return experimentFiles(id, content);
+    if (!imageProblem(content)) return [];
     const own = names.flatMap(([name, other]) => (other === id ? name : []));
     return (own.length > 0 ? own : [id]).map((name) => [name, content]);
   });
   return {
-    contents: new Map(contents.filter(([, content]) => content !== '')),
+    contents,
+    experiments,
     hasRequests: timed.some(
       ({ body, command }) =>
         body !== undefined || /^(?:request|writeFile)$/.test(command?.do ?? ''),

@@ -1,16 +1,17 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Dialog } from '../../base/kit/Dialog.tsx';
-import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
-import { pageAddress } from '../../panels/share/makeShare.ts';
-import { hasSecret } from '../../panels/share/secrets.ts';
-import { SharedContents } from '../../panels/share/SharedContents.tsx';
-import { useChoice } from '../../panels/share/useChoice.ts';
-import { lectureFragment } from '../lectures/lectureLink.ts';
-import { usePendingSlides } from './addSlide.ts';
-import { lectureSource } from './lectureSource.ts';
-import type { Recording } from './Recording.ts';
-import { playedActions, withoutNotes } from './Recording.ts';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
+import { pageAddress } from '../../../panels/share/makeShare.ts';
+import { hasSecret } from '../../../panels/share/secrets.ts';
+import { SharedContents } from '../../../panels/share/SharedContents.tsx';
+import { useChoice } from '../../../panels/share/useChoice.ts';
+import { usePacked } from '../../../panels/share/usePacked.ts';
+import { lectureFragment } from '../../lectures/lectureLink.ts';
+import { usePendingSlides } from '../addSlide.ts';
+import { lectureSource } from '../lectureSource.ts';
+import type { Recording } from '../Recording.ts';
+import { playedActions, withoutNotes } from '../Recording.ts';
 import { recordedFiles, sharedRecording } from './sharedRecording.ts';
 import { ShareFooter } from './ShareFooter.tsx';
 
@@ -33,16 +34,8 @@ export function ShareRecording({ recording, onClose }: Props) {
     () => (shared ? lectureSource(includesNotes ? shared : withoutNotes(shared)) : ''),
     [shared, includesNotes],
   );
-  const [packed, setPacked] = useState<{ source: string; link: string | undefined }>();
-  useEffect(() => {
-    let isWanted = true;
-    void lectureFragment(source).then(
-      (fragment) => isWanted && setPacked({ source, link: fragment && pageAddress() + fragment }),
-    );
-    return () => void (isWanted = false);
-  }, [source]);
-  // The previous link may still contain the notes, or a file.
-  const link = shared && packed?.source === source && !isIncomplete ? packed.link : '';
+  const fragment = usePacked(isIncomplete ? '' : source, lectureFragment);
+  const link = fragment && pageAddress() + fragment;
   const isLong = link === undefined;
   const writesSecret = shared?.runs.some((run) =>
     playedActions(shared, run).some((action) => action.writesSecret),

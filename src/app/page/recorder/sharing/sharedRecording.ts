@@ -1,13 +1,13 @@
-import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
-import { allContents } from '../../panels/editor/fileContents.ts';
-import type { Choice } from '../../panels/share/Choice.ts';
-import type { History, Sender } from '../../panels/share/history.ts';
-import { historyOf } from '../../panels/share/history.ts';
-import type { ListedFile } from '../../panels/share/listFiles.ts';
-import { listFiles } from '../../panels/share/listFiles.ts';
-import { experimentFiles } from '../lectures/lectureFiles.ts';
-import type { RecordedAction, RecordedSlide, Recording } from './Recording.ts';
-import { hasMoment, playedActions, runOf } from './Recording.ts';
+import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import { allContents } from '../../../panels/editor/fileContents.ts';
+import type { Choice } from '../../../panels/share/Choice.ts';
+import type { History, Sender } from '../../../panels/share/history.ts';
+import { historyOf } from '../../../panels/share/history.ts';
+import type { ListedFile } from '../../../panels/share/listFiles.ts';
+import { listFiles } from '../../../panels/share/listFiles.ts';
+import { experimentFiles } from './lectureFiles.ts';
+import type { RecordedAction, RecordedSlide, Recording } from '../Recording.ts';
+import { hasMoment, playedActions, runOf } from '../Recording.ts';
 
 /** An action or an experiment, with the files of which it has a copy. */
 interface Carrier extends Sender {

@@ -1,0 +1,271 @@
+import { expect, it, vi } from 'vitest';
+import { Prng } from '../../../engine/sim/Prng.ts';
+import { classRows } from '../../../lessons/class/classRows.ts';
+import { classTable } from '../../../lessons/class/classTable.ts';
+import type { CourseFile } from '../../../lessons/course/CourseFile.ts';
+import { haveDifferentNames } from '../../../lessons/Progress.ts';
+import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+import { sweep } from '../../../testing/sweep.ts';
+import type { TextFile } from './openFiles.ts';
+
+const page = vi.hoisted(() => ({
+  isBlock: false,
+  loadDocumentKinds: async () => ({}),
+  downloads: [] as TextFile[],
+}));
+vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => page }));
+vi.mock('../../base/session/session.ts', () => ({ session: {} }));
+vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));
+vi.mock('../../base/kit/download.ts', () => ({
+  download: (name: string, text: string) => page.downloads.push([name, text]),
+}));
+
+/** Returns a function that sits down at a new browser, and gives its code. */
+async function newComputer() {
+  vi.resetModules();
+  stubBrowserStorage();
+  const own = { window, indexedDB };
+  const code = {
+    ...(await import('../../base/documents/copyStore.ts')),
+    ...(await import('../../base/documents/documents.ts')),
+    ...(await import('../../panels/keep/backup/makeBackup.ts')),
+    ...(await import('../../panels/keep/backup/restoreBackup.ts')),
+    ...(await import('../curriculum/courseFiles.ts')),
+    ...(await import('../curriculum/coursePage.ts')),
+    ...(await import('../curriculum/courses.ts')),
+    ...(await import('../curriculum/importProgress.ts')),
+    ...(await import('../curriculum/progress.ts')),
+    ...(await import('../curriculum/progressFile.ts')),
+    ...(await import('../lectures/class/courseLink.ts')),
+    ...(await import('./class/classStore.ts')),
+    ...(await import('./documentKinds.ts')),
+    ...(await import('./openFiles.ts')),
+  };
+  await code.loadCourses();
+  const drop = async (...files: TextFile[]): Promise<void> => {
+    code.openFiles(files);
+    await code.loadCourses();
+    expect(code.useProblems.getState()).toEqual([]);
+  };
+  const actions = {
+    drop,
+    /** Returns the notice that a course causes, or the answer that its question advises. */
+    async open(text: string) {
+      code.dismissCopies();
+      await drop(['course.yaml', text]);
+      const [question] = code.useCourseQuestions.getState();
+      return question ? `asks: ${question.advised}` : code.useCopies.getState().notice?.is;
+    },
+    share(file: CourseFile, id = 'own:cloud'): string {
+      expect(code.saveCourse(file, id)).toHaveProperty('value');
+      return code.sharedSource(code.currentCourse());
+    },
+    titles: () => code.documentsOf('course').map(({ key, name }) => `${key}: ${name}`),
+  };
+  return () => {
+    for (const [name, value] of Object.entries(own)) vi.stubGlobal(name, value);
+    page.loadDocumentKinds = async () => code.DOCUMENT_ACTIONS;
+    return { ...code, ...actions };
+  };
+}
+
+type Browser = ReturnType<Awaited<ReturnType<typeof newComputer>>>;
+
+/** Each week corrects the wording, and adds a lesson. */
+function courseOf(week: number, name = 'lab'): CourseFile {
+  const files = Array.from({ length: week }, (_, index) => {
+    const tasks = ['a', 'b', 'c'].map((id) => ({
+      id,
+      text: `W${week}`,
+      check: [{ get: 'pod/a' }],
+    }));
+    const text = `id: ${name}${index}\ntitle: Lab\ntasks: ${JSON.stringify(tasks)}\n`;
+    return [`${name}${index}.yaml`, text] as const;
+  });
+  const practice = files.map(([file]) => file);
+  const chapters = [
+    { id: 'labs', title: 'Labs', practice },
+    { use: 'pods', hidden: true },
+  ];
+  return { id: 'cloud', title: `Week ${week}`, chapters, files: Object.fromEntries(files) };
+}
+
+/** Returns a course as release 1.3.0 shared it. */
+const withoutRevision = (text: string): string => text.replace(/^#.*\n/, '');
+
+/** What the test knows of a progress: `TASK done`, `TASK helped` and `TASK guessed OPTION`. */
+interface Facts {
+  readonly name: string;
+  readonly facts: ReadonlySet<string>;
+}
+
+interface HandIn extends Facts {
+  readonly file: TextFile;
+}
+
+/** Lets a student import one of their files, or begin afresh. Returns what the browser must have then. */
+async function sitDown(browser: Browser, before: Facts, name: string, brought: HandIn | undefined) {
+  if (!brought) {
+    browser.trashProgress();
+    browser.setProgress({ name });
+    return { name, facts: new Set<string>() };
+  }
+  await browser.drop(brought.file);
+  const imported = browser.useImported.getState()!;
+  const isOther = haveDifferentNames(browser.useProgress.getState(), imported);
+  (isOther ? browser.switchLearner : browser.addImportedProgress)(imported);
+  return {
+    name,
+    facts: new Set([...(before.name === name ? before.facts : []), ...brought.facts]),
+  };
+}
+
+/** Solves or guesses at a task of the current course, and returns that fact. */
+function work(browser: Browser, name: string, prng: Prng): string {
+  const keys = browser.currentCourse().chapters[0]!.practice.flatMap(({ tasks = [] }) => tasks);
+  const key = keys[prng.int(keys.length)]!;
+  const how = ['done', 'helped', `guessed ${name}`][prng.int(3)]!;
+  if (how.startsWith('guessed')) browser.recordFirstGuess(`lesson/${key}`, name, 'right');
+  else browser.addProgress({ done: [key], helped: how === 'helped' ? [key] : [] });
+  return `cloud/${key.split('/')[1]} ${how}`;
+}
+
+async function shownInClass(teacher: Browser, files: readonly TextFile[]) {
+  teacher.setClass();
+  teacher.turnToPage('class');
+  for (const file of files) await teacher.drop(file);
+  const courses = teacher.knownCourses();
+  const rows = classRows(teacher.useClass.getState().files, courses);
+  const columns = classTable(
+    rows,
+    courses.map(({ outline }) => outline),
+  );
+  return rows.map(({ name, guesses }, row) => {
+    const tasks = columns.map(({ key, states }) => `${key} ${states[row]}`);
+    const votes = Object.entries(guesses).map(
+      ([key, { chosen }]) => `${key.replace('lesson/', '')} guessed ${chosen}`,
+    );
+    return [name, ...[...tasks.filter((task) => !/open|stuck/.test(task)), ...votes].sort()];
+  });
+}
+
+const NAMES = ['Ann', 'Ben', 'Cho'];
+const SEEDS = Array.from({ length: sweep(40, 4) }, (_, seed) => seed + 1);
+
+it.each(SEEDS)('Class shows exactly what each student handed in: semester %i', async (seed) => {
+  const prng = new Prng(seed);
+  const [teacher, ...computers] = [await newComputer(), await newComputer(), await newComputer()];
+  const links = [teacher().share(courseOf(1))];
+  // On one computer, another teacher's course has taken the ID.
+  computers[1]().share(courseOf(1, 'other'));
+  for (const computer of computers) {
+    await computer().open(links[0]!);
+    await computer().answerAboutCourse('both');
+  }
+  const seats = computers.map((computer) => ({
+    computer,
+    week: 1,
+    user: { name: '', facts: new Set() } as Facts,
+  }));
+  const handIns: HandIn[] = [];
+  for (let day = 0; day < 30; day++) {
+    if (prng.chance(1, 5)) links.push(teacher().share(courseOf(links.length + 1)));
+    const [seat, name, week] = [seats[prng.int(2)]!, NAMES[prng.int(3)]!, prng.int(links.length)];
+    expect(await teacher().open(links[week]!)).toBe('ownCourse');
+    const browser = seat.computer();
+    await browser.open(links[week]!);
+    seat.week = Math.max(seat.week, week + 1);
+    expect(browser.currentCourse().title).toBe(`Week ${seat.week}`);
+    const own = handIns.filter((one) => one.name === name);
+    const brought = own.length > 0 ? own[prng.int(own.length)] : undefined;
+    const user = await sitDown(browser, seat.user, name, brought);
+    if (brought && prng.chance(1, 5)) {
+      browser.useCopies.getState().notice!.undo!();
+      if (!handIns.some((one) => one.name === seat.user.name)) continue;
+    } else seat.user = user;
+    const made = [0, 1].map(() => work(browser, seat.user.name, prng));
+    seat.user = { ...seat.user, facts: new Set([...seat.user.facts, ...made]) };
+    if (brought && prng.chance(1, 3)) continue;
+    browser.exportProgress();
+    handIns.push({ ...seat.user, file: page.downloads.pop()! });
+  }
+  const expected = NAMES.map((name) => {
+    const all = new Set(handIns.flatMap((one) => (one.name === name ? [...one.facts] : [])));
+    for (const fact of all) if (fact.endsWith('done')) all.delete(fact.replace('done', 'helped'));
+    return [name, ...[...all].sort()];
+  });
+  for (let order = 0; order < 3; order++) {
+    const files: TextFile[] = [];
+    for (const { file } of handIns) files.splice(prng.int(files.length + 1), 0, file);
+    expect(await shownInClass(teacher(), files)).toEqual(expected);
+  }
+  expect(teacher().titles()).toEqual([`cloud: Week ${links.length}`]);
+});
+
+it('replaces only an unedited import without asking, and can undo that', async () => {
+  const [teacher, student] = [await newComputer(), await newComputer()];
+  const [first, second, third] = [1, 2, 3].map((week) => teacher().share(courseOf(week)));
+  expect(await teacher().open(withoutRevision(third!))).toBeUndefined();
+  expect(await teacher().open(third!.replace('Week 3', 'By hand'))).toBe('asks: both');
+  await teacher().answerAboutCourse('mine');
+
+  const browser = student();
+  await browser.open(withoutRevision(first!));
+  expect([await browser.open(second!), ...browser.titles()]).toEqual([
+    'asks: replace',
+    'cloud: Week 1',
+  ]);
+  await browser.answerAboutCourse('replace');
+  expect(await browser.open(withoutRevision(first!))).toBe('asks: mine');
+  await browser.answerAboutCourse('mine');
+  expect(await browser.open(first!)).toBe('outdated');
+  expect(await browser.open(`\uFEFF${third!.replaceAll('\n', '\r\n')}`)).toBe('updated');
+  expect((await browser.listTrash()).map(({ name }) => name).sort()).toEqual(['Week 1', 'Week 2']);
+  browser.useCopies.getState().notice!.undo!();
+  expect(browser.titles()).toEqual(['cloud: Week 2']);
+
+  const adapted = browser.share({ ...courseOf(2), title: 'Mine' });
+  expect(await browser.open(third!)).toBe('asks: both');
+  await browser.answerAboutCourse('both');
+  expect(browser.titles()).toEqual(['cloud: Mine', 'cloud-2: Week 3']);
+  expect(browser.sharedSource(browser.currentCourse())).toBe(third);
+  expect(browser.share(courseOf(4), 'own:cloud-2')).toContain('\nid: cloud\n');
+  expect(await teacher().open(adapted)).toBe('asks: both');
+});
+
+it("keeps a course's origin through an older tab's edit and a backup", async () => {
+  const [teacher, laptop, student] = [
+    await newComputer(),
+    await newComputer(),
+    await newComputer(),
+  ];
+  const first = teacher().share(courseOf(1));
+  const stored = { ...teacher().findDocument('course', 'cloud')!, origin: undefined, later: 1 };
+  teacher().setCurrent({ ...stored, at: stored.at + 1 });
+  teacher().share(courseOf(2));
+  expect(teacher().findDocument('course', 'cloud')).toHaveProperty('later');
+  const { backup } = await teacher().makeBackup();
+  await laptop().restoreBackup(backup);
+  const third = laptop().share(courseOf(3));
+  await student().open(first);
+  expect(await student().open(third)).toBe('updated');
+});
+
+it('replaces neither a course nor a learner with a backup', async () => {
+  const [teacher, home, lab] = [await newComputer(), await newComputer(), await newComputer()];
+  const links = [1, 2].map((week) => teacher().share(courseOf(week)));
+  const backups = [];
+  for (const [index, computer] of [home, lab].entries()) {
+    await computer().open(links[index]!);
+    computer().addProgress({ name: NAMES[index]!, done: [`cloud/lab${index}.a`] });
+    backups.push((await computer().makeBackup()).backup);
+  }
+  await home().restoreBackup(backups[1]!);
+  expect(home().titles()).toEqual(['cloud: Week 1', 'cloud-2: Week 2']);
+  await lab().restoreBackup(backups[0]!);
+  expect(lab().titles()).toEqual(['cloud: Week 2']);
+  expect(lab().useProgress.getState()).toMatchObject({ name: 'Ben', done: ['cloud/lab1.a'] });
+  const trashed = (await lab().listTrash()).find(({ name }) => name === 'Ann')!;
+  await lab().DOCUMENT_ACTIONS.progress!.putBack!(trashed);
+  expect(lab().useProgress.getState()).toMatchObject({ name: 'Ann', done: ['cloud/lab0.a'] });
+});

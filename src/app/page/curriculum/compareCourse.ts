@@ -1,0 +1,52 @@
+import { equalJson } from '../../../go/json/jsonValue.ts';
+import { sharedCourse } from '../../../lessons/class/sharedCourse.ts';
+import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
+import { normalized } from '../../../lessons/readDocument.ts';
+import { documentsOf } from '../../base/documents/documents.ts';
+import { importedRevision } from '../../base/documents/importDocuments.ts';
+import type { NewDocument, SavedDocument } from '../../base/documents/SavedDocument.ts';
+import { revisionOf } from './courseOrigin.ts';
+import { readSavedCourse } from './readSavedCourse.ts';
+
+/** What a course that comes in is to a saved one with its ID. */
+interface Relation {
+  readonly is: 'same' | 'own' | 'newer' | 'older' | 'unknown';
+  readonly saved: SavedDocument;
+}
+
+function comparable({ files = {}, ...rest }: OwnCourse['file']): unknown {
+  const texts = Object.entries(files).map(([name, text]) => [name, normalized(text)]);
+  // Fields that are undefined must not count.
+  return JSON.parse(JSON.stringify({ ...rest, files: Object.fromEntries(texts) }));
+}
+
+/** Returns whether a course is the saved one, or what sharing makes of it. */
+function isPartOf({ file, items }: OwnCourse, given: OwnCourse): boolean {
+  const lectures = [...items].flatMap(([name, { kind }]) => (kind === 'lecture' ? name : []));
+  return [file, sharedCourse(file, []), sharedCourse(file, lectures)].some((form) =>
+    equalJson(comparable(form), comparable(given.file)),
+  );
+}
+
+/** Finds the saved course that a course from a link or a file is a version of. */
+export function compareCourse(document: NewDocument): Relation | undefined {
+  const course = readSavedCourse(document)!;
+  const given = importedRevision(document);
+  const namesakes = documentsOf('course').filter((one) => readSavedCourse(one)?.id === course.id);
+  const [latest] = namesakes
+    .map((saved) => ({ saved, ...revisionOf(saved) }))
+    .filter(({ origin }) => origin === given?.origin)
+    .sort((a, b) => b.revision - a.revision);
+  if (given && latest) {
+    const { saved } = latest;
+    const lead = given.revision - latest.revision;
+    const isImport = importedRevision(saved) !== undefined;
+    if (isImport && lead !== 0) return { is: lead > 0 ? 'newer' : 'older', saved };
+    // A later revision of the user's own course was made in another browser.
+    if (!isImport && lead <= 0) return { is: 'own', saved };
+  }
+  const same = namesakes.find((saved) => isPartOf(readSavedCourse(saved)!, course));
+  if (same) return { is: 'same', saved: same };
+  const saved = latest?.saved ?? namesakes.at(-1);
+  return saved && { is: 'unknown', saved };
+}

@@ -1,0 +1,62 @@
+import { expect, it, vi } from 'vitest';
+import type { Attempt } from '../../../lessons/Attempt.ts';
+import { readLesson } from '../../../lessons/readLesson.ts';
+import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+
+const tab = vi.hoisted(() => ({ visit: '' }));
+vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => tab }));
+vi.mock('../../panels/keep/setAside.ts', () => ({ trashOutdatedCopy: vi.fn() }));
+vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
+
+function entryOf(text: string, task = 'a') {
+  const source = `id: lab\ntitle: Lab\ntasks: [{ id: ${task}, text: ${text}, check: [get: pod/a] }]`;
+  const read = readLesson(source);
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems));
+  return { course: 'own:week', source, lesson: read.value };
+}
+
+const ENTRY = entryOf('Do it');
+
+async function newBrowser() {
+  vi.resetModules();
+  stubBrowserStorage();
+  Object.assign(window, { location: { search: '' } });
+  const code = {
+    ...(await import('../curriculum/progress.ts')),
+    ...(await import('./playerStore.ts')),
+    ...(await import('./unfinished.ts')),
+  };
+  code.setProgress({ name: 'Ann' });
+  code.chooseLesson(ENTRY, undefined);
+  const attempt = (visit: string, hasChanged: boolean, done?: object): void => {
+    tab.visit = visit;
+    const records = [{ index: 0, done }];
+    code.noteAttempt({ lesson: ENTRY.lesson, records } as unknown as Attempt, hasChanged);
+  };
+  return { ...code, attempt, found: (entry = ENTRY) => code.findUnfinished(entry)?.copy };
+}
+
+it('finds the attempt in which the learner last worked, until the lesson is finished', async () => {
+  const { attempt, found, noteLeft } = await newBrowser();
+  attempt('closed', true);
+  attempt('watched', false);
+  noteLeft(undefined);
+  expect(found()).toBe('closed');
+  attempt('left', true);
+  noteLeft('copy');
+  expect(found()).toBe('copy');
+  expect([found(entryOf('Corrected')), found(entryOf('Do it', 'b'))]).toEqual(['copy', undefined]);
+  attempt('finished', false, {});
+  expect(found()).toBeUndefined();
+});
+
+it("keeps each learner's attempt for their return", async () => {
+  const { attempt, found, trashProgress, useProgress } = await newBrowser();
+  const first = useProgress.getState();
+  attempt('first', true);
+  trashProgress();
+  expect(found()).toBeUndefined();
+  attempt('second', true);
+  trashProgress(first);
+  expect(found()).toBe('first');
+});

@@ -1,0 +1,71 @@
+import { Download } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { CopyButton } from '../../../base/kit/CopyButton.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { download } from '../../../base/kit/download.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { pageAddress } from '../../../panels/share/makeShare.ts';
+import { usePacked } from '../../../panels/share/usePacked.ts';
+import { knownCourses } from '../../curriculum/progressFile.ts';
+import { useSharedMaterial } from './useSharedMaterial.tsx';
+import { builtInLectureSource } from '../../lectures/builtInLecture.ts';
+import type { NamedLecture } from '../../lectures/NamedLecture.ts';
+import { isOfCourse } from '../../lectures/NamedLecture.ts';
+import { isPrivate, lectureFragment } from '../../lectures/lectureLink.ts';
+import { useOpenLecture } from '../../lectures/lecturePlayer.ts';
+
+async function save({ name, lecture }: NamedLecture, source: string | undefined): Promise<void> {
+  const text = source ?? (await fetchClicked(() => builtInLectureSource(name)));
+  if (text !== undefined) download(`${lecture.id}.yaml`, text);
+}
+
+/** Returns the page's URL as others need it, or '' until a private lecture has its `fragment`. */
+function linkTo(entry: NamedLecture, fragment = ''): string {
+  const { search, hash } = window.location;
+  if (isPrivate(entry))
+    return fragment && pageAddress() + search + fragment + hash.replace(/^[^&]*/, '');
+  const course = knownCourses().find(({ key }) => entry.name.startsWith(`${key}/`));
+  const query = course ? search.replace(`=${course.key}/`, `=${course.id}/`) : search;
+  return pageAddress() + query + hash;
+}
+
+/** Shares the open slide as a link, or its lecture as a file. */
+export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
+  const { t } = useTranslation('lecture');
+  const open = useOpenLecture();
+  const own =
+    open && (isPrivate(open.entry) || isOfCourse(open.entry)) ? open.entry.source : undefined;
+  const { shared, fileList } = useSharedMaterial(useMemo(() => (own ? [own] : []), [own]));
+  const fragment = usePacked(shared?.[0] ?? '', lectureFragment);
+  if (!open) return null;
+  const { entry, isTooLarge } = open;
+  const opens = isOfCourse(entry) ? 'share.needsCourse' : 'share.opens';
+  const about = isPrivate(entry) ? 'share.contains' : opens;
+  return (
+    <Dialog
+      title={t('share.title')}
+      about={t(isTooLarge ? 'share.tooLarge' : about)}
+      onClose={onClose}
+    >
+      {fileList}
+      <footer>
+        <Button
+          look={isTooLarge ? 'primary' : 'outlined'}
+          icon={Download}
+          disabled={!shared}
+          onClick={() => void save(entry, shared?.[0] ?? entry.source)}
+        >
+          {t('share.save')}
+        </Button>
+        {!isTooLarge && (
+          <CopyButton text={linkTo(entry, fragment)} className="btn primary">
+            {(copied) => t(copied ? 'share.copied' : 'share.copy')}
+          </CopyButton>
+        )}
+      </footer>
+      <CloseButton className="dialog-corner" onClick={onClose} />
+    </Dialog>
+  );
+}
