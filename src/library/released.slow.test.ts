@@ -106,6 +106,21 @@ it('opens a snapshot of 1.3.0 with its cloud disks, database logins and Helm rel
   expect(await lab.run('kubectl get pvc db -o jsonpath={.status.capacity.storage}')).toBe('2Gi');
 });
 
+it('[KU182] keeps the databases of 1.3.0 running, and their files when the Pods are replaced', async () => {
+  const lab = labOn('1.3.0-databases');
+  const marks = `for d in parent disk stopped; do kubectl exec deploy/$d -- cat /var/lib/postgresql/data/mark; done
+kubectl exec deploy/twins -- cat /var/lib/mysql/mark`;
+  await lab.run('kubectl scale deployment stopped --replicas=1; sleep 120');
+  expect(await lab.run('kubectl get pods --no-headers')).toMatch(/^(.* 1\/1 +Running +0 .*\n){5}$/);
+  expect(await lab.run(marks)).toBe('kept\n'.repeat(4));
+  await lab.run('kubectl delete pods --all; sleep 40');
+  expect(await lab.run(marks)).toBe('kept\n'.repeat(4));
+  expect(await lab.run('kubectl logs deploy/parent')).toContain('Skipping initialization');
+  expect(await lab.run('kubectl exec deploy/disk -- ls /var/lib/postgresql/data')).not.toContain(
+    'lost',
+  );
+});
+
 it.each([
   '14ba4a1',
   '14ba4a1-scripts',

@@ -81,6 +81,7 @@ export type ProblemId =
   | 'disk-full'
   | 'claim-not-growing'
   | 'data-outside-claim'
+  | 'data-locked'
   | 'no-node-fits'
   | 'config-missing'
   | 'config-key-missing'

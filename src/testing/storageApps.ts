@@ -48,6 +48,18 @@ spec:
       containers: [{ name: db, image: nginx:1.27, volumeMounts: [{ name: data, mountPath: /data }] }]
 `;
 
+const mysql = (name: string): string => `apiVersion: v1
+kind: Pod
+metadata: { name: ${name} }
+spec:
+  volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
+  containers:
+    - name: db
+      image: mysql:8.4
+      env: [{ name: MYSQL_ROOT_PASSWORD, value: x }]
+      volumeMounts: [{ name: data, mountPath: /var/lib/mysql }]
+`;
+
 const FOLDERS = edited('ebs.csi.aws.com', 'rancher.io/local-path', SSD);
 const DELETED_CLAIM = '  claimRef: { namespace: default, name: old, uid: gone }\n  csi:';
 const WAS_BOUND =
@@ -172,6 +184,16 @@ spec:
         'postgres:16, env: [{ name: POSTGRES_PASSWORD, value: x }]',
         database('worker-1'),
       ),
+    seconds: 20,
+  },
+  {
+    id: 'data-locked',
+    object: 'Pod/default/second',
+    sentence:
+      'A server of second cannot start: the Pod first has locked /var/lib/mysql. Each server needs its own volume.',
+    does: 'line',
+    before: `${FOLDERS}${CLAIM}---\n${mysql('first')}`,
+    manifest: mysql('second'),
     seconds: 20,
   },
   {

@@ -60,6 +60,7 @@ import type { StaticPodRuns } from './static/StaticPodRun.ts';
 import { createdContainer } from './start/createdContainer.ts';
 import { withDescription } from './described/describedImages.ts';
 import { planDescribedExit } from './described/describedExit.ts';
+import { withDeclaredVolumes } from './start/withDeclaredVolumes.ts';
 import { lenientSpec } from './lenientSpec.ts';
 
 type Answer = Omit<CriAnswer, 'data'>;
@@ -455,7 +456,9 @@ export class Containerd implements Part {
     return finishPull(this.#actor, this, r);
   }
 
-  #create(spec: NewContainer): Answer {
+  #create(given: NewContainer): Answer {
+    const { volumes } = imageOf(given.image);
+    const spec = volumes ? withDeclaredVolumes(given, volumes, this.files) : given;
     const pod = this.state.pods.get(spec.podUid);
     if (!pod) return { error: 'failed to find sandbox: not found', errorCode: 'NotFound' };
     const id = this.#newId();

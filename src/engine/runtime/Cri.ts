@@ -39,6 +39,8 @@ export interface NewContainer {
   /** `/etc/hosts` and `/etc/resolv.conf`. */
   readonly files: Readonly<Record<string, string>>;
   readonly mounts?: readonly ContainerMount[];
+  /** The volumes of its image that no mount replaces. They end with it, so their files are in its layer. */
+  readonly declaredVolumes?: readonly string[];
   /** Is undefined for root. */
   readonly user?: User;
   readonly workingDir?: string;

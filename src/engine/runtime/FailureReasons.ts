@@ -31,6 +31,11 @@ export class FailureReasons {
     return this.#all.get(`${id}/login`);
   }
 
+  /** Returns why the server in a container has not got the lock on its data, even if a probe has ended it. */
+  ofLock(id: string): FailureReason | undefined {
+    return this.#all.get(`${id}/lock`);
+  }
+
   /** Records why a run ends. The first reason stays, because later ones follow from it. */
   endRun(id: string, failure: FailureReason | undefined): void {
     const spec = this.#specs.get(id);
@@ -41,6 +46,11 @@ export class FailureReasons {
   attempt(podUid: string, name: string, refusal: StartRefusal | undefined): string | undefined {
     this.#set(`${podUid}/${name}`, refusal?.failure);
     return refusal?.error;
+  }
+
+  /** Records the result of a server's attempt to lock its data. */
+  tryLock(id: string, failure: FailureReason | undefined): void {
+    this.#set(`${id}/lock`, failure);
   }
 
   rejectLogin(id: string, failure: FailureReason): void {

@@ -208,6 +208,8 @@ export class Processes implements Part {
     const command = { argv, env: environmentIn(spec), cwd: spec.workingDir ?? '/' };
     const launch = programs.launch({ container: id, pid: 1, by: 'main', ...command });
     const { exec, exit, afterUs = 0, onTerm, reactions } = launch;
+    // A timer cannot try again, but a process of the interpreter can.
+    if (launch.retriesUs) return this.#run(id, { kind: 'start', argv });
     this.#runtime.write(id, launch);
     if (exec) return this.#run(id, { kind: 'start', argv: exec });
     startDaemon(this.#actor, this.state.daemons, id, programs.modelOf(id));

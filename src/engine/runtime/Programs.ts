@@ -25,6 +25,7 @@ import { overlaps } from './images/Image.ts';
 import type { KernelActor } from '../network/kernel/KernelActor.ts';
 import type { Drain } from './stop/StopHandler.ts';
 import { ASSUMED_STOP_NOTE, withReactions } from './stop/withReactions.ts';
+import { lockHolder } from './lockHolder.ts';
 import type { Login } from './programs/Login.ts';
 
 /** A process of a container; the main process has pid 1. */
@@ -86,6 +87,8 @@ export class Programs {
       | undefined;
     return runtime?.programs.databaseIn(node!.cni.ownerOf(ip) ?? '', port)?.judge(login);
   };
+  readonly #lockHolder: ProgramHost['lockHolder'] = (lock, onAnyNode) =>
+    lockHolder(onAnyNode ? this.#actor.sim.actors : [this.#actor], lock);
 
   constructor(actor: Actor, runtime: RuntimeView) {
     this.#actor = actor;
@@ -106,6 +109,8 @@ export class Programs {
     const { server, replaces, signal, resolves, apiRequest, ...launch } = isSystemImage(host.image)
       ? startSystemProgram(host.image)
       : withReactions(startProgram(call, host), call, host);
+    if (call.by === 'main' && (server?.lock || launch.failure?.is === 'dataLocked'))
+      this.#runtime.processes.reasons.tryLock(container, launch.failure);
     if (replaces && server) {
       const { pid, startedAt, phase, drain } = replaces;
       const kept = { pid, startedAt, ...(phase && { phase }), ...(drain && { drain }) };
@@ -373,6 +378,7 @@ export class Programs {
           ? this.findUdp(spec.podUid, port)
           : this.findAt(spec.podUid, { ...scope, port })) !== undefined,
       isPristine: (directory) => files.isPristine(container, directory),
+      lockHolder: this.#lockHolder,
       logIn: this.#logIn,
     };
   }

@@ -13,6 +13,8 @@ export interface FileNode {
   readonly gid: number;
   /** Time of the last change, µs since 1970. */
   readonly modifiedAt: number;
+  /** A volume that an image declares does not cover this directory. */
+  readonly staysVisible?: true;
 }
 
 /** A mount point, as `mount` and `df` list it. */

@@ -76,9 +76,12 @@ export interface ExitReasons {
   dataNotEmpty: AtPath;
   dataUnreadable: AtPath;
   dataOfOtherVersion: AtPath;
+  /** `holder` is the `namespace/name` of a Pod. */
+  dataLocked: AtPath & { readonly holder: string };
   oldDataPath: Plain;
   entryPointSkipped: Plain;
   cannotSwitchUser: Plain;
+  cannotChown: Plain;
   serverNotRunning: Plain;
   apiRequestFailed: Plain;
   loginRejected: Partial<InVariable> & { readonly part: LoginPart };

@@ -24,6 +24,8 @@ export interface FailureInternals {
   endOf(pod: Pod, container: string, id: string): EndedRun | undefined;
   /** Returns why a container is not created; for the name '', the Pod's sandbox. */
   refusalOf(pod: Pod, container: string): FailureReason | undefined;
+  /** Returns why the last run of a container has not got the lock on its data. */
+  lockOf(pod: Pod, container: string): FailureReason | undefined;
   /** Returns what a running container presents to the server that a variable names. */
   loginOf(pod: Pod, container: string, variable: string): Login | undefined;
   databaseIn(pod: Pod, port: number): RunningDatabase | undefined;

@@ -29,6 +29,10 @@ export function failureInternals(runtime: Containerd): FailureInternals {
       return failure && { failure, env: runtime.state.specs.get(run.id)?.env };
     },
     refusalOf: (pod, name) => reasons.ofRefused(uidOnNode(pod), name),
+    lockOf(pod, name) {
+      const run = runtime.containersOf(uidOnNode(pod)).find((c) => c.name === name && c.startedAt);
+      return run && reasons.ofLock(run.id);
+    },
     loginOf(pod, name, variable) {
       const id = newest(runtime.pod(uidOnNode(pod)), name)?.id ?? '';
       return runtime.programs

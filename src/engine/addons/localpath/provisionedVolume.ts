@@ -45,6 +45,12 @@ function zoneFor(
   return zones[Number.parseInt(uid.slice(0, 8), 16) % zones.length];
 }
 
+/** Older classes name the parameter `fsType`, in any case. */
+function fileSystemOf({ parameters = {} }: StorageClass): string {
+  const name = Object.keys(parameters).find((key) => /(?:^|\/)fstype$/i.test(key));
+  return parameters[name ?? ''] || 'ext4';
+}
+
 function sourceFor(
   claim: PersistentVolumeClaim,
   storageClass: StorageClass,
@@ -55,7 +61,9 @@ function sourceFor(
   const kind = kindOfProvisioner(driver);
   if (isStorageDriver(driver)) {
     const zone = kind === 'disk' ? zoneFor(claim, storageClass, nodes) : undefined;
-    return { csi: { driver, volumeHandle: `pvc-${uid}` }, ...onlyOn(ZONE_LABEL, zone) };
+    const isFormatted = kind === 'disk' && claim.spec?.volumeMode !== 'Block';
+    const format = isFormatted && { fsType: fileSystemOf(storageClass) };
+    return { csi: { driver, ...format, volumeHandle: `pvc-${uid}` }, ...onlyOn(ZONE_LABEL, zone) };
   }
   if (kind === 'server')
     return { nfs: { server: NFS_SERVER, path: `/export/${namespace}-${name}-pvc-${uid}` } };
@@ -78,7 +86,8 @@ export function provisionedVolume(
   nodes: readonly Node[],
 ): PersistentVolume {
   const { name = '', namespace = '', uid = '' } = claim.metadata ?? {};
-  const annotations = { [PROVISIONED_BY]: actingName(storageClass.provisioner) };
+  const { provisioner = '', mountOptions } = storageClass;
+  const annotations = { [PROVISIONED_BY]: actingName(provisioner) };
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -88,6 +97,7 @@ export function provisionedVolume(
       capacity: { storage: sizeOfClaim(claim) },
       claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid },
       ...sourceFor(claim, storageClass, nodes),
+      ...(mountOptions && isRemoteProvisioner(provisioner) && { mountOptions }),
       persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
       storageClassName: storageClass.metadata?.name ?? '',
       volumeMode: claim.spec?.volumeMode ?? 'Filesystem',

@@ -95,11 +95,21 @@ function tmpfsBytes({ emptyDir }: Volume, pod: Pod, facts: MachineFacts): number
   return Math.min(...limits.map((limit) => quantityValue(limit) || Infinity));
 }
 
+/** Returns whether a disk is formatted with ext2, ext3 or ext4. A provisioner records its choice. */
+function hasExtFileSystem(volume: PersistentVolume): boolean {
+  const { csi, awsElasticBlockStore, gcePersistentDisk, azureDisk } = volume.spec!;
+  const { fsType } = csi ?? awsElasticBlockStore ?? gcePersistentDisk ?? azureDisk ?? {};
+  return fsType ? /^ext/i.test(fsType) : !isProvisioned(volume);
+}
+
+/** Options of NFS and SMB that keep locks from the server. */
+const LOCAL_LOCKS = /nolock|nobrl|local_lock=(?!none)/;
+
 /** Returns where the files of a writable volume are stored. */
 export function storageOf(
   v: Volume,
   { pod, fetched, facts }: VolumeSources,
-): Pick<ContainerMount, 'source' | 'mode' | 'isFile' | 'group' | 'inMemory' | 'sizeBytes'> {
+): Omit<ContainerMount, 'path' | 'volume' | 'readOnly'> {
   const volume = persistentVolumeOf(v, { pod, fetched });
   const { spec, metadata } = volume ?? {};
   const { hostPath, nfs } = spec ?? v;
@@ -110,10 +120,17 @@ export function storageOf(
     const mode = path === '/tmp' ? 0o1777 : isProvisioned(volume) ? 0o777 : 0o755;
     return { source: hostKey(path), mode, isFile: /^[^D]/.test(hostPath.type ?? '') };
   }
-  if (nfs) return { source: storageKey({ nfs }), mode: 0o777 };
-  if (spec) {
-    const sizeBytes = diskBytes(v, { pod, fetched });
-    return { source: storageKey(spec, metadata?.name), ...(sizeBytes && { sizeBytes }), ...group };
+  if (spec || nfs) {
+    const kind = kindOfSource(spec ?? v);
+    const root = { source: storageKey(spec ?? v, metadata?.name), ...(!nfs && group) };
+    if (kind === 'folder') return root;
+    if (kind === 'disk') {
+      const sizeBytes = diskBytes(v, { pod, fetched });
+      const hasLostFound = hasExtFileSystem(volume!);
+      return { ...root, ...(sizeBytes && { sizeBytes }), ...(hasLostFound && { hasLostFound }) };
+    }
+    const sharesLocks = kind === 'server' && !spec?.mountOptions?.some((o) => LOCAL_LOCKS.test(o));
+    return { ...root, mode: 0o777, isOwnerUnknown: true, ...(sharesLocks && { sharesLocks }) };
   }
   const source = `${AREA.pod}${pod.metadata?.uid}/${v.name}`;
   const inMemory = v.emptyDir?.medium === 'Memory';

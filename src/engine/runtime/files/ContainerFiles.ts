@@ -11,7 +11,7 @@ import { FileTree } from './FileTree.ts';
 import { directoryNode, fileNode } from '../../shell/fileNodes.ts';
 import { imageVolumeTree } from './imageVolumeTree.ts';
 import { CGROUP_ROOT } from '../usage/cgroupFiles.ts';
-import { mountsOf, SHM } from './mountsOf.ts';
+import { coveringVolume, mountsOf, SHM } from './mountsOf.ts';
 import { projectedTree } from './projectedTree.ts';
 import { sharedKey } from './sharedFiles.ts';
 
@@ -47,6 +47,7 @@ export class ContainerFiles implements FileSystem {
   readonly #added: FileTree;
   /** The innermost first. */
   readonly #mounts: readonly ContainerMount[];
+  readonly #mountPoints: readonly string[];
   readonly #projected = new Map<ContainerMount, FileTree>();
 
   constructor(id: string, spec: NewContainer, storage: Storage) {
@@ -60,9 +61,12 @@ export class ContainerFiles implements FileSystem {
     this.#mounts = mountsOf(spec)
       .map((mount) => ({ ...mount, path: resolve(mount.path) }))
       .sort((a, b) => b.path.length - a.path.length);
+    const { declaredVolumes = [] } = spec;
+    this.#mountPoints = [...this.#mounts.map(({ path }) => path), ...declaredVolumes];
     const texts = { '/etc/hostname': `${spec.env['HOSTNAME']}\n`, ...spec.files };
     this.#added = new FileTree({
       [spec.workingDir ?? '/']: directoryNode(),
+      ...Object.fromEntries(declaredVolumes.map((path) => [path, directoryNode(0o777)])),
       ...Object.fromEntries(Object.entries(texts).map(([p, text]) => [resolve(p), fileNode(text)])),
       [spec.terminationMessagePath]: fileNode('', 0o666),
     });
@@ -73,7 +77,7 @@ export class ContainerFiles implements FileSystem {
     const node = mount ? this.#inVolume(mount, path) : this.#inRoot(path);
     if (node) return node;
     if (path === SHM) return directoryNode(0o1777);
-    return this.#mounts.some((m) => isWithin(m.path, path)) ? directoryNode() : undefined;
+    return this.#mountPoints.some((point) => isWithin(point, path)) ? directoryNode() : undefined;
   }
 
   list(path: string): readonly string[] {
@@ -84,9 +88,9 @@ export class ContainerFiles implements FileSystem {
         ? this.#treeOf(mount).list(path.slice(mount.path.length) || '/')
         : [...this.#storage.diskOf(key).list(key), ...this.#storage.installedNames(key)]),
       ...(mount ? [] : [...this.#image.list(path), ...this.#added.list(path)]),
-      ...this.#mounts
-        .filter((m) => m.path !== path && isWithin(m.path, path))
-        .map((m) => m.path.slice(childPath(path, '').length).split('/', 1)[0]!),
+      ...this.#mountPoints
+        .filter((point) => point !== path && isWithin(point, path))
+        .map((point) => point.slice(childPath(path, '').length).split('/', 1)[0]!),
     ]);
     return [...names].filter((name) => this.get(childPath(path, name)));
   }
@@ -121,7 +125,7 @@ export class ContainerFiles implements FileSystem {
   }
 
   mounts(): readonly Mount[] {
-    const { readOnlyRoot = false, terminationMessagePath } = this.#spec;
+    const { readOnlyRoot = false, terminationMessagePath, declaredVolumes = [] } = this.#spec;
     const disk = { device: '/dev/vda1', type: 'ext4' };
     const cgroups = { device: 'cgroup', type: 'cgroup2' };
     const overlay = { device: 'overlay', type: 'overlay' };
@@ -129,7 +133,11 @@ export class ContainerFiles implements FileSystem {
     return [
       { path: '/', ...overlay, readOnly: readOnlyRoot },
       { path: CGROUP_ROOT, ...cgroups, readOnly: true },
-      ...['/etc/hosts', terminationMessagePath].map((path) => ({ path, ...disk, readOnly: false })),
+      ...['/etc/hosts', terminationMessagePath, ...declaredVolumes].map((path) => ({
+        path,
+        ...disk,
+        readOnly: false,
+      })),
       ...this.#mounts
         .toReversed()
         .map(({ path, readOnly, inMemory, sizeBytes, source, image }) => ({
@@ -146,7 +154,8 @@ export class ContainerFiles implements FileSystem {
   }
 
   #mountOf(path: string): ContainerMount | undefined {
-    return this.#mounts.find((mount) => isWithin(path, mount.path));
+    const innermost = this.#mounts.find((mount) => isWithin(path, mount.path));
+    return innermost && !coveringVolume(this.#spec, innermost, path) ? innermost : undefined;
   }
 
   #keyOf(path: string): string {

@@ -44,6 +44,12 @@ export interface ContainerMount {
   readonly mode?: number;
   /** The root is created as a file. */
   readonly isFile?: boolean;
+  /** A new root gets `lost+found`, as from `mkfs.ext4`. */
+  readonly hasLostFound?: true;
+  /** A file server or a driver that is not simulated decides who owns its files. */
+  readonly isOwnerUnknown?: true;
+  /** A lock on one of its files also holds on other nodes. */
+  readonly sharesLocks?: true;
   readonly inMemory?: boolean;
   /** The size of a tmpfs or of a disk. */
   readonly sizeBytes?: number;

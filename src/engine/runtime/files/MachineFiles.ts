@@ -127,7 +127,11 @@ export class MachineFiles {
       this.disk.entries.set(AREA.layer + id + path, built.files[path]!);
     for (const mount of mounts) {
       if (mount.files || mount.image) continue;
+      const lostFound = `${mount.source}/lost+found`;
+      const hasLostFound =
+        mount.hasLostFound && (!this.nodeAt(mount.source) || this.nodeAt(lostFound));
       this.#prepareRoot(mount.source, mount);
+      if (hasLostFound) this.#prepareRoot(lostFound, { ...mount, mode: 0o700 });
       if (mount.subPath) this.#prepareRoot(`${mount.source}/${mount.subPath}`, mount);
     }
   }

@@ -1,3 +1,4 @@
+import { isWithin } from '../../shell/paths.ts';
 import type { NewContainer } from '../Cri.ts';
 import type { ContainerMount } from './ContainerMount.ts';
 import { AREA } from './Disk.ts';
@@ -19,4 +20,15 @@ export function mountsOf({ podUid, mounts = [] }: NewContainer): readonly Contai
     sizeBytes: SHM_BYTES,
   };
   return [...mounts, shm];
+}
+
+/** Returns the volume of a container's image that covers a path inside a mount. */
+export function coveringVolume(
+  spec: NewContainer,
+  mount: ContainerMount,
+  path: string,
+): string | undefined {
+  return spec.declaredVolumes?.find(
+    (volume) => isWithin(path, volume) && isWithin(volume, mount.path),
+  );
 }

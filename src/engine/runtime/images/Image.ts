@@ -41,6 +41,8 @@ export interface Image {
   /** The variables that the image sets. */
   readonly env?: Readonly<Record<string, string>>;
   readonly workingDir?: string;
+  /** The paths of its Dockerfile's `VOLUME`. Only those of databases are listed. */
+  readonly volumes?: readonly string[];
   /** Variables of which `main` needs one. */
   readonly needs?: readonly string[];
   /** It cannot work without the backends that its configuration names. */

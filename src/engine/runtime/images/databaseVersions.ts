@@ -45,9 +45,18 @@ export function majorVersion(
   return major === undefined ? undefined : Number(major);
 }
 
-/** Applies what the version of a database changes: its programs and its data directory. */
-export function withDatabaseVersion(image: Image, name: string): Image {
-  const major = majorVersion(image, name);
+function withVolumes(image: Image, major = Infinity): Image {
+  // For an unknown version, the outer path is safe: it covers neither of the usual mounts.
+  if (image.main === 'postgres')
+    return { ...image, volumes: [major < 18 ? OLD_POSTGRES_DATA : POSTGRES_HOME] };
+  const isOldRedis = image.repository === 'docker.io/library/redis' && major < 8;
+  return isOldRedis ? { ...image, volumes: ['/data'] } : image;
+}
+
+/** Applies what the version of a database changes: its programs, volumes and data directory. */
+export function withDatabaseVersion(row: Image, name: string): Image {
+  const major = majorVersion(row, name);
+  const image = withVolumes(row, major);
   if (major === undefined) return image;
   if (image.main === 'postgres' && major >= 18)
     return { ...image, env: { ...image.env, PGDATA: `${POSTGRES_HOME}/${major}/docker` } };

@@ -16,16 +16,16 @@ bash|6.5|alpine bash|~|bash||3..5.3
 buildpack-deps|380|buildpack||bash||any
 busybox|2.219949|busybox||sh||1.21..1.29.4 1.30..1.38.2|pull=600
 caddy|19|alpine||caddy run --config /etc/caddy/Caddyfile|80|2..2|dir=/srv
-cassandra|165|ubuntu nodetool cqlsh|~|cassandra -f|7000t 7199t 9042t|2..6
+cassandra|165|ubuntu nodetool cqlsh|~|cassandra -f|7000t 7199t 9042t|2..6|volumes=/var/lib/cassandra
 centos|76|rhel ps||/bin/bash||5..8 -latest
 chronograf|85|debian|/entrypoint.sh|chronograf|8888|1..1
 cirros|7|busybox curl||/sbin/init|-|0..0
-clickhouse,clickhouse/clickhouse-server|190|ubuntu wget clickhouse-client|/entrypoint.sh||8123 9000t|20..26
+clickhouse,clickhouse/clickhouse-server|190|ubuntu wget clickhouse-client|/entrypoint.sh||8123 9000t|20..26|volumes=/var/lib/clickhouse
 clojure|290|debian java|entrypoint|clj||any
 composer|75|alpine bash curl git php|/docker-entrypoint.sh|composer||1..2|dir=/app
 consul|55|alpine curl|~|consul agent -dev -client 0.0.0.0|8300t 8500 8600t|0..1.15 -latest
 couchbase|800|ubuntu|/entrypoint.sh|couchbase-server|8091 11210t|any
-couchdb|140|debian curl|/docker-entrypoint.sh|/opt/couchdb/bin/couchdb|5984|1..3|needs=COUCHDB_PASSWORD
+couchdb|140|debian curl|/docker-entrypoint.sh|/opt/couchdb/bin/couchdb|5984|1..3|needs=COUCHDB_PASSWORD volumes=/opt/couchdb/data
 crate|230|rhel|/docker-entrypoint.sh|crate|4200 5432t|1..6
 dart|290|debian curl dart||bash||2..3 sdk
 debian|48.49|debian||bash||6..13|pull=900
@@ -60,14 +60,14 @@ kong|120|ubuntu|/docker-entrypoint.sh|kong docker-start|8000 8443s|0..3|user=kon
 krakend|55|alpine|/entrypoint.sh|krakend run|8080|2..2
 liquibase|250|ubuntu java|~|liquibase --help||4..5|user=liquibase:1001
 logstash,docker.elastic.co/logstash/logstash|490|rhel|/usr/local/bin/docker-entrypoint||5044t 9600|1..9 -latest|user=1000
-mariadb|105|ubuntu mariadb mariadb-admin mysql mysqladmin mysqld mysqldump healthcheck.sh|~|mariadbd|3306t|5..13|needs=MARIADB_ROOT_PASSWORD,MARIADB_ROOT_PASSWORD_HASH,MARIADB_ALLOW_EMPTY_ROOT_PASSWORD,MARIADB_RANDOM_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
+mariadb|105|ubuntu mariadb mariadb-admin mysql mysqladmin mysqld mysqldump healthcheck.sh|~|mariadbd|3306t|5..13|needs=MARIADB_ROOT_PASSWORD,MARIADB_ROOT_PASSWORD_HASH,MARIADB_ALLOW_EMPTY_ROOT_PASSWORD,MARIADB_RANDOM_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD volumes=/var/lib/mysql
 matomo|205|php|/entrypoint.sh|apache2-foreground|80|3..5|as=server calls=hosts
 maven|240|ubuntu curl java|/usr/local/bin/mvn-entrypoint.sh|mvn||3..4 ibmjava amazoncorretto sapmachine
 mediawiki|340|php|docker-php-entrypoint|apache2-foreground|80|1..1|as=server
 memcached|31.2|debian|~|memcached|11211t|1.4..1.6.50|pull=800 user=memcache:11211
-mongo|290|ubuntu mongosh mongo|~|mongod|27017t|2..8
+mongo|290|ubuntu mongosh mongo|~|mongod|27017t|2..8|volumes=/data/db,/data/configdb
 mongo-express|59|alpine bash|/docker-entrypoint.sh|mongo-express|8081|0..1|calls=hosts
-mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.6.62 5.7..5.7.44 8..9 26..26|pull=2200 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
+mysql|233|rhel mysql mysqladmin mysqldump|~|mysqld|3306t|5.5..5.6.62 5.7..5.7.44 8..9 26..26|pull=2200 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD volumes=/var/lib/mysql
 nats|6.5|scratch|/nats-server|--config nats-server.conf|4222t 6222t 8222|0..2
 neo4j|360|debian wget|/startup/docker-entrypoint.sh|neo4j|7474 7687t|any
 nextcloud|480|php|/entrypoint.sh|apache2-foreground|80|10..35 production|as=server calls=hosts
@@ -77,7 +77,7 @@ odoo|640|ubuntu curl|/entrypoint.sh|odoo|8069|8..19|user=odoo:100 calls=hosts
 open-liberty|440|ubuntu||/opt/ol/wlp/bin/server run|9080|any|user=1001
 openjdk|240|rhel java||jshell||6..28 -latest
 oraclelinux|95|rhel||/bin/bash||5..10 -latest
-percona|390|rhel mysql mysqladmin|/docker-entrypoint.sh|mysqld|3306t|any|user=mysql:1001 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD
+percona|390|rhel mysql mysqladmin|/docker-entrypoint.sh|mysqld|3306t|any|user=mysql:1001 needs=MYSQL_ROOT_PASSWORD,MYSQL_ALLOW_EMPTY_PASSWORD,MYSQL_RANDOM_ROOT_PASSWORD volumes=/var/lib/mysql
 perl|337|buildpack||perl -de0||5.8..5.45|pull=1500
 photon|16|rhel||/bin/bash||1..5
 php|180|php|docker-php-entrypoint|php -a||5..8.6

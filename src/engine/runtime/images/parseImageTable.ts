@@ -41,13 +41,14 @@ function parsePorts(text: string): Pick<Image, 'sockets'> {
 
 function parseOptions(text: string): Partial<Image> {
   const pairs = words(text).map((word) => word.split('=') as [string, string]);
-  const { pull, user, dir, needs, as, calls } = Object.fromEntries(pairs);
+  const { pull, user, dir, needs, as, calls, volumes } = Object.fromEntries(pairs);
   const [uid, name] = user?.split(':').reverse() ?? [];
   return {
     ...(pull && { pullUs: Number(pull) * MS }),
     ...(uid && { user: { uid: Number(uid), ...(name && { name }) } }),
     ...(dir && { workingDir: dir }),
     ...(needs && { needs: needs.split(',') }),
+    ...(volumes && { volumes: volumes.split(',') }),
     ...(calls && { callsHosts: true }),
     ...(as && { model: as }),
   };
@@ -83,7 +84,8 @@ function parseRow(repository: string, row: string): Image {
  * - entry point: `~` is `docker-entrypoint.sh`.
  * - ports: `80` HTTP, `443s` TLS, `6379t` another protocol, `*` those that the Pod declares, `-` a
  *   daemon without ports; empty for a program that exits.
- * - options: `pull=MS`, `user=[NAME:]UID`, `dir=PATH`, `needs=A,B`, `as=MODEL`, `calls=hosts`.
+ * - options: `pull=MS`, `user=[NAME:]UID`, `dir=PATH`, `needs=A,B`, `as=MODEL`, `calls=hosts`,
+ *   `volumes=A,B`.
  */
 export function parseImageTable(table: string): ReadonlyMap<string, () => Image> {
   const images = new Map<string, () => Image>();

@@ -119,7 +119,7 @@ bitnami/kubectl,bitnamilegacy/kubectl|110|debian curl jq|kubectl|--help||any|use
 bitnami/nginx,bitnamilegacy/nginx|66|debian|entrypoint.sh|/opt/bitnami/scripts/nginx/run.sh|8080|any|user=1001
 bitnami/apache,bitnamilegacy/apache|70|debian|entrypoint.sh|/opt/bitnami/scripts/apache/run.sh|8080|any|user=1001
 bitnami/redis,bitnamilegacy/redis|55|debian redis-cli redis-server|entrypoint.sh|/opt/bitnami/scripts/redis/run.sh|6379t|any|user=1001 as=redis-server needs=REDIS_PASSWORD,ALLOW_EMPTY_PASSWORD
-bitnami/postgresql,bitnamilegacy/postgresql|125|debian psql pg_isready|entrypoint.sh|/opt/bitnami/scripts/postgresql/run.sh|5432t|any|user=1001 needs=POSTGRESQL_PASSWORD,POSTGRES_PASSWORD,ALLOW_EMPTY_PASSWORD
+bitnami/postgresql,bitnamilegacy/postgresql|125|debian psql pg_isready|entrypoint.sh|/opt/bitnami/scripts/postgresql/run.sh|5432t|any|user=1001 needs=POSTGRESQL_PASSWORD,POSTGRES_PASSWORD,ALLOW_EMPTY_PASSWORD volumes=/bitnami/postgresql
 bitnami/mysql,bitnamilegacy/mysql|200|debian mysql mysqladmin|entrypoint.sh|/opt/bitnami/scripts/mysql/run.sh|3306t|any|user=1001 needs=MYSQL_ROOT_PASSWORD,ALLOW_EMPTY_PASSWORD
 bitnami/mongodb,bitnamilegacy/mongodb|280|debian mongosh|entrypoint.sh|/opt/bitnami/scripts/mongodb/run.sh|27017t|any|user=1001
 bitnami/kafka,bitnamilegacy/kafka|420|debian|entrypoint.sh|/opt/bitnami/scripts/kafka/run.sh|9092t|any|user=1001

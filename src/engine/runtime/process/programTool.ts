@@ -1,5 +1,6 @@
 import type { Tool, ToolContext } from '../../shell/Tool.ts';
 import { signalCode } from '../../shell/system/signals.ts';
+import { SECOND } from '../../sim/time.ts';
 import type { SignalHandling } from '../stop/StopHandler.ts';
 import { reactionsOf } from '../stop/stopSignal.ts';
 import type { Container } from './Container.ts';
@@ -13,6 +14,8 @@ export const SERVER_SIGNALS = ['TERM', 'INT', 'QUIT', 'HUP', 'WINCH', 'USR1', 'U
 /** A program of the image that is running. */
 interface Running extends SignalHandling {
   readonly end?: { readonly at: number; readonly code: number } | undefined;
+  /** It could not start, and gives up at this time. */
+  readonly retriesUntil?: number;
 }
 
 /** Takes the signals that have arrived. Returns all but SIGHUP, at which nginx reloads. */
@@ -33,7 +36,9 @@ export function programTool(container: Container): Tool<Running> {
   return (c) => {
     const { spec } = container.facts;
     if (typeof c.result === 'number') return c.result;
-    if (!c.state) {
+    const retriesUntil = c.state?.retriesUntil;
+    if (retriesUntil && c.takeSignal()) return signalCode('TERM');
+    if (!c.state || retriesUntil) {
       const command = { argv: [c.name, ...c.args], env: c.env, cwd: c.cwd };
       const {
         stdout,
@@ -44,10 +49,16 @@ export function programTool(container: Container): Tool<Running> {
         onTerm,
         reactions,
         failure,
+        retriesUs,
       } = container.launch(c.pid, command);
-      c.noteFailure(failure);
       c.out(stdout ?? '');
       c.err(stderr ?? '');
+      if (retriesUs && c.now < (retriesUntil ?? Infinity)) {
+        c.onSignal('TERM', 'handle');
+        c.state = { retriesUntil: retriesUntil ?? c.now + retriesUs };
+        return { until: c.now + SECOND };
+      }
+      c.noteFailure(failure);
       if (exec) return c.exec(exec);
       // An entry point script replaces itself with the server.
       const at = c.args.indexOf(container.facts.image.main);

@@ -35,6 +35,8 @@ export interface Server<Config = unknown> {
   readonly isStopAssumed?: true;
   /** How it treats connections while it drains. */
   readonly drain?: Drain;
+  /** The key on a `Disk` of the data directory that it has locked. */
+  readonly lock?: string;
   /** Its settings and data. */
   readonly config?: Config;
   /** The addresses of the names that it resolved at its start. */
@@ -58,6 +60,8 @@ export interface ProgramHost {
   readonly isInUse: (port: number, scope?: Socket | 'udp') => boolean;
   /** Returns whether a directory is still as the image has it. */
   readonly isPristine: (directory: string) => boolean;
+  /** Returns the `podKey` of the server that has a `lock`, on this node or on any. */
+  readonly lockHolder: (lock: string, onAnyNode?: boolean) => string | undefined;
   /** Asks the database at a Pod's address about a login, once a connection has reached it. */
   readonly logIn: (ip: string, port: number, login: Login) => LoginRejection | undefined;
 }
@@ -91,6 +95,8 @@ export interface Launch extends Written, SignalHandling {
   readonly failure?: FailureReason;
   /** The exit comes so much later. */
   readonly afterUs?: number;
+  /** Before it exits, it tries again every second for so long. */
+  readonly retriesUs?: number;
   /** The process continues as this command. */
   readonly exec?: readonly string[];
 }
@@ -100,7 +106,14 @@ export interface Start extends Launch {
   /** With `exit` and without `afterUs`, the server has detached itself. */
   readonly server?: Pick<
     Server,
-    'model' | 'sockets' | 'udpPorts' | 'anyPort' | 'isStopAssumed' | 'assumedPorts' | 'config'
+    | 'model'
+    | 'sockets'
+    | 'udpPorts'
+    | 'anyPort'
+    | 'isStopAssumed'
+    | 'assumedPorts'
+    | 'config'
+    | 'lock'
   >;
   /** A running server that `server` replaces. Without `server` it is stopped. */
   readonly replaces?: Server;

@@ -291,8 +291,8 @@ function accessError(host: ProgramHost, directory: string): string | undefined {
   return files.allows(files.stat(path), ACCESS.write) ? undefined : 'Permission denied';
 }
 
-/** Returns whether the real program of an init container may change the owner of a volume. */
-function mayBePrepared({ objects, podKey }: ProgramHost, volume: string): boolean {
+/** Returns whether the real program of an init container may change the owner or the files of a volume. */
+export function mayBePrepared({ objects, podKey }: ProgramHost, volume: string): boolean {
   const pod = (objects?.().get(`Pod/${podKey}`) as Pod | undefined) ?? {};
   return (pod.spec?.initContainers ?? []).some(
     (init) => init.volumeMounts?.some(({ name }) => name === volume) && isPlayed(init, pod),

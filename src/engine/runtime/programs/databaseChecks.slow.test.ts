@@ -185,6 +185,27 @@ describe('[KU100] the versions and entry points of databases', () => {
     expect(await lab.sh(name, script)).toBe(clients);
   });
 
+  it('gives a MySQL user only its own database', async () => {
+    const account = { MYSQL_USER: 'app', MYSQL_PASSWORD: 'b', MYSQL_DATABASE: 'shop' };
+    await start('rights', `image: mysql:8.4, ${env({ MYSQL_ROOT_PASSWORD: 'a', ...account })}`, '');
+    const list = (login: string) => lab.sh('rights', `mysql ${login} -Ne "show databases"`);
+    expect(await list('-uapp -pb shop')).toMatch(
+      /information_schema\nperformance_schema\nshop\b(?!\nsys)/,
+    );
+    for (const name of ['mysql', 'shpo'])
+      expect(await list(`-uapp -pb ${name}`)).toContain(
+        `1044 (42000): Access denied for user 'app'@'%' to database '${name}'`,
+      );
+    expect(await list('-pa shpo')).toContain('ERROR 1049');
+  });
+
+  it('accepts no connection to template0', async () => {
+    await start('template', POSTGRES, '');
+    const open = (name: string) => lab.sh('template', `psql -U postgres -d ${name} -c "select 1"`);
+    expect(await open('template0')).toContain('not currently accepting connections');
+    expect(await open('template1')).toContain('1 row');
+  });
+
   it('creates no MySQL user without a password', async () => {
     const fields = `image: mysql, ${env({ MYSQL_ROOT_PASSWORD: 'a', MYSQL_USER: 'app' })}`;
     expect(await start('no-user', fields, '')).toMatch(/^Running .*will not be created/);

@@ -3,6 +3,10 @@ import { parseImageName } from '../images/imageName.ts';
 import { failure, filesOf, flagOf } from './common.ts';
 import type { Command, ProgramHost, Start } from './Program.ts';
 import { entryPointFailure } from './databaseEntryPoints.ts';
+import { mayBePrepared } from './dataDirectories.ts';
+import { dataOf, MONGO_DATA } from './dataOf.ts';
+import { mountAt } from './mountAt.ts';
+import { settingsOf } from './plainServer.ts';
 import { readOnlyFailure } from './readOnlyRoot.ts';
 import { NO_SUCH_FILE } from '../../shell/Files.ts';
 
@@ -25,9 +29,6 @@ const ERROR_NUMBERS: Readonly<Record<string, number>> = {
   'Read-only file system': 30,
 };
 
-/** MongoDB's default data directory. */
-export const MONGO_DATA = '/data/db';
-
 /** Creates a data directory, and returns why the container's user cannot write to it. */
 function writeError(host: ProgramHost, directory: string): string | undefined {
   const files = filesOf(host);
@@ -48,6 +49,15 @@ function writeError(host: ProgramHost, directory: string): string | undefined {
   }
 }
 
+/** Lists a data directory, without a `lost+found` that an init container may really have removed. */
+function namesIn(host: ProgramHost, directory: string): readonly string[] {
+  const mount = mountAt(host, directory);
+  const mayBeRemoved = mount && mayBePrepared(host, mount.volume);
+  return filesOf(host)
+    .list(directory)
+    .filter((name) => name !== 'lost+found' || !mayBeRemoved);
+}
+
 /** Returns the failure of PostgreSQL's `initdb` in a directory without a database. */
 export function initdbFailure(host: ProgramHost, directory: string): Start | undefined {
   const files = filesOf(host);
@@ -65,7 +75,7 @@ export function initdbFailure(host: ProgramHost, directory: string): Start | und
       path: directory,
       error: reason,
     });
-  const names = reason && !files.allows(node, 4) ? [] : files.list(directory);
+  const names = reason && !files.allows(node, 4) ? [] : namesIn(host, directory);
   if (names.length > 0 && !names.includes('PG_VERSION')) {
     const hint = names.includes('lost+found')
       ? '\ninitdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.'
@@ -77,7 +87,8 @@ export function initdbFailure(host: ProgramHost, directory: string): Start | und
   }
   // As root the entry point takes the directory over, and the image's own belongs to its user.
   const uid = host.image.user ? 0 : (host.spec.user?.uid ?? 0);
-  const isForeign = uid !== 0 && node.uid !== uid && files.mountOf(directory)?.type !== 'overlay';
+  const mount = mountAt(host, directory);
+  const isForeign = uid !== 0 && node.uid !== uid && mount && !mount.isOwnerUnknown;
   const why = isForeign ? 'Operation not permitted' : reason;
   return why === undefined
     ? undefined
@@ -148,7 +159,7 @@ export function passwordFailure({ image }: ProgramHost): Start {
 
 /** Returns the failure of the first start of MySQL or MariaDB. */
 export function initializeFailure(
-  { argv }: Command,
+  command: Command,
   host: ProgramHost,
   { directory, version, user }: Readonly<Record<'directory' | 'version' | 'user', string>>,
 ): Start | undefined {
@@ -163,17 +174,26 @@ export function initializeFailure(
   if (reason) {
     const number = ERROR_NUMBERS[reason] ?? 13;
     const error = `${series >= 8 ? 'OS errno' : 'Errcode:'} ${number} - ${reason}`;
-    return failure(`${argv[0]}: Can't create/write to file '${directory}/is_writable' (${error})`, {
-      is: 'fileFailed',
-      path: directory,
-      error: reason,
-    });
+    return failure(
+      `${command.argv[0]}: Can't create/write to file '${directory}/is_writable' (${error})`,
+      {
+        is: 'fileFailed',
+        path: directory,
+        error: reason,
+      },
+    );
   }
-  const ignored = series >= 8 ? 'lost+found' : flagOf(argv, 'ignore-db-dir', 'ignore_db_dir');
-  const names = filesOf(host)
-    .list(directory)
-    .filter((name) => !name.startsWith('.') && name !== ignored);
+  const ignored =
+    series >= 8
+      ? ['lost+found']
+      : settingsOf(command, host).flatMap((text) => text.match(/ignore.db.dir.*/g) ?? []);
+  const names = namesIn(host, directory).filter(
+    (name) =>
+      !name.startsWith('.') && !ignored.some((line) => line.split(/[\s="']/).includes(name)),
+  );
   if (series < 5.7 || names.length === 0 || names.includes('mysql')) return undefined;
+  // A configuration file may have chosen another directory.
+  if (!dataOf(command, host)) return undefined;
   return failure(
     `[ERROR] ${series >= 8 ? '[MY-010457] [Server] ' : ''}--initialize specified but the data directory has files in it. Aborting.`,
     { is: 'dataNotEmpty', path: directory },
@@ -196,9 +216,8 @@ export function mongoFailure(command: Command, host: ProgramHost): Start | undef
     );
   }
   const directory = flagOf(argv, 'dbpath') ?? MONGO_DATA;
-  // The image declares a volume there, which is writable under a read-only root too.
-  if (directory === MONGO_DATA && filesOf(host).mountOf(directory)?.path !== directory)
-    return undefined;
+  // The image's own volume is always writable.
+  if (directory === MONGO_DATA && mountAt(host, directory)?.path !== directory) return undefined;
   const reason = flagOf(argv, 'config', 'f') === undefined && writeError(host, directory);
   if (!reason) return undefined;
   const error =

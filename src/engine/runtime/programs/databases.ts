@@ -22,12 +22,7 @@ import { parseJson, parseStrings } from './parseJson.ts';
 import type { Command, Model, ProgramHost, Reply, ServerRequest, Start } from './Program.ts';
 import { NEWEST } from '../images/imageEnv.ts';
 import { atListenAddresses } from './listenAddresses.ts';
-import {
-  majorVersion,
-  OLD_POSTGRES_DATA,
-  POSTGRES_HOME,
-  usesVersionedData,
-} from '../images/databaseVersions.ts';
+import { majorVersion, OLD_POSTGRES_DATA } from '../images/databaseVersions.ts';
 import {
   entryPointFailure,
   oldLayoutFailure,
@@ -35,10 +30,12 @@ import {
   skipsEntryPoint,
   uninitializedFailure,
 } from './databaseEntryPoints.ts';
-import { readOnlyFailure, withImageVolume } from './readOnlyRoot.ts';
+import { MYSQL_DATA } from './dataOf.ts';
+import { readOnlyFailure } from './readOnlyRoot.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import type { Accounts } from './databaseLogins.ts';
 import {
+  hasOneDatabase,
   ifCertain,
   mysqlDatabases,
   mysqlRejection,
@@ -53,9 +50,6 @@ interface Data {
 }
 
 const NO_ACCOUNTS: Accounts = ['', '', '', ''];
-
-/** The default data directory of MySQL and MariaDB. */
-export const MYSQL_DATA = '/var/lib/mysql';
 
 /** The file in the data directory that stores the `Accounts`. */
 const ACCOUNTS_FILE = 'accounts.json';
@@ -155,8 +149,7 @@ export const postgres: Model<Accounts> = {
     if (argv.includes('--version') || argv.includes('-V'))
       return { stdout: `postgres (PostgreSQL) ${version}\n`, exit: 0 };
     if (argv.includes('--help')) return unmodelled('postgres --help');
-    const volume = usesVersionedData(host.image) ? POSTGRES_HOME : OLD_POSTGRES_DATA;
-    const data = openPostgresData(command, withImageVolume(host, volume));
+    const data = openPostgresData(command, host);
     if (!('accounts' in data)) return data;
     const { accounts, isNew } = data;
     const setting = argv.find((arg) => arg.startsWith('port='))?.slice('port='.length);
@@ -181,7 +174,9 @@ export const postgres: Model<Accounts> = {
     const isTrusted = accounts[2] === '' || request.from.startsWith('127.');
     const part = postgresRejection(login, accounts, isTrusted)?.part;
     let error: string | undefined;
-    if (part === 'database') error = `FATAL:  database "${database || user}" does not exist`;
+    if (part === 'database' && database === 'template0')
+      error = 'FATAL:  database "template0" is not currently accepting connections';
+    else if (part === 'database') error = `FATAL:  database "${database || user}" does not exist`;
     else if (part && isTrusted) error = `FATAL:  role "${user}" does not exist`;
     else if (part && password === '') error = 'fe_sendauth: no password supplied';
     else if (part) error = `FATAL:  password authentication failed for user "${user}"`;
@@ -270,7 +265,7 @@ export const mysqld: Model<Accounts> = {
     if (argv.includes('--version') || argv.includes('-V'))
       return { stdout: `mysqld  Ver ${version}\n`, exit: 0 };
     if (argv.includes('--help')) return unmodelled(`${argv[0]} --help`);
-    const data = openMysqlData(command, withImageVolume(host, MYSQL_DATA));
+    const data = openMysqlData(command, host);
     if (!('accounts' in data)) return data;
     const sockets = tcp(flagOf(argv, 'port', 'P') ?? env['MYSQL_TCP_PORT'], 3306, command, host);
     const start = {
@@ -293,21 +288,24 @@ export const mysqld: Model<Accounts> = {
     const accounts = config ?? mysqlAccounts(host.spec, host) ?? NO_ACCOUNTS;
     const login = loginOf(request);
     const { user, password, database } = login;
-    const part = mysqlRejection(login, accounts)?.part;
+    const part = mysqlRejection(login, accounts, host)?.part;
     const client = request.from.startsWith('127.') ? 'localhost' : request.from;
     let error: string | undefined;
     if (part && part !== 'database') {
       error = `ERROR 1045 (28000): Access denied for user '${user}'@'${client}' (using password: ${password ? 'YES' : 'NO'})`;
+    } else if (part && hasOneDatabase(user, host)) {
+      error = `ERROR 1044 (42000): Access denied for user '${user}'@'%' to database '${database}'`;
     } else if (part) {
       error = `ERROR 1049 (42000): Unknown database '${database}'`;
     }
     return loginReply(part, {
       error,
       version: mysqlVersion(host),
-      databases: mysqlDatabases(accounts),
+      databases: mysqlDatabases(accounts, user, host),
     });
   },
-  judgeLogin: (login, { config }, host) => ifCertain(mysqlRejection(login, config!), login, host),
+  judgeLogin: (login, { config }, host) =>
+    ifCertain(mysqlRejection(login, config!, host), login, host),
   statedLogins(host) {
     const { spec } = host;
     const [root, user, password, database] = mysqlAccounts(spec, host) ?? [];

@@ -74,11 +74,3 @@ export function readOnlyFailure(command: Command, host: ProgramHost): Start | un
     )
   );
 }
-
-/** Returns a container in which the volume that its image declares is writable under a read-only root. */
-export function withImageVolume(host: ProgramHost, path: string): ProgramHost {
-  const root = filesOf(host).mountOf(path);
-  if (root?.path !== '/' || !root.readOnly) return host;
-  const mounts = host.fs.mounts().toSpliced(1, 0, { ...root, path, readOnly: false });
-  return { ...host, fs: { ...host.fs, mounts: () => mounts } };
-}

@@ -19,6 +19,7 @@ import { missingInput } from '../build/missingInput.ts';
 import { startsServer } from '../listening/statedAddress.ts';
 import { DOCKER_UID } from '../docker/DockerState.ts';
 import { hasOwnFiles } from './builtPage.ts';
+import { withDataLock } from './dataLocks.ts';
 import { dataDirectoryFailure } from './dataDirectories.ts';
 
 /** Programs that images list and the shell's tools implement. */
@@ -162,7 +163,8 @@ function start(command: Command, host: ProgramHost): Start {
     refusal && refusal.exit !== undefined
       ? refusal
       : { ...model.start(command, host), ...(refusal || undefined) };
-  return (started.notModelled?.startsWith(CODE_FOR) && playCode(command, host)) || started;
+  if (started.notModelled?.startsWith(CODE_FOR)) return playCode(command, host) ?? started;
+  return name === image.main || name === 'mysqld' ? withDataLock(started, command, host) : started;
 }
 
 /** Starts a program of a container's image. */

@@ -7,6 +7,7 @@ import type { Evidence } from './Evidence.ts';
 import { timeOf } from './times.ts';
 import type { PodContainer, WorkloadSubject } from './WorkloadSubject.ts';
 import type { FailureReason } from '../../../engine/sim/FailureReason.ts';
+import { lockedOut } from './storage/lockedOut.ts';
 import { endedRun } from './reasons/explainEnding.ts';
 
 /** Why a container ends. `not modelled` is a limit of the simulation, not a fault of the Pod. */
@@ -90,6 +91,7 @@ function endingOf(evidence: Evidence, c: PodContainer): Ending | undefined {
   if (state.running && evidence.hasPassed(timeOf(state.running.startedAt), enough))
     return undefined;
   const failure = endedRun(evidence, c)?.failure;
+  if (failure?.is === 'dataLocked') return undefined;
   const known = CAUSES[reason ?? ''] ?? (failure && recordedCause(failure, c));
   const cause = known ?? killingProbe(evidence, c, seconds, exitCode) ?? 'exit';
   const isKilledByHand = exitCode === 137 && times <= 3 && failure?.is !== 'hookFailed';
@@ -100,7 +102,11 @@ function endingOf(evidence: Evidence, c: PodContainer): Ending | undefined {
 
 /** Returns the containers of a workload that end, the most often first. */
 export function endings(w: WorkloadSubject): readonly Ending[] {
-  return w.troubled.flatMap((c) => endingOf(w.evidence, c) ?? []).sort((a, b) => b.times - a.times);
+  const locked = new Set(lockedOut(w).map((c) => c.status));
+  return w.troubled
+    .filter((c) => !locked.has(c.status))
+    .flatMap((c) => endingOf(w.evidence, c) ?? [])
+    .sort((a, b) => b.times - a.times);
 }
 
 /** Returns those that end for one cause. A Job is allowed to try again. */

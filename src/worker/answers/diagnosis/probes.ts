@@ -7,6 +7,7 @@ import { needs } from './calls.ts';
 import { endings, endingsBy, probeEvents } from './endings.ts';
 import type { Evidence } from './Evidence.ts';
 import type { Fault } from './Rule.ts';
+import { lockedOut } from './storage/lockedOut.ts';
 import { timeOf } from './times.ts';
 import { code, counted } from './wording.ts';
 import type { PodContainer, WorkloadSubject } from './WorkloadSubject.ts';
@@ -147,7 +148,7 @@ export function unreadyContainers(w: WorkloadSubject): readonly Unready[] {
   const waiting = w.troubled.filter(
     (c) => c.status.state?.waiting && !c.pod.status?.initContainerStatuses?.some((s) => s.started),
   );
-  const failing = new Set([...endings(w), ...waiting].map((c) => c.pod));
+  const failing = new Set([...endings(w), ...lockedOut(w), ...waiting].map((c) => c.pod));
   return w.troubled.flatMap((c) => (failing.has(c.pod) ? [] : (unreadyOf(w, c) ?? [])));
 }
 

@@ -27,6 +27,7 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'login-fails': [],
   'disk-full': [],
   'data-outside-claim': [],
+  'data-locked': [],
   'ingress-no-rule': [],
   ...Object.fromEntries(REQUEST_APPS.map(({ id }) => [id, []])),
   // Roles are not watched.

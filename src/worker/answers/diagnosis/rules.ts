@@ -7,6 +7,7 @@ import { claimCannotBind } from './problems/claimCannotBind.ts';
 import { claimMissing } from './problems/claimMissing.ts';
 import { claimLost } from './problems/claimLost.ts';
 import { claimNotGrowing } from './problems/claimNotGrowing.ts';
+import { dataLocked } from './problems/dataLocked.ts';
 import { dataOutsideClaim } from './problems/dataOutsideClaim.ts';
 import { diskFull } from './problems/diskFull.ts';
 import { diskMultiAttach } from './problems/diskMultiAttach.ts';
@@ -111,6 +112,7 @@ export const RULES = [
   diskFull,
   claimNotGrowing,
   dataOutsideClaim,
+  dataLocked,
   noNodeFits,
   configMissing,
   configKeyMissing,

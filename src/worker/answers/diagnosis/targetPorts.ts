@@ -14,6 +14,7 @@ import { endings } from './endings.ts';
 import { unreadyContainers } from './probes.ts';
 import type { Action } from './Rule.ts';
 import type { ServiceSubject } from './ServiceSubject.ts';
+import { lockedOut } from './storage/lockedOut.ts';
 import type { WorkloadSubject } from './WorkloadSubject.ts';
 import { isReady } from './WorkloadSubject.ts';
 import { hasUnknownPorts } from '../../../engine/runtime/programs/listenSettings.ts';
@@ -102,7 +103,7 @@ export function listenerOf(
   workload: WorkloadSubject,
   counts: (pod: Pod) => boolean,
 ): Listener | undefined {
-  const ending = new Set(endings(workload).map((e) => e.pod));
+  const ending = new Set([...endings(workload), ...lockedOut(workload)].map((e) => e.pod));
   const pod = workload.pods.find(
     (p) => counts(p) && !ending.has(p) && hasLabels(s.selector, p.metadata?.labels),
   );

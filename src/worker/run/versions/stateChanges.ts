@@ -6,6 +6,7 @@ import { partsOf1 } from './partsOf1.ts';
 import { addCpuCounters } from './addCpuCounters.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
+import { keepFilesVisible } from './keepFilesVisible.ts';
 import { markLenient } from './markLenient.ts';
 
 /**
@@ -29,6 +30,7 @@ const CHANGES: readonly StateChange[] = [
   convertScripts,
   addCpuCounters,
   markLenient,
+  keepFilesVisible,
 ];
 
 /** Version of the state that the engine saves now. */

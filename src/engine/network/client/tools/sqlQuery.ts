@@ -34,9 +34,9 @@ function valueOf(expression: string, s: SqlSession, now: number): string | undef
   return name === 'user' ? s.user : undefined;
 }
 
-/** Courses create tables to show that a volume outlives its Pod. */
+/** Courses create tables to show that a volume outlives its Pod. A file elsewhere in the volume would not prove that. */
 const PERSISTENCE_HINT =
-  'hint: to show that data persists, write a file to the volume with "touch MOUNT_PATH/test", recreate the Pod, and check that the file is still there\n';
+  'hint: to show that data persists, write a file to the data directory with "touch DATA_DIR/test", recreate the Pod, and check that the file is still there. DATA_DIR is $PGDATA for PostgreSQL and /var/lib/mysql for MySQL\n';
 
 /** Evaluates a SELECT of constants and session values, or lists the databases. There are no tables. */
 export function sqlQuery(statement: string, s: SqlSession, now: number): SqlTable {

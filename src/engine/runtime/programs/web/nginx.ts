@@ -3,6 +3,7 @@ import { absolutePath, baseName } from '../../../shell/paths.ts';
 import { ToolError } from '../../../shell/ToolError.ts';
 import { MS } from '../../../sim/time.ts';
 import type { Socket } from '../../images/Image.ts';
+import { hasCapability } from '../../process/capabilities.ts';
 import type { BindError } from '../common.ts';
 import { bind, failure, filesOf, flagOf, GRACEFUL, joinSockets } from '../common.ts';
 import type { Command, Model, ProgramHost, Server, Start } from '../Program.ts';
@@ -37,6 +38,22 @@ function renderTemplates({ env }: Command, host: ProgramHost): void {
   }
 }
 
+/** As root, a starting nginx gives a temporary directory to its workers' user. Models: ngx_create_paths */
+function checkChown(path: string, main: readonly Directive[], host: ProgramHost): void {
+  const { spec, image, servers } = host;
+  if (spec.user?.uid || servers.length > 0 || hasCapability(spec, 'CHOWN')) return;
+  // Other images may come with these directories.
+  if (image.repository !== 'docker.io/library/nginx') return;
+  const files = filesOf(host, '/etc/nginx');
+  const user = named(main, 'user')[0]?.args[0] ?? 'nginx';
+  const accounts = files.find('/etc/passwd')?.text.split('\n');
+  const uid = accounts?.find((line) => line.startsWith(`${user}:`))?.split(':')[2];
+  if (uid === undefined || files.stat(path).uid === Number(uid)) return;
+  throw new ToolError(`chown("${path}", ${uid}) failed (1: Operation not permitted)`, 1, {
+    is: 'cannotChown',
+  });
+}
+
 /** Creates the files that nginx needs. It fails here without the rights for them. */
 function createFiles(main: readonly Directive[], host: ProgramHost): void {
   const files = filesOf(host, '/etc/nginx');
@@ -52,6 +69,7 @@ function createFiles(main: readonly Directive[], host: ProgramHost): void {
   // nginx creates a directory, but not its parents.
   for (const path of [...temporary, ...others.flatMap((d) => d.args[0] ?? [])]) {
     if (!files.find(path)) systemCall('mkdir', path, () => files.makeDirectory(path));
+    checkChown(path, main, host);
   }
   const logs = [...paths('access_log', ACCESS_LOG), ...paths('error_log', 'stderr')];
   for (const path of [...logs, ...paths('pid', '/run/nginx.pid')]) {
@@ -139,7 +157,7 @@ function test(file: string, dumps: boolean, host: ProgramHost): Start {
 /** Returns whether the official image starts as it is, so that no file has to be read. */
 function isUnchanged(host: ProgramHost): boolean {
   const { spec, image, isPristine } = host;
-  const hasRights = !spec.user?.uid && !spec.readOnlyRoot;
+  const hasRights = !spec.user?.uid && !spec.readOnlyRoot && !spec.security?.capabilities?.drop;
   return (
     hasRights && !image.model && !image.user && isPristine('/etc/nginx') && isPristine('/var/log')
   );

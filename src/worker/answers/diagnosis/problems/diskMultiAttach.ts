@@ -4,11 +4,11 @@ import type { Worded } from '../../../../protocol/problems.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import { statusOf } from '../../../rows/nodeRow.ts';
 import { liveUsers } from '../../storage/StorageLookup.ts';
-import { setField } from '../actions.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { volumeField } from '../storage/claimField.ts';
 import type { TakenDisk } from '../storage/takenDisks.ts';
 import { awaitedDisks } from '../storage/takenDisks.ts';
+import { useRecreate } from '../storage/useRecreate.ts';
 import { code } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 
@@ -38,18 +38,13 @@ function faultOf(w: WorkloadSubject, { pod, claim, nodeName }: TakenDisk, holder
       ),
     };
   }
-  const button = { en: 'Set strategy to Recreate', ko: 'strategy를 Recreate로 바꾸기' };
-  const caveat = {
-    en: 'The app is then down during each update.',
-    ko: '업데이트할 때마다 서비스가 잠시 중단됩니다.',
-  };
   return {
     field: ['spec', 'strategy', 'type'],
     says: says(
       'The old Pod keeps it until the new Pod is ready.',
       '이전 Pod는 새 Pod가 준비될 때까지 디스크를 놓지 않습니다.',
     ),
-    action: { ...setField(button, w.key, ['spec', 'strategy'], { type: 'Recreate' }), caveat },
+    action: useRecreate(w.key),
   };
 }
 

@@ -14,6 +14,7 @@ import type { Clause, Clauses } from './Clause.ts';
 import { invisibleClause } from './Clause.ts';
 import type { ContainerPlaces } from './ContainerPlaces.ts';
 import { isInSecret } from './ContainerPlaces.ts';
+import { lockClause } from './lockClause.ts';
 import { fileFailed } from './fileClauses.ts';
 import { invisibleIn } from './invisibleIn.ts';
 
@@ -262,6 +263,7 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
     en: 'its volume has the data of another major version. Use that version, or migrate the data',
     ko: '볼륨에 다른 메이저 버전의 데이터가 있습니다. 그 버전을 쓰거나 데이터를 마이그레이션하세요',
   }),
+  dataLocked: lockClause,
   oldDataPath,
   entryPointSkipped: (p) => ({
     at: p.command,
@@ -272,6 +274,12 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
     at: p.own('securityContext', 'capabilities'),
     en: 'it needs `SETUID` and `SETGID` to switch users. Add them, or set `runAsUser`',
     ko: '사용자를 전환하려면 `SETUID`와 `SETGID`가 필요합니다. 둘을 추가하거나 `runAsUser`를 지정하세요',
+  }),
+  cannotChown: (p) => ({
+    at: p.own('securityContext', 'capabilities'),
+    also: [p.own('image')],
+    en: 'as root, nginx needs `CHOWN`, `SETUID`, and `SETGID`. Add them, or use `nginxinc/nginx-unprivileged`',
+    ko: 'root로 실행하는 nginx에는 `CHOWN`, `SETUID`, `SETGID`가 필요합니다. 셋을 추가하거나 `nginxinc/nginx-unprivileged`를 쓰세요',
   }),
   serverNotRunning: (p) => ({
     at: p.command,

@@ -13,6 +13,8 @@ const at = (path: string, more = ''): string =>
 const volume = (source: string): string => `volumes: [{ name: v, ${source} }]`;
 const onNode = (name: string): string =>
   `nodeName: worker-1, ${volume(`hostPath: { path: /srv/${name} }`)}`;
+const only = (capabilities: string): string =>
+  `securityContext: { capabilities: { drop: [ALL], add: [${capabilities}] } }`;
 const script = (text: string): string => `image: busybox, command: [sh, -c, '${text}']`;
 
 /** A value that starts with `@` is a key of the Secret. */
@@ -123,6 +125,7 @@ const BROKEN: Readonly<Record<string, readonly [string, string, string, string]>
     'spec.securityContext.runAsUser',
     'no permission',
   ],
+  chown: [`image: nginx:1.27, ${only('')}`, '', 'capabilities', 'nginx needs CHOWN'],
   config: [
     `image: nginx, ${at('/etc/nginx/conf.d')}`,
     FILES,
@@ -205,6 +208,12 @@ const BROKEN: Readonly<Record<string, readonly [string, string, string, string]>
 const HEALTHY = [
   mysql('db', 'good'),
   KEPT,
+  pod('capable', `image: nginx, ${only('CHOWN, SETUID, SETGID')}`),
+  pod('unprivileged', `image: nginxinc/nginx-unprivileged, ${only('')}`),
+  pod(
+    'root-workers',
+    `image: nginx, ${only('')}, command: [sh, -c, 'sed -i "s/^user .*/user root;/" /etc/nginx/nginx.conf; nginx -g "daemon off;"']`,
+  ),
   pod('blog', blog('HOST=db USER=root PASSWORD=@good')),
   pod('old-blog', blog('HOST=db PASSWORD=@good NAME=new', '4.8-apache')),
   pod('own-code', `image: team/shop, ${env('DB_HOST=db DB_USER=shop DB_PASSWORD=a')}`),
