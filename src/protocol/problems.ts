@@ -103,6 +103,7 @@ export type ProblemId =
   | 'service-port-missing'
   | 'service-no-endpoints'
   | 'policy-drops-call'
+  | 'access-denied'
   | 'policy-drops-proxy'
   | 'endpoint-refuses'
   | 'service-protocol-wrong'

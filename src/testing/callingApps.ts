@@ -9,6 +9,27 @@ const WEB = 'Deployment/default/web';
 const API = 'Deployment/default/api';
 const POLICY = 'NetworkPolicy/default/fence';
 
+/** Returns a Deployment that lists Services as `lister`, and that permission for an account. */
+const listing = (account: string): string =>
+  plus(
+    {
+      'v1 ServiceAccount lister': '',
+      'rbac.authorization.k8s.io/v1 RoleBinding read': `roleRef: { kind: ClusterRole, name: view }
+subjects: [{ kind: ServiceAccount, name: ${account} }]`,
+      'apps/v1 Deployment lister': `spec:
+  selector: { matchLabels: { app: lister } }
+  template:
+    metadata: { labels: { app: lister } }
+    spec:
+      serviceAccountName: lister
+      containers:
+        - name: main
+          image: bitnami/kubectl
+          command: [sh, -c, 'while true; do kubectl get services; sleep 5; done']`,
+    },
+    '',
+  );
+
 /** The cases of the problems about calls. */
 export const CALLING_APPS: readonly BrokenApp[] = [
   {
@@ -169,5 +190,24 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     does: 'edit',
     manifest: withPolicy(ONLY_BACKEND),
     seconds: 12,
+  },
+  {
+    id: 'policy-drops-call',
+    variant: 'the API server',
+    object: POLICY,
+    sentence:
+      'lister cannot reach the API server: the NetworkPolicy fence blocks port 6443 of the control plane.',
+    does: 'edit',
+    manifest: withPolicy('{ podSelector: {}, policyTypes: [Egress] }', listing('lister')),
+    seconds: 22,
+  },
+  {
+    id: 'access-denied',
+    object: 'RoleBinding/default/read',
+    sentence:
+      'The ServiceAccount lister cannot list services in default. The RoleBinding read names the ServiceAccount default instead.',
+    does: 'line',
+    manifest: listing('default'),
+    seconds: 22,
   },
 ];

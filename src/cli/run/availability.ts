@@ -55,7 +55,7 @@ function isStuck(o: Json): boolean {
 
 function cronJob(_: Json, owned: readonly Json[]): Availability {
   const jobs = owned.filter((o) => o['kind'] === 'Job');
-  if (jobs.length === 0) return { available: true, status: 'no Job to check' };
+  if (jobs.length === 0) return { available: true, status: 'no Job yet' };
   const open = jobs.filter((o) => !job(o).available);
   const failing = open.some(
     (o) => trueCondition(o, 'Failed') !== undefined || ownedBy(o, owned).some(isStuck),

@@ -1,6 +1,7 @@
 import type { Definition } from './apiextensions/customresourcedefinition/fields.ts';
 import type { ContainerStatus } from './core/pod/containerFields.ts';
 import type { NodeMetrics, PodMetrics } from './metrics/ResourceMetrics.ts';
+import type { Access } from './rbac/Access.ts';
 
 /**
  * The authenticated user of a request.
@@ -11,6 +12,12 @@ export interface UserInfo {
   readonly uid?: string;
   readonly groups: readonly string[];
   readonly extra?: Readonly<Record<string, readonly string[]>>;
+}
+
+/** What authorization has refused, and to whom. */
+export interface DeniedAccess {
+  readonly user: UserInfo;
+  readonly access: Access;
 }
 
 /** A request to kube-apiserver, the same for the page, the components and HTTP. */
@@ -42,6 +49,8 @@ export interface ApiResponse {
   readonly body: unknown;
   /** Set when the response opens a watch: `WatchEvent`s follow until it is closed. */
   readonly watch?: true;
+  /** The reason behind a 403 of authorization. It is not part of the message. */
+  readonly denied?: DeniedAccess;
 }
 
 /** One change in a watch stream. Models: staging/src/k8s.io/apimachinery/pkg/watch */

@@ -3,7 +3,7 @@ import { accessOf, authorize, isTrusted, refused } from './authorize.ts';
 import { HEALTH_PATHS } from './health.ts';
 import { hasStoredRights } from './rbac/addonRights.ts';
 import { BOOTSTRAP_POLICY, isBootstrapSubject } from './rbac/bootstrapObjects.ts';
-import type { Access } from './rbac/Access.ts';
+import type { Access } from '../api/rbac/Access.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';

@@ -1,6 +1,6 @@
 import { userOf } from './authenticate.ts';
 import { flag, param } from './query.ts';
-import type { Access } from './rbac/Access.ts';
+import type { Access } from '../api/rbac/Access.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';
@@ -65,11 +65,13 @@ export function accessOf(r: ApiRequest, info: RequestInfo): Access {
   };
 }
 
-/**
- * Returns the 403 response for a denied access.
- * Models: apiserver handlers/responsewriters Forbidden
- */
-export function refused(user: UserInfo, a: Access, reason = ''): ApiResponse {
+/** Returns the 403 response for a denied access. */
+export function refused(user: UserInfo, access: Access, reason = ''): ApiResponse {
+  return { ...forbiddenStatus(user, access, reason), denied: { user, access } };
+}
+
+/** Models: apiserver handlers/responsewriters Forbidden */
+function forbiddenStatus(user: UserInfo, a: Access, reason: string): ApiResponse {
   const why = reason && `: ${reason}`;
   const who = `User ${JSON.stringify(user.username)} cannot ${a.verb}`;
   if (a.path !== '')

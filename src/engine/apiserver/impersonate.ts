@@ -1,6 +1,6 @@
 import { accessOf, refused } from './authorize.ts';
 import { userOf } from './authenticate.ts';
-import type { Access } from './rbac/Access.ts';
+import type { Access } from '../api/rbac/Access.ts';
 import { decide } from './rbac/RbacAuthorizer.ts';
 import type { ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
 import type { RequestInfo } from './requestInfo.ts';

@@ -32,8 +32,9 @@ export function apiRequestOf(call: HttpCall): ApiRequest | ApiResponse {
 }
 
 /** Converts a response for the simulated network. */
-export function httpResponseOf({ code: status, body }: ApiResponse) {
+export function httpResponseOf({ code: status, body, denied }: ApiResponse) {
   if (typeof body === 'string') return { status, server: '', body };
   const headers = { 'Content-Type': 'application/json' };
-  return { status, server: '', headers, body: JSON.stringify(body ?? {}, undefined, 2) };
+  const response = { status, server: '', headers, body: JSON.stringify(body ?? {}, undefined, 2) };
+  return denied ? { ...response, failure: { is: 'forbidden', ...denied } as const } : response;
 }

@@ -35,7 +35,12 @@ const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const NON_ROOT = { uid: 65_532 };
 
 /** Returns the user of a container, or why it must not run. Models: kuberuntime verifyRunAsNonRoot */
-function userFor(c: AnyContainer, pod: Pod, image: Image, built?: BuiltImage): User | string {
+export function userFor(
+  c: AnyContainer,
+  pod: Pod,
+  image: Image,
+  built?: BuiltImage,
+): User | string {
   const context = { ...pod.spec?.securityContext, ...c.securityContext };
   const { runAsUser, runAsGroup, runAsNonRoot, fsGroup, supplementalGroups = [] } = context;
   const own: Image['user'] = image.base === 'unknown' && runAsNonRoot ? NON_ROOT : image.user;

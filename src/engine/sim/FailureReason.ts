@@ -11,6 +11,14 @@ interface InVariable {
   readonly variable: string;
 }
 
+/** The `DeniedAccess` of a response, whose folder this one cannot import. */
+interface Denied {
+  readonly user: { readonly username: string; readonly groups: readonly string[] };
+  readonly access: Readonly<
+    Record<'verb' | 'group' | 'resource' | 'subresource' | 'namespace' | 'name' | 'path', string>
+  >;
+}
+
 /** What a server rejects in a login. */
 export type LoginPart = 'user' | 'password' | 'database';
 
@@ -80,7 +88,7 @@ export interface ExitReasons {
   entryPointSkipped: Plain;
   cannotSwitchUser: Plain;
   serverNotRunning: Plain;
-  apiRequestFailed: Plain;
+  apiRequestFailed: { readonly denied?: Denied | undefined };
   loginRejected: Partial<InVariable> & { readonly part: LoginPart };
 }
 

@@ -34,6 +34,7 @@ function internalsOf(facts: readonly Fact[]): Internals {
     calls: {
       changes: 0,
       acceptedAt: 0,
+      refused: [],
       lastUnrouted: facts.find((fact) => fact.unrouted)?.unrouted,
       all: () => facts.flatMap(({ call }) => call ?? []),
     },

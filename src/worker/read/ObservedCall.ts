@@ -1,4 +1,5 @@
 import type { PacketEnd } from '../../protocol/outcome.ts';
+import type { RequestFailure } from '../../engine/network/sockets/RequestFailure.ts';
 
 /** How a connection's first packet or a lookup ended. `dns dropped`: by a NetworkPolicy. */
 export type CallEnd = PacketEnd | 'resolved' | 'unresolved' | 'dns dropped';
@@ -32,6 +33,24 @@ export interface ObservedCall extends Caller {
   readonly latest: boolean;
 }
 
+/** The calls of a container's own command that authorization, DNS or a policy has refused for one reason. */
+export interface RefusedCall extends Caller, Pick<ObservedCall, 'host' | 'name' | 'ip' | 'port'> {
+  readonly container: string;
+  /** The uid of the Pod's controller, which outlasts the Pods of a failed Job. */
+  readonly ownerUid: string | undefined;
+  readonly failure:
+    | Extract<RequestFailure, { is: 'forbidden' | 'policy' }>
+    | { readonly is: 'unknownName' };
+  /** The key of the workload that a dropped packet was going to. */
+  readonly callee: string | undefined;
+  /** The first and the last refusal, and the longest time between two, µs. */
+  readonly first: number;
+  readonly last: number;
+  readonly pause: number;
+  /** When it was first refused again after the time that a start may take. */
+  readonly repeatedAt: number | undefined;
+}
+
 /** A request for which an Ingress controller had no rule. */
 export interface Unrouted {
   /** Without its port. */
@@ -50,5 +69,7 @@ export interface ObservedCalls {
   readonly acceptedAt: number;
   /** The last request without a rule, until its client or one outside of the Pods finds a rule. */
   readonly lastUnrouted: Unrouted | undefined;
+  /** Is replaced whenever it changes. */
+  readonly refused: readonly RefusedCall[];
   all(): readonly ObservedCall[];
 }

@@ -9,16 +9,15 @@ import type { PMapRoot } from '../../engine/sim/PMap.ts';
 import { PMap } from '../../engine/sim/PMap.ts';
 import type {
   CallEnd,
-  Caller,
   ObservedCall,
   ObservedCalls,
+  RefusedCall,
   Unrouted,
 } from '../read/ObservedCall.ts';
-import { storedObjects } from './EtcdSource.ts';
-import { objectKey } from '../read/StoredObjects.ts';
-import { workloadOf } from '../read/workloadOf.ts';
 import { flightFailure } from '../../engine/network/path/flightFailure.ts';
 import type { LastRequests } from '../read/Deciders.ts';
+import { callerOf } from './callerOf.ts';
+import { withRefusal } from './withRefusal.ts';
 
 type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
 
@@ -35,6 +34,7 @@ export function droppedBy(flight: Flight) {
   const failure = flightFailure(flight);
   if (failure?.is !== 'policy') return undefined;
   return {
+    failure,
     policies: failure.policies,
     endpoint: failure.ip,
     egress: failure.direction === 'egress',
@@ -57,10 +57,11 @@ export class CallLog implements ClientListener, ObservedCalls {
   /** Runs that share a keyframe share its calls. */
   static readonly #kept = new WeakMap<
     Stamp,
-    readonly [PMapRoot<string, Calls>, Unrouted | undefined, LastRequests]
+    readonly [PMapRoot<string, Calls>, Unrouted | undefined, LastRequests, readonly RefusedCall[]]
   >();
   #unrouted: Unrouted | undefined;
   #last: LastRequests = {};
+  #refused: readonly RefusedCall[] = [];
   #changes = 0;
   #acceptedAt = 0;
 
@@ -92,21 +93,26 @@ export class CallLog implements ClientListener, ObservedCalls {
     return this.#last;
   }
 
+  get refused(): readonly RefusedCall[] {
+    return this.#refused;
+  }
+
   all(): readonly ObservedCall[] {
     return this.#calls.values().flat();
   }
 
   /** Saves the log for the keyframe that has this stamp. */
   keep(stamp: Stamp): void {
-    CallLog.#kept.set(stamp, [this.#calls.snap(), this.#unrouted, this.#last]);
+    CallLog.#kept.set(stamp, [this.#calls.snap(), this.#unrouted, this.#last, this.#refused]);
   }
 
   rewind(stamp: Stamp): void {
-    const [calls, unrouted, last = {}] = CallLog.#kept.get(stamp) ?? [];
+    const [calls, unrouted, last = {}, refused = []] = CallLog.#kept.get(stamp) ?? [];
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;
     this.#last = last;
+    this.#refused = refused;
     this.#changes++;
   }
 
@@ -123,6 +129,7 @@ export class CallLog implements ClientListener, ObservedCalls {
     if (dropped) {
       const endpoint = flight.hops.at(-1)!.packet.dst;
       this.#note(task, dropped.egress ? 'egress' : 'ingress', { ...details, endpoint });
+      this.#noteRefusal(task, dropped.failure);
     } else if (end === 'rejected') this.#note(task, end, details);
     else if (end !== 'pod' && end !== 'host') this.#note(task, 'lost', details);
   }
@@ -132,10 +139,14 @@ export class CallLog implements ClientListener, ObservedCalls {
     this.#note(task, accepted ? 'accepted' : 'refused');
   }
 
-  reported(task: NetTask, { outcome, response }: Finding): void {
+  reported(task: NetTask, { outcome, response, failure }: Finding): void {
     if (response) this.#noteResponse(task, response);
+    if (failure?.is === 'forbidden' || (failure?.is === 'policy' && task.phase === 'connect'))
+      this.#noteRefusal(task, failure);
     if (task.phase !== 'resolve' || (outcome !== 'ok' && outcome !== 'not found')) return;
-    this.#note(task, answeredName(task) === '' ? 'unresolved' : 'resolved');
+    const isUnknown = answeredName(task) === '';
+    this.#note(task, isUnknown ? 'unresolved' : 'resolved');
+    if (isUnknown) this.#noteRefusal(task, { is: 'unknownName' });
   }
 
   unrouted(client: ClientRef, host: string, path: string): void {
@@ -180,7 +191,7 @@ export class CallLog implements ClientListener, ObservedCalls {
     const { ip, port } = isLookup ? { ip: '', port: 0 } : { ip: task.ip, port: request.port };
     const key = `${uid} ${isLookup ? host : `${ip}:${port}`}`;
     const old = this.#calls.get(key) ?? [];
-    const caller = old[0] ?? this.#callerOf(source.machine, uid ?? '');
+    const caller = old[0] ?? callerOf(this.#cluster, source.machine, uid ?? '');
     if (!caller) return;
     const last = this.#cluster.sim.now;
     const first = old.find((c) => c.end === end)?.first ?? last;
@@ -212,14 +223,9 @@ export class CallLog implements ClientListener, ObservedCalls {
     if (this.#calls.size > PAIRS_MAX) this.#dropOldest();
   }
 
-  #callerOf(machine: string, podUid: string): Caller | undefined {
-    const runtime = this.#cluster.runtimes.find((r) => r.machine === machine);
-    const objects = storedObjects(this.#cluster);
-    const pod = objects.get(`Pod/${runtime?.containerd.state.pods.get(podUid)?.key}`);
-    if (!pod) return undefined;
-    const workload = workloadOf(objects, pod);
-    const workloadUid = workload.metadata?.uid ?? '';
-    return { pod: objectKey(pod), podUid, workload: objectKey(workload), workloadUid };
+  #noteRefusal(task: NetTask, failure: RefusedCall['failure']): void {
+    const refusal = { failure, name: answeredName(task) };
+    this.#refused = withRefusal(this.#refused, this.#cluster, task, refusal);
   }
 
   #dropOldest(): void {

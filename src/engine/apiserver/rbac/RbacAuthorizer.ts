@@ -3,15 +3,17 @@ import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { UserInfo } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 import { nodeNameOf } from '../../api/helpers/nodeIdentity.ts';
-import type { Access, Decision } from './Access.ts';
+import type { Access, Decision } from '../../api/rbac/Access.ts';
 import { BOOTSTRAP_POLICY } from './bootstrapObjects.ts';
 import { decideForNode } from './nodeAuthorizer.ts';
 
-interface Role extends KubeObject {
+/** A Role or ClusterRole. */
+export interface Role extends KubeObject {
   readonly rules?: readonly PolicyRule[];
 }
 
-interface Binding extends KubeObject {
+/** A RoleBinding or ClusterRoleBinding. */
+export interface Binding extends KubeObject {
   readonly subjects?: readonly Subject[];
   readonly roleRef?: RoleRef;
 }
@@ -49,7 +51,7 @@ export function ruleAllows(r: PolicyRule, a: Access): boolean {
 }
 
 /** Whether a subject of a binding is this user. */
-function isSubject(s: Subject, user: UserInfo, namespace: string): boolean {
+export function isSubject(s: Subject, user: UserInfo, namespace: string): boolean {
   const { name = '' } = s;
   if (s.kind === 'User') return user.username === name;
   if (s.kind === 'Group') return user.groups.includes(name);

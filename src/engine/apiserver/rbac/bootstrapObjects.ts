@@ -15,7 +15,8 @@ export interface Bootstrap {
 const BASE = `/apis/${RBAC_GROUP}/v1`;
 const API = `${RBAC_GROUP}/v1`;
 const ANNOTATIONS = { 'rbac.authorization.kubernetes.io/autoupdate': 'true' };
-const BOOTSTRAPPING = 'kubernetes.io/bootstrapping';
+/** The label of the built-in roles and bindings. */
+export const BOOTSTRAPPING = 'kubernetes.io/bootstrapping';
 
 function aggregateLabel(name: string): string {
   return `rbac.authorization.k8s.io/${name}`;

@@ -3,7 +3,7 @@ import type { Pod } from '../../api/core/pod/fields.ts';
 import { referencedNames } from '../../api/helpers/apiReference.ts';
 import { isMap } from '../../../go/json/jsonValue.ts';
 import type { Environment } from '../Task.ts';
-import type { Access } from './Access.ts';
+import type { Access } from '../../api/rbac/Access.ts';
 
 // Models: plugin/pkg/auth/authorizer/node. The watch cache takes the place of its graph.
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { bootstrapObjects } from './bootstrapObjects.ts';
 import { escalation } from './escalation.ts';
-import type { Access } from './Access.ts';
+import type { Access } from '../../api/rbac/Access.ts';
 import { decide } from './RbacAuthorizer.ts';
 
 const ROLES = '/apis/rbac.authorization.k8s.io/v1/clusterroles';

@@ -2,7 +2,7 @@ import { goForm } from '../../api/fields/goForm.ts';
 import type { FieldError } from '../../api/meta/FieldError.ts';
 import { invalid } from '../../api/meta/FieldError.ts';
 import type { PolicyRule } from '../../api/rbac/policyRule.ts';
-import type { Access } from '../rbac/Access.ts';
+import type { Access } from '../../api/rbac/Access.ts';
 import { decide, rulesOf } from '../rbac/RbacAuthorizer.ts';
 import type { ApiResponse, UserInfo } from '../../api/Request.ts';
 import { badRequest, invalidObject } from '../status.ts';

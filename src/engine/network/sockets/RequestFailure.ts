@@ -1,4 +1,5 @@
 import type { LoginPart } from '../../sim/FailureReason.ts';
+import type { DeniedAccess } from '../../api/Request.ts';
 
 /** Where a packet was going. */
 interface Destination {
@@ -93,5 +94,6 @@ export type RequestFailure =
   | { readonly is: 'unknownName' | 'dnsError' | 'dnsSilent' }
   | { readonly is: 'cutOff' | 'noAnswer' | 'notHttp' | 'needsTls' | 'lacksTls' | 'certificate' }
   | { readonly is: 'loginRejected'; readonly part: LoginPart }
+  | ({ readonly is: 'forbidden' } & DeniedAccess)
   /** The program itself has chosen the status. */
   | { readonly is: 'programStatus'; readonly status: number };

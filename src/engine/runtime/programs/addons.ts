@@ -55,11 +55,12 @@ const certgen: Model = {
     const path = `/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/${flag('webhook-name')}`;
     return { ...running, apiRequest: { method: 'GET', path } };
   },
-  onApiResponse({ code, body }, { method, path }) {
+  onApiResponse({ code, body, denied }, { method, path }) {
     if (code === 409 && method === 'POST') return { stderr: 'secret already exists\n', exit: 0 };
     if (code < 200 || code > 299) {
       return failure((body as { readonly message?: string }).message ?? String(body), {
         is: 'apiRequestFailed',
+        denied,
       });
     }
     if (method === 'POST') return { stderr: 'creating new secret\n', exit: 0 };

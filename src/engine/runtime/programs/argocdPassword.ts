@@ -25,11 +25,12 @@ export const argocdPassword: Model = {
       },
     };
   },
-  onApiResponse({ code, body }) {
+  onApiResponse({ code, body, denied }) {
     if (code === 201 || code === 409)
       return { stdout: 'the Secret argocd-redis exists\n', exit: 0 };
     return failure((body as { readonly message?: string }).message ?? String(body), {
       is: 'apiRequestFailed',
+      denied,
     });
   },
 };

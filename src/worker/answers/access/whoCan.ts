@@ -1,5 +1,5 @@
 import type { PolicyRule, RoleRef, Subject } from '../../../engine/api/rbac/policyRule.ts';
-import type { Access } from '../../../engine/apiserver/rbac/Access.ts';
+import type { Access } from '../../../engine/api/rbac/Access.ts';
 import { ruleAllows } from '../../../engine/apiserver/rbac/RbacAuthorizer.ts';
 import type { Typed } from '../preview/stored.ts';
 import { readStored } from '../preview/stored.ts';

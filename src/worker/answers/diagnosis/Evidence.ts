@@ -15,7 +15,7 @@ import type {
   StorageInternals,
 } from '../../read/Internals.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
-import type { ObservedCall, Unrouted } from '../../read/ObservedCall.ts';
+import type { ObservedCall, RefusedCall, Unrouted } from '../../read/ObservedCall.ts';
 import type { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Earlier } from './earlierObjects.ts';
 import { kindsOfTag, tagsOf } from './ObjectIndex.ts';
@@ -122,6 +122,12 @@ export class Evidence implements ObjectLookup {
   callsOf({ metadata: { uid = '' } = {} }: Stored): readonly ObservedCall[] {
     this.reads.add(`calls ${uid}`);
     return (this.#moment.sources.calls.get(uid) ?? []).filter((c) => this.hasPassed(c.first));
+  }
+
+  refusalsOf({ metadata: { uid = '' } = {} }: Stored): readonly RefusedCall[] {
+    this.reads.add(`calls ${uid}`);
+    const { refused } = this.#moment.sources;
+    return refused.filter((call) => call.workloadUid === uid && this.hasPassed(call.first));
   }
 
   /** Returns the Nodes as they are at present. Their heartbeats are not indexed. */

@@ -5,7 +5,8 @@ import type { FieldPath } from '../../../protocol/problems.ts';
 import type { CertificateUse } from './certificates.ts';
 import { Subject } from './Subject.ts';
 import type { WorkloadObject } from './WorkloadSubject.ts';
-import { WorkloadSubject } from './WorkloadSubject.ts';
+import { WorkloadSubject, workloadSubjects } from './WorkloadSubject.ts';
+import type { Container } from '../../../engine/api/core/pod/containerFields.ts';
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
@@ -13,6 +14,21 @@ const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 interface Backend extends NonNullable<IngressBackend['service']> {
   readonly key: string;
   readonly field: FieldPath;
+}
+
+/** The words in the name of a controller that do not tell its product. */
+const GENERAL = /^(?:io|com|org|net|dev|k8s|kubernetes|github|ingress|controller|)$/;
+
+/** Returns whether a container looks like a controller such as `traefik.io/ingress-controller`. */
+function mayImplement({ image = '', args = [] }: Container, controller: string): boolean {
+  if (args.some((arg) => arg.endsWith(`=${controller}`))) return true;
+  if (image.includes('ingress-nginx/')) return false;
+  const path = image.replace(/^[^/]*[.:][^/]*\//, '').replace(/[:@].*/, '');
+  // The image nginx is only a web server.
+  const words = /ingress|controller|operator/.test(path)
+    ? path.split(/\W/)
+    : path.split('/').filter((word) => word !== 'nginx');
+  return controller.split(/\W/).some((word) => !GENERAL.test(word) && words.includes(word));
 }
 
 /** An Ingress with its class and its backends. */
@@ -59,19 +75,24 @@ export class IngressSubject extends Subject<Ingress> {
     return found.map((o) => new WorkloadSubject(this.evidence, o));
   }
 
-  /** The names of the classes that have a controller. Those of other programs are assumed to, and all of a real cluster, whose images may have any name. */
+  /** The names of the classes that have a controller. All of a real cluster are assumed to, because its images may have any name. */
   servedClasses(): readonly string[] {
     const { evidence } = this;
     return evidence
       .list<IngressClass>('IngressClass')
-      .filter(
-        ({ spec }) =>
-          evidence.isReal || spec?.controller !== NGINX_CONTROLLER || this.controllers.length > 0,
-      )
+      .filter(({ spec }) => evidence.isReal || this.#isInstalled(spec?.controller ?? ''))
       .map(({ metadata }) => metadata?.name ?? '');
   }
 
   override next(): readonly string[] {
     return this.backends.map((backend) => backend.key);
+  }
+
+  #isInstalled(controller: string): boolean {
+    if (controller === NGINX_CONTROLLER) return this.controllers.length > 0;
+    return this.evidence
+      .list('Namespace')
+      .flatMap(({ metadata }) => workloadSubjects(this.evidence, metadata?.name ?? ''))
+      .some((w) => w.containers.some(({ container }) => mayImplement(container, controller)));
   }
 }

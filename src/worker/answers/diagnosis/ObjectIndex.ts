@@ -18,6 +18,7 @@ import { claimKeysOf } from '../storage/StorageLookup.ts';
 
 /** The resources that rules read. */
 const RESOURCES = new Set([
+  ...'clusterrolebindings clusterroles rolebindings roles'.split(' '),
   ...WORKLOAD_RESOURCES.values(),
   ...`apiservices configmaps controllerrevisions endpointslices events horizontalpodautoscalers
   ingressclasses ingresses namespaces networkpolicies persistentvolumeclaims persistentvolumes

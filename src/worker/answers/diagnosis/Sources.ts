@@ -1,5 +1,5 @@
 import type { Source } from '../../read/Internals.ts';
-import type { ObservedCall } from '../../read/ObservedCall.ts';
+import type { ObservedCall, RefusedCall } from '../../read/ObservedCall.ts';
 import { ifRead, ObjectIndex } from './ObjectIndex.ts';
 
 /** A value outside of the objects that rules have read. */
@@ -18,6 +18,7 @@ export class Sources {
   readonly index = new ObjectIndex();
   /** By the uid of the calling workload. */
   calls = new Map<string, ObservedCall[]>();
+  refused: readonly RefusedCall[] = [];
   /** The number of objects that were indexed or read. */
   visits = 0;
   readonly #watched = new Map<string, Watched>();
@@ -54,7 +55,17 @@ export class Sources {
       watched.value = value;
     }
     for (const uid of this.#updateCalls()) changed.add(`calls ${uid}`);
+    for (const call of this.#updateRefused()) changed.add(`calls ${call.workloadUid}`);
     return changed;
+  }
+
+  /** Returns the refused calls that are new or gone. */
+  #updateRefused(): readonly RefusedCall[] {
+    const old = this.refused;
+    this.refused = this.source.internals?.calls.refused ?? old;
+    if (this.refused === old) return [];
+    const [before, after] = [new Set(old), new Set(this.refused)];
+    return [...old, ...this.refused].filter((call) => before.has(call) !== after.has(call));
   }
 
   #updateCalls(): readonly string[] {

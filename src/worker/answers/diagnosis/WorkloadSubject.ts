@@ -20,6 +20,7 @@ export type WorkloadObject = Stored & {
   readonly spec?: {
     readonly paused?: boolean;
     readonly suspend?: boolean;
+    readonly volumeClaimTemplates?: readonly Stored[];
     readonly podManagementPolicy?: string;
     readonly updateStrategy?: {
       readonly type?: string;
@@ -121,6 +122,32 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
     return this.pods.length === 0 && this.makers.some(isOpen) ? 1 : 0;
   }
 
+  /** It is a CronJob that will run again. */
+  get isScheduled(): boolean {
+    return this.kind === 'CronJob' && !this.object.spec?.suspend;
+  }
+
+  /** It has Pods or is going to get some, so its template must work. */
+  get wantsPods(): boolean {
+    return this.pods.length > 0 || this.isScheduled || this.lacking > 0;
+  }
+
+  /** An edit of its template is a whole fix, because no broken Pod stays. */
+  get takesEdits(): boolean {
+    return this.replacesPods || (this.isScheduled && this.pods.length === 0);
+  }
+
+  /** The key of its Pods' ServiceAccount. */
+  get account(): string {
+    return this.keyOf('ServiceAccount', this.spec.serviceAccountName || 'default');
+  }
+
+  /** A Pod of its template, before admission. */
+  get nextPod(): Pod {
+    const metadata = { ...templateOf(this.object)?.metadata, namespace: this.namespace };
+    return { metadata, spec: this.spec };
+  }
+
   /** It is a Pod of `kubectl run`. */
   get isByHand(): boolean {
     const managers = this.object.metadata?.managedFields ?? [];
@@ -166,7 +193,9 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
 
   /** Returns the keys of the claims of its first Pod, or of its template. */
   claims(): readonly string[] {
-    return ((this.pods[0]?.spec ?? this.spec).volumes ?? []).flatMap(
+    const replaced = this.object.spec?.volumeClaimTemplates?.map((claim) => claim.metadata?.name);
+    const own = this.spec.volumes?.filter(({ name }) => !replaced?.includes(name));
+    return ((this.pods[0] ? this.pods[0].spec?.volumes : own) ?? []).flatMap(
       ({ persistentVolumeClaim: c }) => (c ? this.keyOf('PersistentVolumeClaim', c.claimName) : []),
     );
   }

@@ -9,10 +9,14 @@ import { podTexts } from '../../../engine/runtime/calls/podTexts.ts';
 import type { Fault } from './Rule.ts';
 import { ServiceSubject } from './ServiceSubject.ts';
 import type { WorkloadSubject } from './WorkloadSubject.ts';
+import { conditionOf } from './WorkloadSubject.ts';
+import type { UsedHost } from './commandHosts.ts';
+import { commandHosts } from './commandHosts.ts';
+import { recentJobs } from './refusedCalls.ts';
 
 /** A Service that a workload names, with the connections that its Pods have tried. */
 interface NamedCall {
-  readonly named: NamedHost;
+  readonly named: UsedHost;
   readonly service: ServiceSubject;
   readonly observed: readonly ObservedCall[];
 }
@@ -59,17 +63,22 @@ export function isAssumedDone(w: WorkloadSubject): boolean {
   return w.spec.containers?.some((c) => isPlayed(c, templateOf(w.object) ?? {})) ?? false;
 }
 
-/** Returns the hosts that a workload names, if it has Pods. A request typed by hand names none. */
-export function hostsInUse(w: WorkloadSubject): readonly NamedHost[] {
-  if (w.callers.length === 0 && !isAssumedDone(w)) return [];
-  return [...lookedUp(w), ...w.hosts.filter(({ how }) => how !== 'args' || !w.isByHand)];
+/** Returns the hosts that a workload names, if it has or wants Pods. A request typed by hand names none. */
+export function hostsInUse(w: WorkloadSubject): readonly UsedHost[] {
+  // A run that has succeeded did not need the hosts that only look wrong.
+  const isUntried = () => w.wantsPods && !recentJobs(w).some((job) => conditionOf(job, 'Complete'));
+  const called = commandHosts(w);
+  if (w.callers.length === 0 && !isAssumedDone(w) && !isUntried()) return called;
+  const named = w.hosts.filter(({ how }) => how !== 'args' || !w.isByHand);
+  return [...lookedUp(w), ...named, ...called];
 }
 
-/** Returns whether a call is judged before it is sent. Only a stand-in is known to call the hosts in its arguments. */
+/** Returns whether a call is judged before it is sent. A stand-in calls all hosts in its arguments. */
 export function isJudged(
   w: WorkloadSubject,
-  { calledPort, how, container: name }: NamedHost,
+  { calledPort, how, container: name, isCalled }: UsedHost,
 ): boolean {
+  if (isCalled) return true;
   if (calledPort === 0 || how !== 'args') return calledPort > 0;
   const container = w.spec.containers?.find((c) => c.name === name);
   return container !== undefined && !w.isJob && isPlayed(container, templateOf(w.object) ?? {});

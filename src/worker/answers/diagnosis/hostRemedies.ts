@@ -26,7 +26,7 @@ export function replaceHost(
   named: NamedHost,
   meant: string,
 ): Action | undefined {
-  if (!w.replacesPods && w.kind !== 'StatefulSet') return undefined;
+  if (!w.takesEdits && w.kind !== 'StatefulSet') return undefined;
   // An image's description is not in the manifest.
   if (named.how === 'image') return undefined;
   const { object, field } = placeOf(w, named);
@@ -44,7 +44,7 @@ export function replaceHost(
   );
   if (!edit) return undefined;
   const remedy = { do: 'edit', object, edits: [edit] } as const;
-  if (object === w.key)
+  if (object === w.key || w.isJob)
     return { button: { en: `Use ${meant}`, ko: `${meant}[으로/로] 바꾸기` }, remedy };
   const button = {
     en: `Use ${meant} and restart ${w.name}`,

@@ -7,6 +7,7 @@ import type { Direction } from '../../../engine/network/cni/policy/judgePolicies
 import { judgePolicies } from '../../../engine/network/cni/policy/judgePolicies.ts';
 import type { Tuple } from '../../../engine/network/kernel/Conntrack.ts';
 import type { Evidence } from './Evidence.ts';
+import type { WorkloadSubject } from './WorkloadSubject.ts';
 
 /** The first packet of a connection between two Pods. */
 interface Connection extends Pick<Tuple, 'protocol' | 'dport'> {
@@ -15,6 +16,20 @@ interface Connection extends Pick<Tuple, 'protocol' | 'dport'> {
 }
 
 export const hasAddress = (pod: Pod): boolean => Boolean(pod.status?.podIP);
+
+/** Stands for the address of a Pod that does not exist yet. */
+const UNASSIGNED = '0.0.0.0';
+
+/** Returns the Pod whose calls are judged. Between the runs of a Job, that is its next one. */
+export function callingPod(w: WorkloadSubject): Pod | undefined {
+  const present = (w.isScheduled ? w.pods : w.callers).find(hasAddress);
+  if (present || (!w.isJob && w.pods.length > 0) || w.spec.hostNetwork) return present;
+  if (w.kind === 'Pod') return w.allPods.find(hasAddress);
+  const pod = w.nextPod;
+  const added = w.isJob && { 'job-name': w.name, 'batch.kubernetes.io/job-name': w.name };
+  const metadata = { ...pod.metadata, labels: { ...added, ...w.labels } };
+  return { ...pod, metadata, status: { podIP: UNASSIGNED } };
+}
 
 /** Of the policies that isolate a Pod, prefers one that has rules to one that denies everything. */
 export function policyToBlame(isolating: readonly NetworkPolicy[], direction: Direction) {
@@ -48,5 +63,9 @@ export function droppingPolicy(evidence: Evidence, c: Connection, direction: Dir
   const isolating = verdict.policies.map((key) =>
     evidence.get<NetworkPolicy>(`NetworkPolicy/${key}`)!,
   );
-  return policyToBlame(isolating, direction);
+  const admitsRange = ({ spec }: NetworkPolicy) =>
+    spec?.ingress?.some((rule) => rule.from?.some((peer) => peer.ipBlock));
+  const isOpen =
+    direction === 'ingress' && packet.src === UNASSIGNED && isolating.some(admitsRange);
+  return isOpen ? undefined : policyToBlame(isolating, direction);
 }

@@ -1,5 +1,5 @@
 import { standInText } from '../../../engine/api/core/pod/standIn.ts';
-import type { OriginComputer, PullSecret } from '../../../protocol/imageOrigin.ts';
+import type { OriginComputer, OriginNode, PullSecret } from '../../../protocol/imageOrigin.ts';
 import type { Worded } from '../../../protocol/problems.ts';
 import type { ImagePlaces } from '../../read/Internals.ts';
 import { policyIn } from '../image/podImage.ts';
@@ -8,7 +8,8 @@ import { pullSecretOf, workingSecretOf } from '../image/pullSecret.ts';
 import { loadImage, setField, showPod, typeLine, useValue } from './actions.ts';
 import type { Action, Fault } from './Rule.ts';
 import { code, plain } from './wording.ts';
-import type { PodContainer, WorkloadSubject } from './WorkloadSubject.ts';
+import type { PodContainer, TemplateContainer, WorkloadSubject } from './WorkloadSubject.ts';
+import type { PodSpec } from '../../../engine/api/core/pod/fields.ts';
 
 /** The cause of a failed pull, with its fix if it has one of its own. */
 export type PullFault = Pick<Fault, 'says' | 'action'>;
@@ -66,14 +67,18 @@ function secretSentence(image: string, secret: PullSecret, host: string): Worded
 }
 
 function useSecret(w: WorkloadSubject, secret: PullSecret, name: string): Action | undefined {
-  if (!w.replacesPods) return undefined;
+  if (!w.takesEdits) return undefined;
   const wrong = secret.state === 'misnamed' ? secret.name : undefined;
   const kept = (w.spec.imagePullSecrets ?? []).filter((listed) => listed.name !== wrong);
   const button = { en: `Use the Secret ${plain(name)}`, ko: `Secret ${plain(name)} 사용하기` };
   return setField(button, w.key, [...w.field, 'imagePullSecrets'], [...kept, { name }]);
 }
 
-function secretFault(w: WorkloadSubject, { image, pod }: FailedPull, host: string) {
+function secretFault(
+  w: WorkloadSubject,
+  { image, pod }: Pick<FailedPull, 'image' | 'pod'>,
+  host: string,
+) {
   const { evidence, namespace } = w;
   const secrets: SecretLookup = {
     namespace,
@@ -124,12 +129,15 @@ function missingFault(image: string, { computer, registry }: ImagePlaces): PullF
   return { says };
 }
 
-function alwaysFault(w: WorkloadSubject, { image, field }: FailedPull): PullFault {
+function alwaysFault(
+  w: WorkloadSubject,
+  { image, field }: Pick<FailedPull, 'image' | 'field'>,
+): PullFault {
   const says = {
     en: `**The node has ${code(image)}, but the pull policy is Always,** and the registry does not have it.`,
     ko: `**노드에 ${code(image)}[이/가] 있지만 이미지 풀 정책이 Always이고,** 레지스트리에는 이 이미지가 없습니다.`,
   };
-  const policy = w.replacesPods ? 'IfNotPresent' : undefined;
+  const policy = w.takesEdits ? 'IfNotPresent' : undefined;
   return { says, action: useValue(w.key, [[...field, 'imagePullPolicy']], policy) };
 }
 
@@ -141,18 +149,46 @@ function waitingFault({ image, pod }: FailedPull): PullFault {
   return { says, action: showPod(pod) };
 }
 
-/** Returns what keeps a simulated node from an image now, which its Events do not always tell. */
-export function pullFault(w: WorkloadSubject, failed: FailedPull): PullFault | undefined {
-  const { image, pod, name, isNever } = failed;
+/** Returns what keeps a Pod from an image. `cache` is the copy on its node. */
+function obstacle(
+  w: WorkloadSubject,
+  pull: Omit<FailedPull, 'status'>,
+  cache: OriginNode['cache'],
+): PullFault | undefined {
+  const { image, pod, name, isNever } = pull;
   const places = w.evidence.imagePlaces(image, standInText(pod.metadata?.annotations, name));
   if (!places) return undefined;
   const { registry, computer } = places;
-  const cache = w.evidence.cachedImage(pod, image);
   const isAlways = policyIn(pod, name) === 'Always';
   if (isNever && !cache) return { says: neverPulled(image), action: loadImage(computer) };
-  if (!registry.digest && cache?.isLoaded && isAlways) return alwaysFault(w, failed);
+  if (!registry.digest && cache?.isLoaded && isAlways) return alwaysFault(w, pull);
   if (!registry.digest && (!cache || isAlways)) return missingFault(image, places);
   const needsSecret = registry.isPrivate && (isAlways || !cache?.isLoaded);
-  const fault = needsSecret ? secretFault(w, failed, registry.host) : undefined;
+  return needsSecret ? secretFault(w, pull, registry.host) : undefined;
+}
+
+/** Returns what keeps a simulated node from an image now, which its Events do not always tell. */
+export function pullFault(w: WorkloadSubject, failed: FailedPull): PullFault | undefined {
+  const { image, pod } = failed;
+  const fault = obstacle(w, failed, w.evidence.cachedImage(pod, image));
   return fault ?? (w.evidence.isPullExplained(pod, image) ? waitingFault(failed) : undefined);
+}
+
+/** Returns what would keep a workload's next Pod from an image on every node. */
+export function nextPullFault(w: WorkloadSubject, c: TemplateContainer): PullFault | undefined {
+  const { evidence, spec } = w;
+  const { image = '', imagePullPolicy } = c.container;
+  // Admission gives a Pod without pull Secrets those of its ServiceAccount.
+  const { imagePullSecrets = [] } = spec.imagePullSecrets?.length
+    ? spec
+    : (evidence.get<Pick<PodSpec, 'imagePullSecrets'>>(w.account) ?? {});
+  const pod = { ...w.nextPod, spec: { ...spec, imagePullSecrets } };
+  const pull = { ...c, pod, image, isNever: imagePullPolicy === 'Never' };
+  if (!obstacle(w, pull, undefined)) return undefined;
+  const copies = evidence
+    .nodes()
+    .flatMap(
+      (node) => evidence.cachedImage({ spec: { nodeName: node.metadata!.name! } }, image) ?? [],
+    );
+  return obstacle(w, pull, copies.find((copy) => copy.isLoaded) ?? copies[0]);
 }

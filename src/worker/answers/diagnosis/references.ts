@@ -47,9 +47,9 @@ function ofVariables({ container: { env = [], envFrom = [] }, field }: TemplateC
   ];
 }
 
-/** Returns the ConfigMaps and Secrets that a workload's Pods need; none without Pods. */
+/** Returns the ConfigMaps and Secrets that a workload's Pods need, or will need. */
 export function requiredReferences(w: WorkloadSubject): readonly Reference[] {
-  if (w.pods.length === 0) return [];
+  if (!w.wantsPods) return [];
   const { containers } = w;
   const mounted = new Set(
     containers.flatMap((c) => c.container.volumeMounts ?? []).map((m) => m.name),

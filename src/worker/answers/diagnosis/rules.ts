@@ -42,6 +42,7 @@ import { oneTagTwoImages } from './problems/oneTagTwoImages.ts';
 import { outOfMemory } from './problems/outOfMemory.ts';
 import { podFailed } from './problems/podFailed.ts';
 import { podsRefused } from './problems/podsRefused.ts';
+import { accessDenied } from './problems/accessDenied.ts';
 import { policyDropsCall } from './problems/policyDropsCall.ts';
 import { policyDropsDns } from './problems/policyDropsDns.ts';
 import { quotaExceeded } from './problems/quotaExceeded.ts';
@@ -133,6 +134,7 @@ export const RULES = [
   servicePortMissing,
   serviceNoEndpoints,
   policyDropsCall,
+  accessDenied,
   policyDropsProxy,
   endpointRefuses,
   serviceProtocolWrong,

@@ -33,6 +33,7 @@ const SHOWN_BY: Readonly<Partial<Record<ProblemId, Output>>> = {
   'name-not-resolved': 'log',
   'service-port-missing': 'log',
   'policy-drops-call': 'log',
+  'access-denied': 'log',
   'login-fails': 'log',
   'finalizer-holds': 'finalizers',
 };

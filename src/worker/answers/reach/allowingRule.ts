@@ -64,7 +64,7 @@ interface Missing {
 }
 
 /** A rule that is missing for some Pods. */
-interface Wanted extends Missing {
+export interface Wanted extends Missing {
   readonly pods: readonly KubeObject[];
   /** The policies that isolate them. */
   readonly policies: readonly NetworkPolicy[];

@@ -6,6 +6,7 @@ import { parseOptions } from '../../../shell/tools/options.ts';
 import { SECOND } from '../../../sim/time.ts';
 import { Failure, InClusterCall, PendingRequest } from './InClusterCall.ts';
 import { VERBS } from './verbs.ts';
+import type { Process } from '../../../shell/system/SystemState.ts';
 
 const REQUESTS_MAX = 200;
 const INSTEAD =
@@ -36,6 +37,11 @@ function parseLine({ args, env, files }: ToolContext) {
     .map((w) => w.replace(/^(-\w)=/, '$1'));
   const o = parseOptions(plain, `n|namespace= ${options}`);
   return { o, run, words: o.operands.slice(length) };
+}
+
+/** Returns whether a process is a kubectl that has succeeded, and only waits for its deletions. */
+export function awaitsDeletion({ program, state }: Process): boolean {
+  return program === 'kubectl' && (state as KubectlState | undefined)?.deleted !== undefined;
 }
 
 /** Polls the deleted objects, one after the other, while they can be read. */

@@ -13,7 +13,7 @@ export const claimMissing: Rule<'workload'> = {
       const other = w.keyOf(KIND, name);
       // A StatefulSet replaces a volume by the claim template of the same name.
       if (name === undefined || w.evidence.get(other) || !w.claims().includes(other)) return [];
-      if (w.pods.length === 0) return [];
+      if (!w.wantsPods) return [];
       const meant = similarName(name, w.namesOf(KIND));
       const { en, ko } = butThereIs(meant);
       const field = [...w.field, 'volumes', i, 'persistentVolumeClaim', 'claimName'];
@@ -27,7 +27,7 @@ export const claimMissing: Rule<'workload'> = {
           en: `**There is no ${KIND} ${code(name)}${en}`,
           ko: `**${KIND} ${code(name)}[이/가] 없습니다.**${ko}`,
         },
-        action: w.replacesPods ? useValue(w.key, [field], meant) : undefined,
+        action: w.takesEdits ? useValue(w.key, [field], meant) : undefined,
       };
     }),
 };

@@ -43,7 +43,7 @@ export const configKeyMissing: Rule<'workload'> = {
         const isBinary = Object.hasOwn(binaryData, key);
         const meant = isBinary ? undefined : similarName(key, present);
         const says = isBinary ? onlyBinary(name, key) : noKey(name, key, meant);
-        const action = w.replacesPods ? useValue(w.key, [field], meant) : undefined;
+        const action = w.takesEdits ? useValue(w.key, [field], meant) : undefined;
         return {
           field,
           says,

@@ -67,7 +67,7 @@ export const configMissing: Rule<'workload'> = {
           en: `**There is no ${kind} ${code(name)}${en}${job?.en ?? ''}`,
           ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}${job?.ko ?? ''}`,
         },
-        action: w.replacesPods
+        action: w.takesEdits
           ? useValue(
               w.key,
               same.map((r) => r.field),

@@ -7,12 +7,15 @@ import { clauseFor, explainEnding, faultWith } from '../reasons/explainEnding.ts
 import { reportedReason } from '../reasons/reportedReason.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { code } from '../wording.ts';
-import type { PodContainer, WorkloadSubject } from '../WorkloadSubject.ts';
+import type { PodContainer, TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
+import { userFor } from '../../../../engine/kubelet/containerConfig.ts';
+import { imageNameError } from '../../../../engine/runtime/images/imageName.ts';
+import { imageOf } from '../../../../engine/runtime/images/imageOf.ts';
 
 const NO_SANDBOX = { en: '**The Pod cannot start**', ko: '**Pod를 시작할 수 없습니다.**' };
 
-const cannotStart = ({ name }: PodContainer): Worded => ({
+const cannotStart = ({ name }: TemplateContainer): Worded => ({
   en: `**${name} cannot start**`,
   ko: `**${name}[을/를] 시작할 수 없습니다.**`,
 });
@@ -54,6 +57,15 @@ function notCreated(w: WorkloadSubject, c: PodContainer): Fault | [] {
   return { ...fault, pods: [pod] };
 }
 
+/** Applies the kubelet's check of `runAsNonRoot` to a published image, before a CronJob is due. */
+function wouldRunAsRoot(w: WorkloadSubject, c: TemplateContainer): Fault | [] {
+  const { image = '' } = c.container;
+  const places = imageNameError(image) ? undefined : w.evidence.imagePlaces(image);
+  if (places?.registry.state !== 'published' || places.computer) return [];
+  if (typeof userFor(c.container, w.nextPod, imageOf(image)) !== 'string') return [];
+  return faultWith(cannotStart(c), clauseFor(new ContainerPlaces(w, c), { is: 'runsAsRoot' }));
+}
+
 export const containerCannotStart: Rule<'workload'> = {
   id: 'container-cannot-start',
   of: 'workload',
@@ -64,5 +76,6 @@ export const containerCannotStart: Rule<'workload'> = {
       ...(explainEnding(w, c, cannotStart(c)) ?? unexplained(w, c, 'StartError')),
       pods: [c.pod],
     })),
+    ...(w.isScheduled ? w.containers.flatMap((c) => wouldRunAsRoot(w, c)) : []),
   ],
 };

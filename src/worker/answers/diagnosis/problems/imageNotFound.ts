@@ -3,12 +3,12 @@ import { isMistyped } from '../../../../engine/api/helpers/isSlip.ts';
 import { lookUpImage } from '../../../../engine/runtime/images/registry.ts';
 import { imageFailure, imageIn } from '../../image/podImage.ts';
 import { rollBack, useValue } from '../actions.ts';
-import type { Rule } from '../Rule.ts';
+import type { Fault, Rule } from '../Rule.ts';
 import { code, MESSAGE_MAX, plain } from '../wording.ts';
 import type { PodContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { isReady } from '../WorkloadSubject.ts';
 import type { FailedPull, PullFault } from '../pullFaults.ts';
-import { neverPulled, pullFault } from '../pullFaults.ts';
+import { neverPulled, nextPullFault, pullFault } from '../pullFaults.ts';
 import { invisibleIn } from '../reasons/invisibleIn.ts';
 
 /** Returns an image of the catalogue that is one typing error away. */
@@ -42,18 +42,21 @@ function pullFailure(
   return text.replace(repeated, '') || text;
 }
 
+function invalidName(image: string): PullFault | undefined {
+  if (imageNameError(image) === undefined) return undefined;
+  const name = code(image);
+  const hidden = invisibleIn(image, '`image`');
+  const says = {
+    en: `**${name} is not a valid image name.**${hidden ? ` ${hidden.en}.` : ''}`,
+    ko: `**${name}[은/는] 올바른 이미지 이름이 아닙니다.**${hidden ? ` ${hidden.ko}.` : ''}`,
+  };
+  return { says };
+}
+
 function faultOf(w: WorkloadSubject, failed: FailedPull): PullFault {
   const { image, isNever } = failed;
   const name = code(image);
-  if (imageNameError(image) !== undefined) {
-    const hidden = invisibleIn(image, '`image`');
-    const says = {
-      en: `**${name} is not a valid image name.**${hidden ? ` ${hidden.en}.` : ''}`,
-      ko: `**${name}[은/는] 올바른 이미지 이름이 아닙니다.**${hidden ? ` ${hidden.ko}.` : ''}`,
-    };
-    return { says };
-  }
-  const known = pullFault(w, failed);
+  const known = invalidName(image) ?? pullFault(w, failed);
   if (known) return known;
   if (isNever) return { says: neverPulled(image) };
   const why = plain(pullFailure(w, failed, image), MESSAGE_MAX);
@@ -64,11 +67,24 @@ function faultOf(w: WorkloadSubject, failed: FailedPull): PullFault {
   return { says };
 }
 
+function ofNextRun(w: WorkloadSubject): readonly Fault[] {
+  return (w.isScheduled ? w.containers : []).flatMap((c) => {
+    const { image = '' } = c.container;
+    // In a real cluster, a webhook may replace the name.
+    const fault = !w.evidence.isReal && (invalidName(image) ?? nextPullFault(w, c));
+    if (!fault) return [];
+    const field = [...c.field, 'image'];
+    const meant = w.takesEdits ? intendedImage(image) : undefined;
+    const action = fault.action ?? useValue(w.key, [field], meant);
+    return { field, value: image, says: fault.says, action };
+  });
+}
+
 export const imageNotFound: Rule<'workload'> = {
   id: 'image-not-found',
   of: 'workload',
-  find: (w) =>
-    w.troubled.flatMap((container) => {
+  find: (w) => [
+    ...w.troubled.flatMap((container) => {
       const { name, status, pod, field: at } = container;
       const failure = imageFailure(status);
       if (!failure) return [];
@@ -83,4 +99,6 @@ export const imageNotFound: Rule<'workload'> = {
       const action = own ?? useValue(w.key, [field], meant) ?? back;
       return { field, value: image, says, pods: [pod], action };
     }),
+    ...ofNextRun(w),
+  ],
 };

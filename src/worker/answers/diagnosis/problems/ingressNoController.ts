@@ -5,7 +5,7 @@ import { useValue } from '../actions.ts';
 import type { IngressSubject } from '../IngressSubject.ts';
 import type { Action, Rule } from '../Rule.ts';
 import { only } from '../similarName.ts';
-import { code } from '../wording.ts';
+import { code, followedBy } from '../wording.ts';
 
 const INSTALL: Action = {
   button: { en: 'Install one', ko: '설치하기' },
@@ -41,7 +41,7 @@ export const ingressNoController: Rule<'ingress'> = {
     if (ingress.evidence.isReal && mayBeServed(ingress)) return [];
     const served = ingress.servedClasses();
     if (name === undefined ? servesWithoutClass(ingress) : served.includes(name)) return [];
-    const says =
+    const lead =
       name === undefined
         ? {
             en: '**No Ingress controller** handles an Ingress without a class.',
@@ -51,8 +51,16 @@ export const ingressNoController: Rule<'ingress'> = {
             en: `**No Ingress controller** handles the class ${code(name)}.`,
             ko: `${code(name)} 클래스를 처리할 **Ingress 컨트롤러가 없습니다.**`,
           };
+    const { controller = NGINX_CONTROLLER } =
+      ingress.evidence.get<IngressClass>(`IngressClass/${name}`)?.spec ?? {};
+    const absent = {
+      en: `Its controller, ${code(controller)}, is not installed in this cluster.`,
+      ko: `이 클러스터에는 ${code(controller)} 컨트롤러가 설치되어 있지 않습니다.`,
+    };
+    const isOwn = controller === NGINX_CONTROLLER;
+    const says = isOwn ? lead : followedBy(lead, absent);
     if (served.length > 0) return [{ field, says, action: useValue(key, [field], only(served)) }];
-    const isAddon = name === undefined || name === 'nginx';
+    const isAddon = name === undefined || (name === 'nginx' && isOwn);
     return [{ field, says, identity: name ?? '', action: isAddon ? INSTALL : undefined }];
   },
 };

@@ -15,6 +15,11 @@ const controller = (...args: string[]) => [
     others: [{ name: 'logs' }],
   }),
 ];
+const installed = (name: string, image = `${name}:3`) => [
+  ingressClass(name),
+  object('Namespace', 'edge'),
+  workload({ name: `edge/${name}`, container: { image } }),
+];
 const backend = (name: string, port: object = { number: 80 }) => ({ service: { name, port } });
 const rule = (host: string | undefined, to = backend('web')) => ({
   host,
@@ -49,6 +54,14 @@ describeRule('ingress-no-controller', {
   reports: {
     'the class of the add-on': [ingress(NGINX, aged(0))],
     'a class whose controller is gone': [[ingress(NGINX), ingressClass('nginx', NGINX_CONTROLLER)]],
+    'the absent controller of a class': [
+      [ingress({ ingressClassName: 'alb' }), installed('alb', 'example.com/shop')],
+      {
+        says: 'No Ingress controller handles the class alb. Its controller, example.com/alb, is not installed in this cluster.',
+        identity: 'alb',
+        fix: undefined,
+      },
+    ],
     'no class': [ingress({}), NO_CLASS],
     'a class that the add-on would not serve': [
       ingress({ ingressClassName: 'traefik' }),
@@ -64,7 +77,7 @@ describeRule('ingress-no-controller', {
       USE_NGINX,
     ],
     'a wrong class without choosing between two': [
-      [ingress(NGINX), ingressClass('kong'), ingressClass('traefik')],
+      [ingress(NGINX), installed('kong'), installed('traefik')],
       { identity: undefined, fix: undefined },
     ],
     'a simulated Ingress with an annotation at once': [
@@ -85,6 +98,11 @@ describeRule('ingress-no-controller', {
     ],
   },
   ignores: {
+    'another controller that is installed': [
+      ingress({ ingressClassName: 'alb' }),
+      installed('alb', 'public.ecr.aws/eks/aws-load-balancer-controller:v2.8.1'),
+      ingressClass('alb', 'ingress.k8s.aws/alb'),
+    ],
     'a served class': [ingress(NGINX), controller()],
     'no class when the controller takes those': [
       ingress({}),

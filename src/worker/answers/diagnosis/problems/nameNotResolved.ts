@@ -9,6 +9,7 @@ import type { Fault, Rule } from '../Rule.ts';
 import { code, plain } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
+import { isGivenUp } from '../refusedCalls.ts';
 
 const isSecret = ({ holder }: NamedHost): boolean => holder.startsWith('Secret/');
 
@@ -99,6 +100,15 @@ function faultOf(w: WorkloadSubject, named: NamedHost): Fault {
   return { ...place, identity: `${place.object} ${host}`, says: sentenceOf(w, named), action };
 }
 
+/** Returns whether a script has tried a name at its start, and gone on without it. In a loop, it may only be pausing. */
+function isAbandoned(w: WorkloadSubject, { host, container: name }: NamedHost): boolean {
+  const tries = w.evidence.refusalsOf(w.object).filter((call) => call.host === host);
+  if (tries.length === 0 || w.troubled.length > 0 || w.isJob) return false;
+  const { command = [], args = [] } = w.containers.find((c) => c.name === name)!.container;
+  const [before = ''] = [...command, ...args].join(' ').split(host);
+  return !/\b(?:while|until)\s/.test(before) && tries.every((call) => isGivenUp(w, call));
+}
+
 /** A named host is no Service. It counts if something is plainly meant, or if a lookup has failed. */
 export const nameNotResolved: Rule<'workload'> = {
   id: 'name-not-resolved',
@@ -109,12 +119,13 @@ export const nameNotResolved: Rule<'workload'> = {
       if (service !== '') return [];
       const lookups = w.evidence
         .callsOf(w.object)
-        .filter((call) => call.host === host && call.ip === '');
+        .filter((call) => call.host.toLowerCase() === host.toLowerCase() && call.ip === '');
       // DNS also knows names that are no Services, such as those of Pods.
       if (!named.meant && lookups.length > 0 && lookups.every((call) => call.end === 'resolved'))
         return [];
       const isObserved = lookups.some((call) => call.end === 'unresolved');
-      if (!isJudged(w, named) && (!isObserved || isSecret(named))) return [];
+      if (!isJudged(w, named) && (!isObserved || isSecret(named) || isAbandoned(w, named)))
+        return [];
       const other = isSecret(named) ? '' : host;
       return { ...faultOf(w, named), other, pods: w.pods, ...breaksCalls(w, isObserved) };
     }),

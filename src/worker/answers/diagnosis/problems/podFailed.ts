@@ -4,6 +4,8 @@ import type { Rule } from '../Rule.ts';
 import { code } from '../wording.ts';
 import { explainEnding, faultWith } from '../reasons/explainEnding.ts';
 import { verdictClause } from '../reasons/verdictClause.ts';
+import { needs } from '../calls.ts';
+import { refusedCalls } from '../refusedCalls.ts';
 
 /** A workload replaces a failed Pod. This many show that its replacements fail too. */
 const REPEATED = 3;
@@ -54,6 +56,7 @@ export const podFailed: Rule<'workload'> = {
         says,
         pods,
         action: showLogs(pod, failed.name),
+        ...(refusedCalls(w).length > 0 && { dependsOn: needs(w) }),
         ...explainEnding(w, failed, { ...says, en: says.en.slice(0, -1) }),
       },
     ];

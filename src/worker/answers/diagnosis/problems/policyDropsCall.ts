@@ -2,22 +2,28 @@ import { selectorText } from '../../../../engine/api/helpers/labelSelector.ts';
 import { templateOf } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { NetworkPolicy } from '../../../../engine/api/networking/networkpolicy/fields.ts';
 import type { Direction } from '../../../../engine/network/cni/policy/judgePolicies.ts';
-import type { Worded } from '../../../../protocol/problems.ts';
+import type { Remedy, Worded } from '../../../../protocol/problems.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import { allowingRule, peerFor } from '../../reach/allowingRule.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
-import { droppingPolicy, hasAddress } from '../policies.ts';
+import { callingPod, droppingPolicy, hasAddress } from '../policies.ts';
 import type { Fault, Rule } from '../Rule.ts';
-import type { ServiceSubject } from '../ServiceSubject.ts';
+import { ServiceSubject } from '../ServiceSubject.ts';
 import { only } from '../similarName.ts';
 import { numberIn } from '../targetPorts.ts';
-import { code } from '../wording.ts';
-import type { WorkloadSubject } from '../WorkloadSubject.ts';
+import { code, plain } from '../wording.ts';
+import { WorkloadSubject } from '../WorkloadSubject.ts';
+import type { WorkloadObject } from '../WorkloadSubject.ts';
+import { refusedCalls } from '../refusedCalls.ts';
+import type { Wanted } from '../../reach/allowingRule.ts';
+import type { Service } from '../../../../engine/api/core/service/fields.ts';
+import type { EndpointSlice } from '../../../../engine/api/discovery/endpointslice/fields.ts';
+import { serviceNamed } from '../../../../engine/runtime/calls/serviceNamed.ts';
 
-/** A call that a policy may drop: `port` is the Service's. */
+/** A call that a policy may drop: `port` is the Service's, or without one the Pod's. */
 interface Dropped {
   readonly caller: WorkloadSubject;
-  readonly service: ServiceSubject;
+  readonly service: ServiceSubject | undefined;
   readonly port: number;
   readonly isObserved: boolean;
 }
@@ -71,14 +77,29 @@ function fateOf({ name, evidence }: WorkloadSubject): Worded {
     : { en: `${name}’s calls are dropped`, ko: `${name}의 호출이 차단됩니다` };
 }
 
+/** The labels that a CronJob's Pods get from their Job change with each run. */
+const podsOf = (w: WorkloadSubject) => (w.isScheduled || !w.callers[0] ? [w.nextPod] : w.callers);
+
+/** Returns the rule that opens a workload's Pods; none if no label sets them apart from others. */
+function allowing(fenced: WorkloadSubject, wanted: Omit<Wanted, 'pods'>): Remedy | undefined {
+  const { evidence, namespace } = fenced;
+  const pods = podsOf(fenced);
+  if (!peerFor(pods, namespace)) return undefined;
+  const neighbours = {
+    pods: evidence.workloads(namespace).flatMap((w) => templateOf(w) ?? []),
+    policies: evidence.list('NetworkPolicy', namespace),
+  };
+  return allowingRule({ ...wanted, pods }, neighbours);
+}
+
 function faultOf(
   { caller, service, port, isObserved }: Dropped,
   callee: WorkloadSubject,
   direction: Direction,
 ): readonly Fault[] {
   const { evidence } = caller;
-  const [from, to] = [caller.callers.find(hasAddress), callee.pods.find(hasAddress)];
-  const target = service.isProxied
+  const [from, to] = [callingPod(caller), callee.pods.find(hasAddress)];
+  const target = service?.isProxied
     ? service.spec.ports?.find((p) => p.port === port)?.targetPort
     : port;
   const dport = to && target !== undefined ? numberIn(to, target) : undefined;
@@ -93,32 +114,26 @@ function faultOf(
 
   const { en, ko } = allowedInstead(policy, direction, dport, dropping);
   const [fenced, other] = direction === 'ingress' ? [callee, caller] : [caller, callee];
-  const peer = peerFor(other.callers, fenced.namespace);
+  const peer = peerFor(podsOf(other), fenced.namespace);
   const remedy =
     peer &&
-    allowingRule(
-      {
-        direction,
-        peers: [peer],
-        ports: [{ port: dport, protocol: 'tcp' }],
-        pods: fenced.callers,
-        policies: [policy],
-        name: `${caller.name}-to-${callee.name}`,
-      },
-      {
-        pods: evidence.workloads(fenced.namespace).flatMap((w) => templateOf(w) ?? []),
-        policies: evidence.list('NetworkPolicy', fenced.namespace),
-      },
-    );
+    allowing(fenced, {
+      direction,
+      peers: [peer],
+      ports: [{ port: dport, protocol: 'tcp' }],
+      policies: [policy],
+      name: `${caller.name}-to-${callee.name}`,
+    });
+  const called = (service ?? callee).key;
   const fate = fateOf(caller);
   const button = { en: `Allow ${other.name}`, ko: `${other.name} 허용하기` };
   return [
     {
       object: objectKey(policy),
       field: ['spec', direction],
-      identity: `${objectKey(policy)} ${direction} ${caller.key} ${service.key}`,
+      identity: `${objectKey(policy)} ${direction} ${caller.key} ${called}`,
       at: fenced.key,
-      other: direction === 'ingress' ? caller.key : service.key,
+      other: direction === 'ingress' ? caller.key : called,
       pods: caller.callers,
       says: { en: `**${fate.en}:** ${en}.`, ko: `**${fate.ko}.** ${ko}.` },
       action: remedy && { button, remedy },
@@ -128,29 +143,98 @@ function faultOf(
   ];
 }
 
-/** A policy would drop a call to a Service that the caller names. */
+function faultsOf(call: Dropped, callees: readonly WorkloadSubject[]): readonly Fault[] {
+  return callees.flatMap((callee) =>
+    (['egress', 'ingress'] as const).flatMap((direction) => faultOf(call, callee, direction)),
+  );
+}
+
+function ofNamedCalls(caller: WorkloadSubject): readonly Fault[] {
+  if (!caller.wantsPods && caller.callers.length === 0) return [];
+  return namedCalls(caller).flatMap(({ named, service, observed }) => {
+    const { evidence } = caller;
+    if ([caller, service].every((o) => evidence.list('NetworkPolicy', o.namespace).length === 0))
+      return [];
+    const isNamed = isJudged(caller, named);
+    const dropped =
+      named.how === 'args' && !isNamed
+        ? []
+        : observed.filter(({ end }) => end === 'ingress' || end === 'egress');
+    const ports = new Set([
+      ...dropped.map((call) => call.port),
+      ...(isNamed ? [named.calledPort] : []),
+    ]);
+    return [...ports].flatMap((port) => {
+      const call = { caller, service, port, isObserved: dropped.some((c) => c.port === port) };
+      return faultsOf(call, service.workloads);
+    });
+  });
+}
+
+/** Policies see the address and the port of an API server itself, and not those of its Service. */
+function toApiServer(caller: WorkloadSubject, ip: string, dport: number): readonly Fault[] {
+  const { evidence, name } = caller;
+  const slice = evidence.get<EndpointSlice>('EndpointSlice/default/kubernetes');
+  const servers = slice?.endpoints?.flatMap(({ addresses = [] }) => addresses) ?? [];
+  const from = callingPod(caller);
+  if (!from || !servers.includes(ip) || slice?.ports?.[0]?.port !== dport) return [];
+  const to = { spec: { hostNetwork: true }, status: { podIP: ip } };
+  const policy = droppingPolicy(evidence, { from, to, protocol: 'tcp', dport }, 'egress');
+  if (!policy) return [];
+  const by = plain(policy.metadata?.name ?? '');
+  const says = {
+    en: `**${name} cannot reach the API server:** the NetworkPolicy ${by} blocks port ${dport} of the control plane.`,
+    ko: `**${name}[이/가] API 서버에 연결할 수 없습니다.** NetworkPolicy ${by}[이/가] 컨트롤 플레인의 ${dport}번 포트를 막습니다.`,
+  };
+  const remedy = allowing(caller, {
+    direction: 'egress',
+    peers: servers.map((server) => ({ ipBlock: { cidr: `${server}/32` } })),
+    ports: [{ port: dport, protocol: 'tcp' }],
+    policies: [policy],
+    name: `${name}-to-api-server`,
+  });
+  const button = { en: 'Allow the API server', ko: 'API 서버 허용하기' };
+  return [
+    {
+      object: objectKey(policy),
+      field: ['spec', 'egress'],
+      identity: `${objectKey(policy)} egress ${caller.key}`,
+      pods: caller.callers,
+      says,
+      action: remedy && { button, remedy },
+      ...breaksCalls(caller),
+    },
+  ];
+}
+
+/** Returns whether a Pod is there to show that a policy works: it was run by hand, or expects either outcome. */
+function testsPolicy({ kind, isByHand, containers }: WorkloadSubject): boolean {
+  const text = containers.flatMap(({ container: c }) => [c.command, c.args]).join();
+  const hasBothOutcomes = (text.includes('&&') && text.includes('||')) || /\belse\s/.test(text);
+  return isByHand || (kind === 'Pod' && hasBothOutcomes);
+}
+
+function ofRefusedCalls(caller: WorkloadSubject): readonly Fault[] {
+  const { evidence } = caller;
+  return refusedCalls(caller).flatMap(({ failure, callee: key, name, ip, port }) => {
+    if (failure.is !== 'policy') return [];
+    if (key === undefined) return toApiServer(caller, failure.ip, failure.port);
+    const object = evidence.get<WorkloadObject>(key);
+    if (!object || testsPolicy(caller)) return [];
+    const callee = new WorkloadSubject(evidence, object);
+    const named = name && serviceNamed(evidence, name, '');
+    const found = evidence
+      .list<Service>('Service', callee.namespace)
+      .find((one) => one.spec?.clusterIP === ip || objectKey(one) === named);
+    if (!found && ip !== failure.ip) return [];
+    const service = found && new ServiceSubject(evidence, found);
+    return faultsOf({ caller, service, port, isObserved: true }, service?.workloads ?? [callee]);
+  });
+}
+
+/** A policy would drop a call to a Service that the caller names, or keeps dropping a call of its command. */
 export const policyDropsCall: Rule<'workload'> = {
   id: 'policy-drops-call',
   of: 'workload',
-  find: (caller) =>
-    namedCalls(caller).flatMap(({ named, service, observed }) => {
-      const { evidence } = caller;
-      if ([caller, service].every((o) => evidence.list('NetworkPolicy', o.namespace).length === 0))
-        return [];
-      const isNamed = isJudged(caller, named);
-      const dropped =
-        named.how === 'args' && !isNamed
-          ? []
-          : observed.filter(({ end }) => end === 'ingress' || end === 'egress');
-      const ports = new Set([
-        ...dropped.map((call) => call.port),
-        ...(isNamed ? [named.calledPort] : []),
-      ]);
-      return [...ports].flatMap((port) => {
-        const call = { caller, service, port, isObserved: dropped.some((c) => c.port === port) };
-        return service.workloads.flatMap((callee) =>
-          (['egress', 'ingress'] as const).flatMap((direction) => faultOf(call, callee, direction)),
-        );
-      });
-    }),
+  find: (caller) => [...ofNamedCalls(caller), ...ofRefusedCalls(caller)],
 };

@@ -8,7 +8,7 @@ import { addedRule, DNS_PORTS, peerFor, rulesOf } from '../../reach/allowingRule
 import { breaksCalls, hostsInUse, isJudged } from '../calls.ts';
 import { endings } from '../endings.ts';
 import type { Evidence } from '../Evidence.ts';
-import { droppingPolicy, hasAddress, policyToBlame } from '../policies.ts';
+import { callingPod, droppingPolicy, hasAddress, policyToBlame } from '../policies.ts';
 import type { Rule } from '../Rule.ts';
 import { DNS_SERVICE, ServiceSubject } from '../ServiceSubject.ts';
 import { plain } from '../wording.ts';
@@ -52,7 +52,7 @@ export const policyDropsDns: Rule<'workload'> = {
       !w.spec.hostNetwork &&
       hostsInUse(w).some((named) => isJudged(w, named));
     if (!isObserved && !needsDns) return [];
-    const from = w.callers.find(hasAddress);
+    const from = w.wantsPods || w.callers.length > 0 ? callingPod(w) : undefined;
     if (!from) return [];
     const judge = evidence.hides('Service', 'kube-system') ? toUnseenServers : toServers;
     const { policy, peer } = judge(evidence, from);

@@ -6,6 +6,7 @@ import { josa } from '../../../../protocol/josa.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { code, MESSAGE_MAX, plain } from '../wording.ts';
 import { LOGIN_PARTS } from '../reasons/endClauses.ts';
+import { accessText } from '../access/accessSentence.ts';
 
 type Sentences = {
   readonly [Is in RequestFailure['is']]: (
@@ -108,6 +109,10 @@ const SENTENCES: Sentences = {
   loginRejected: ({ part }) => [
     `**The database rejects the application’s ${LOGIN_PARTS[part].en}.**`,
     `**데이터베이스가 애플리케이션의 ${LOGIN_PARTS[part].ko}[을/를] 거부합니다.**`,
+  ],
+  forbidden: ({ access }) => [
+    `**The API server does not allow this client to ${accessText(access)}.**`,
+    `**API 서버가 이 클라이언트의 ${accessText(access)} 요청을 허용하지 않습니다.**`,
   ],
   programStatus: ({ status }) => [
     `**The application itself returns ${status}.**`,
