@@ -8,6 +8,8 @@
  * - `{ ask: 'rulesInForce', ...RulesQuestion }` returns `RulesInForce`.
  */
 
+import type { ObjectField } from './problems.ts';
+
 /** An amount of a resource. */
 export interface Amount {
   /** In CPUs, bytes or objects, for drawing on a scale. */
@@ -190,7 +192,11 @@ interface Comparisons {
   other: {
     /** The response's code and reason (403, `Forbidden`), or 0 and `FailedScheduling`. */
     required: { readonly code: number; readonly reason: string };
-    found: { readonly message: string };
+    found: {
+      readonly message: string;
+      /** The scheduler's rule about where other Pods are. With `repelled`, the anti-affinity is theirs. */
+      readonly podRule?: 'repelled' | 'antiAffinity' | 'affinity' | 'spread' | undefined;
+    };
   };
 }
 
@@ -209,6 +215,8 @@ export interface RulingOf<Rule extends RuleName> {
   readonly found: Comparisons[Rule]['found'];
   /** Only `refused` is a failure. `chosen`: the rule has picked a node, a path, a victim or a Service's Pods. */
   readonly outcome: 'refused' | 'warned' | 'filled' | 'chosen';
+  /** The field behind a refusal. Its problem points to the same one. */
+  readonly cause?: ObjectField | undefined;
   /** The HTTP status, if it has refused a request of the user and not of a controller. */
   readonly code?: number;
   /** When the action that led to it began, as in `Effects.at`; 0 if that is not known. */

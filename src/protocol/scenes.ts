@@ -101,6 +101,10 @@ export interface Passage {
   /** The reason and message of a refusal. */
   readonly reason: string;
   readonly message: string;
+  /** The message without what the scene shows elsewhere. */
+  readonly why: string;
+  /** The field of `written` that validation or admission has refused. */
+  readonly cause: ObjectField | undefined;
 }
 
 /** A Pod of a controller at one moment. */

@@ -1,12 +1,13 @@
 import type { Node, Pair } from 'yaml';
 import { isAlias, isCollection, isMap, isScalar, isSeq } from 'yaml';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
 import { UnknownTypeError } from '../client/errors.ts';
 import type { Info } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import type { Position } from '../manifest/positionOf.ts';
-import { placeIn, fieldPathSteps } from '../manifest/positionOf.ts';
+import { placeIn } from '../manifest/positionOf.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
 import { knownKind } from '../resources/customKinds.ts';
 import { infoKey } from './applyObject.ts';

@@ -1,5 +1,6 @@
 import type { Node, Pair } from 'yaml';
 import { isAlias, isMap, isScalar, isSeq } from 'yaml';
+import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import type { ManifestDocument } from './readManifest.ts';
 import { lineOf } from './readManifest.ts';
 
@@ -12,19 +13,6 @@ export interface Position {
 
 /** One step of a field path. */
 type Step = string | number;
-
-/**
- * Steps of a field path as the API server writes it: `spec.containers[0].ports[1].containerPort`,
- * `metadata.annotations[a.b/c]`, `data[key]`.
- */
-export function fieldPathSteps(path: string): readonly Step[] {
-  const steps: Step[] = [];
-  for (const m of path.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)) {
-    if (m[2] !== undefined) steps.push(m[2]);
-    else steps.push(/^\d+$/.test(m[1]!) ? Number(m[1]) : m[1]!.replace(/^"|"$/g, ''));
-  }
-  return steps;
-}
 
 /**
  * Returns a field's position in its document: the key of the deepest step that exists, so that a

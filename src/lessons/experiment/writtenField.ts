@@ -5,9 +5,9 @@ import { editDocument, valueAt } from '../../kubectl/apply/editManifest.ts';
 import type { Entry } from '../../kubectl/apply/fieldPlace.ts';
 import { entryEnd, entryOf } from '../../kubectl/apply/fieldPlace.ts';
 import { newDocument } from '../../kubectl/apply/rewriteDocument.ts';
-import { fieldPathSteps } from '../../kubectl/manifest/positionOf.ts';
 import type { ManifestDocument } from '../../kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../kubectl/manifest/readManifest.ts';
+import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
 import type { Control } from './Experiment.ts';
 

@@ -1,3 +1,4 @@
+import type { ServerSettings } from '../../engine/apiserver/start/ServerSettings.ts';
 import type { AskedPage, RequestFailure } from '../../engine/network/sockets/RequestFailure.ts';
 import type { Programs } from '../../engine/runtime/Programs.ts';
 import type { ForkSource } from '../../engine/scheduler/why/SchedulerFork.ts';
@@ -27,4 +28,6 @@ export interface Deciders {
   /** Returns whether a proxy of a Gateway (`namespace/name`) has a route for a GET request. */
   hasRoute(gateway: string, page: AskedPage): boolean;
   scheduler(): ForkSource | undefined;
+  /** The flags of an API server that runs. */
+  serverSettings(): ServerSettings | undefined;
 }

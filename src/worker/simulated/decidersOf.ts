@@ -34,5 +34,6 @@ export function decidersOf(
           (actor as GatewayProxyActor).proxy.hasRoute(gateway, page),
       ),
     scheduler: () => schedulerOf(cluster)?.whySource,
+    serverSettings: () => cluster.apiServers.find(({ up }) => up)?.apiServer.env.settings,
   };
 }

@@ -10,15 +10,26 @@ import {
   templateOf,
   WORKLOAD_RESOURCES,
 } from '../../../engine/api/helpers/podTemplate.ts';
+import { KINDS } from '../../../engine/api/kinds.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { labelTexts } from '../../read/Workload.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { pressuresOf } from '../../rows/nodeRow.ts';
 import { claimKeysOf } from '../storage/StorageLookup.ts';
 
+/** The kinds that admission reads for a Pod or a claim, by resource. */
+export const ADMISSION_KINDS: ReadonlyMap<string, string> = new Map(
+  KINDS.filter(({ kind }) =>
+    /^(?:Namespace|LimitRange|ResourceQuota|ServiceAccount|(?:Priority|Runtime|Storage)Class|Mutating.+|ValidatingAdmission.+)$/.test(
+      kind,
+    ),
+  ).map(({ resource, kind }) => [resource, kind]),
+);
+
 /** The resources that rules read. */
 const RESOURCES = new Set([
   ...WORKLOAD_RESOURCES.values(),
+  ...ADMISSION_KINDS.keys(),
   ...`apiservices configmaps controllerrevisions endpointslices events horizontalpodautoscalers
   ingressclasses ingresses namespaces networkpolicies persistentvolumeclaims persistentvolumes
   poddisruptionbudgets pods resourcequotas secrets serviceaccounts services storageclasses`.split(

@@ -1,5 +1,5 @@
 import { rolloutOf } from '../../../engine/api/helpers/rollout.ts';
-import type { Worded } from '../../../protocol/problems.ts';
+import type { FieldPath, Worded } from '../../../protocol/problems.ts';
 import { setField } from './actions.ts';
 import type { Fault } from './Rule.ts';
 import type { WorkloadSubject } from './WorkloadSubject.ts';
@@ -11,12 +11,16 @@ export function waitsForSurge(w: WorkloadSubject): boolean {
   return w.oldPods.length + w.pods.filter(isReady).length >= rolloutOf(w.object).wanted;
 }
 
+export function strategyField({ kind }: WorkloadSubject): FieldPath {
+  return ['spec', kind === 'Deployment' ? 'strategy' : 'updateStrategy'];
+}
+
 /** Returns the fault of such a rollout if the old Pod is in the way. `why` says how. */
 export function blockedRollout(
   w: WorkloadSubject,
   why: Worded,
 ): Pick<Fault, 'field' | 'says' | 'action'> {
-  const field = ['spec', w.kind === 'Deployment' ? 'strategy' : 'updateStrategy'];
+  const field = strategyField(w);
   const button = { en: 'Stop the old Pod first', ko: '이전 Pod부터 종료하기' };
   return {
     field,

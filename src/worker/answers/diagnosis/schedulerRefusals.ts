@@ -1,11 +1,9 @@
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
-import { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
-import type { Finding, FindingKind } from '../../../engine/scheduler/why/Finding.ts';
-import { Findings } from '../../../engine/scheduler/why/Findings.ts';
 import type { ForkSource } from '../../../engine/scheduler/why/SchedulerFork.ts';
-import { SchedulerFork } from '../../../engine/scheduler/why/SchedulerFork.ts';
-import { findNodes } from '../../../engine/scheduler/findNodes.ts';
-import type { FieldPath, Worded } from '../../../protocol/problems.ts';
+import type { Worded } from '../../../protocol/problems.ts';
+import { judgedAs } from '../rulings/Judged.ts';
+import type { NodeRefusal } from '../rulings/NodeRefusal.ts';
+import { filterNodes, refusalsOf } from '../rulings/tryScheduling.ts';
 import { blockedRollout, waitsForSurge } from './ownOldPod.ts';
 import type { Fault } from './Rule.ts';
 import { code, followedBy } from './wording.ts';
@@ -14,47 +12,7 @@ import type { WorkloadSubject } from './WorkloadSubject.ts';
 /** The old Pods of which each is taken away on trial. */
 const TRIED_MAX = 3;
 
-/** The refusals of nodes that a Pod may not use at all, the least telling last. */
-const OUT_OF_REACH: readonly FindingKind[] = [
-  'nodeAffinity',
-  'selector',
-  'cordon',
-  'taint',
-  'pinned',
-];
-
-function filterNodes(source: ForkSource, pod: Pod, without?: Pod) {
-  const info = new PodInfo(pod);
-  const framework = new SchedulerFork(
-    source,
-    without && { without: new PodInfo(without) },
-  ).framework(info);
-  return framework && findNodes(framework, framework.newCycle(), info);
-}
-
-/** Returns the scheduler's reason for each node that it refuses. */
-function refusalsOf(source: ForkSource, pod: Pod): ReadonlyMap<string, Finding> {
-  const found = filterNodes(source, pod);
-  if (!found || found.feasible.length > 0) return new Map();
-  const findings = new Findings(source, new PodInfo(pod));
-  return new Map(
-    findings.nodes.flatMap((node) => {
-      const status = found.diagnosis.statusOf(node);
-      return status ? [[node, findings.of(node, status)] as const] : [];
-    }),
-  );
-}
-
-/** Turns `spec.containers[0].ports` of a Pod into that field of its workload. */
-function fieldOf(w: WorkloadSubject, { kind, fields }: Finding): FieldPath | undefined {
-  const path = kind === 'taint' && w.spec.tolerations ? 'spec.tolerations' : fields.at(-1);
-  const steps = path
-    ?.match(/(?<=\[)[^\]]+|[^.[\]]+/g)
-    ?.map((step) => (/^\d+$/.test(step) ? Number(step) : step));
-  return steps && [...w.field.slice(0, -1), ...steps];
-}
-
-function obstacle({ kind, subject }: Finding): Worded {
+function obstacle({ kind, subject }: NodeRefusal): Worded {
   const what = code(subject);
   if (kind === 'resources')
     return {
@@ -63,7 +21,7 @@ function obstacle({ kind, subject }: Finding): Worded {
     };
   if (kind === 'port')
     return { en: `holds the host port ${what}`, ko: `호스트 포트 ${what}[을/를] 쓰고 있습니다` };
-  if (kind === 'volume')
+  if (kind === 'volume' || kind === 'volumeInUse')
     return {
       en: 'holds a volume that only one Pod can use',
       ko: 'Pod 하나만 쓸 수 있는 볼륨을 쓰고 있습니다',
@@ -94,10 +52,16 @@ export function blockedByOldPod(
     ({ spec }) => spec?.nodeName && (own?.includes(spec.nodeName) ?? true),
   );
   for (const old of near.slice(0, TRIED_MAX)) {
-    const node = filterNodes(source, pod, old)?.feasible[0];
-    const refusal = node && refusalsOf(source, pod).get(node.name);
+    const { fitting } = filterNodes(
+      source,
+      pod,
+      ({ metadata }) => metadata?.uid === old.metadata?.uid,
+    );
+    if (!fitting) continue;
+    const verdicts = filterNodes(source, pod).verdicts.filter(({ node }) => node === fitting);
+    const [refusal] = refusalsOf(source, judgedAs(pod, w.object), verdicts);
     if (!refusal) continue;
-    const field = fieldOf(w, refusal);
+    const { field } = refusal;
     return {
       ...blockedRollout(w, obstacle(refusal)),
       counterparts: field ? [{ object: w.key, field }] : [],
@@ -106,14 +70,9 @@ export function blockedByOldPod(
   return undefined;
 }
 
-/** Adds what the scheduler knows of the node that comes closest to taking a Pod, and its message leaves out. */
-export function withRefusal(fault: Fault, w: WorkloadSubject, pod: Pod, source: ForkSource): Fault {
-  const [closest] = [...refusalsOf(source, pod).values()].sort(
-    (a, b) => OUT_OF_REACH.indexOf(a.kind) - OUT_OF_REACH.indexOf(b.kind),
-  );
-  const field = (closest && fieldOf(w, closest)) ?? fault.field;
-  const isOwn = closest?.pods?.some(({ owner }) => owner === w.makers[0]?.metadata?.uid);
-  if (!isOwn || w.isJob) return { ...fault, field };
+/** Adds how many replicas fit, if the workload's own Pods are in the way. */
+export function withReplicas(fault: Fault, w: WorkloadSubject, { pods }: NodeRefusal): Fault {
+  if (w.isJob || !pods?.some(({ owner }) => owner === w.makers[0]?.metadata?.uid)) return fault;
   const placed = w.pods.filter(({ spec }) => spec?.nodeName).length;
   const hint = {
     en: `There is room for only ${placed} of its \`replicas\`.`,
@@ -121,7 +80,6 @@ export function withRefusal(fault: Fault, w: WorkloadSubject, pod: Pod, source: 
   };
   return {
     ...fault,
-    field,
     says: followedBy(fault.says, hint),
     counterparts: [{ object: w.key, field: ['spec', 'replicas'] }],
   };

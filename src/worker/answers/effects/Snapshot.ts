@@ -9,7 +9,9 @@ import { objectKey } from '../../read/StoredObjects.ts';
 import { workloadOf } from '../../read/workloadOf.ts';
 import { objectIn, storedObjects } from '../../simulated/EtcdSource.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
+import { sourceOf } from '../../simulated/sourceOf.ts';
 import { timeOf } from '../diagnosis/times.ts';
+import type { ServerView } from '../rulings/tryAdmission.ts';
 
 /** Bounds the work for one list in a large cluster. */
 const LISTED_MAX = 5000;
@@ -62,6 +64,16 @@ export class Snapshot {
   list(resource: string, namespace = ''): readonly Stored[] {
     const prefix = prefixOf(resource, namespace);
     return this.#range(prefix, prefixEnd(prefix));
+  }
+
+  get server(): ServerView {
+    return {
+      settings: sourceOf(this.cluster).internals?.deciders?.serverSettings(),
+      get: (resource, namespace, name) =>
+        this.get(resource, namespace ? `${namespace}/${name}` : name),
+      list: (resource, namespace) =>
+        this.list(resource, namespace).toSorted((a, b) => (objectKey(a) < objectKey(b) ? -1 : 1)),
+    };
   }
 
   /** Returns the nodes by name. */

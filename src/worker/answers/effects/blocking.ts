@@ -3,7 +3,7 @@ import { objectKey } from '../../read/StoredObjects.ts';
 import { killedForMemory } from '../diagnosis/problems/outOfMemory.ts';
 import type { WorkloadSubject } from '../diagnosis/WorkloadSubject.ts';
 import { refusalOfPods } from './admission.ts';
-import { statedAmount } from './amounts.ts';
+import { statedAmount } from '../rulings/amounts.ts';
 import type { Snapshot } from './Snapshot.ts';
 import { unschedulableRulings } from './unschedulable.ts';
 

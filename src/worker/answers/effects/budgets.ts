@@ -6,7 +6,7 @@ import type { RulingOf, StandingRule } from '../../../protocol/effects.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
 import { isReady } from '../diagnosis/WorkloadSubject.ts';
-import { CELLS_MAX } from './amounts.ts';
+import { CELLS_MAX } from '../rulings/amounts.ts';
 import type { Snapshot } from './Snapshot.ts';
 
 const covers = (budget: Stored, pod: Stored): boolean =>

@@ -7,7 +7,7 @@ import { isSystemNamespace } from '../../../protocol/isSystemNamespace.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { fullNameOf, objectKey } from '../../read/StoredObjects.ts';
 import { schedulerOf } from '../../simulated/schedulerOf.ts';
-import { CELLS_MAX } from './amounts.ts';
+import { CELLS_MAX } from '../rulings/amounts.ts';
 import { filledDefaults, rangesIn } from './limitRanges.ts';
 import { selectorRuling, taintRuling } from './placement.ts';
 import type { Snapshot } from './Snapshot.ts';

@@ -55,9 +55,6 @@ export function refusedRequest(
   // A validation error may quote the value that it is about.
   const shown =
     key.startsWith('Secret/') && code !== 403 && code !== 404 && code !== 409 ? reason : message;
-  return (
-    budget ??
-    (sent && refusalOfObject(objects, sent, subject, message)) ??
-    otherRefusal(subject, { code, reason }, shown)
-  );
+  const response = otherRefusal(subject, { code, reason }, shown);
+  return budget ?? (sent ? refusalOfObject(objects, sent, response, message) : response);
 }

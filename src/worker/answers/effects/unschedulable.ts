@@ -3,7 +3,6 @@ import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
 import type { Decision } from '../../../engine/scheduler/Decision.ts';
 import { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
 import type { Scheduler } from '../../../engine/scheduler/Scheduler.ts';
-import { shortResource } from '../../../engine/scheduler/why/Findings.ts';
 import { amountOf, roomOf } from '../../../engine/scheduler/why/rooms.ts';
 import type { Amount, Ruled, Ruling, RulingOf } from '../../../protocol/effects.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
@@ -11,8 +10,11 @@ import { parseKey } from '../../../protocol/keys.ts';
 import { fullNameOf } from '../../read/StoredObjects.ts';
 import { schedulerOf } from '../../simulated/schedulerOf.ts';
 import { podsUsage } from '../load/usageAnswers.ts';
+import { judgedAs } from '../rulings/Judged.ts';
+import type { NodeRefusal } from '../rulings/NodeRefusal.ts';
+import { refusalsOf } from '../rulings/tryScheduling.ts';
 import { otherRefusal } from './admission.ts';
-import { CELLS_MAX, computedAmount, sharesOf } from './amounts.ts';
+import { CELLS_MAX, computedAmount, sharesOf } from '../rulings/amounts.ts';
 import { candidatesOf, NODES_MAX, selectorRuling, taintRuling } from './placement.ts';
 import type { Snapshot } from './Snapshot.ts';
 
@@ -24,6 +26,23 @@ interface Shortage {
   /** The time of the decision, µs. */
   readonly at: number;
 }
+
+type ByKind<Value> = Partial<Record<NodeRefusal['kind'], Value>>;
+
+const DRAWN_AS: ByKind<Ruling['rule']> = {
+  resources: 'room',
+  selector: 'nodeSelector',
+  nodeAffinity: 'nodeSelector',
+  taint: 'taint',
+};
+
+const POD_RULES: ByKind<RulingOf<'other'>['found']['podRule']> = {
+  repelled: 'repelled',
+  antiAffinity: 'antiAffinity',
+  podAffinity: 'affinity',
+  spread: 'spread',
+  spreadLabel: 'spread',
+};
 
 /** The scheduler counts millicores. */
 const unitOf = (resource: string): number => (resource === 'cpu' ? 1000 : 1);
@@ -118,26 +137,33 @@ function rulingsOf(objects: Snapshot, scheduler: Scheduler, info: PodInfo): read
   const verdicts = refused.flatMap(({ status, nodes }) =>
     nodes.filter((node) => meant.has(node)).map((node) => ({ ...status, node })),
   );
-  const by = (plugin: string) => verdicts.filter((verdict) => verdict.plugin === plugin);
-  const full = by('NodeResourcesFit');
-  const resource = full[0] && shortResource(full[0].reasons[0] ?? '');
+  const workload = objects.present.get(subject.workload);
+  const refusals = refusalsOf(scheduler.whySource, judgedAs(pod, workload), verdicts);
+  const by = (rule: Ruling['rule']) =>
+    refusals.find(({ kind }) => (DRAWN_AS[kind] ?? 'other') === rule);
+  const full = verdicts.filter(({ plugin }) => plugin === 'NodeResourcesFit');
+  const resource = by('room')?.subject;
   const shortage = resource && { pod: info, resource, at, nodes: full.map(({ node }) => node) };
   const room = shortage ? roomRuling(objects, scheduler, shortage, subject) : undefined;
-  const selector = by('NodeAffinity').length > 0 ? selectorRuling(placing) : undefined;
-  const taint = by('TaintToleration').length > 0 ? taintRuling(placing) : undefined;
-  const drawn = ['NodeResourcesFit', 'NodeAffinity', 'TaintToleration'];
+  const selector = by('nodeSelector') && selectorRuling(placing);
+  const taint = by('taint') && taintRuling(placing);
+  const withCause = (ruling: Ruling): Ruling => {
+    const { field } = by(ruling.rule) ?? {};
+    return { ...ruling, cause: field && { object: subject.workload, field } };
+  };
   // A selector that some node matches is not the reason by itself.
   const isMet = selector?.found.nodes.some(({ passes }) => passes) === true;
-  const known = (isMet ? [room, taint, selector] : [selector, room, taint]).filter(
-    (ruling) => ruling !== undefined,
-  );
-  const other = otherRefusal(subject, { code: 0, reason: 'FailedScheduling' }, message);
+  const known = (isMet ? [room, taint, selector] : [selector, room, taint])
+    .filter((ruling) => ruling !== undefined)
+    .map(withCause);
+  const stated = otherRefusal(subject, { code: 0, reason: 'FailedScheduling' }, message);
+  const [podRule] = refusals.flatMap(({ kind }) => POD_RULES[kind] ?? []);
+  const other = withCause({ ...stated, found: { ...stated.found, podRule } });
   // The filters that are not drawn come later, except for the one that skips cordoned nodes.
-  const isNearer = ({ plugin }: (typeof verdicts)[number]): boolean =>
-    plugin !== 'NodeUnschedulable' && !drawn.includes(plugin);
+  const isNearer = refusals.some(({ kind }) => kind !== 'cordon' && !DRAWN_AS[kind]);
   // The other rules would show as passed on nodes that cannot reach the Pod's volume.
   if (!shortage && verdicts.some(({ plugin }) => plugin.startsWith('Volume'))) return [other];
-  if (verdicts.some(isNearer) || (isMet && !shortage && !taint)) return [other, ...known];
+  if (isNearer || (isMet && !shortage && !taint)) return [other, ...known];
   return known.length > 0 ? known : [other];
 }
 

@@ -1,7 +1,7 @@
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import type { Ruling } from '../../../protocol/effects.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
-import { securityObjection } from './podSecurity.ts';
+import { levelObjection } from '../rulings/tryAdmission.ts';
 import type { Snapshot } from './Snapshot.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
@@ -24,9 +24,9 @@ export function securityWarning(
     const template = templateOf(one);
     const { namespace = '' } = one.metadata ?? {};
     const objection =
-      template && securityObjection(objects, namespace, template, isLevel ? 'enforce' : 'warn');
+      template && levelObjection(objects.server, namespace, template, isLevel ? 'enforce' : 'warn');
     if (!objection) continue;
-    const { words: _, ...facts } = objection;
+    const { words: _, field: _field, ...facts } = objection;
     const subject = {
       ...objects.named(one),
       count: 1,

@@ -7,6 +7,7 @@ import { decide } from '../../../engine/apiserver/rbac/RbacAuthorizer.ts';
 import { infoOf } from '../../../engine/apiserver/RequestContext.ts';
 import type { Status } from '../../../engine/apiserver/status.ts';
 import type { RequestNote } from '../../../engine/apiserver/Witness.ts';
+import { fieldPathSteps } from '../../../protocol/fieldPathSteps.ts';
 import type { Gate, ObjectField, Passage, QuotaUse } from '../../../protocol/scenes.ts';
 import { GATES } from '../../../protocol/scenes.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
@@ -14,6 +15,7 @@ import { StoredObjects } from '../../read/StoredObjects.ts';
 import { workloadName } from '../../read/workloadOf.ts';
 import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
+import { reasonIn, reportedObjections } from '../rulings/messages.ts';
 import { changedFields } from './objectFields.ts';
 import type { RequestQuestion } from './RequestReplay.ts';
 import { RequestReplay } from './RequestReplay.ts';
@@ -126,6 +128,15 @@ function lastAttempt(notes: Notes): Notes {
   return notes.filter((n, i) => i >= from || n.step === 'authorized' || n.step === 'charged');
 }
 
+function refusalOf(notes: Notes, message: string, sent: unknown, written: readonly ObjectField[]) {
+  const object = notes.findLast((n) => n.step === 'defaulted' || n.step === 'mutated')?.after;
+  const [first] = object ? reportedObjections(message, { object, written: sent, at: [] }) : [];
+  return {
+    why: first?.rule === 'quota' && first.found.asked ? first.words : reasonIn(message),
+    cause: written.find(({ path }) => fieldPathSteps(path).join('.') === first?.field.join('.')),
+  };
+}
+
 function passageOf(
   call: ApiCall,
   notes: Notes,
@@ -163,6 +174,7 @@ function passageOf(
     code,
     reason: status.reason ?? '',
     message: status.message ?? '',
+    ...refusalOf(notes, status.message ?? '', sentObject(request, kind), written),
   };
 }
 

@@ -9,6 +9,7 @@ import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import { replayAround } from '../failover/replayAround.ts';
+import { reasonIn } from '../rulings/messages.ts';
 import type { Gap, Keeper, KeeperPast } from './gaps.ts';
 import { counts, gapsIn, KEEPERS, keeperPast } from './gaps.ts';
 import { passage } from './passage.ts';
@@ -134,7 +135,7 @@ function refusalOf(source: ObjectSource, { metadata }: Keeper): string {
   const refused = events.findLast(
     (e) => e.reason === 'FailedCreate' && e.involvedObject?.uid === metadata!.uid,
   );
-  return refused?.message?.replace(/^.*? is (?:forbidden|invalid): /, '') ?? '';
+  return reasonIn(refused?.message ?? '');
 }
 
 /** Returns the facts of a keeper's last gap that has begun up to a revision. */

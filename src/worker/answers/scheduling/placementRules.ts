@@ -1,7 +1,7 @@
 import type { PodInfo } from '../../../engine/scheduler/framework/PodInfo.ts';
+import { REQUIRED } from '../../../engine/scheduler/why/Findings.ts';
 import type { DecisionView } from '../../../protocol/scheduling.ts';
 
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PREFERRED = 'preferredDuringSchedulingIgnoredDuringExecution';
 
 function present<Kind extends string>(rules: Record<Kind, unknown>): Kind[] {

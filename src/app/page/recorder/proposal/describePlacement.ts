@@ -3,7 +3,6 @@ import { literal, literals } from '../../../../protocol/markup.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
-import { podRuleIn } from './podRuleIn.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { podOf, workloadIn } from './readDetails.ts';
@@ -45,7 +44,7 @@ export function describePlacement(key: string, details: Details): string {
 /** Says which Pods keep a Pod off every node, if its only anti-affinity rule selects them by labels; or ''. */
 export function describeAvoided({ effects }: Action, { pods }: Details): string {
   const [first] = effects?.rulings ?? [];
-  if (first?.rule !== 'other' || podRuleIn(first.found.message) !== 'antiAffinity') return '';
+  if (first?.rule !== 'other' || first.found.podRule !== 'antiAffinity') return '';
   const { podAntiAffinity } = pods.get(first.subject.key)?.spec?.affinity ?? {};
   const [term, ...others] = podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const { matchLabels = {}, matchExpressions = [] } = term?.labelSelector ?? {};

@@ -3,7 +3,6 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
-import { podRuleIn } from './podRuleIn.ts';
 
 /** More of a LimitRange's values would not fit on a slide. */
 const LIMITS_MAX = 4;
@@ -100,9 +99,7 @@ function taint({ subject, required: { nodes } }: RulingOf<'taint'>): string {
   });
 }
 
-/** Words the scheduler's message, if it names a rule about where other Pods are. */
-function schedulerReason(message: string): string {
-  const rule = podRuleIn(message);
+function schedulerReason({ found: { podRule: rule } }: RulingOf<'other'>): string {
   return rule ? translate(`proposal:unplaced.${rule === 'repelled' ? 'antiAffinity' : rule}`) : '';
 }
 
@@ -154,7 +151,7 @@ function reasonOf(ruling: Ruling): string {
       });
     }
     case 'other':
-      return ruling.subject.attempt === 'schedule' ? schedulerReason(ruling.found.message) : '';
+      return schedulerReason(ruling);
     default:
       return '';
   }

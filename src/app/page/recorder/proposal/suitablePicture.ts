@@ -11,7 +11,6 @@ import { readAccessAnswer } from './accessQuestion.ts';
 import { placementOf } from './describePlacement.ts';
 import { newUses } from './describeRelations.ts';
 import { isRollback } from './nameAction.ts';
-import { podRuleIn } from './podRuleIn.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { podOf, problemOf, workloadIn } from './readDetails.ts';
@@ -65,7 +64,7 @@ function crowdedOutPod({ keys, effects }: Action, { pods }: Details): string | u
   if (first?.rule !== 'other' || first.subject.attempt !== 'schedule') return undefined;
   const { key } = first.subject;
   const isWaiting = pods.has(key) && !pods.get(key)?.spec?.nodeName;
-  const isAboutPods = podRuleIn(first.found.message) !== undefined;
+  const isAboutPods = first.found.podRule !== undefined;
   return isWaiting && isAboutPods && !keys.some((one) => one.startsWith('Node/')) ? key : undefined;
 }
 

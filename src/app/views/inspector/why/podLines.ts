@@ -1,6 +1,6 @@
 import { templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
-import { fieldPathSteps } from '../../../../kubectl/manifest/positionOf.ts';
+import { fieldPathSteps } from '../../../../protocol/fieldPathSteps.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { describes, namespaceFor } from '../../../panels/editor/change/findObject.ts';

@@ -150,23 +150,10 @@ function Sources({ facts: { added, kind } }: Props) {
 function Refusal({ facts, beat }: Props) {
   const { t } = useTranslation('gates');
   const { refusedAt, plugin, quota, user, verb, resource, invalid, reason, code } = facts;
-  const message = facts.message.replace(
-    /^.*? is (?:forbidden|invalid): |^.*? cannot be handled as a \w+: /,
-    '',
-  );
-  const refusal = { tone: 'fail', verbatim: message };
+  const refusal = { tone: 'fail', verbatim: facts.why };
   if (beat.says === 'quota') {
-    // The title names the resource, so the amounts fit.
-    const verbatim = message
-      .replace(/^exceeded quota: \S+ /, '')
-      .replaceAll(`${quota!.resource}=`, '');
     return (
-      <Finding
-        {...refusal}
-        verbatim={verbatim}
-        title="ResourceQuota"
-        about={t('quota.limit', { ...quota })}
-      >
+      <Finding {...refusal} title="ResourceQuota" about={t('quota.limit', { ...quota })}>
         <Tray facts={facts} fits={false} />
       </Finding>
     );

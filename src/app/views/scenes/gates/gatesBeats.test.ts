@@ -28,6 +28,8 @@ const STORED: Passage = {
   code: 201,
   reason: '',
   message: '',
+  why: '',
+  cause: undefined,
 };
 
 const beatsOf = (change: Partial<Passage>) => gatesBeats({ ...STORED, ...change });

@@ -57,11 +57,9 @@ function qualified(field: ObjectField): ObjectField {
   return name ? { ...field, name } : field;
 }
 
-/** Returns the field that validation or a quota has refused. */
-function causeOf({ written, invalid, quota, plugin }: Passage): ObjectField | undefined {
-  if (plugin !== 'ResourceQuota' || !quota) return written.find((f) => f.path === invalid[0]?.path);
-  const end = quota.resource.includes('.') ? quota.resource : `requests.${quota.resource}`;
-  return written.find((f) => f.path.endsWith(`.${end}`));
+/** Returns the field that validation or admission has refused. */
+function causeOf({ written, invalid, cause }: Passage): ObjectField | undefined {
+  return written.find((f) => f.path === invalid[0]?.path) ?? cause;
 }
 
 function writtenShown(p: Passage): readonly ObjectField[] {

@@ -5,6 +5,8 @@ import type { VolumeTest } from '../../../../engine/api/helpers/volumeFit.ts';
 import { classOfClaim } from '../../../../engine/api/helpers/volumeFit.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import type { BoardRow, ClaimBoard, Provisioning } from '../../../../protocol/storage.ts';
+import { judgedAs } from '../../rulings/Judged.ts';
+import { reportedPlacement } from '../../rulings/messages.ts';
 import { claimBoard } from '../../storage/claimBoard.ts';
 import { consumerOf } from '../../storage/provisioning.ts';
 import { liveUsers, storageClassOf } from '../../storage/StorageLookup.ts';
@@ -13,7 +15,6 @@ import { affectedBy, claimField } from '../storage/claimField.ts';
 import { claimFix } from '../storage/claimFix.ts';
 import { timeOf } from '../times.ts';
 import { MESSAGE_MAX, code, plain } from '../wording.ts';
-import { conditionOf } from '../WorkloadSubject.ts';
 
 type Claim = Subjects['claim'];
 
@@ -188,7 +189,7 @@ function classReason(claim: Claim, verdict: Provisioning): Reason | undefined {
 /** Returns whether the scheduler has not come to a claim yet, because its Pods fit nowhere for other reasons. */
 function isPremature({ evidence, object }: Claim): boolean {
   const blamesVolumes = (pod: Pod) =>
-    conditionOf(pod, 'PodScheduled', 'False')?.message?.includes('volumes to bind');
+    reportedPlacement(judgedAs(pod)).refusals.some(({ kind }) => kind === 'noVolume');
   return (
     consumerOf(evidence, object).state === 'present' &&
     !liveUsers(evidence, object).some(blamesVolumes)

@@ -1,40 +1,40 @@
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { matchesNode } from '../../../../engine/api/helpers/nodeAffinity.ts';
+import { WORKLOAD_RESOURCES } from '../../../../engine/api/helpers/podTemplate.ts';
 import { untoleratedTaint } from '../../../../engine/api/helpers/tolerates.ts';
-import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
+import { controllerOf } from '../../../../engine/controllers/common/controllerRef.ts';
+import type { Worded } from '../../../../protocol/problems.ts';
 import { labelTexts } from '../../../read/Workload.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
+import { judgedAs } from '../../rulings/Judged.ts';
+import { reportedPlacement } from '../../rulings/messages.ts';
+import type { NodeRefusal, Unschedulable } from '../../rulings/NodeRefusal.ts';
+import { OUT_OF_REACH } from '../../rulings/NodeRefusal.ts';
+import { neverFits, tryScheduling } from '../../rulings/tryScheduling.ts';
 import type { Evidence } from '../Evidence.ts';
 import { amountOf, amountText, freeOn } from '../nodeRoom.ts';
-import { isMakingRoom } from '../refusal.ts';
+import { isNotDue, futurePod, isMakingRoom } from '../refusal.ts';
 import type { Action, Fault, Rule } from '../Rule.ts';
 import { volumeObstacle } from '../storage/volumeObstacle.ts';
 import { timeOf } from '../times.ts';
-import { code, plain } from '../wording.ts';
+import { followedBy, code, plain } from '../wording.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { isWorkerName } from '../../../../engine/api/nodes/nodeRules.ts';
 import { missingNodeName } from '../../../../engine/api/nodes/wantedNode.ts';
-import { blockedByOldPod, withRefusal } from '../schedulerRefusals.ts';
+import { withReplicas, blockedByOldPod } from '../schedulerRefusals.ts';
 
 /** Above this number of nodes their free room is not added up. */
 const NODES_MAX = 100;
 
 const NAMES_MAX = 6;
 
-/** The scheduler's reasons that the rules for claims report. */
-const OF_CLAIMS = /unbound immediate|persistentvolumeclaim "|volumes to bind|pod is not owner/;
+const LIMIT_IS_REQUEST = {
+  en: 'No request is set, so the limit became the request.',
+  ko: '요청량을 지정하지 않아 한도가 그대로 요청량이 되었습니다.',
+};
 
-/** Its reasons for nodes that a Pod may not use at all. */
-const OUT_OF_REACH = /taint|node affinity\/selector|unschedulable|satisfy plugin/;
-
-interface Reason {
-  readonly says: Worded;
-  /** In the Pod's spec. */
-  readonly at: FieldPath;
-  /** The scheduler's message does not say which field it is. */
-  readonly isVague?: true;
-}
+type Reason = Pick<Fault, 'says' | 'field'>;
 
 function mostFree(evidence: Evidence, { spec = {} }: Pod, resource: string): number | undefined {
   const nodes = evidence.nodes();
@@ -48,38 +48,34 @@ function mostFree(evidence: Evidence, { spec = {} }: Pod, resource: string): num
 }
 
 /** Returns whether the scheduler has missed a resource on every node that the Pod may use. */
-function lacksEverywhere(message: string, resource: string): boolean {
-  const [, all, reasons = ''] = /^0\/(\d+) nodes are available: (.*?)\.(?: |$)/.exec(message) ?? [];
-  const counts = reasons
-    .split(', ')
-    .filter((r) => r.endsWith(`Insufficient ${resource}`) || OUT_OF_REACH.test(r))
-    .map((r) => Number.parseInt(r));
-  return counts.reduce((sum, n) => sum + n, 0) >= Number(all);
+function lacksEverywhere({ nodes, refusals }: Unschedulable, shortage: NodeRefusal): boolean {
+  const closed = refusals.filter(({ kind }) => OUT_OF_REACH.includes(kind));
+  return closed.reduce((sum, { count }) => sum + count, shortage.count) >= nodes;
 }
 
 function noRoom(
   evidence: Evidence,
   pod: Pod,
   resource: string,
-  message: string,
+  why: Unschedulable,
 ): Reason | undefined {
+  const shortage = why.refusals.find(
+    ({ kind, subject }) => kind === 'resources' && subject === resource,
+  );
+  if (!shortage?.field) return undefined;
   const [wanted, most] = [amountOf(pod, resource), mostFree(evidence, pod, resource)];
-  if (most === undefined ? !lacksEverywhere(message, resource) : most >= wanted) return undefined;
+  if (most === undefined ? !lacksEverywhere(why, shortage) : most >= wanted) return undefined;
   const [n, left] = [wanted, most].map((x) => (x === undefined ? '' : amountText(x, resource)));
   const what =
     resource === 'cpu'
       ? { en: `${n} CPU${wanted === 1 ? '' : 's'}`, ko: `CPU ${n}개가` }
       : { en: `${n} of memory`, ko: `메모리 ${n}가` };
-  const amounts = (pod.spec?.containers ?? []).map((container) =>
-    amountOf({ spec: { containers: [container] } }, resource),
-  );
-  const index = amounts.indexOf(Math.max(...amounts));
   return {
     says: {
       en: `**No node has ${what.en} free${left ? `;** the most is ${left}.` : '.**'}`,
       ko: `**${what.ko} 남은 노드가 없습니다.**${left && ` 가장 많이 남은 곳도 ${left}${resource === 'cpu' ? '개' : ''}입니다.`}`,
     },
-    at: ['containers', Math.max(0, index), 'resources', 'requests', resource],
+    field: shortage.field,
   };
 }
 
@@ -90,20 +86,18 @@ function nodeNames(evidence: Evidence): Worded {
   return { en: ` The nodes are ${names}.`, ko: ` 이 클러스터의 노드: ${names}` };
 }
 
-function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
-  const [room, other] = ['cpu', 'memory']
-    .filter((resource) => message.includes(`Insufficient ${resource}`))
-    .flatMap((resource) => noRoom(evidence, pod, resource, message) ?? []);
-  if (room && other) {
-    const { en, ko } = room.says;
-    return { ...room, says: { en: `${en} ${other.says.en}`, ko: `${ko} ${other.says.ko}` } };
+function reasonOf(w: WorkloadSubject, pod: Pod, why: Unschedulable): Reason {
+  const { evidence } = w;
+  const rooms = ['cpu', 'memory'].flatMap((resource) => noRoom(evidence, pod, resource, why) ?? []);
+  if (rooms[0]) {
+    const hint = rooms.some(({ field }) => field.at(-2) === 'limits') ? [LIMIT_IS_REQUEST] : [];
+    return { ...rooms[0], says: [...rooms.map(({ says }) => says), ...hint].reduce(followedBy) };
   }
-  if (room) return room;
-  const { nodeSelector, affinity, topologySpreadConstraints } = pod.spec ?? {};
+  const { nodeSelector } = pod.spec ?? {};
   const isUnmatched =
     nodeSelector &&
     !evidence.hides('Node') &&
-    message.includes('affinity/selector') &&
+    why.refusals.some(({ kind }) => kind === 'selector') &&
     !evidence.nodes().some((node) => matchesNode({ nodeSelector }, node));
   if (isUnmatched) {
     const labels = code(labelTexts(nodeSelector).join(','));
@@ -113,38 +107,26 @@ function reasonOf(evidence: Evidence, pod: Pod, message: string): Reason {
         en: `**No node is labeled ${labels}.**${en}`,
         ko: `**${labels}인 노드가 없습니다.**${ko}`,
       },
-      at: ['nodeSelector'],
+      field: [...w.field, 'nodeSelector'],
     };
   }
-  const all = message
-    .replace(/^.*?available: /, '')
-    .split(/\.(?: |$)/)[0]!
-    .split(', ');
-  const reason = plain(all.find((r) => !r.includes('taint')) ?? all[0]!);
-  const at = affinity
-    ? 'affinity'
-    : topologySpreadConstraints
-      ? 'topologySpreadConstraints'
-      : 'containers';
-  return {
-    says: {
-      en: `**This Pod cannot be scheduled:** ${reason}.`,
-      ko: `**이 Pod에 맞는 노드가 없습니다.** ${reason}`,
-    },
-    at: [at],
-    isVague: true,
+  const closest = why.refusals[0]!;
+  const says = {
+    en: `**This Pod cannot be scheduled:** ${plain(closest.words)}.`,
+    ko: `**이 Pod에 맞는 노드가 없습니다.** ${plain(closest.words)}`,
   };
+  return withReplicas({ says, field: closest.field ?? [...w.field, 'containers'] }, w, closest);
 }
 
-function noScheduler(evidence: Evidence, { spec, status, metadata }: Pod): Reason | undefined {
+function noScheduler(w: WorkloadSubject, { spec, status, metadata }: Pod): Reason | undefined {
   const { schedulerName: name = 'default-scheduler' } = spec ?? {};
   if (name === 'default-scheduler' || status?.conditions?.length) return undefined;
-  if (!evidence.hasPassed(timeOf(metadata?.creationTimestamp), 10)) return undefined;
+  if (!w.evidence.hasPassed(timeOf(metadata?.creationTimestamp), 10)) return undefined;
   const says = {
     en: `**No scheduler named ${code(name)}** has picked up this Pod.`,
     ko: `이 Pod를 맡을 **스케줄러 ${code(name)}[이/가] 없습니다.**`,
   };
-  return { says, at: ['schedulerName'] };
+  return { says, field: [...w.field, 'schedulerName'] };
 }
 
 /** Returns the button that adds a node, if a machine can have that name. */
@@ -163,7 +145,7 @@ function unknownNodeName(w: WorkloadSubject): readonly Fault[] {
       !status.conditions?.length &&
       !status.containerStatuses?.length,
   );
-  const name = pods[0]?.spec?.nodeName;
+  const name = (isNotDue(w) && w.spec.nodeName) || pods[0]?.spec?.nodeName;
   if (name === undefined || w.evidence.hides('Node')) return [];
   if (w.evidence.nodes().some((node) => node.metadata?.name === name)) return [];
   const { en, ko } = nodeNames(w.evidence);
@@ -182,37 +164,50 @@ function unknownNodeName(w: WorkloadSubject): readonly Fault[] {
   ];
 }
 
+function faultOf(w: WorkloadSubject, pod: Pod, why: Unschedulable, otherwise?: Action): Fault {
+  const kinds = why.refusals.map(({ kind }) => kind);
+  const isUnmatched =
+    (kinds.includes('selector') || kinds.includes('nodeAffinity')) && !w.evidence.hides('Node');
+  const missing = isUnmatched ? missingNodeName(pod, w.evidence.nodes()) : undefined;
+  const action = addNode(w.evidence, missing) ?? otherwise;
+  return { ...(volumeObstacle(w, pod, kinds) ?? reasonOf(w, pod, why)), action };
+}
+
+function pendingFault(w: WorkloadSubject, pod: Pod): Fault | undefined {
+  if (isMakingRoom(w)) return undefined;
+  if (conditionOf(pod, 'PodScheduled', 'False')?.reason !== 'Unschedulable')
+    return noScheduler(w, pod);
+  // Over time examines a Pod apart from its workload.
+  const { kind = '', name } = (w.kind === 'Pod' && controllerOf(pod)) || {};
+  const owner = WORKLOAD_RESOURCES.has(kind) ? w.evidence.get(w.keyOf(kind, name)) : undefined;
+  const judged = { ...judgedAs(pod, owner ?? w.object), at: w.field.slice(0, -1) };
+  const scheduler = w.evidence.scheduler(NODES_MAX);
+  const why =
+    (scheduler && tryScheduling(scheduler, judged)) ??
+    reportedPlacement(judged, w.evidence.nodes());
+  // The rules for claims report these.
+  if (why.refusals.some((one) => one.kind === 'claim' || one.kind === 'noVolume')) return undefined;
+  const action: Action = {
+    button: { en: 'Why?', ko: '이유 보기' },
+    remedy: { do: 'why', object: objectKey(pod) },
+  };
+  return (scheduler && blockedByOldPod(w, pod, scheduler)) ?? faultOf(w, pod, why, action);
+}
+
+function futureFault(w: WorkloadSubject): Fault | undefined {
+  const future = w.spec.nodeName ? undefined : futurePod(w);
+  if (!future || future.objections.length > 0) return undefined;
+  const scheduler = w.evidence.scheduler(NODES_MAX);
+  const why = scheduler && neverFits(scheduler, future.judged);
+  return why && faultOf(w, future.judged.object, why);
+}
+
 export const noNodeFits: Rule<'workload'> = {
   id: 'no-node-fits',
   of: 'workload',
   find(w) {
     const pods = w.pods.filter(({ spec, status }) => !spec?.nodeName && !status?.nominatedNodeName);
-    const [pod] = pods;
-    if (!pod) return unknownNodeName(w);
-    if (isMakingRoom(w)) return [];
-    const { reason, message = '' } = conditionOf(pod, 'PodScheduled', 'False') ?? {};
-    if (OF_CLAIMS.test(message)) return [];
-    const found =
-      reason === 'Unschedulable'
-        ? reasonOf(w.evidence, pod, message)
-        : noScheduler(w.evidence, pod);
-    if (!found) return [];
-    const scheduler = reason === 'Unschedulable' ? w.evidence.scheduler(NODES_MAX) : undefined;
-    const blocked = scheduler && blockedByOldPod(w, pod, scheduler);
-    if (blocked) return [{ ...blocked, pods, identity: w.key }];
-    const isUnmatched = message.includes('affinity/selector') && !w.evidence.hides('Node');
-    const missing = isUnmatched ? missingNodeName(pod, w.evidence.nodes()) : undefined;
-    const action: Action = addNode(w.evidence, missing) ?? {
-      button: { en: 'Why?', ko: '이유 보기' },
-      remedy: { do: 'why', object: objectKey(pod) },
-    };
-    const field = [...w.field, ...found.at];
-    const cause = volumeObstacle(w, pod, message) ?? { field, says: found.says };
-    const fault = { ...cause, pods, identity: w.key, action: reason ? action : undefined };
-    return [
-      found.isVague && cause.field === field && scheduler
-        ? withRefusal(fault, w, pod, scheduler)
-        : fault,
-    ];
+    const fault = pods[0] ? pendingFault(w, pods[0]) : futureFault(w);
+    return fault ? [{ ...fault, pods, identity: w.key }] : unknownNodeName(w);
   },
 };

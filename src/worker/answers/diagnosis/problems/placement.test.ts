@@ -35,6 +35,10 @@ describeRule('service-account-missing', {
       [lacking(ROBOT), SIMILAR],
       { fix: 'Use robots: set "robots"', manifest: undefined },
     ],
+    'a CronJob that is not due': [
+      workload({ ...ROBOT, kind: 'CronJob', pods: [], maker: condition('Complete', 'True') }),
+      { object: 'CronJob/web', field: `spec.jobTemplate.${SPEC}.serviceAccountName` },
+    ],
     'no edit of a Job': [[lacking({ ...ROBOT, kind: 'Job' }), SIMILAR], { object: 'Job/web' }],
   },
   ignores: {
@@ -80,12 +84,15 @@ describeRule('quota-exceeded', {
         refused(exceeded('limits.cpu=1,memory=1Gi,cpu=500m'), 3),
         quota({ memory: '2Gi', cpu: '1' }, { cpu: '600m' }),
       ],
-      { says: 'The quota allows cpu=1, with 600m in use, but web needs 500m more.' },
+      {
+        field: `${CONTAINER}.resources.requests.cpu`,
+        says: 'The quota allows cpu=1, with 600m in use, but web needs 500m more.',
+      },
     ],
     'the resources of a single Pod': [
       [refused(exceeded('cpu=2')), quota({ cpu: '1' })],
       {
-        field: `${CONTAINER}.resources`,
+        field: `${CONTAINER}.resources.requests.cpu`,
         says: 'The quota allows cpu=1, with 0 in use, but web needs 2 more.',
       },
     ],
@@ -100,7 +107,7 @@ describeRule('quota-exceeded', {
       ],
       {
         object: 'DaemonSet/web',
-        field: `${CONTAINER}.resources`,
+        field: `${CONTAINER}.resources.requests.cpu`,
         says: 'The quota allows cpu=1, with 0 in use, but web needs 2 more.',
       },
     ],
@@ -125,19 +132,23 @@ const needsLimit = (container: string) =>
   `failed quota: team: must specify limits.cpu for: ${container}; limits.memory for: app`;
 
 describeRule('pods-refused', {
-  usual: { object: 'Deployment/web', field: `${CONTAINER}.resources` },
+  usual: { object: 'Deployment/web', field: `${CONTAINER}.resources.limits.cpu` },
   reports: {
-    'a LimitRange': [
-      refused('maximum cpu usage per Container is 1'),
-      because('maximum cpu usage per Container is 1'),
+    'a default that breaks a LimitRange': [
+      refused('maximum cpu usage per Container is 1, but limit is 2'),
+      because('maximum cpu usage per Container is 1, but limit is 2'),
     ],
     'the container that Pod Security names, without the details': [
-      refused('violates PodSecurity "baseline": privileged (container "setup"\nmust not)', 1, {
-        spec: { initContainers: [{ name: 'setup' }] },
-      }),
+      refused(
+        'violates PodSecurity "baseline:v1.30": privileged (container "setup"\nmust not)',
+        1,
+        {
+          spec: { initContainers: [{ name: 'setup', securityContext: { privileged: true } }] },
+        },
+      ),
       {
-        ...because('violates PodSecurity "baseline": privileged'),
-        field: `${SPEC}.initContainers[0].securityContext`,
+        ...because('violates PodSecurity "baseline:v1.30": privileged'),
+        field: `${SPEC}.initContainers[0].securityContext.privileged`,
       },
     ],
     'a PriorityClass': [
@@ -155,10 +166,13 @@ describeRule('pods-refused', {
       refused(needsLimit('log-agent'), 1, { others: [{ name: 'log-agent' }] }),
       {
         ...because('the quota team requires limits.cpu in the container log-agent'),
-        field: `${SPEC}.containers[1].resources`,
+        field: `${SPEC}.containers[1].resources.limits.cpu`,
       },
     ],
-    'the first 120 characters': [refused('x'.repeat(121)), because(`${'x'.repeat(119)}…`)],
+    'the first 120 characters': [
+      refused('x'.repeat(121)),
+      { ...because(`${'x'.repeat(119)}…`), field: 'spec.template' },
+    ],
   },
   ignores: {
     'a Pod that is not made yet': lacking(),
@@ -267,13 +281,14 @@ describeRule('no-node-fits', {
         korean: '1Gi입니다',
       },
     ],
-    'the first container for a request of an init container': [
+    'the request of an init container': [
       [
         pending('2 Insufficient cpu', {
           spec: { initContainers: [{ name: 'setup', ...requests({ cpu: '3' }) }] },
         }),
         nodes(2),
       ],
+      { field: `${SPEC}.initContainers[0].resources.requests.cpu` },
     ],
     'the room of 100 nodes': [[wanting('3'), nodes(100)]],
     'no room of 101 nodes': [[wanting('3'), nodes(101)], UNKNOWN_ROOM],
@@ -287,11 +302,11 @@ describeRule('no-node-fits', {
     ],
     'the first reason if unseen nodes differ': [
       [real('Node'), wanting('3', '1 Insufficient cpu, 1 Too many pods')],
-      noFit('1 Insufficient cpu'),
+      noFit('1 Insufficient cpu', 'containers[0].resources.requests.cpu'),
     ],
     'the first reason if a node has exactly enough': [
       [wanting('2'), nodes(2)],
-      noFit('2 Insufficient cpu'),
+      noFit('2 Insufficient cpu', 'containers[0].resources.requests.cpu'),
     ],
     'labels that no node has': [
       [pending(SELECTOR, { spec: SSD }), nodes(2)],
@@ -317,21 +332,27 @@ describeRule('no-node-fits', {
       },
     ],
     'the affinity if a node has the labels': [
-      [pending(SELECTOR, { spec: { ...SSD, affinity: {} } }), node('ssd', '2', LABELLED), nodes(1)],
-      noFit(SELECTOR, 'affinity'),
+      [
+        pending(SELECTOR, { spec: { ...SSD, affinity: { nodeAffinity: {} } } }),
+        node('ssd', '2', LABELLED),
+        nodes(1),
+      ],
+      noFit(SELECTOR, 'affinity.nodeAffinity'),
     ],
     'the affinity without a selector': [
-      pending(SELECTOR, { spec: { affinity: {} } }),
-      noFit(SELECTOR, 'affinity'),
+      pending(SELECTOR, { spec: { affinity: { nodeAffinity: {} } } }),
+      noFit(SELECTOR, 'affinity.nodeAffinity'),
     ],
     'no labels if Nodes may not be read': [
       [real('Node'), pending(SELECTOR, { spec: SSD })],
-      noFit(SELECTOR),
+      noFit(SELECTOR, 'nodeSelector'),
     ],
     'a taint if there is no other reason': [pending(TAINT, { spec: SSD }), noFit(TAINT)],
     'another reason before a taint': [
-      pending(`${TAINT}, 1 node(s) are skewed`, { spec: { topologySpreadConstraints: [] } }),
-      noFit('1 node(s) are skewed', 'topologySpreadConstraints'),
+      pending(`${TAINT}, 1 node(s) fail topology spread constraints`, {
+        spec: { topologySpreadConstraints: [] },
+      }),
+      noFit('1 node(s) fail topology spread constraints', 'topologySpreadConstraints'),
     ],
     'only the Pods without a node': [
       pending('', { pods: [{}, unschedulable(TAINT, 1, ''), UNBOUND] }),

@@ -1,39 +1,42 @@
+import { parseKey } from '../../../../protocol/keys.ts';
+import type { Worded } from '../../../../protocol/problems.ts';
+import type { Judged } from '../../rulings/Judged.ts';
+import { containersIn } from '../../rulings/Judged.ts';
+import type { Objection } from '../../rulings/Objection.ts';
 import { refusalOf } from '../refusal.ts';
 import type { Rule } from '../Rule.ts';
 import { code, plain } from '../wording.ts';
 
 const REASON_MAX = 120;
-const QUOTA_NEEDS = /^failed quota: (\S+): must specify (\S+) for: ([\w-]+)/;
-const NAMED_CONTAINER = /containers? "([\w-]+)"/;
+
+function reasonOf(objection: Objection, judged: Judged): Worded {
+  const words = plain(objection.words, REASON_MAX);
+  if (objection.rule !== 'quota') return { en: words, ko: words };
+  const [quota, amount] = [parseKey(objection.source).name, code(objection.required.resource)];
+  const { name } =
+    containersIn(judged).find(({ field }) =>
+      field.every((step, i) => step === objection.field[i]),
+    ) ?? {};
+  return {
+    en: `the quota ${quota} requires ${amount} in the container ${name}`,
+    ko: `쿼터 ${quota} 때문에 컨테이너 ${name}에 ${amount}[이/가] 필요합니다.`,
+  };
+}
 
 export const podsRefused: Rule<'workload'> = {
   id: 'pods-refused',
   of: 'workload',
   find(w) {
     const refusal = refusalOf(w);
-    if (refusal === '' || /exceeded quota|looking up service account/.test(refusal)) return [];
-    const reason = plain(refusal.replace(/ \(.*/s, ''), REASON_MAX);
-    const [, quota, amounts, container] = QUOTA_NEEDS.exec(refusal) ?? [];
-    const why = quota
-      ? {
-          en: `the quota ${quota} requires ${code(amounts!)} in the container ${container}`,
-          ko: `쿼터 ${quota} 때문에 컨테이너 ${container}에 ${code(amounts!)}[이/가] 필요합니다.`,
-        }
-      : { en: reason, ko: reason };
+    if (!refusal) return [];
+    const { objection, judged, field } = refusal;
+    const isExceeded = objection.rule === 'quota' && objection.found.asked;
+    if (isExceeded || objection.source.startsWith('ServiceAccount/')) return [];
+    const why = reasonOf(objection, judged);
     const says = {
       en: `**The Pods of ${w.name} cannot be created:** ${why.en}.`,
       ko: `**${w.name}의 Pod 생성이 거부됩니다.** ${why.ko}`,
     };
-    if (refusal.includes('PriorityClass'))
-      return [{ field: [...w.field, 'priorityClassName'], says }];
-    const named = container ?? NAMED_CONTAINER.exec(refusal)?.[1];
-    const at = w.containers.find(({ name }) => name === named)?.field ?? [
-      ...w.field,
-      'containers',
-      0,
-    ];
-    return [
-      { field: [...at, /PodSecurity/.test(refusal) ? 'securityContext' : 'resources'], says },
-    ];
+    return [{ field, says }];
   },
 };

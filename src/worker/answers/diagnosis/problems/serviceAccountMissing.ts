@@ -1,4 +1,5 @@
 import { useValue } from '../actions.ts';
+import { isNotDue } from '../refusal.ts';
 import type { Action, Rule } from '../Rule.ts';
 import { intendedName } from '../../../../engine/api/helpers/isSlip.ts';
 import { code } from '../wording.ts';
@@ -9,7 +10,7 @@ export const serviceAccountMissing: Rule<'workload'> = {
   find(w) {
     const { serviceAccountName: name = 'default' } = w.spec;
     const other = w.keyOf('ServiceAccount', name);
-    if (name === 'default' || w.lacking === 0 || w.evidence.get(other)) return [];
+    if (name === 'default' || (w.lacking === 0 && !isNotDue(w)) || w.evidence.get(other)) return [];
     const field = [...w.field, 'serviceAccountName'];
     const meant = w.replacesPods ? intendedName(name, w.namesOf('ServiceAccount')) : undefined;
     const metadata = { name, namespace: w.namespace };

@@ -5,6 +5,7 @@ import { untoleratedTaint } from '../../../../engine/api/helpers/tolerates.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { statusOf } from '../../../rows/nodeRow.ts';
+import type { NodeRefusal } from '../../rulings/NodeRefusal.ts';
 import { holdersOf } from '../../storage/claimFacts.ts';
 import {
   admittingNodes,
@@ -18,9 +19,6 @@ import type { Fault } from '../Rule.ts';
 import { code, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { volumeField } from './claimField.ts';
-
-/** The scheduler's reasons for a node from which a bound volume cannot be used. */
-const OF_AFFINITY = /PersistentVolume's node affinity|volume node affinity conflict|volume zone/;
 
 function whyNot({ spec = {} }: Pod, node: Node): Worded {
   const name = node.metadata?.name;
@@ -91,15 +89,15 @@ function inUse(evidence: Evidence, key: string): Worded | undefined {
   };
 }
 
-/** Returns how a Bound claim keeps a Pod from every node, if the scheduler's message blames one. */
+/** Returns how a Bound claim keeps a Pod from every node, if the scheduler blames one. */
 export function volumeObstacle(
   w: WorkloadSubject,
   pod: Pod,
-  message: string,
+  kinds: readonly NodeRefusal['kind'][],
 ): Pick<Fault, 'field' | 'says' | 'storage'> | undefined {
   const { evidence } = w;
-  const isTied = OF_AFFINITY.test(message) && !evidence.hides('Node');
-  if (!isTied && !message.includes('ReadWriteOncePod')) return undefined;
+  const isTied = kinds.includes('volumeAffinity') && !evidence.hides('Node');
+  if (!isTied && !kinds.includes('volumeInUse')) return undefined;
   const faults = claimKeysOf(pod).flatMap((key) => {
     const tie = isTied ? tiedDown(evidence, pod, key) : undefined;
     const says = inUse(evidence, key) ?? tie?.says;

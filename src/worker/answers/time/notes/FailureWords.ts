@@ -1,8 +1,9 @@
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import type { Cluster } from '../../../../engine/Cluster.ts';
 import type { FailureReason } from '../../../../engine/sim/FailureReason.ts';
 import { MINUTE } from '../../../../engine/sim/time.ts';
-import type { ObjectField, Worded } from '../../../../protocol/problems.ts';
+import type { FieldPath, ObjectField, Worded } from '../../../../protocol/problems.ts';
 import { ClusterIndex } from '../../../read/ClusterIndex.ts';
 import { sourceOf } from '../../../simulated/sourceOf.ts';
 import { Evidence } from '../../diagnosis/Evidence.ts';
@@ -10,6 +11,7 @@ import { imageNotFound } from '../../diagnosis/problems/imageNotFound.ts';
 import { noNodeFits } from '../../diagnosis/problems/noNodeFits.ts';
 import { ContainerPlaces } from '../../diagnosis/reasons/ContainerPlaces.ts';
 import { clauseFor } from '../../diagnosis/reasons/explainEnding.ts';
+import { refusalOf } from '../../diagnosis/refusal.ts';
 import { Sources } from '../../diagnosis/Sources.ts';
 import type { WorkloadObject } from '../../diagnosis/WorkloadSubject.ts';
 import { WorkloadSubject } from '../../diagnosis/WorkloadSubject.ts';
@@ -70,12 +72,17 @@ export class FailureWords {
     return { says, place: { object, field } };
   }
 
-  #subjectOf(pod: Pod): WorkloadSubject {
+  /** Returns the field of a workload for which admission still refuses its Pods. */
+  refusedField(workload: KubeObject, message: string): FieldPath | undefined {
+    return refusalOf(this.#subjectOf(workload), message)?.field;
+  }
+
+  #subjectOf(object: KubeObject): WorkloadSubject {
     const source = sourceOf(this.#cluster);
     const sources = (this.#sources ??= new Sources(source));
     sources.update();
     const evidence = new Evidence({ sources, machines: ClusterIndex.of(source), now: source.now });
-    // The workload's template may have changed since this Pod was made.
-    return new WorkloadSubject(evidence, pod as WorkloadObject);
+    // A Pod is its own subject, because its workload's template may have changed since.
+    return new WorkloadSubject(evidence, object as WorkloadObject);
   }
 }

@@ -8,10 +8,11 @@ import type { RequestFailure } from '../../../../engine/network/sockets/RequestF
 import type { NewContainer } from '../../../../engine/runtime/Cri.ts';
 import type { Reason, Reasons } from '../../../../engine/sim/Reason.ts';
 import { MINUTE, SECOND } from '../../../../engine/sim/time.ts';
-import type { ObjectField } from '../../../../protocol/problems.ts';
+import type { FieldPath, ObjectField } from '../../../../protocol/problems.ts';
 import type { Change, Stored } from '../../../read/ObjectSource.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
 import { imageFailure, imageIn } from '../../image/podImage.ts';
+import { refusedIn, reportedObjections } from '../../rulings/messages.ts';
 import type { WaitCause, WordedFailure } from './FailureWords.ts';
 import { FailureWords } from './FailureWords.ts';
 import { Vacancies } from './Vacancies.ts';
@@ -38,7 +39,7 @@ export interface FailedRequests {
 /** The trace's reasons, and those that components write into a status or an Event. */
 interface Logged extends Reasons {
   requestsFailed: FailedRequests;
-  unschedulable: Wait;
+  unschedulable: Wait & { readonly pod: Pod };
   waiting: Wait & { readonly reason: string; readonly container: string };
   FailedMount: Message;
   FailedCreate: Message;
@@ -143,6 +144,14 @@ export class ReasonLog {
     return this.#objects.get(key);
   }
 
+  /** Returns the field of a workload behind the message with which its Pods were refused. */
+  refusedField(workload: Stored, message: string): FieldPath | undefined {
+    if (this.#words) return this.#words.refusedField(workload, message);
+    const judged = refusedIn(message, workload);
+    const { field } = reportedObjections(message, judged)[0]!;
+    return field.length > 0 ? [...judged.at, ...field] : undefined;
+  }
+
   /** Returns a Pod as it was last seen. */
   pod(uid: string): Pod {
     return this.#pods.get(uid)?.object ?? {};
@@ -208,7 +217,7 @@ export class ReasonLog {
       const { message = '' } = rejection;
       const last = this.about('unschedulable', uid).at(-1);
       const cause = last?.message === message ? last.cause : this.#words?.ofWait(pod);
-      this.#add('unschedulable', uid, { at, message, cause });
+      this.#add('unschedulable', uid, { at, message, cause, pod });
     }
     for (const status of [...(initContainerStatuses ?? []), ...(containerStatuses ?? [])]) {
       const { name = '', state } = status;

@@ -8,7 +8,6 @@ import {
   standInText,
 } from '../../../../engine/api/core/pod/standIn.ts';
 import { templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
-import { LAST_APPLIED } from '../../../../engine/api/meta/lastApplied.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { containerNamed } from '../../../../engine/kubelet/podSpec.ts';
 import { imageOf } from '../../../../engine/runtime/images/imageOf.ts';
@@ -16,6 +15,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { TimePod } from '../../../../protocol/overTime.ts';
 import type { FieldPath, ObjectField } from '../../../../protocol/problems.ts';
 import type { NoteField, ProgramTrait, TimeNote } from '../../../../protocol/timeNotes.ts';
+import { lastApplied } from '../../rulings/Judged.ts';
 import type { Facts, PodContainer, PodRun } from './Rule.ts';
 
 const VALUE_MAX = 40;
@@ -46,13 +46,7 @@ function fieldText(path: string, value: unknown): string {
 
 /** The API server fills in defaults, so only the applied text tells whether the user wrote one. */
 function isWritten(object: KubeObject | undefined, path: string): boolean {
-  try {
-    return (
-      valueAt(JSON.parse(object?.metadata?.annotations?.[LAST_APPLIED] ?? '{}'), path) !== undefined
-    );
-  } catch {
-    return false;
-  }
+  return valueAt(lastApplied(object), path) !== undefined;
 }
 
 /** Returns a field of a workload, a Service, an autoscaler or a budget. `usual` is its default. */

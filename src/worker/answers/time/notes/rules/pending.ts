@@ -3,10 +3,11 @@
 import type { Deployment } from '../../../../../engine/api/apps/deployment/fields.ts';
 import { SECOND } from '../../../../../engine/sim/time.ts';
 import type { TimePod } from '../../../../../protocol/overTime.ts';
-import type { NoteField } from '../../../../../protocol/timeNotes.ts';
 import { reportedReason } from '../../../diagnosis/reasons/reportedReason.ts';
 import { timeOf } from '../../../diagnosis/times.ts';
-import { containerField, failureField, podField, specOf } from '../fields.ts';
+import { judgedAs } from '../../../rulings/Judged.ts';
+import { reasonIn, reportedPlacement } from '../../../rulings/messages.ts';
+import { objectField, statedField, containerField, failureField, specOf } from '../fields.ts';
 import type { Account, Facts, PodContainer, Rule } from '../Rule.ts';
 import { firstOf, podRule } from '../Rule.ts';
 import { laneOf } from '../spans.ts';
@@ -14,15 +15,6 @@ import { caption, note, withoutLead } from '../wording.ts';
 
 /** A shorter wait is part of an ordinary start, such as that for a new volume. */
 const NOTABLE_US = 5 * SECOND;
-
-/** What the scheduler's message says, and the fields that can cause it. */
-const CONSTRAINTS = [
-  ['node affinity/selector', 'nodeSelector'],
-  ['node affinity/selector', 'affinity.nodeAffinity'],
-  ['pod anti-affinity', 'affinity.podAntiAffinity'],
-  ['pod affinity', 'affinity.podAffinity'],
-  ['topology spread', 'topologySpreadConstraints'],
-] as const;
 
 /** Reasons for waiting that follow a run, whose end another rule explains. */
 const AFTER_A_RUN = new Set([
@@ -36,35 +28,22 @@ function isNotable({ recording }: Facts, from: number, until = Infinity): boolea
   return until > recording.from && until - from >= NOTABLE_US;
 }
 
-function constraintField(facts: Facts, pod: TimePod, message: string): NoteField | undefined {
-  const resource = (['cpu', 'memory'] as const).find((name) =>
-    message.includes(`Insufficient ${name}`),
-  );
-  if (!resource)
-    return firstOf(CONSTRAINTS, ([words, path]) =>
-      message.includes(words) ? podField(facts, pod, `spec.${path}`) : undefined,
-    );
-  const container = pod.containers.reduce((a, b) =>
-    b[resource].request > a[resource].request ? b : a,
-  );
-  return containerField(facts, { pod, container }, `resources.requests.${resource}`);
-}
-
 /** The scheduler finds no node for a Pod. */
 export const unschedulable = podRule((facts, pod) => {
   const last = facts.reasons.about('unschedulable', pod.uid).at(-1);
   if (!last || !isNotable(facts, pod.createdAt, pod.scheduledAt ?? pod.removedAt)) return undefined;
-  const [sentence = ''] = last.message.replace(/^\S+ nodes are available: /, '').split(/\.(?: |$)/);
-  // The control plane's taint is in nearly every message, so it comes last.
-  const parts = sentence
-    .split(', ')
-    .sort((a, b) => Number(a.includes('taint')) - Number(b.includes('taint')));
-  const { says, place } = last.cause ?? {};
+  const { refusals } = reportedPlacement({
+    ...judgedAs(last.pod, facts.reasons.object(pod.workload)),
+    at: [],
+  });
+  const { says, place = { object: pod.key, field: refusals[0]?.field ?? [] } } = last.cause ?? {};
   // A problem points to `containers` if no field is at fault, as with a cordoned node.
-  const stated = (place?.field.at(-1) ?? 'containers') === 'containers' ? undefined : place;
   const field =
-    (stated && failureField(facts, pod, stated)) ?? constraintField(facts, pod, sentence);
-  const message = says ? withoutLead(says) : `${parts.slice(0, 2).join(', ')}.`;
+    (place.field.at(-1) ?? 'containers') === 'containers'
+      ? undefined
+      : failureField(facts, pod, place);
+  const parts = refusals.slice(0, 2).map(({ words }) => words);
+  const message = says ? withoutLead(says) : `${parts.join(', ')}.`;
   return {
     caption: caption('unschedulable', {}),
     notes: [note('unschedulable', { message }, { pod: pod.uid, at: pod.createdAt, field })],
@@ -142,18 +121,24 @@ export const cannotStart = podRule((facts, pod) => {
 });
 
 /** The API server rejects the Pods that a controller creates. */
-export const podsRejected: Rule = ({ recording: { subject, pods }, reasons }) => {
-  const { status } = (reasons.object(subject) ?? {}) as Deployment;
+export const podsRejected: Rule = (facts) => {
+  const { subject, pods } = facts.recording;
+  const { reasons } = facts;
+  const workload = reasons.object(subject);
+  const { status } = (workload ?? {}) as Deployment;
   const condition = status?.conditions?.find(({ reason }) => reason === 'FailedCreate');
   const event = reasons
     .about('FailedCreate', subject)
     .find(({ at }) => at >= (pods.at(-1)?.createdAt ?? 0));
   const text = condition?.message ?? event?.message;
   if (!text) return undefined;
-  const message = text.split('is forbidden: ').at(-1)!;
+  const path = workload && reasons.refusedField(workload, text);
+  const field =
+    path &&
+    (objectField(facts, subject, path.join('.')) ?? statedField({ object: subject, field: path }));
   const at = event?.at ?? timeOf(condition?.lastTransitionTime);
   return {
     caption: caption('podsRejected', {}),
-    notes: [note('podsRejected', { message }, { at })],
+    notes: [note('podsRejected', { message: reasonIn(text) }, { at, field })],
   };
 };
