@@ -9,6 +9,8 @@
  */
 
 import type { ObjectField } from './problems.ts';
+import type { Access } from '../engine/api/rbac/Access.ts';
+import type { NearGrant } from './nearGrant.ts';
 
 /** An amount of a resource. */
 export interface Amount {
@@ -188,6 +190,12 @@ interface Comparisons {
     /** The Pod's labels with those keys. */
     found: { readonly before: readonly string[]; readonly labels: readonly string[] };
   };
+  /** Authorization has refused a request of a container. Place: its workload. */
+  access: {
+    required: Access;
+    /** `account` is the key of the ServiceAccount. */
+    found: { readonly account: string; readonly near: NearGrant };
+  };
   /** Any other refusal, by the API server or the scheduler. Place: the Namespace, or '' outside of one. */
   other: {
     /** The response's code and reason (403, `Forbidden`), or 0 and `FailedScheduling`. */
@@ -200,11 +208,11 @@ interface Comparisons {
   };
 }
 
-/** The name of a rule. */
-export type RuleName = keyof Comparisons;
+/** The name of a rule that decides an action. A container's request is no action of the user. */
+export type RuleName = Exclude<keyof Comparisons, 'access'>;
 
 /** The decision of one rule, with its values as they were at that moment. */
-export interface RulingOf<Rule extends RuleName> {
+export interface RulingOf<Rule extends keyof Comparisons> {
   readonly rule: Rule;
   /** The key of the object that states the rule, such as the ResourceQuota; '' if there is none. */
   readonly source: string;
