@@ -8,6 +8,10 @@
  * - `{ ask: 'rulesInForce', ...RulesQuestion }` returns `RulesInForce`.
  */
 
+import type { ObjectField } from './problems.ts';
+import type { Access } from '../engine/api/rbac/Access.ts';
+import type { NearGrant } from './nearGrant.ts';
+
 /** An amount of a resource. */
 export interface Amount {
   /** In CPUs, bytes or objects, for drawing on a scale. */
@@ -186,19 +190,29 @@ interface Comparisons {
     /** The Pod's labels with those keys. */
     found: { readonly before: readonly string[]; readonly labels: readonly string[] };
   };
+  /** Authorization has refused a request of a container. Place: its workload. */
+  access: {
+    required: Access;
+    /** `account` is the key of the ServiceAccount. */
+    found: { readonly account: string; readonly near: NearGrant };
+  };
   /** Any other refusal, by the API server or the scheduler. Place: the Namespace, or '' outside of one. */
   other: {
     /** The response's code and reason (403, `Forbidden`), or 0 and `FailedScheduling`. */
     required: { readonly code: number; readonly reason: string };
-    found: { readonly message: string };
+    found: {
+      readonly message: string;
+      /** The scheduler's rule about where other Pods are. With `repelled`, the anti-affinity is theirs. */
+      readonly podRule?: 'repelled' | 'antiAffinity' | 'affinity' | 'spread' | undefined;
+    };
   };
 }
 
-/** The name of a rule. */
-export type RuleName = keyof Comparisons;
+/** The name of a rule that decides an action. A container's request is no action of the user. */
+export type RuleName = Exclude<keyof Comparisons, 'access'>;
 
 /** The decision of one rule, with its values as they were at that moment. */
-export interface RulingOf<Rule extends RuleName> {
+export interface RulingOf<Rule extends keyof Comparisons> {
   readonly rule: Rule;
   /** The key of the object that states the rule, such as the ResourceQuota; '' if there is none. */
   readonly source: string;
@@ -209,6 +223,8 @@ export interface RulingOf<Rule extends RuleName> {
   readonly found: Comparisons[Rule]['found'];
   /** Only `refused` is a failure. `chosen`: the rule has picked a node, a path, a victim or a Service's Pods. */
   readonly outcome: 'refused' | 'warned' | 'filled' | 'chosen';
+  /** The field behind a refusal. Its problem points to the same one. */
+  readonly cause?: ObjectField | undefined;
   /** The HTTP status, if it has refused a request of the user and not of a controller. */
   readonly code?: number;
   /** When the action that led to it began, as in `Effects.at`; 0 if that is not known. */
