@@ -13,7 +13,7 @@ import { UPDATE } from './procedures/update.ts';
 import { sealOf } from '../api/seal.ts';
 import type { ApiCall, ApiResponse } from '../api/Request.ts';
 import { requestInfo } from './requestInfo.ts';
-import { serverError, storeError } from './status.ts';
+import { serverError, storeError, warned } from './status.ts';
 import {
   firstRead,
   storedObject,
@@ -109,8 +109,15 @@ export class Transactor {
     else this.#in.reply(task.call, storeError(response));
   }
 
-  #compute(task: Task, old: KeyValue | undefined, fresh: boolean): void {
-    const outcome = outcomeOf(task, old, this.#in.env);
+  /** `earlier` are the warnings of an attempt on an outdated object, which stay in the response. */
+  #compute(
+    task: Task,
+    old: KeyValue | undefined,
+    fresh: boolean,
+    earlier?: readonly string[],
+  ): void {
+    const computed = outcomeOf(task, old, this.#in.env);
+    const outcome = earlier?.length ? withWarnings(computed, earlier) : computed;
     if (outcome.do === 'next') this.run(outcome.task);
     else if (outcome.do === 'answer') {
       const suspended = outcome.response.code === SUSPENDED.code;
@@ -184,7 +191,12 @@ export class Transactor {
       this.#done(data, value ? firstRead(value, revision) : removedForm(data, revision));
     } else {
       const found = response.results[0];
-      this.#compute(task, found?.op === 'range' ? found.kvs[0] : undefined, true);
+      this.#compute(
+        task,
+        found?.op === 'range' ? found.kvs[0] : undefined,
+        true,
+        data.outcome.warnings,
+      );
     }
   }
 
@@ -216,6 +228,12 @@ export class Transactor {
 function isStoredDifferently(old: KeyValue, env: Environment): boolean {
   if (old.version === 1 && storedObject(old).kind === 'PersistentVolumeClaim') return true;
   return sealOf(old.value) !== sealFor(old.key, env.settings);
+}
+
+function withWarnings(outcome: Outcome, earlier: readonly string[]): Outcome {
+  if (outcome.do === 'next') return outcome;
+  if (outcome.do === 'answer') return { ...outcome, response: warned(outcome.response, earlier) };
+  return { ...outcome, warnings: [...new Set([...earlier, ...(outcome.warnings ?? [])])] };
 }
 
 function outcomeOf(task: Task, old: KeyValue | undefined, env: Environment): Outcome {

@@ -91,6 +91,32 @@ export class ReplayCluster implements CaseServer {
     this.#sim.load(this.#fresh);
   }
 
+  /** Returns this server with a cache that still has a deleted object during the request after the deletion. */
+  withLateCache(): CaseServer {
+    const { cache } = this.#server.apiServer;
+    const record = cache.record.bind(cache);
+    let deleted = new Map<string, ReturnType<typeof record>>();
+    return {
+      pause: (seconds) => {
+        deleted.clear();
+        this.pause(seconds);
+      },
+      ask: (request) => {
+        const outdated = deleted;
+        deleted = new Map();
+        cache.record = (key) => {
+          if (request.method === 'DELETE') deleted.set(key, record(key));
+          return record(key) ?? outdated.get(key);
+        };
+        try {
+          return this.ask(request);
+        } finally {
+          cache.record = record;
+        }
+      },
+    };
+  }
+
   pause(seconds: number): void {
     this.#sim.runUntil(this.#sim.now + seconds * SECOND);
   }

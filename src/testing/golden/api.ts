@@ -1,4 +1,4 @@
-import type { ApiCase } from './apiCase.ts';
+import type { ApiCase, CaseServer } from './apiCase.ts';
 import { playCase } from './apiCase.ts';
 import { keptResponse, onlyKeys } from './apiResponse.ts';
 import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
@@ -7,11 +7,8 @@ import { TemplateMatcher } from './TemplateMatcher.ts';
 
 let shared: ReplayCluster | undefined;
 
-async function runCase(name: string, json: unknown): Promise<GoldenResult> {
-  const cluster = (shared ??= new ReplayCluster());
-  cluster.reset();
-  const given = json as ApiCase;
-  const answers = await playCase(given, cluster);
+async function replay(name: string, given: ApiCase, server: CaseServer): Promise<GoldenResult> {
+  const answers = await playCase(given, server);
   const matcher = new TemplateMatcher();
   for (const [i, { request, response }] of given.steps.entries()) {
     const got = onlyKeys(keptResponse(name, answers.step[i]!), request.keys);
@@ -19,6 +16,17 @@ async function runCase(name: string, json: unknown): Promise<GoldenResult> {
     if (d) return { equal: false, ...d };
   }
   return { equal: true };
+}
+
+/** On a real server, a deletion races the next request to the watch cache. A recording may have either outcome. */
+async function runCase(name: string, json: unknown): Promise<GoldenResult> {
+  const cluster = (shared ??= new ReplayCluster());
+  cluster.reset();
+  const usual = await replay(name, json as ApiCase, cluster);
+  if (usual.equal) return usual;
+  cluster.reset();
+  const late = await replay(name, json as ApiCase, cluster.withLateCache());
+  return late.equal ? late : usual;
 }
 
 /** Responses of a real kube-apiserver, replayed against one API server over one etcd. */

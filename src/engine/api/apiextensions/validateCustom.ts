@@ -1,7 +1,12 @@
 import type { FieldError } from '../meta/FieldError.ts';
 import { invalid } from '../meta/FieldError.ts';
 import type { KubeObject } from '../meta/ObjectMeta.ts';
-import { standardFinalizer } from '../meta/validateObjectMeta.ts';
+import {
+  anyName,
+  standardFinalizer,
+  validateObjectMeta,
+  validateObjectMetaUpdate,
+} from '../meta/validateObjectMeta.ts';
 import { validateRules } from './cel/validateRules.ts';
 import { checkScale } from './checkScale.ts';
 import type { ScalePaths } from './CustomTraits.ts';
@@ -40,11 +45,23 @@ export interface Custom extends KubeObject {
   readonly status?: unknown;
 }
 
+/** The server reports the errors of the metadata itself, but they also prevent the evaluation of rules. */
+function isBlocked(
+  { metadata = {} }: Custom,
+  old: Custom | undefined,
+  errors: readonly FieldError[],
+): boolean {
+  const ofMetadata = old
+    ? validateObjectMetaUpdate(metadata, old.metadata ?? {})
+    : validateObjectMeta(metadata, Boolean(metadata.namespace), anyName);
+  return [...ofMetadata, ...errors].some((e) => BLOCKING.has(e.type));
+}
+
 /** Adds the errors of list types and rules to those of the schema. */
 function completed(o: Custom, old: Custom | undefined, schema: SchemaProps, out: FieldError[]) {
   if (checkListTypes(old, schema).length === 0) out.push(...checkListTypes(o, schema));
   if (!hasRules(schema)) return out;
-  if (out.some((e) => BLOCKING.has(e.type))) return [...out, invalid(NOWHERE, null, UNCHECKED)];
+  if (isBlocked(o, old, out)) return [...out, invalid(NOWHERE, null, UNCHECKED)];
   return [...out, ...validateRules(o, old, withMeta(schema)).errors];
 }
 
@@ -89,7 +106,7 @@ export function ruleWarnings(o: Custom, old: Custom, schema: SchemaProps): reado
   if (!hasRules(schema)) return [];
   const errors: FieldError[] = [];
   checkValue(o, schema, { path: '', old }, errors);
-  if (errors.some((e) => BLOCKING.has(e.type))) return [];
+  if (isBlocked(o, old, errors)) return [];
   return validateRules(o, old, withMeta(schema)).warnings.map((e) => `${e.field}: ${e.message}`);
 }
 

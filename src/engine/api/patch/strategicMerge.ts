@@ -50,7 +50,9 @@ function mergeValue(old: unknown, value: unknown, f: Field | undefined): unknown
   if (Array.isArray(value)) {
     return Array.isArray(old) ? mergeList(old, value, f) : withoutDirectives(value);
   }
-  if (!isMap(old) || f?.replace) return withoutDirectives(value);
+  if (!isMap(old)) return withoutDirectives(value);
+  // Its nulls stay, and are later decoded as zero values.
+  if (f?.replace) return value;
   return mergeMap(old, value as Json, f?.struct?.());
 }
 

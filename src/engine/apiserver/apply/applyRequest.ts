@@ -1,5 +1,5 @@
 import { LAST_APPLIED } from '../../api/meta/lastApplied.ts';
-import { isMap } from '../../../go/json/jsonValue.ts';
+import { equalJson, isMap } from '../../../go/json/jsonValue.ts';
 import { convertError } from '../../api/fields/convertError.ts';
 import { apiVersionOf } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
@@ -30,8 +30,9 @@ import { SCALE, scaleOf } from '../subresources/scale.ts';
 import { ownersFromScale, ownersInScale } from './scaleOwners.ts';
 
 const BEFORE = 'before-first-apply';
-const UNOWNED_CUSTOM_SCALE =
-  'failed to create manager for existing fields: failed to convert live object (/; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1';
+const NO_CUSTOM_SCALE =
+  'to proper version: request to convert CR to an invalid group/version: autoscaling/v1';
+const UNOWNED_CUSTOM_SCALE = `failed to create manager for existing fields: failed to convert live object (/; autoscaling/v1, Kind=Scale) ${NO_CUSTOM_SCALE}`;
 const NOT_YAML = 'error decoding YAML: error converting YAML to JSON';
 
 /** Models: managedfields internal printManager */
@@ -185,11 +186,20 @@ function applyToScale(
   const managers = readManagers(metaOf(live).managedFields) ?? new Map<string, Owned>();
   const owners = ownersInScale(c.kind, managers);
   const scale = withManagers(scaleOf(live, c.kind), owners);
-  const applied = applyAs({ ...c, kind: { ...plain, ...SCALE } }, scale, now);
+  const asScale = { ...c, kind: { ...plain, ...SCALE } };
+  const applied = applyAs(asScale, scale, now);
   const isMalformed = 'code' in applied && applied.code === 400;
   // Upstream fails to give the Scale of a custom resource its first owner.
   if (custom && owners.size === 0 && !isMalformed) return plainError(UNOWNED_CUSTOM_SCALE);
   if ('code' in applied) return applied;
+  // It also fails to convert such a Scale once the apply has changed it.
+  if (
+    custom &&
+    !equalJson(withManagers(applied.object, owners), readAs(asScale.kind, scale).value)
+  ) {
+    const { data } = readConfig(asScale) as Config;
+    return plainError(`failed to convert new object (${described(data)}) ${NO_CUSTOM_SCALE}`);
+  }
   const after = readManagers(metaOf(applied.object).managedFields)!;
   const object = withManagers(applied.object, ownersFromScale(c.kind, managers, after));
   return { ...applied, object };

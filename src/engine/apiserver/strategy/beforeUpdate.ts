@@ -81,14 +81,32 @@ const CHECKED_AS_NEW = new Set([
   'RoleBinding',
   'ClusterRoleBinding',
   'StorageClass',
-  'CSIDriver',
-  'CSINode',
-  'VolumeAttachment',
+  'CSIStorageCapacity',
+  'CertificateSigningRequest',
+  'IPAddress',
+  'ResourceClaimTemplate',
   'RuntimeClass',
 ]);
 
 /** Kinds whose own validation of an update does not compare the metadata with the old. */
-const ONLY_AS_NEW = new Set(['LimitRange', 'PodDisruptionBudget']);
+const ONLY_AS_NEW = new Set([
+  'LimitRange',
+  'PodDisruptionBudget',
+  'EndpointSlice',
+  'CSINode',
+  'VolumeAttachment',
+  'FlowSchema',
+  'PriorityLevelConfiguration',
+  'MutatingAdmissionPolicy',
+  'MutatingAdmissionPolicyBinding',
+  'MutatingWebhookConfiguration',
+  'ValidatingAdmissionPolicy',
+  'ValidatingAdmissionPolicyBinding',
+  'ValidatingWebhookConfiguration',
+]);
+
+/** Kinds whose updates check their immutable fields before they run the validation for new objects. */
+const IMMUTABLE_FIRST = new Set(['ConfigMap', 'Secret', 'IngressClass', 'VolumeAttributesClass']);
 
 /** Kinds that do not require well-known finalizers. */
 const ANY_FINALIZER = new Set(['Lease', 'RuntimeClass', 'CustomResourceDefinition']);
@@ -127,6 +145,10 @@ function errorsOf(
   const again = rules.status || kind.updateSparesMeta ? [] : checked;
   if (rules.status || rules.validate) return [...common, ...change, ...changed, ...again, ...own];
   if (ONLY_AS_NEW.has(kind.kind)) return [...common, ...change, ...again, ...own];
+  if (IMMUTABLE_FIRST.has(kind.kind)) {
+    const at = Math.max(0, own.length - kind.validate(object).length);
+    return [...common, ...change, ...changed, ...own.toSpliced(at, 0, ...again)];
+  }
   const count = sharedErrors(kind, object, own);
   const early = CHECKED_AS_NEW.has(kind.kind) ? [...again, ...own.slice(0, count)] : [];
   const late = CHECKED_AS_NEW.has(kind.kind) ? own.slice(count) : [...again, ...own];

@@ -29,7 +29,6 @@ export const VALIDATING_ADMISSION_POLICY: Kind = kind<Policy>({
       ),
     ),
   validate: validatePolicy,
-  updateSparesMeta: true,
   unconditionalUpdate: false,
   ...specStrategy<Policy>(POLICY_FIELDS),
 });

@@ -66,7 +66,6 @@ export const VALIDATING_ADMISSION_POLICY_BINDING: Kind = kind<PolicyBinding>({
   validateName: dns1123Subdomain,
   defaults: (o) => mapField(o, 'spec', (s) => mapField(s, 'matchResources', defaultMatch)),
   validate,
-  updateSparesMeta: true,
   unconditionalUpdate: false,
   prepareForCreate: (o) => withGeneration(o, 1),
   prepareForUpdate: raisedGeneration,

@@ -35,6 +35,7 @@ export const LEASE: Kind = kind<Lease>({
   namespaced: true,
   fields: LEASE_FIELDS,
   validateName: dns1123Subdomain,
+  updateSparesMeta: true,
   validate,
   prepareForCreate: withoutElection,
   prepareForUpdate: withoutElection,

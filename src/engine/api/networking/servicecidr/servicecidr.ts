@@ -26,6 +26,7 @@ export const SERVICE_CIDR: Kind = kind<ServiceCIDR>({
   namespaced: false,
   fields: SERVICE_CIDR_FIELDS,
   validateName: dns1123Subdomain,
+  updateSparesMeta: true,
   noInformer: true,
   validate,
   validateUpdate: immutableSpec,

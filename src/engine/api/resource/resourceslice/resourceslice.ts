@@ -25,6 +25,7 @@ export const RESOURCE_SLICE: Kind = kind<ResourceSlice>({
   namespaced: false,
   fields: RESOURCE_SLICE_FIELDS,
   validateName: dns1123Subdomain,
+  updateSparesMeta: true,
   noInformer: true,
   deleteAnswersObject: true,
   warnings: storedOnly('dynamic resource allocation'),

@@ -48,6 +48,7 @@ export const CSI_DRIVER: Kind = kind<CSIDriver>({
   namespaced: false,
   fields: CSI_DRIVER_FIELDS,
   validateName: dns1123Subdomain,
+  updateSparesMeta: true,
   defaults,
   warnings,
   prepareForCreate: withoutPrevention,
