@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readManifest } from '../kubectl/manifest/readManifest.ts';
 import { listAt } from '../kubectl/print/read.ts';
 import { converted, withFields } from '../testing/composeCases.ts';
-import { isCompose } from './isCompose.ts';
+import { isCompose } from '../kubectl/manifest/isCompose.ts';
 import { manifestText } from './write/manifestText.ts';
 
 const SHOP = `services:

@@ -15,6 +15,7 @@ import { openWatch, sendRequest } from './apiCalls.ts';
 import { bootDriver } from './bootDriver.ts';
 import { createShell, withTimeout } from './createShell.ts';
 import type { Driver } from './Driver.ts';
+import type { AppliedObject } from '../kubectl/apply/applyText.ts';
 
 function microseconds(duration: api.Duration): number {
   const us = typeof duration === 'string' ? goDuration(duration) : duration * 1000;
@@ -42,14 +43,20 @@ async function apply(
 ): Promise<readonly api.ApplyResult[]> {
   const applied = await applyText(manifestText(manifest), driver, { namespace });
   if (applied.length === 0) throw new Refusal('BadArgument', 'no objects passed to apply');
-  return applied.map(({ key, verb, code, message, line, problems, warnings }) => ({
-    key,
-    verb,
-    status: code,
-    message,
-    line: problems[0]?.line ?? line,
-    warnings,
-  }));
+  return applied.map(applyResult);
+}
+
+/** Returns the part of a result that the package exports. */
+export function applyResult({
+  key,
+  verb,
+  code,
+  message,
+  line,
+  problems,
+  warnings,
+}: AppliedObject): api.ApplyResult {
+  return { key, verb, status: code, message, line: problems[0]?.line ?? line, warnings };
 }
 
 function restoredRun(bytes: Uint8Array): Run {
@@ -95,9 +102,10 @@ function clusterOf(driver: Driver): api.Cluster {
   };
 }
 
-/** A cluster, with its problems and calls in the detail that the package does not export. */
+/** A cluster, with its results, problems and calls in the detail that the package does not export. */
 export interface OpenedCluster {
   readonly cluster: api.Cluster;
+  readonly apply: (text: string, namespace: string) => Promise<readonly AppliedObject[]>;
   readonly findings: () => readonly Finding[];
   readonly calls: () => readonly AppCall[];
 }
@@ -106,6 +114,7 @@ export function openCluster(options: Parameters<typeof bootDriver>[0] = {}): Ope
   const driver = bootDriver(options);
   return {
     cluster: clusterOf(driver),
+    apply: (text, namespace) => applyText(text, driver, { namespace }),
     findings: () => QUESTIONS.problems(driver.run),
     calls: () => QUESTIONS.application(driver.run, {}).facts?.calls ?? [],
   };

@@ -170,6 +170,8 @@ export interface Finding extends Pick<Problem, 'id' | 'object'> {
   readonly at: string;
   /** The other end, if the problem is about a call, a route or a use: a key, or a name that does not resolve. */
   readonly other: string;
+  /** The selector of a Service that matches no Pod. */
+  readonly selector?: Readonly<Record<string, string>>;
   /** The Pods that show it. */
   readonly pods: readonly string[];
   /** The subject of the storage picture that explains it. */

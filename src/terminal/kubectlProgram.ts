@@ -1,4 +1,4 @@
-import { isCompose, TO_CONVERT } from '../compose/isCompose.ts';
+import { isCompose, TO_CONVERT } from '../kubectl/manifest/isCompose.ts';
 import { apiVersionOf } from '../engine/api/Kind.ts';
 import { KINDS } from '../engine/api/kinds.ts';
 import { Files } from '../engine/shell/Files.ts';

@@ -67,6 +67,7 @@ minikube profile list                          all profiles
 minikube delete [-p NAME]                      deletes a profile and its cluster
 minikube status, minikube ip [-n NODE]         the nodes, and the address of one
 minikube node add [NAME]                       adds a worker; only Kubarium accepts a name
+minikube node stop|start NAME                  powers one machine off or on
 minikube service NAME [--url], service list    the URLs of NodePorts
 minikube addons list|enable|disable [NAME]     gateway, ingress and metrics-server
 minikube image load|build|ls, docker-env       images for the nodes
@@ -136,11 +137,31 @@ async function waitFor({ transport, signal }: ProfileEnv, path: string): Promise
   return false;
 }
 
+async function powerNode(action: 'start' | 'stop', name: string, env: ProfileEnv): Promise<number> {
+  const machine = await env.clusters.order({ ask: 'machine', node: name });
+  if (!machine)
+    throw new KubectlError(`there is no node "${name}". Use a name from "kubectl get nodes"`);
+  const target = machine.name;
+  const fault =
+    action === 'stop'
+      ? ({ kind: action, target, how: 'power' } as const)
+      : { kind: action, target };
+  await env.clusters.order({ ask: 'command', command: { do: 'fault', fault } });
+  env.out(
+    action === 'stop'
+      ? `🛑  Successfully stopped node ${name}\n`
+      : `😄  Successfully started node ${name}!\n`,
+  );
+  return 0;
+}
+
 /** The real minikube chooses the name itself. Here it can be given, as courses select nodes by name. */
 const node: Verb = async ({ args: [, action, given, ...more] }, env) => {
+  if ((action === 'stop' || action === 'start') && given && more.length === 0)
+    return powerNode(action, given, env);
   if (action !== 'add' || more.length > 0)
     throw new KubectlError(
-      'not modelled: this form of the command. Use "minikube node add [NAME]"',
+      'not modelled: this form of the command. Use "minikube node add [NAME]" or "minikube node stop|start NAME"',
     );
   const { next, taken } = await env.clusters.order({ ask: 'newNodeNames' });
   const name = given ?? next;

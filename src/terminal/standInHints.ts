@@ -57,6 +57,12 @@ function pullNote({ kind, image, meant }: ImageNote): string {
     : '';
 }
 
+function retiredHints({ image, repository, tag, isAbsent }: ImageEntry): readonly string[] {
+  const note = isAbsent ? '' : retiredImageNote(`${repository}:${tag}`);
+  const command = describeCommand(image, 'tag=missing');
+  return note ? [note, `hint: to make the pull fail here too, run: ${command}\n`] : [];
+}
+
 /** Announces each stand-in once, and says for each new workload what is assumed about it. */
 export async function standInHints(
   w: Workstation,
@@ -100,9 +106,7 @@ export async function standInHints(
         (image) => `hint: to make this version fail, run: ${describeCommand(image, 'exit=1')}\n`,
       ),
     ...notes.map(pullNote),
-    ...plain.map(({ repository, tag, isAbsent }) =>
-      isAbsent ? '' : retiredImageNote(`${repository}:${tag}`),
-    ),
+    ...plain.flatMap(retiredHints),
     ...containers.filter(isPlayed).flatMap(assumptionsOf),
     apiClients &&
       `note: a stand-in does not use the Kubernetes API, so any objects that ${apiClients} would create will be missing\n`,

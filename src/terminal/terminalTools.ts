@@ -1,4 +1,4 @@
-import { TO_CONVERT } from '../compose/isCompose.ts';
+import { TO_CONVERT } from '../kubectl/manifest/isCompose.ts';
 import type { Tool, ToolContext, Wait } from '../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';
 import { goDuration } from '../go/duration.ts';
@@ -55,7 +55,7 @@ const MISSING: Readonly<Record<string, string>> = {
     'to create another cluster, run "minikube start -p NAME"',
   'containerd containerd-shim-runc-v2 runc ctr nerdctl':
     'use crictl to inspect the containers on a node',
-  'hostnamectl timedatectl resolvectl chronyc ufw firewall-cmd setenforce getenforce apparmor_parser aa-status rmmod depmod modinfo mkswap lsblk lscpu blkid findmnt fdisk shutdown poweroff':
+  'hostnamectl timedatectl resolvectl chronyc ufw firewall-cmd setenforce getenforce apparmor_parser aa-status rmmod depmod modinfo mkswap lsblk lscpu blkid findmnt fdisk':
     'the nodes are already set up; use systemctl and crictl to manage what runs on them',
   'exportfs showmount iscsiadm': 'skip this step; a PersistentVolume works without its server',
   'cloud-provider-kind': 'skip this step; LoadBalancer Services get an EXTERNAL-IP automatically',
@@ -68,13 +68,13 @@ const MISSING: Readonly<Record<string, string>> = {
   'apt-key add-apt-repository dpkg gpg git':
     'use curl or wget to download individual files instead',
   'kubectx kubens': 'use "kubectl config use-context" or "kubectl config set-context" instead',
-  [`lsb_release file strings zip unzip man tmux htop pstree lsns lsof free uptime ${UNMODELLED_PROGRAMS.join(' ')}`]:
+  [`lsb_release file strings zip unzip man tmux htop pstree lsns lsof free uptime htpasswd ${UNMODELLED_PROGRAMS.join(' ')}`]:
     'run "help" to see which tools are available',
   'python python3 node perl pip pip3 npx java ruby php gcc make jinja2 stack cabal':
     'this terminal can run only shell scripts',
   'cfssl cfssljson easyrsa keytool certbot update-ca-certificates':
     'use openssl to create certificates',
-  'mongosh mongo cqlsh sqlite3 amqp-publish grpcurl ab hey wrk siege socat nmap mtr htpasswd':
+  'mongosh mongo cqlsh sqlite3 amqp-publish grpcurl ab hey wrk siege socat nmap mtr':
     'use curl, wget, nc, or redis-cli to connect to a server',
   'aws az gcloud eksctl doctl terraform ansible ansible-playbook zypper':
     'this terminal cannot reach cloud providers or other remote systems',

@@ -1,4 +1,4 @@
-import { isCompose } from '../../compose/isCompose.ts';
+import { isCompose } from '../../kubectl/manifest/isCompose.ts';
 import { ASSUMED, ASSUMED_PROBE } from '../../engine/api/core/pod/standIn.ts';
 import type { Json } from '../../kubectl/print/read.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
@@ -11,6 +11,12 @@ import type { PlacedProblem } from './placeProblems.ts';
 import { placeProblems } from './placeProblems.ts';
 import type { ManifestFile, Skipped } from './readManifests.ts';
 import { longestDelay, waitOf } from './waiting.ts';
+import { followsFromRejection, wouldResolve } from '../../kubectl/apply/followsFromRejection.ts';
+import { applyResult } from '../../library/openCluster.ts';
+import type { Finding } from '../../protocol/problems.ts';
+import type { AppliedFrom, Hint } from './applyHints.ts';
+import { applyHints } from './applyHints.ts';
+import { skippedLines } from './readManifests.ts';
 
 /** The result of `kubarium run`; `-o json` prints it. */
 export interface Report {
@@ -20,6 +26,7 @@ export interface Report {
   readonly seconds: number;
   readonly hash: string;
   readonly objects: readonly (ApplyResult & { readonly file: string })[];
+  readonly hints: readonly Hint[];
   readonly workloads: readonly WorkloadReport[];
   readonly problems: readonly PlacedProblem[];
   /** Hosts that a workload names and that are no Service. They may be optional. */
@@ -130,25 +137,40 @@ async function failureLogs(
 }
 
 async function applyAll(
-  cluster: Cluster,
+  apply: OpenedCluster['apply'],
   files: readonly ManifestFile[],
   namespace: string,
-): Promise<Report['objects']> {
-  const objects: Report['objects'][number][] = [];
-  for (const { name, text } of files) {
-    for (const result of (await cluster.apply(text, { namespace })).results) {
-      objects.push({
-        file: name,
-        ...result,
-        message:
-          result.key === '' && isCompose(text)
-            ? `This is a Compose file. Run: kubarium convert ${name === 'STDIN' ? '-' : name} | kubarium run -`
-            : result.message.replace(/\bSTDIN\b/g, () => name),
-      });
+): Promise<readonly AppliedFrom[]> {
+  const results: AppliedFrom[] = [];
+  for (const file of files)
+    for (const result of await apply(file.text, namespace)) results.push({ ...result, file });
+  return results;
+}
+
+function objectReport(result: AppliedFrom): Report['objects'][number] {
+  const { name, text } = result.file;
+  const message =
+    result.key === '' && isCompose(text)
+      ? `This is a Compose file. Run: kubarium convert ${name === 'STDIN' ? '-' : name} | kubarium run -`
+      : result.message.replace(/\bSTDIN\b/g, () => name);
+  return { file: name, ...applyResult(result), message };
+}
+
+/** Separates the problems to report from those that follow from a rejection, for which their workloads wait. */
+function withoutConsequences(found: readonly Finding[], applied: readonly AppliedFrom[]) {
+  const own: Finding[] = [];
+  const waits = new Map<string, Pick<WorkloadReport, 'waitsFor'>>();
+  for (const finding of found) {
+    const cause = applied.find(({ rejected }) =>
+      rejected?.some((object) => followsFromRejection(finding, object)),
+    );
+    if (!cause) own.push(finding);
+    else if (finding.tone === 'red') {
+      const waitsFor = `it needs an object that is missing because of the error at ${cause.file.name}:${applyResult(cause).line}`;
+      waits.set(finding.id === 'claim-cannot-bind' ? finding.other : finding.at, { waitsFor });
     }
   }
-  if (objects.length === 0) throw new Error('error: no objects passed to apply');
-  return objects;
+  return { own, waits };
 }
 
 const MINUTE_MS = 60_000;
@@ -191,6 +213,21 @@ async function lookAhead(cluster: Cluster, keys: readonly string[], { at, ms, la
   return found;
 }
 
+/** Returns the hosts that are no Service, unless a problem or a rejection already accounts for that. */
+function optionalHosts(
+  calls: ReturnType<OpenedCluster['calls']>,
+  found: readonly Finding[],
+  applied: readonly AppliedFrom[],
+): Report['notCalled'] {
+  const rejected = applied.flatMap((result) => result.rejected ?? []);
+  return calls.flatMap(({ from, service, namedIn, missing }) => {
+    const host = service.split('/')[2]!;
+    const isKnown =
+      found.some((f) => f.other === host) || rejected.some((o) => wouldResolve(host, from, o));
+    return missing?.isCalled === false && !isKnown ? { workload: from, host, namedIn } : [];
+  });
+}
+
 interface CheckOptions {
   readonly ms: number;
   readonly namespace: string;
@@ -201,7 +238,7 @@ interface CheckOptions {
 
 /** Applies manifests, runs the cluster for `ms` of its time, and assesses their workloads. */
 export async function checkManifests(
-  { cluster, findings, calls }: OpenedCluster,
+  { cluster, apply, findings, calls }: OpenedCluster,
   files: readonly ManifestFile[],
   { ms, namespace, strict = false, skipped = [] }: CheckOptions,
 ): Promise<Report> {
@@ -216,7 +253,10 @@ export async function checkManifests(
     body: { metadata: { name: namespace } },
   });
   await cluster.advance('1s');
-  const objects = await applyAll(cluster, files, namespace);
+  const applied = await applyAll(apply, files, namespace);
+  if (applied.length === 0)
+    throw new Error(['error: no objects passed to apply', ...skippedLines(skipped)].join('\n'));
+  const objects = applied.map(objectReport);
   const end = await cluster.advance(ms);
   const state = await readEndState(cluster);
   for (const o of state.objects) lastSeen.set(keyOf(o), o);
@@ -232,13 +272,10 @@ export async function checkManifests(
     .filter((e) => e['reason'] === 'NotModelled')
     .map((e) => textAt(e, 'message'));
   const found = findings();
-  const problems = placeProblems(found, files, namespace);
+  const { own, waits } = withoutConsequences(found, applied);
+  const problems = placeProblems(own, files, namespace);
   const hash = await cluster.hash();
-  const notCalled = calls().flatMap(({ from, service, namedIn, missing }) =>
-    missing?.isCalled === false && !found.some((f) => f.other === service.split('/')[2])
-      ? { workload: from, host: service.split('/')[2]!, namedIn }
-      : [],
-  );
+  const notCalled = optionalHosts(calls(), found, applied);
   const logs = await failureLogs(cluster, workloads, state.objects);
   const isExplained = ({ key, pods }: WorkloadReport): boolean =>
     pods.length === 0 || found.some((f) => f.tone === 'red' && f.at === key);
@@ -250,7 +287,13 @@ export async function checkManifests(
     seconds: ms / 1000,
     hash,
     objects,
-    workloads: workloads.map((w) => ({ ...w, ...logs.get(w.key), ...ahead.get(w.key) })),
+    hints: applyHints(applied, namespace),
+    workloads: workloads.map((w) => ({
+      ...w,
+      ...logs.get(w.key),
+      ...ahead.get(w.key),
+      ...(!w.available && waits.get(w.key)),
+    })),
     problems,
     notCalled,
     notModelled: [...new Set(notModelled)],

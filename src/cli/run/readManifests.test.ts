@@ -89,3 +89,15 @@ it('prints no control character of a manifest or of its name', async () => {
   expect((text + json).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
   expect(JSON.parse(json)).toMatchObject({ skipped: [{ file: '\x9b2J' }] });
 });
+
+it('skips the files of other tools in a folder, but not when they are named', async () => {
+  const folder = folderOf({
+    'app.yaml': MAP,
+    'chart/Chart.yaml': 'apiVersion: v2',
+    'chart/templates/a.yaml': MAP,
+    'compose.yaml': cp949('services:\n  web: {image: 한}'),
+    'kind.yaml': 'kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4',
+  });
+  expect(await run(folder, '-R')).toEqual([0, expect.stringMatching(/1 of 1.* Skipped: 4/)]);
+  expect((await readManifests([join(folder, 'kind.yaml')])).skipped).toEqual([]);
+});

@@ -1,6 +1,6 @@
 import type { Dirent } from 'node:fs';
 import { createReadStream, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
 import type { Downloads } from '../../download/Downloads.ts';
@@ -10,6 +10,8 @@ import { readManifest } from '../../kubectl/manifest/readManifest.ts';
 import { downloadFlag } from '../downloadFlag.ts';
 import { UsageError } from '../Subcommand.ts';
 import { userText } from '../userText.ts';
+import type { NoManifest } from '../../kubectl/manifest/whyNoManifest.ts';
+import { whyNoManifest } from '../../kubectl/manifest/whyNoManifest.ts';
 
 /** The text of a manifest and its name in messages. */
 export interface ManifestFile {
@@ -36,6 +38,13 @@ const NAMES_MAX = 20;
 const SIDE_FILE = /^\.[#_]/;
 
 const URL_START = /^https?:\/\//;
+
+const NO_MANIFEST: Readonly<Record<NoManifest, string>> = {
+  compose: 'a Compose file, which kubarium convert reads',
+  chart: 'part of a Helm chart; run the output of helm template',
+  kustomization: 'a kustomization; run the output of kubectl kustomize',
+  other: 'no objects',
+};
 
 function reasonToSkip(entry: Dirent, path: string, recursive: boolean): string | undefined {
   if (SIDE_FILE.test(entry.name)) return 'a lock or attribute file';
@@ -85,6 +94,23 @@ function open(entry: string, download: Downloads['fetch']): AsyncIterable<Buffer
   return entry === '-' ? process.stdin : createReadStream(entry);
 }
 
+/** Reads an entry, unless `why` finds that it is no manifest. */
+async function readEntry(
+  entry: string,
+  download: Downloads['fetch'],
+  why: (text: string) => NoManifest | undefined,
+): Promise<ManifestFile | Skipped> {
+  const name = entry === '-' ? 'STDIN' : entry;
+  const text = await userText(name, open(entry, download), (bytes) => {
+    const content = fromBytes(bytes);
+    const decoded = decodeManifest(content);
+    // The encoding of a skipped file does not matter.
+    return 'text' in decoded || !why(content) ? decoded : { text: content };
+  });
+  const reason = why(text) ?? (readManifest(text).length > 0 ? undefined : 'other');
+  return reason ? { file: name, reason: NO_MANIFEST[reason] } : { name, text };
+}
+
 /** Reads files, URLs, the manifests in folders, and standard input for `-`. */
 export async function readManifests(
   paths: readonly string[],
@@ -93,15 +119,20 @@ export async function readManifests(
 ): Promise<Manifests> {
   const files: ManifestFile[] = [];
   const skipped: Skipped[] = [];
-  for (const entry of paths.flatMap((path) => entriesAt(path, recursive))) {
-    if (typeof entry !== 'string') skipped.push(entry);
-    else {
-      const name = entry === '-' ? 'STDIN' : entry;
-      const text = await userText(name, open(entry, download), (bytes) =>
-        decodeManifest(fromBytes(bytes)),
-      );
-      if (readManifest(text).length > 0) files.push({ name, text });
-      else skipped.push({ file: name, reason: 'no objects' });
+  for (const path of paths) {
+    const entries = entriesAt(path, recursive);
+    const inFolder = (file: string): string => relative(path, file).replaceAll(sep, '/');
+    const names = entries.filter((entry) => typeof entry === 'string').map(inFolder);
+    for (const entry of entries) {
+      // A file that the user has named is applied, whatever it is.
+      const read =
+        typeof entry === 'string'
+          ? await readEntry(entry, download, (text) =>
+              entry === path ? undefined : whyNoManifest({ name: inFolder(entry), text }, names),
+            )
+          : entry;
+      if ('reason' in read) skipped.push(read);
+      else files.push(read);
     }
   }
   return { files, skipped };

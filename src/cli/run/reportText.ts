@@ -84,6 +84,7 @@ export function reportText(report: Report): string {
     (skipped.length > 0 ? ` Skipped: ${skipped.length}.` : '');
   const sections = [
     applied,
+    report.hints.map(({ file, line, sentence }) => `${file}:${line}: Hint: ${sentence}`),
     workloads.flatMap((w) => workloadLines(w, width)),
     problems.map(problemLine),
     [

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { plainText } from '../../protocol/markup.ts';
-import { isCompose } from '../isCompose.ts';
+import { isCompose } from '../../kubectl/manifest/isCompose.ts';
 import { interpolate } from './interpolate.ts';
 import { listedFiles } from './listedFiles.ts';
 import { pathInside } from './pathInside.ts';

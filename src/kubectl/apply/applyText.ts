@@ -16,6 +16,8 @@ import { positionOf } from '../manifest/positionOf.ts';
 import { learnKinds } from '../resources/customKinds.ts';
 import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from './applyObject.ts';
 import { refusedFields } from './refusedFields.ts';
+import type { RejectedObject } from './RejectedObject.ts';
+import { rejectedIn, rejectedObject } from './RejectedObject.ts';
 
 /** With this annotation a template names the add-on without which its kinds do not exist. */
 const ENABLE_ADDON = 'kubarium/enable-addon';
@@ -38,6 +40,8 @@ export interface AppliedObject {
   readonly line: number;
   readonly problems: readonly Problem[];
   readonly warnings: readonly string[];
+  /** What the failure has kept out of the cluster, including the documents that kubectl no longer reads. */
+  readonly rejected?: readonly RejectedObject[];
   /** For a preview: the object before and after. */
   readonly before?: KubeObject;
   readonly after?: KubeObject;
@@ -75,7 +79,7 @@ export async function applyText(
     results.push(r);
     o.onResult?.(r);
   };
-  if (o.only === undefined) for (const u of unusable) push(unusableResult(u));
+  if (o.only === undefined) for (const u of unusable) push(unusableResult(u, text, o.namespace));
   const chosen = infos.filter((info) => o.only === undefined || infoKey(info) === o.only);
   for (const info of chosen) push(await applyInfo(info, transport, o));
   return results.sort((a, b) => a.line - b.line);
@@ -137,18 +141,42 @@ async function applyInfo(
     signal.throwIfAborted();
     const message = errorText(e).trimEnd();
     const code = e instanceof StatusError ? (e.status.code ?? 0) : 0;
-    return { ...base, verb: 'failed', code, message, problems: problemsOf(info, e, message) };
+    // The name of a namespace that does not exist may be the mistake.
+    const rejected = [
+      { ...rejectedObject(info.object, ''), ...(code === 404 && { namespace: '' }) },
+    ];
+    return {
+      ...base,
+      verb: 'failed',
+      code,
+      message,
+      rejected,
+      problems: problemsOf(info, e, message),
+    };
   }
 }
 
-function unusableResult(u: Unusable): AppliedObject {
+function unusableResult(u: Unusable, text: string, namespace: string): AppliedObject {
   const message = errorText(u.error).trimEnd();
   const { mistake } = u.doc;
   const position = mistake
     ? { line: mistake.line, column: mistake.column, endColumn: mistake.column + 1 }
     : positionOf(u.doc, u.field ?? 'kind');
   const problems = [{ ...position, message }];
-  return { key: '', verb: 'failed', code: 0, message, line: u.doc.line, problems, warnings: [] };
+  const unsent = u.fatal
+    ? readManifest(text).filter(({ startLine }) => startLine >= u.doc.startLine)
+    : [u.doc];
+  const rejected = unsent.flatMap((doc) => rejectedIn(doc, namespace));
+  return {
+    key: '',
+    verb: 'failed',
+    code: 0,
+    message,
+    line: u.doc.line,
+    problems,
+    warnings: [],
+    rejected,
+  };
 }
 
 function lineOfInfo(info: Info): number {

@@ -1,4 +1,4 @@
-import { TO_CONVERT } from '../../compose/isCompose.ts';
+import { TO_CONVERT } from '../../kubectl/manifest/isCompose.ts';
 import { NotModelled } from '../../engine/shell/ToolError.ts';
 import { ARCHIVE_VERBS, loadIntoNodes } from './archives.ts';
 import { build } from './build.ts';

@@ -80,9 +80,11 @@ function comparable({ command, out, err, code }: Step): Step {
           .join('\n')
       : text;
   const timeless = out.replace(/^(Last \w+: +).*/gim, '$1');
+  // `helm test --logs` follows 4.2.4, which also names the container.
+  const unnamed = timeless.replace(/^(POD LOGS: \S+) \(.*\)$/gm, '$1');
   return {
     command,
-    out: ordered(timeless),
+    out: ordered(unnamed),
     err: ordered(/^Error: .*/ms.exec(err)?.[0] ?? ''),
     code,
   };

@@ -7,6 +7,7 @@ import { historyOf, saveRelease } from './Release.ts';
 import type { Manifest } from './render/manifests.ts';
 import { manifestHead } from './render/manifests.ts';
 import { statusText } from './statusText.ts';
+import { listAt, textAt } from '../../kubectl/print/read.ts';
 
 function isSelected({ flags }: Invocation, name: string): boolean {
   const filters = flags.list('filter').map((filter) => filter.replace(/^!\s/, '!'));
@@ -14,15 +15,25 @@ function isSelected({ flags }: Invocation, name: string): boolean {
   return filters.includes(`name=${name}`) || !filters.some((filter) => filter.startsWith('name='));
 }
 
+/** Models: helm 4.2.4 pkg/action GetPodLogs */
 async function printLogs(c: Invocation, pods: readonly string[]): Promise<void> {
   c.env.out('\n');
   for (const name of pods) {
-    try {
-      const pod = await c.client.get(kindNamed('pods'), c.namespace, name);
-      c.env.out(`POD LOGS: ${name}\n${await containerLog(c, pod, '')}\n`);
-    } catch (error) {
-      throw prefixed(`unable to get pod logs for ${name}: `, error);
+    const pod = await c.client.get(kindNamed('pods'), c.namespace, name).catch((error: unknown) => {
+      throw prefixed(`unable to get pod ${name}: `, error);
+    });
+    const failures: string[] = [];
+    for (const spec of [...listAt(pod, 'spec.initContainers'), ...listAt(pod, 'spec.containers')]) {
+      const container = textAt(spec, 'name');
+      try {
+        c.env.out(`POD LOGS: ${name} (${container})\n${await containerLog(c, pod, container)}\n`);
+      } catch (error) {
+        failures.push(
+          `unable to get logs for pod ${name}, container ${container}: ${(error as Error).message}`,
+        );
+      }
     }
+    if (failures.length > 0) throw new Error(failures.join('\n'));
   }
 }
 

@@ -151,10 +151,26 @@ function listUnits({ machine, out }: NodeRun, verb: string, o: Options): void {
 const reboot: NodeTool = (run) =>
   sendFault(run, { kind: 'restart', target: run.machine.name, how: 'power' });
 
+const powerOff: NodeTool = async (run) => {
+  if (!run.nodeFiles)
+    throw new NotModelled('powering off this machine (use "minikube node stop NAME" for a node)');
+  const { name } = run.machine;
+  await sendFault(run, { kind: 'stop', target: name, how: 'power' });
+  run.err(`hint: to power it on again, run "minikube node start ${name}"\n`);
+};
+
+const shutdown: NodeTool = (run) => {
+  const o = parseOptions(run.args, 'h H|halt P|poweroff r|reboot');
+  if (!/^(?:now|\+?0)$/.test(o.operands[0] ?? ''))
+    throw new NotModelled('a scheduled shutdown (use "shutdown now")');
+  return o.has('r') ? reboot(run) : powerOff(run);
+};
+
 const systemctl: NodeTool = async (run) => {
   const o = parseOptions(run.args, 'now no-pager failed q|quiet l|full a|all t|type= n|lines=');
   const [verb = 'list-units', ...names] = o.operands;
   if (verb === 'reboot') return reboot(run);
+  if (verb === 'poweroff' || verb === 'halt') return powerOff(run);
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') return reload(run);
   if (verb === 'list-units' || verb === 'list-unit-files') return listUnits(run, verb, o);
   if (!Object.hasOwn(VERBS, verb)) throw new NotModelled(`systemctl ${verb}`);
@@ -173,5 +189,10 @@ export const SYSTEMD_TOOLS: Readonly<Record<string, NodeTool>> = {
   systemctl,
   journalctl,
   reboot,
+  shutdown,
+  poweroff(run) {
+    parseOptions(run.args, 'f|force');
+    return powerOff(run);
+  },
   service: (run) => systemctl({ ...run, args: run.args.toReversed() }),
 };

@@ -3,7 +3,7 @@ import { useCausesHidden } from '../stores/lessonStore.ts';
 import { endExamination, setProblems, useExamination } from '../stores/problemStore.ts';
 import { isSecret } from '../stores/puzzleStore.ts';
 import { can } from '../stores/realStore.ts';
-import { followsFromRejection, onFewerRejections } from '../stores/rejections.ts';
+import { isCausedByRejection, onFewerRejections } from '../stores/rejections.ts';
 import { takePuzzle } from './followPuzzle.ts';
 import { repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
@@ -23,9 +23,7 @@ async function examine() {
 function take({ puzzle, before, found }: Awaited<ReturnType<typeof examine>>): void {
   takePuzzle(puzzle).catch(reportFailure);
   if (!found || useCausesHidden.getState() || useExamination.getState() !== before) return;
-  endExamination(
-    found === 'unexamined' ? found : found.filter((one) => !followsFromRejection(one)),
-  );
+  endExamination(found === 'unexamined' ? found : found.filter((one) => !isCausedByRejection(one)));
 }
 
 /** Keeps `useProblems` and the puzzle current. Called once. */

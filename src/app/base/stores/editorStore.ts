@@ -6,6 +6,7 @@ import { storage } from '../kit/storage.ts';
 import NGINX from '../../../scenarios/firstPod.yaml?raw';
 import UBUNTU from '../../../scenarios/templates/ubuntu.yaml?raw';
 import { useLessonOpen } from './lessonStore.ts';
+import type { Finding } from '../../../protocol/problems.ts';
 
 /** A manifest in the editor. */
 export interface EditorFile {
@@ -37,6 +38,8 @@ export interface Verdict {
   readonly object?: string;
   /** The key of a rejected object, if its document names one. */
   readonly rejected?: string;
+  /** Returns whether a problem only follows from this error. Its code is loaded with that of Apply. */
+  readonly causes?: (problem: Finding) => boolean;
   /** Set when only a new object can take the change: its key, and the manifest. */
   readonly recreate?: { readonly object: string; readonly text: string };
 }

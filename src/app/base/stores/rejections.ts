@@ -1,5 +1,4 @@
-import { templatePath } from '../../../engine/api/helpers/podTemplate.ts';
-import { kindAndName, parseKey } from '../../../protocol/keys.ts';
+import { kindAndName } from '../../../protocol/keys.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Verdict } from './editorStore.ts';
 import { lightLines, setLitLines, showEditor, useEditor } from './editorStore.ts';
@@ -51,11 +50,7 @@ export function showRejection({ file: name, line }: Rejection, focus: boolean): 
   setLitLines(lines, 'red');
 }
 
-/** Returns whether a Service has no Pods while a workload of its namespace is rejected. Its selector may be right. */
-export function followsFromRejection({ id, object, other }: Finding): boolean {
-  if (id !== 'selector-matches-nothing' || other !== '') return false;
-  return rejectionsIn(useEditor.getState()).some(({ rejected = '' }) => {
-    const { kind, namespace } = parseKey(rejected);
-    return templatePath(kind) !== undefined && namespace === parseKey(object).namespace;
-  });
+/** Returns whether one of the current errors causes a problem. */
+export function isCausedByRejection(problem: Finding): boolean {
+  return rejectionsIn(useEditor.getState()).some(({ causes }) => causes?.(problem));
 }

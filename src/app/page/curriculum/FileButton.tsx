@@ -1,6 +1,6 @@
 import { FolderOpen } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { isCompose } from '../../../compose/isCompose.ts';
+import { isCompose } from '../../../kubectl/manifest/isCompose.ts';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
 import { BYTES_MAX } from '../../../lessons/decodeFolder.ts';
 import { recognizeFile } from '../../panels/editor/files/recognizeFile.ts';

@@ -4,7 +4,7 @@ import { allNodesRun, useCluster } from '../../base/stores/clusterStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { isComposeFile } from '../../panels/editor/isManifest.ts';
+import { isComposeFile } from '../../../kubectl/manifest/isManifest.ts';
 import { NowText } from './lateNowText.ts';
 
 /** The caption before any story: what to do, or the state of a cluster that is not wholly ready. */

@@ -11,7 +11,11 @@ import { useFilesNotes } from './files/filesNotes.ts';
 import { FileTabs } from './FileTabs.tsx';
 import { Headline } from './Headline.tsx';
 import { takePaste } from './incoming.ts';
-import { isComposeFile, isKustomization, isManifest } from './isManifest.ts';
+import {
+  isComposeFile,
+  isKustomization,
+  isManifest,
+} from '../../../kubectl/manifest/isManifest.ts';
 import { Outcome } from './Outcome.tsx';
 import { SaveRow } from './SaveRow.tsx';
 import { saveActive } from './saving.ts';

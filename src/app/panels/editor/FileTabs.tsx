@@ -19,7 +19,7 @@ import {
 import { useView } from '../../base/stores/viewStore.ts';
 import { setFileListOpen, useFileListOpen } from './files/fileListOpen.ts';
 import { noteClosed } from './files/filesNotes.ts';
-import { isManifest } from './isManifest.ts';
+import { isManifest } from '../../../kubectl/manifest/isManifest.ts';
 import { visibleTabs } from './visibleTabs.ts';
 
 const FileList = late(

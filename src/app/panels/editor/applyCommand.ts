@@ -1,5 +1,5 @@
 import { shellWord } from '../../../engine/shell/text/escapes.ts';
-import { isKustomization, kustomizeArgument } from './isManifest.ts';
+import { isKustomization, kustomizeArgument } from '../../../kubectl/manifest/isManifest.ts';
 
 /** Returns `-f` for a file. kubectl reads its value as a list with commas, and `-` as its standard input. */
 export function fileFlag(name: string): string {

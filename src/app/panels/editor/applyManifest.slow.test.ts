@@ -4,6 +4,8 @@ import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { appliedOf } from './applyManifest.ts';
 import { tally } from './tally.ts';
+import { setVerdicts, useEditor } from '../../base/stores/editorStore.ts';
+import { isCausedByRejection } from '../../base/stores/rejections.ts';
 
 vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 
@@ -93,4 +95,20 @@ it('counts results by object, with what failed or changed first', async () => {
     { verb: 'failed', count: 1 },
     { verb: 'created', count: 1 },
   ]);
+});
+
+it('tells the problems that follow from a rejection from the others', async () => {
+  const user = (name: string): string =>
+    pod(name, `    envFrom: [{configMapRef: {name: ${name}}}]\n`);
+  const map = 'apiVersion: v2\nkind: ConfigMap\nmetadata: {name: refused}\n';
+  const { verdicts } = await apply([map, user('refused'), user('absent')].join('---\n'));
+  setVerdicts(useEditor.getState().files[0]!.id, verdicts);
+  await world.transport.sleep(10e6, new AbortController().signal);
+  const found = (await world.order({ ask: 'problems' })).filter(
+    ({ id }) => id === 'config-missing',
+  );
+  expect(Object.fromEntries(found.map((one) => [one.object, isCausedByRejection(one)]))).toEqual({
+    'Pod/default/refused': true,
+    'Pod/default/absent': false,
+  });
 });

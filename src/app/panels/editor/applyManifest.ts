@@ -14,6 +14,7 @@ import { stopApplying } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from './change/findObject.ts';
 import { subjectOf } from './subjectOf.ts';
+import { followsFromRejection } from '../../../kubectl/apply/followsFromRejection.ts';
 
 function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   const warnings = r.warnings.map((w) => ({
@@ -21,7 +22,7 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
     line: r.line,
     message: `Warning: ${w}`,
   }));
-  const { verb, key } = r;
+  const { verb, key, rejected = [] } = r;
   if (verb !== 'failed')
     return [...warnings, { ok: true, line: r.line, message: r.message, verb, object: key }];
   const [first, ...more] = r.problems;
@@ -30,12 +31,13 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   const [sentence, ...causes] = r.message.split('\n* ');
   const message = causes.length > 1 && more.length > 0 ? `${sentence}${place.message}` : r.message;
   const named = key === '' ? {} : { rejected: key };
-  const whole = {
+  const whole: Verdict = {
     ok: false,
     line: place.line,
     column: place.column,
     message,
     verb,
+    causes: (problem) => rejected.some((object) => followsFromRejection(problem, object)),
     ...named,
   };
   const others = more.map(({ line, column, message }) => ({

@@ -18,7 +18,11 @@ import { leaveReplay } from '../../base/stores/replay.ts';
 import { applyCommand } from './applyCommand.ts';
 import { clearCommandNote } from './commandNote.ts';
 import { closeNotesForApply, setFilesNotes } from './files/filesNotes.ts';
-import { isComposeFile, isKustomization, isManifest } from './isManifest.ts';
+import {
+  isComposeFile,
+  isKustomization,
+  isManifest,
+} from '../../../kubectl/manifest/isManifest.ts';
 import { saveActive } from './saving.ts';
 
 /** The progress of an Apply: the results so far and the number of documents. */

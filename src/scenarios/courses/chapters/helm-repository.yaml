@@ -46,8 +46,8 @@ tasks:
     solution:
       - run: helm repo add bitnami https://charts.bitnami.com/bitnami --force-update && helm upgrade --install web bitnami/nginx --version 1.0.0 --set replicaCount=2
     after:
-      en: You installed an application without writing a manifest. In Kubarium, this address leads to a small practice chart, but the commands are the real ones. To read its templates, run `helm pull bitnami/nginx --untar`.
-      ko: 매니페스트를 쓰지 않고 애플리케이션을 설치했습니다. Kubarium에서는 이 주소가 작은 연습용 차트로 연결되지만, 명령은 실제와 같습니다. 템플릿을 읽어 보려면 `helm pull bitnami/nginx --untar`를 실행하세요.
+      en: You installed an application without writing a manifest. In Kubarium, this address leads to a small practice chart with its own version numbers, but the commands are the real ones. To read its templates, run `helm pull bitnami/nginx --untar`.
+      ko: 매니페스트를 쓰지 않고 애플리케이션을 설치했습니다. Kubarium에서는 이 주소가 버전 번호를 따로 매긴 작은 연습용 차트로 연결되지만, 명령은 실제와 같습니다. 템플릿을 읽어 보려면 `helm pull bitnami/nginx --untar`를 실행하세요.
 
   - id: upgrade
     text:

@@ -9,6 +9,7 @@ import STARTER from './starter.txt?raw';
 import STORAGE from './storage.txt?raw';
 import WEBSITE from './website.txt?raw';
 import WORDPRESS from './wordpress.txt?raw';
+import { compareVersions, parseVersion } from '../functions/semverCompare.ts';
 
 /** A small chart that takes the place of a published one, and shares the names of its values. */
 export interface BuiltInChart {
@@ -24,7 +25,11 @@ export interface BuiltInChart {
 /** The annotation of Chart.yaml that holds a built-in chart's name, also in a pulled copy. */
 export const BUILT_IN_MARK = 'kubarium/built-in';
 
-const BITNAMI = [
+/** The address of the archived `stable` repository. */
+export const STABLE = 'https://charts.helm.sh/stable';
+
+/** The addresses of Bitnami's repository. */
+export const BITNAMI = [
   'https://charts.bitnami.com/bitnami',
   'https://repo.broadcom.com/bitnami-files',
   'oci://registry-1.docker.io/bitnamicharts',
@@ -43,14 +48,14 @@ export const BUILT_IN_CHARTS: readonly BuiltInChart[] = [
   {
     name: 'metrics-server',
     description: 'Measures CPU and memory usage',
-    addresses: ['https://kubernetes-sigs.github.io/metrics-server'],
+    addresses: ['https://kubernetes-sigs.github.io/metrics-server', STABLE],
     versions: { '3.13.1': '0.8.1', '3.13.0': '0.8.0', '3.12.2': '0.7.2' },
     parts: [METRICS_SERVER],
   },
   {
     name: 'mysql',
     description: 'A database with a volume',
-    addresses: BITNAMI,
+    addresses: [...BITNAMI, STABLE],
     versions: { '1.2.0': '8.4.6', '1.1.0': '8.4.5', '1.0.0': '8.4.4' },
     parts: [STORAGE, MYSQL],
   },
@@ -64,7 +69,7 @@ export const BUILT_IN_CHARTS: readonly BuiltInChart[] = [
   {
     name: 'wordpress',
     description: 'A blog with its database',
-    addresses: BITNAMI,
+    addresses: [...BITNAMI, STABLE],
     versions: { '1.2.0': '6.8.2', '1.1.0': '6.7.2', '1.0.0': '6.6.2' },
     parts: [STORAGE, WORDPRESS, WEBSITE],
   },
@@ -85,6 +90,14 @@ export function starterFiles(name: string): ChartFiles {
   return assemble(name, [STARTER]);
 }
 
+/** Returns the newest of a chart's own versions that is not above `version`, or else its oldest. */
+function nearestVersion(versions: readonly string[], version: string): string {
+  const wanted = parseVersion(version);
+  return (
+    versions.find((own) => compareVersions(parseVersion(own), wanted) <= 0) ?? versions.at(-1)!
+  );
+}
+
 /** Returns the files of a built-in chart; by default those of its newest version. */
 export function builtInFiles(
   { name, description, versions, parts }: BuiltInChart,
@@ -95,9 +108,9 @@ export function builtInFiles(
     name,
     description,
     version,
-    appVersion: versions[version],
+    appVersion: versions[nearestVersion(Object.keys(versions), version)],
     annotations: { [BUILT_IN_MARK]: name },
   };
-  const readme = `# ${name}\n\n${description}. This small chart was written for practice in Kubarium. On a real cluster, use the published chart.\n\nvalues.yaml lists all of its values.\n`;
+  const readme = `# ${name}\n\n${description}. This small chart was written for practice in Kubarium. The published chart has other templates and more values, and may use other images.\n\nvalues.yaml lists all of its values.\n`;
   return assemble(name, parts).set('Chart.yaml', goYaml(metadata)).set('README.md', readme);
 }

@@ -109,6 +109,9 @@ function comparisonsOf(text: string): readonly (readonly [Test, Bound])[] {
   });
 }
 
+const alternativesOf = (range: string) =>
+  range.replace(HYPHEN_RANGE, '>= $1, <= $2 ').split('||').map(comparisonsOf);
+
 /** Reads a version; `v1.2` is one too. Throws when it is malformed. */
 export function parseVersion(text: string): Version {
   const [, numbers = '', suffixes = ''] = /^v?((?:\d+\.){0,2}\d+)(.*)$/s.exec(text) ?? [];
@@ -133,7 +136,7 @@ export function isVersion(text: string): boolean {
 
 /** Returns whether a version lies in a range. Throws when either is malformed. */
 export function semverCompare(range: string, text: string): boolean {
-  const alternatives = range.replace(HYPHEN_RANGE, '>= $1, <= $2 ').split('||').map(comparisonsOf);
+  const alternatives = alternativesOf(range);
   const version = parseVersion(text);
   // A prerelease matches only an alternative that names one.
   return alternatives.some(
@@ -141,4 +144,25 @@ export function semverCompare(range: string, text: string): boolean {
       (version.pre.length === 0 || all.some(([, bound]) => bound.pre.length > 0)) &&
       all.every(([test, bound]) => test(version, bound)),
   );
+}
+
+/** Returns a version in a range, at or just above one of its bounds; undefined if the range is empty. */
+export function versionInRange(range: string): string | undefined {
+  const nearBounds = alternativesOf(range)
+    .flat()
+    .flatMap(
+      ([
+        ,
+        {
+          numbers: [major = 0n, minor = 0n, patch = 0n],
+          pre,
+        },
+      ]) => [
+        `${major}.${minor}.${patch}${pre.length > 0 ? `-${pre.join('.')}` : ''}`,
+        `${major}.${minor}.${patch + 1n}`,
+        `${major}.${minor + 1n}.0`,
+        `${major + 1n}.0.0`,
+      ],
+    );
+  return [...nearBounds, '0.1.0', '0.0.0'].find((version) => isInRange(range, version));
 }

@@ -4,7 +4,7 @@ import { childPath } from '../../../engine/shell/paths.ts';
 import { toBytes } from '../../../engine/shell/text/bytes.ts';
 import { alignRows } from '../../../engine/shell/tools/units.ts';
 import { rfc3339 } from '../../../engine/sim/rfc3339.ts';
-import type { Command, Invocation } from '../../../kubectl/cli/Command.ts';
+import type { Command, Env, Invocation } from '../../../kubectl/cli/Command.ts';
 import { goYaml } from '../../../go/yaml/goYaml.ts';
 import { loadChart } from '../chart/Chart.ts';
 import { writtenMetadata } from '../chart/metadata.ts';
@@ -15,10 +15,18 @@ import {
   repositoryNote,
   writeRepositories,
 } from './repositories.ts';
+import { compareVersions, parseVersion } from '../functions/semverCompare.ts';
+
+const DELETED_REPOSITORY = /\/\/kubernetes-charts(?:-(incubator))?\.storage\.googleapis\.com/;
 
 async function add(c: Invocation): Promise<void> {
   const [name = '', url = ''] = c.args;
   if (c.args.length !== 2) throw new Error('"helm repo add" requires 2 arguments');
+  const deleted = DELETED_REPOSITORY.exec(url);
+  if (deleted)
+    throw new Error(
+      `repo "${url}" is no longer available; try "https://charts.helm.sh/${deleted[1] ?? 'stable'}" instead`,
+    );
   if (name.includes('/'))
     throw new Error(
       `repository name (${name}) contains '/', please specify a different name without '/'`,
@@ -60,6 +68,25 @@ async function remove(c: Invocation): Promise<void> {
   }
 }
 
+/** Returns the charts in a folder and one level below it, newest first. Models: helm pkg/repo IndexDirectory */
+function packagedCharts(env: Env, directory: string, names: readonly string[]) {
+  const below = names.flatMap((name) =>
+    (env.listFiles?.(childPath(directory, name)) ?? []).map((file) => `${name}/${file}`),
+  );
+  return [...names, ...below]
+    .filter((file) => file.endsWith('.tgz'))
+    .flatMap((file) => {
+      try {
+        const { metadata } = loadChart(env, childPath(directory, file));
+        return { file, metadata, version: parseVersion(metadata.version) };
+      } catch {
+        // Helm assumes that such an archive is not a chart.
+        return [];
+      }
+    })
+    .sort((a, b) => compareVersions(b.version, a.version));
+}
+
 async function index({ args, env, flags }: Invocation): Promise<void> {
   const [directory = ''] = args;
   if (args.length !== 1) throw new Error('"helm repo index" requires 1 argument');
@@ -67,9 +94,8 @@ async function index({ args, env, flags }: Invocation): Promise<void> {
   if (!names) throw new Error(`open ${directory}: no such file or directory`);
   const created = rfc3339(env.transport.now());
   const entries = new Map<string, object[]>();
-  for (const file of names.filter((name) => name.endsWith('.tgz')).reverse()) {
+  for (const { file, metadata } of packagedCharts(env, directory, names)) {
     const path = childPath(directory, file);
-    const { metadata } = loadChart(env, path);
     const digest = bytesToHex(sha256(toBytes(env.readFile?.(path) ?? '')));
     const urls = [flags.has('url') ? childPath(flags.text('url'), file) : file];
     const name = metadata.name;

@@ -39,6 +39,7 @@ export interface Fault
         | 'at'
         | 'other'
         | 'storage'
+        | 'selector'
         | 'failedProbes'
         | 'value'
         | 'symptom'

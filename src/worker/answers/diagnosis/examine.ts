@@ -79,6 +79,7 @@ function candidateOf(fault: Fault, rank: number, subject: string, evidence: Evid
     other,
     pods,
     ...(fault.failedProbes && { failedProbes: fault.failedProbes }),
+    ...(fault.selector && { selector: fault.selector }),
     ...(fault.storage && { storage: fault.storage }),
     ...(fault.value && !object.startsWith('Secret/') && { value: fault.value }),
     ...(fault.counterparts?.length && { counterparts: fault.counterparts }),

@@ -7,7 +7,11 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { folderPrefix, isKustomization, isManifest } from '../isManifest.ts';
+import {
+  folderPrefix,
+  isKustomization,
+  isManifest,
+} from '../../../../kubectl/manifest/isManifest.ts';
 
 /**
  * Returns the namespace for those objects of a text that name none. It is the context's, unless the

@@ -27,7 +27,7 @@ import { showView } from '../../../base/stores/viewStore.ts';
 import { applyActive } from '../applying.ts';
 import { readContent, unusedName } from '../fileContents.ts';
 import { keepCopy } from '../files/deletedFiles.ts';
-import { folderPrefix } from '../isManifest.ts';
+import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
 import type { Earlier } from './earlierEdits.ts';
 import { earlierEdits } from './earlierEdits.ts';
 import { withVariables } from './withVariables.ts';

@@ -7,7 +7,7 @@ import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { HOME } from '../../../../terminal/HomeFiles.ts';
 import { editorText } from '../fileContents.ts';
-import { isKustomization, kustomizeArgument } from '../isManifest.ts';
+import { isKustomization, kustomizeArgument } from '../../../../kubectl/manifest/isManifest.ts';
 
 /** The bytes of the editor's files, by name. */
 export type Contents = ReadonlyMap<string, string>;

@@ -3,14 +3,13 @@ import { notText } from '../../../../kubectl/manifest/decodeFile.ts';
 import { editorText, isUneditedExample } from '../fileContents.ts';
 import {
   folderPrefix,
-  isComposeFile,
   isKustomization,
-  isManifest,
   isManifestName,
-} from '../isManifest.ts';
+} from '../../../../kubectl/manifest/isManifest.ts';
 import type { Build, Contents } from './buildKustomization.ts';
 import { buildKustomization } from './buildKustomization.ts';
 import type { SkippedFile } from './filesNotes.ts';
+import { whyNoManifest } from '../../../../kubectl/manifest/whyNoManifest.ts';
 
 /** One `kubectl apply`: of a manifest, or with `build` of a kustomization. */
 export interface ApplyStep {
@@ -26,9 +25,6 @@ export interface ApplyPlan {
   readonly steps: readonly ApplyStep[];
   readonly skipped: readonly SkippedFile[];
 }
-
-/** A text with neither key, such as `package.json` or a workflow, is not meant for Kubernetes. */
-const TYPE_KEY = /(?:^|[{,])[ \t]*["']?apiVersion["']?\s*:|^["']?kind["']?\s*:/m;
 
 /** Returns whether other objects may need those of a text: it has a Namespace or defines a kind. */
 export function comesFirst(text: string): boolean {
@@ -68,11 +64,15 @@ function planKustomizations(names: readonly string[], contents: Contents): Apply
   return { steps, skipped };
 }
 
-function planFile(name: string, content: string): ApplyStep | SkippedFile {
+function planFile(
+  name: string,
+  content: string,
+  names: readonly string[],
+): ApplyStep | SkippedFile {
   const decoded = editorText(name, content);
   const file = { name, text: 'text' in decoded ? decoded.text : content };
-  if (isComposeFile(file)) return { name, reason: 'compose' };
-  if (!isManifest(file) || !TYPE_KEY.test(file.text)) return { name, reason: 'other' };
+  const reason = whyNoManifest(file, names);
+  if (reason) return { name, reason: reason === 'kustomization' ? 'unlisted' : reason };
   if ('text' in decoded) return file;
   if (!isManifestName(name)) return { name, reason: 'other' };
   const { line } = decoded;
@@ -94,9 +94,8 @@ export function planApply(
   const kustomizations = names
     .filter(isKustomization)
     .toSorted((one, other) => isInFront(other) - isInFront(one));
-  const charts = names.filter((name) => /(?:^|\/)Chart\.yaml$/.test(name));
-  const isBelow = (owners: readonly string[], name: string): boolean =>
-    owners.some((owner) => name.startsWith(folderPrefix(owner)));
+  const isBelowKustomization = (name: string): boolean =>
+    kustomizations.some((owner) => name.startsWith(folderPrefix(owner)));
   const built = planKustomizations(kustomizations, contents);
   const read = new Set(built.steps.flatMap((step) => step.build!.sources));
   const isExample = (name: string): boolean => isUneditedExample(name, contents.get(name)!);
@@ -104,12 +103,11 @@ export function planApply(
   const steps = [...built.steps];
   const skipped = [...built.skipped];
   for (const name of names.filter((other) => !read.has(other) && !isKustomization(other))) {
-    const planned = planFile(name, contents.get(name)!);
+    const planned = planFile(name, contents.get(name)!, names);
     if (hasOwn && isExample(name) && !applied.includes(name))
       skipped.push({ name, reason: 'example' });
-    else if (isBelow(charts, name)) skipped.push({ name, reason: 'chart' });
     else if ('reason' in planned) skipped.push(planned);
-    else if (isBelow(kustomizations, name)) skipped.push({ name, reason: 'unlisted' });
+    else if (isBelowKustomization(name)) skipped.push({ name, reason: 'unlisted' });
     else steps.push(planned);
   }
   const rank = ({ text }: ApplyStep): number => Number(!comesFirst(text));

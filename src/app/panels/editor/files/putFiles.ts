@@ -10,7 +10,12 @@ import {
 } from '../../../base/stores/editorStore.ts';
 import { noteFileWork } from '../../../base/stores/workStore.ts';
 import { allContents, changeContents, fileNames, isUneditedExample } from '../fileContents.ts';
-import { folderPrefix, isComposeFile, isKustomization, isManifest } from '../isManifest.ts';
+import {
+  folderPrefix,
+  isComposeFile,
+  isKustomization,
+  isManifest,
+} from '../../../../kubectl/manifest/isManifest.ts';
 import { forgetCopy, keepCopy } from './deletedFiles.ts';
 import { covers } from './fileRows.ts';
 import type { Opened } from './filesNotes.ts';

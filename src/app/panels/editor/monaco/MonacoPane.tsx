@@ -6,7 +6,7 @@ import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/sto
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
-import { isManifest, isManifestName, isYamlName } from '../isManifest.ts';
+import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
 import type { Handover } from '../PlainText.tsx';
 import { scrollsToLit } from '../scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';

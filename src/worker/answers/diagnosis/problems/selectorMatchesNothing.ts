@@ -28,7 +28,7 @@ export const selectorMatchesNothing: Rule<'service'> = {
     const wrong = code(labelTexts(service.selector).join(','));
     if (!meant) {
       const says = { en: `**0 Pods match ${wrong}.**`, ko: `**${wrong}인 Pod가 없습니다.**` };
-      return selectedElsewhere(service) ? [] : [{ field, says }];
+      return selectedElsewhere(service) ? [] : [{ field, says, selector: service.selector }];
     }
     const selector = selectorFor(service, meant);
     const right = plain(labelTexts(selector).join(','));
@@ -42,6 +42,6 @@ export const selectorMatchesNothing: Rule<'service'> = {
     };
     const button = { en: `Select ${right}`, ko: `${right}[으로/로] 바꾸기` };
     const action = setField(button, service.key, field, selector);
-    return [{ field, says, other: meant.key, pods, action }];
+    return [{ field, says, other: meant.key, pods, action, selector: service.selector }];
   },
 };

@@ -15,6 +15,8 @@ export const selectorOtherNamespace: Rule<'service'> = {
       en: `**The Pods with ${labels} are in the ${found.namespace} Namespace,** but this Service is in ${service.namespace}.`,
       ko: `**${labels}인 Pod는 ${found.namespace}에 있고,** 이 Service는 ${service.namespace}에 있습니다.`,
     };
-    return [{ field: ['metadata', 'namespace'], says, other: found.key }];
+    return [
+      { field: ['metadata', 'namespace'], says, other: found.key, selector: service.selector },
+    ];
   },
 };

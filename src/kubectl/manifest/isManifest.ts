@@ -1,8 +1,13 @@
-import { isCompose } from '../../../compose/isCompose.ts';
-import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { isCompose } from './isCompose.ts';
+
+/** A file with its path, whose parts are separated by `/`. */
+export interface NamedText {
+  readonly name: string;
+  readonly text: string;
+}
 
 /** The groups of files that configure a program and that no API server takes. */
-const CONFIGURATION =
+export const CONFIGURATION =
   /^(?:apiVersion: *["']?(?:[a-z]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io)\/|kind: *["']?Config["']?\s*$)/m;
 
 const YAML_NAME = /\.(?:ya?ml|json)$/i;
@@ -37,12 +42,12 @@ export function kustomizeArgument(name: string): string {
 }
 
 /** Returns whether a file gets Convert. Helm's values can have a key `services` too. */
-export function isComposeFile({ name, text }: Pick<EditorFile, 'name' | 'text'>): boolean {
+export function isComposeFile({ name, text }: NamedText): boolean {
   return isManifestName(name) && isCompose(text);
 }
 
-/** Returns whether a file is for `kubectl apply`. Its text decides if it names a kind, and otherwise its name. */
-export function isManifest({ name, text }: Pick<EditorFile, 'name' | 'text'>): boolean {
+/** Returns whether a file gets Apply, even while it is still empty. Its text decides if it names a kind, and otherwise its name. */
+export function isManifest({ name, text }: NamedText): boolean {
   const head = text.slice(0, READ_MAX);
   const isTemplate = /(?:^|\/)templates\//.test(name) && head.includes('{{');
   if (isTemplate || /\.(?:sh|md|bak)$/.test(name) || CONFIGURATION.test(head)) return false;

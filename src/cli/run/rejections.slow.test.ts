@@ -1,0 +1,114 @@
+import { expect, it } from 'vitest';
+import { openCluster } from '../../library/openCluster.ts';
+import { checkManifests } from './checkManifests.ts';
+import { reportText } from './reportText.ts';
+
+function check(...texts: readonly string[]) {
+  const files = texts.map((text, i) => ({ name: `${i}.yaml`, text }));
+  return checkManifests(openCluster({ controlPlanes: 1, nodes: 1 }), files, {
+    ms: 30_000,
+    namespace: 'default',
+  });
+}
+
+const object = (version: string, kind: string, name: string, rest = ''): string =>
+  `apiVersion: ${version}\nkind: ${kind}\nmetadata: {name: ${name}}\n${rest}\n`;
+const podSpec = (more = '', container = ''): string =>
+  `spec: {${more} containers: [{name: c, image: nginx, ${container}}]}`;
+const deployment = (name: string, spec = podSpec()): string =>
+  object(
+    'apps/v1',
+    'Deployment',
+    name,
+    `spec: {selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {app: ${name}}}, ${spec}}}`,
+  );
+const service = (name: string): string =>
+  object('v1', 'Service', name, `spec: {selector: {app: ${name}}, ports: [{port: 80}]}`);
+const inShop = (text: string): string => text.replace('metadata: {', '$&namespace: shop, ');
+const claim = (name: string): string =>
+  object(
+    'v1',
+    'PersistentVolumeClaim',
+    name,
+    "spec: {storageClassName: '', accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}",
+  );
+const SHOP = object('v1', 'Namespace', 'shop');
+
+it('names the order, and does not blame the Service', async () => {
+  const report = await check(inShop(deployment('web')), SHOP, inShop(service('web')));
+  expect(report).toMatchObject({ ok: false, problems: [] });
+  expect(reportText(report)).toMatch(/^0.yaml:1: Hint: The order .* Namespace shop .* 1.yaml:1/m);
+});
+
+it('gives one hint for each cause', async () => {
+  const definition =
+    'spec: {group: a.io, scope: Cluster, names: {kind: Site, plural: sites}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}';
+  const { hints } = await check(
+    inShop(deployment('web')),
+    inShop(service('web')),
+    deployment('api', podSpec('', 'workingDir: /tmp')),
+    deployment('api'),
+    `${object('v1', 'Pod', 'a', podSpec('serviceAccountName: robot,'))}---\n${object('v1', 'ServiceAccount', 'robot')}`,
+    object('a.io/v1', 'Site', 'a'),
+    object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', 'sites.a.io', definition),
+    object('v2', 'Namespace', 'blog'),
+    object('v1', 'ConfigMap', 'a, namespace: blog'),
+  );
+  expect(hints.map(({ sentence }) => sentence)).toEqual(
+    [
+      /-n shop/,
+      /twice: at 2.yaml:1 and at 3.yaml:1/,
+      /robot .* 4.yaml:6. Move/,
+      /order .* 6.yaml:1/,
+      /blog .* error at 7.yaml/,
+    ].map((pattern) => expect.stringMatching(pattern)),
+  );
+});
+
+const NEEDED = [
+  deployment('web'),
+  service('api'),
+  claim('data'),
+  ...['ConfigMap', 'ServiceAccount', 'PersistentVolume'].map((kind) => object('v1', kind, 'own')),
+  object('networking.k8s.io/v1', 'IngressClass', 'own'),
+  object('scheduling.k8s.io/v1', 'PriorityClass', 'own'),
+];
+const USERS = [
+  service('web'),
+  claim('static'),
+  object(
+    'autoscaling/v1',
+    'HorizontalPodAutoscaler',
+    'web',
+    'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}',
+  ),
+  object(
+    'networking.k8s.io/v1',
+    'Ingress',
+    'api',
+    'spec: {ingressClassName: own, defaultBackend: {service: {name: api, port: {number: 80}}}}',
+  ),
+  deployment('config', podSpec('', 'envFrom: [{configMapRef: {name: own}}]')),
+  deployment('disk', podSpec('volumes: [{name: d, persistentVolumeClaim: {claimName: data}}],')),
+  deployment('account', podSpec('serviceAccountName: own,')),
+  deployment('urgent', podSpec('priorityClassName: own,')),
+  deployment('caller', podSpec('', "command: [sh, -c, 'curl http://api']")),
+];
+
+it('reports what is missing for another reason than a rejection', async () => {
+  const others = [deployment('other'), service('other'), object('v1', 'ConfigMap', 'other')];
+  const { problems } = await check(...others.map((text) => `${text}wrong: 1`), ...USERS);
+  expect(new Set(problems.map(({ file }) => file)).size).toBe(USERS.length);
+});
+
+it.each<readonly [string, (text: string) => string]>([
+  ['an unknown field', (text) => `${text}wrong: 1`],
+  ['an old version', (text) => text.replace('v1', 'v1beta1')],
+  ['a mistyped kind', (text) => text.replace(/kind: \w+/, (kind) => kind.toLowerCase())],
+  ['invalid YAML', (text) => `${text}\ta: [`],
+  ['an earlier document', (text) => `a: [\n---\n${text}`],
+])('blames no object for one that is rejected because of %s', async (_, broken) => {
+  const report = await check(...NEEDED.map(broken), ...USERS);
+  expect(report).toMatchObject({ ok: false, problems: [], notCalled: [] });
+  expect(report.workloads[0]!.waitsFor).toContain('the error at 3.yaml');
+});
