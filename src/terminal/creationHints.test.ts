@@ -183,3 +183,9 @@ it('says that a real cluster cannot pull a retired image', async () => {
     'Use bitnamilegacy/nginx:1.25',
   );
 });
+
+it('offers to fail the pull of an image that a real cluster cannot pull', async () => {
+  expect(await run('k run retired --image=nginx:1.7.9')).toContain(
+    'image set nginx:1.7.9 tag=missing',
+  );
+});

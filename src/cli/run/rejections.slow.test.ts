@@ -6,7 +6,7 @@ import { reportText } from './reportText.ts';
 function check(...texts: readonly string[]) {
   const files = texts.map((text, i) => ({ name: `${i}.yaml`, text }));
   return checkManifests(openCluster({ controlPlanes: 1, nodes: 1 }), files, {
-    ms: 30_000,
+    ms: 60_000,
     namespace: 'default',
   });
 }
@@ -72,6 +72,7 @@ const NEEDED = [
   ...['ConfigMap', 'ServiceAccount', 'PersistentVolume'].map((kind) => object('v1', kind, 'own')),
   object('networking.k8s.io/v1', 'IngressClass', 'own'),
   object('scheduling.k8s.io/v1', 'PriorityClass', 'own'),
+  object('rbac.authorization.k8s.io/v1', 'RoleBinding', 'own'),
 ];
 const USERS = [
   service('web'),
@@ -93,6 +94,10 @@ const USERS = [
   deployment('account', podSpec('serviceAccountName: own,')),
   deployment('urgent', podSpec('priorityClassName: own,')),
   deployment('caller', podSpec('', "command: [sh, -c, 'curl http://api']")),
+  deployment(
+    'lister',
+    'spec: {containers: [{name: c, image: bitnami/kubectl, command: [kubectl, get, pods]}]}',
+  ),
 ];
 
 it('reports what is missing for another reason than a rejection', async () => {

@@ -10,6 +10,7 @@ const NEEDED_KINDS: Partial<Record<ProblemId, readonly string[]>> = {
   'ingress-no-controller': ['IngressClass'],
   'gateway-no-controller': ['GatewayClass'],
   'gateway-no-route': ['HTTPRoute'],
+  'access-denied': ['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'],
 };
 
 /** The same for kinds that count only in the namespace of the problem's object. */
@@ -26,6 +27,12 @@ const NEEDED_BY_FIELD: Readonly<Record<string, string>> = {
   priorityClassName: 'PriorityClass',
   runtimeClassName: 'RuntimeClass',
   resources: 'LimitRange',
+};
+
+/** Problems about an absent add-on, with a part of the name of its workload. */
+const NEEDED_WORKLOAD: Partial<Record<ProblemId, string>> = {
+  'ingress-no-controller': 'ingress',
+  'hpa-no-metrics-server': 'metrics-server',
 };
 
 function isBeside(key: string, { namespace }: RejectedObject): boolean {
@@ -88,5 +95,7 @@ export function followsFromRejection(finding: Finding, rejected: RejectedObject)
     );
   if (NEEDED_NEARBY[id]?.includes(kind))
     return isBeside(object, rejected) && !wouldBe(object, rejected);
+  const addon = NEEDED_WORKLOAD[id];
+  if (addon && templatePath(kind)) return rejected.name.includes(addon);
   return NEEDED_KINDS[id]?.includes(kind) ?? false;
 }

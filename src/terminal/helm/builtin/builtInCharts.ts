@@ -78,7 +78,7 @@ export const BUILT_IN_CHARTS: readonly BuiltInChart[] = [
 /** In a part, `== PATH` begins or continues a file, and `CHART` is replaced with the chart's name. */
 function assemble(name: string, parts: readonly string[]): Map<string, string> {
   const files = new Map<string, string>();
-  for (const section of [HELPERS, ...parts].join('').split(/^== /m).slice(1)) {
+  for (const section of parts.join('').split(/^== /m).slice(1)) {
     const [path = '', text = ''] = section.split(/\n(.*)/s);
     files.set(path, (files.get(path) ?? '') + text.split('CHART').join(name));
   }
@@ -87,7 +87,7 @@ function assemble(name: string, parts: readonly string[]): Map<string, string> {
 
 /** Returns the files of `helm create`. */
 export function starterFiles(name: string): ChartFiles {
-  return assemble(name, [STARTER]);
+  return assemble(name, [HELPERS, STARTER]);
 }
 
 /** Returns the newest of a chart's own versions that is not above `version`, or else its oldest. */
@@ -112,5 +112,9 @@ export function builtInFiles(
     annotations: { [BUILT_IN_MARK]: name },
   };
   const readme = `# ${name}\n\n${description}. This small chart was written for practice in Kubarium. The published chart has other templates and more values, and may use other images.\n\nvalues.yaml lists all of its values.\n`;
-  return assemble(name, parts).set('Chart.yaml', goYaml(metadata)).set('README.md', readme);
+  // Unlike in Helm's starter, a release named `n` or `1` must give a valid label.
+  const helpers = HELPERS.replace('{{ .Release.Name }}', '{{ toYaml .Release.Name }}');
+  return assemble(name, [helpers, ...parts])
+    .set('Chart.yaml', goYaml(metadata))
+    .set('README.md', readme);
 }
