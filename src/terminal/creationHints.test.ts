@@ -185,7 +185,7 @@ it('says that a real cluster cannot pull a retired image', async () => {
 });
 
 it('offers to fail the pull of an image that a real cluster cannot pull', async () => {
-  expect(await run('k run retired --image=nginx:1.7.9')).toContain(
+  expect(await run('k run schema1 --image=nginx:1.7.9')).toContain(
     'image set nginx:1.7.9 tag=missing',
   );
 });
