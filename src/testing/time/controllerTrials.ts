@@ -257,8 +257,11 @@ export const CONTROLLER_TRIALS = {
   recreates: trial(['Recreate', 'RollingUpdate'], failures, 'falls', (type) =>
     running(workload('Deployment', { strategy: { type } }), [load(2), RESTART, { wait: 15 }]),
   ),
-  podsRejected: trial([1, 2], pods, 'rises', (most) =>
-    prepared([kubectl(`create quota small --hard=pods=${most}`), { wait: 2 }], created(web(2), 10)),
+  podsRejected: trial(['2', '1'], pods, 'rises', (cpu) =>
+    prepared(
+      [kubectl('create quota small --hard=cpu=1'), { wait: 2 }],
+      created(web(1, { resources: { requests: { cpu } } }), 10),
+    ),
   ),
   nodeNoticed: noticed,
   nodeSilent: reversed(noticed),

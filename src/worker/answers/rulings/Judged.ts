@@ -108,7 +108,7 @@ export function amountField(
       ? containersIn(judged).find(({ name }) => name === container)
       : largestContainer(judged, `${of}s`, resource)) ?? {};
   const own = [...field, 'resources', `${of}s`, resource];
-  const limit = own.with(-2, 'limits');
+  const limit = [...field, 'resources', 'limits', resource];
   // A limit without a request is also the request.
   return !isWritten(judged, own) && isWritten(judged, limit) ? limit : own;
 }

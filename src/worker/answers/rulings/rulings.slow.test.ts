@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import type { KubeEvent } from '../../../engine/api/core/event/fields.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { plainText } from '../../../protocol/markup.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
@@ -7,6 +6,8 @@ import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
 import { sweep } from '../../../testing/sweep.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
+import type { WorkloadObject } from '../diagnosis/WorkloadSubject.ts';
+import { conditionOf } from '../diagnosis/WorkloadSubject.ts';
 import { rulesInForce } from '../effects/rulesInForce.ts';
 import { Snapshot } from '../effects/Snapshot.ts';
 import { judgedAs } from './Judged.ts';
@@ -70,7 +71,8 @@ class Lab extends DiagnosisLab {
 
   async create(all: readonly object[]): Promise<void> {
     await this.apply(all.map((one) => JSON.stringify(one)).join('\n---\n'));
-    await this.run(5, 5);
+    // The rate limit of the controllers spreads their attempts over some seconds.
+    await this.run(12, 12);
   }
 
   problem(key: string) {
@@ -86,8 +88,8 @@ class Lab extends DiagnosisLab {
     const web = this.objects.get('deployments', `${namespace}/web`)!;
     const [pod] = this.objects.list('pods', namespace);
     if (pod) return reportedPlacement(judgedAs(pod, web)).refusals[0]!.field;
-    const events = this.objects.list('events', namespace) as readonly KubeEvent[];
-    const { message = '' } = events.findLast(({ reason }) => reason === 'FailedCreate')!;
+    const newest = this.objects.list('replicasets', namespace).at(-1) as WorkloadObject;
+    const { message = '' } = conditionOf(newest, 'ReplicaFailure')!;
     const judged = refusedIn(message, web);
     return [...judged.at, ...reportedObjections(message, judged)[0]!.field];
   }

@@ -406,6 +406,13 @@ describe('when two unrelated things coincide', () => {
     expect(kinds).toEqual(['crashes']);
   });
 
+  it('[WE6] names the field for which a Pod is refused', async () => {
+    const rejected = await explained(created(web(1, {}, { runtimeClassName: 'gvisor' }), 10));
+    expect(rejected.note('podsRejected').field?.text).toBe('runtimeClassName: gvisor');
+    const large = await explained(created(web(1, { resources: { limits: { cpu: '9' } } }), 10));
+    expect(large.note('unschedulable').field?.text).toBe('limits.cpu: 9');
+  });
+
   it('gives each of two failing containers its own cause', async () => {
     const containers = [
       script('worker', 'sleep 3; exit 2'),
