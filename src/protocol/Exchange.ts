@@ -19,6 +19,7 @@ export interface Exchange {
   readonly reply?: {
     readonly before: number;
     readonly response: Pick<ApiResponse, 'code' | 'body' | 'headers'>;
+    readonly denied?: ApiResponse['denied'];
   };
   readonly watched: {
     readonly before: number;

@@ -48,6 +48,8 @@ export interface WorkloadReport extends Availability {
   readonly isAssumed?: true;
   /** Is set when a probe passes only because what it checks is not modelled. */
   readonly isProbeAssumed?: true;
+  /** Is set when it is available, but has a problem. */
+  readonly hasProblem?: true;
   /** The last lines of a container that has failed. */
   readonly log?: readonly string[];
   /** Both are only for a workload that is not available and has no red problem. */
@@ -293,6 +295,7 @@ export async function checkManifests(
       ...logs.get(w.key),
       ...ahead.get(w.key),
       ...(!w.available && waits.get(w.key)),
+      ...(w.available && own.some(({ at }) => at === w.key) && { hasProblem: true as const }),
     })),
     problems,
     notCalled,

@@ -40,6 +40,13 @@ it('names the order, and does not blame the Service', async () => {
   expect(reportText(report)).toMatch(/^0.yaml:1: Hint: The order .* Namespace shop .* 1.yaml:1/m);
 });
 
+it('does not call a CronJob ok if its first run will fail', async () => {
+  const pod = podSpec('restartPolicy: Never,', 'envFrom: [{configMapRef: {name: absent}}]');
+  const spec = `spec: {schedule: 0 2 1 6 *, jobTemplate: {spec: {template: {${pod}}}}}`;
+  const report = await check(object('batch/v1', 'CronJob', 'nightly', spec));
+  expect(reportText(report)).toMatch(/^WARN +CronJob.*config-missing/ms);
+});
+
 it('gives one hint for each cause', async () => {
   const definition =
     'spec: {group: a.io, scope: Cluster, names: {kind: Site, plural: sites}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}';

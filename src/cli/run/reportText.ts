@@ -13,7 +13,8 @@ function shortened(lines: readonly string[]): readonly string[] {
 }
 
 function workloadLines(w: WorkloadReport, width: number): readonly string[] {
-  const head = `${w.available ? 'ok  ' : 'FAIL'}  ${w.key.padEnd(width)}  ${w.status}`;
+  const passed = w.hasProblem ? 'WARN' : 'ok  ';
+  const head = `${w.available ? passed : 'FAIL'}  ${w.key.padEnd(width)}  ${w.status}`;
   const assumed = w.isAssumed ? 'code did not run' : w.isProbeAssumed && 'a probe passes';
   if (w.available) return [assumed ? `${head} (assumed: ${assumed})` : head];
   const pods = w.pods
@@ -41,7 +42,10 @@ function problemLine({
   related,
 }: PlacedProblem): string {
   const place = file === null ? '' : `${file}:${line}: `;
-  const other = id === 'ingress-no-controller' ? 'add its IngressClass to the files' : undefined;
+  const other =
+    id === 'ingress-no-controller'
+      ? 'add its IngressClass and its controller to the files'
+      : undefined;
   const advice = addon ? `run with --addons ${addon}` : other;
   const hint = advice ? `\n        If your cluster has one, ${advice}.` : '';
   const also = related ? `\n        Also check: ${related.join(', ')}` : '';

@@ -18,9 +18,9 @@ export function exchanges(run: Run, range: { readonly from: number; readonly to:
   const waiting = new Set<number>();
   let index = commands.findIndex((c) => c.seq >= sim.seq);
   cluster.kubectl.listener = {
-    answered(ticket, { code, body, headers }) {
+    answered(ticket, { code, body, headers, denied }) {
       if (!waiting.delete(ticket)) return;
-      byTicket.get(ticket)!.reply = { before: index, response: { code, body, headers } };
+      byTicket.get(ticket)!.reply = { before: index, response: { code, body, headers }, denied };
     },
     streamed(ticket, step) {
       if ('response' in step || step.step !== 'event') return;

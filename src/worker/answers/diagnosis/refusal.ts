@@ -84,7 +84,7 @@ function serverOf(evidence: Evidence): ServerView | undefined {
 
 /** Returns whether a CronJob waits for its next Pod. */
 export function isNotDue(w: WorkloadSubject): boolean {
-  return w.kind === 'CronJob' && !w.object.spec?.suspend && w.pods.length === 0;
+  return w.isScheduled && w.pods.length === 0;
 }
 
 /** Returns the Pod of a template that has none yet, with what admission would say. */

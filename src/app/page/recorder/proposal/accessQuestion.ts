@@ -35,7 +35,6 @@ interface RbacObject {
   >[];
 }
 
-const REFUSAL = /User "([^"]+)" cannot (\w+) resource "([^"]+)"(?:.* in the namespace "([^"]+)")?/;
 const VERBS: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update' };
 
 function keyOfUser(name: string): string {
@@ -44,11 +43,11 @@ function keyOfUser(name: string): string {
 }
 
 function refused({ rejection }: Action): Question | undefined {
-  const [, user, verb = '', resource = '', namespace = ''] =
-    REFUSAL.exec(rejection?.message ?? '') ?? [];
-  return user
-    ? { subject: keyOfUser(user), access: { verb, resource, namespace, name: '' } }
-    : undefined;
+  if (!rejection?.denied?.access.resource) return undefined;
+  const { user, access } = rejection.denied;
+  const { verb, namespace } = access;
+  const resource = [access.resource, access.subresource].filter(Boolean).join('/');
+  return { subject: keyOfUser(user.username), access: { verb, resource, namespace, name: '' } };
 }
 
 /** Returns what a request with `--as` has used, or what `kubectl auth can-i` has asked about. */

@@ -1,4 +1,5 @@
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
+import type { DeniedAccess } from '../../../../engine/api/Request.ts';
 import type { Effects, RuleName, Ruling } from '../../../../protocol/effects.ts';
 import type { Exchange } from '../../../../protocol/Exchange.ts';
 import { isChange } from '../../../../protocol/isChange.ts';
@@ -29,7 +30,13 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   readonly lastLine: string;
   /** The line that was typed for it, if that may be shown; or ''. */
   readonly line: string;
-  readonly rejection: { readonly code: number; readonly message: string } | undefined;
+  readonly rejection:
+    | {
+        readonly code: number;
+        readonly message: string;
+        readonly denied?: DeniedAccess | undefined;
+      }
+    | undefined;
 }
 
 /** Where the teacher's actions are read from. */
@@ -56,12 +63,18 @@ function ranked(all: readonly string[]): string[] {
 function readError({ reply }: Exchange): Action['rejection'] {
   const { code = 0, body } = reply?.response ?? {};
   const { message = '' } = (body ?? {}) as { message?: string };
-  return code >= 400 ? { code, message } : undefined;
+  return code >= 400 ? { code, message, denied: reply?.denied } : undefined;
 }
 
-function rejectionOf({ rulings: [first] }: Effects): Action['rejection'] {
+async function rejectionOf(
+  { rulings: [first] }: Effects,
+  readExchanges: () => Promise<readonly Exchange[]>,
+): Promise<Action['rejection']> {
   if (first?.code === undefined) return undefined;
-  return { code: first.code, message: first.rule === 'other' ? first.found.message : '' };
+  if (first.rule !== 'other') return { code: first.code, message: '' };
+  const all = first.code === 403 ? await readExchanges() : [];
+  const [denied] = all.flatMap(({ command, reply }) => (isChange(command) && reply?.denied) || []);
+  return { code: first.code, message: first.found.message, denied };
 }
 
 /** A node that was cordoned before is no target of its drain. */
@@ -125,10 +138,11 @@ export async function readAction(
   const typed = lineAt(commands.at(-1)?.at);
   const lastLine = typed && typed.from > since ? typed.text : '';
   const context = { recent: recent?.targets ?? [], lastLine };
+  // Reading a response would boot a second cluster of a preset's size.
+  const exchangesFrom = async (from: number) =>
+    input.config.preset ? [] : (await order({ ask: 'exchanges', from, to: commands.length })).all;
   if (!isNew && lastLine) {
-    const range = { from: commands.length - 1, to: commands.length };
-    // Reading the response would boot a second cluster of a preset's size.
-    const [read] = input.config.preset ? [] : (await order({ ask: 'exchanges', ...range })).all;
+    const [read] = await exchangesFrom(commands.length - 1);
     const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
     const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
     return {
@@ -166,6 +180,6 @@ export async function readAction(
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
     leftovers: namesOf(stale),
     line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
-    rejection: rejectionOf(effects),
+    rejection: await rejectionOf(effects, () => exchangesFrom(commands.indexOf(sent[0]!))),
   };
 }
