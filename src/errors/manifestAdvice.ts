@@ -60,6 +60,146 @@ const ADVICE = {
     en: 'Comments in a manifest begin with #, not with //.',
     ko: '매니페스트의 주석은 //가 아니라 #으로 시작합니다.',
   },
+  syntax: {
+    en: 'YAML cannot be read from here on, so check the indentation, colons, and quotes on this line and above it.',
+    ko: '여기부터 YAML을 읽을 수 없으니 이 줄과 윗줄의 들여쓰기, 콜론, 따옴표를 확인하세요.',
+  },
+  severalLevels: {
+    en: 'This line is not indented correctly, and it fits in more than one of the blocks above it.',
+    ko: '이 줄은 들여쓰기가 맞지 않는데, 들어갈 수 있는 블록이 여러 개입니다.',
+  },
+  unknownField: {
+    en: '“{{parent}}” has no field called “{{typed}}”.',
+    ko: '{{parent}}에는 {{typed}} 필드가 없습니다.',
+  },
+  duplicate: {
+    en: '“{{key}}” appears more than once in this block, and only the last one is used.',
+    ko: '이 블록에 {{key}} 키가 중복되어 마지막 값만 사용됩니다.',
+  },
+  notOneOf: {
+    en: '“{{key}}” must be one of {{values}}, not “{{typed}}”.',
+    ko: '{{key}}에는 {{typed}} 대신 {{values}} 중 하나를 써야 합니다.',
+  },
+  invalid: {
+    en: 'The API server does not accept “{{typed}}” in “{{key}}”: {{reason}}.',
+    ko: 'API 서버는 {{key}}에 {{typed}} 값을 허용하지 않습니다({{reason}}).',
+  },
+  needsString: {
+    en: '“{{key}}” takes a single string.',
+    ko: '{{key}}에는 문자열 하나를 써야 합니다.',
+  },
+  needsBoolean: {
+    en: '“{{key}}” takes true or false.',
+    ko: '{{key}}에는 true나 false를 써야 합니다.',
+  },
+  needsInteger: {
+    en: '“{{key}}” takes a whole number within its range, without quotes or a unit.',
+    ko: '{{key}}에는 허용 범위의 정수를 따옴표와 단위 없이 써야 합니다.',
+  },
+  needsValue: {
+    en: '“{{key}}” takes a single value, such as a whole number.',
+    ko: '{{key}}에는 정수와 같은 값 하나를 써야 합니다.',
+  },
+  needsTime: {
+    en: '“{{key}}” takes a time in RFC 3339 format.',
+    ko: '{{key}}에는 RFC 3339 형식의 시각을 써야 합니다.',
+  },
+  needsQuantity: {
+    en: '“{{key}}” takes a quantity, such as 128Mi for a size or 500m for CPU.',
+    ko: '{{key}}에는 128Mi(용량)나 500m(CPU) 같은 수량을 써야 합니다.',
+  },
+  needsBase64: {
+    en: '“{{key}}” must be encoded as base64 (a Secret takes plain text under stringData).',
+    ko: '{{key}}에는 base64로 인코딩한 값을 써야 합니다(Secret의 평문은 stringData에 넣습니다).',
+  },
+  needsMap: {
+    en: '“{{key}}” takes an indented block of “key: value” lines.',
+    ko: '{{key}} 아래에는 “키: 값” 형식의 줄을 들여써야 합니다.',
+  },
+  needsList: {
+    en: '“{{key}}” takes a list, in which each item begins with a hyphen and a space.',
+    ko: '{{key}}에는 각 항목이 하이픈과 공백으로 시작하는 목록을 써야 합니다.',
+  },
+  unit: {
+    en: 'Kubernetes cannot read the unit in “{{typed}}”, so write {{meant}}.',
+    ko: '쿠버네티스는 {{typed}}의 단위를 읽지 못하므로 {{meant}}처럼 쓰세요.',
+  },
+  millibytes: {
+    en: 'The m in {{typed}} means thousandths of a byte, not megabytes (M) or mebibytes (Mi).',
+    ko: '{{typed}}의 m은 메가바이트(M)나 메비바이트(Mi)가 아니라 1,000분의 1바이트를 뜻합니다.',
+  },
+  fewBytes: {
+    en: 'Without a unit such as Mi or Gi, this is only {{typed}} bytes.',
+    ko: 'Mi나 Gi 같은 단위가 없으면 {{typed}}바이트를 뜻합니다.',
+  },
+  manyCpus: {
+    en: '{{typed}} is a million CPUs or more, because only a lowercase m means thousandths of a CPU.',
+    ko: 'CPU의 1,000분의 1은 소문자 m으로 쓰며, {{typed}}[은/는] CPU 100만 개 이상을 뜻합니다.',
+  },
+  unquote: {
+    en: 'Remove the quotes around {{value}}, because “{{key}}” does not take a string.',
+    ko: '{{key}}에는 문자열을 쓸 수 없으므로 {{value}}의 따옴표를 지우세요.',
+  },
+  align: {
+    en: 'Move {{moved}} so that it lines up with “{{other}}”.',
+    ko: '{{moved}} {{other}}에 맞추세요.',
+  },
+  nest: {
+    en: 'Move {{moved}} so that it belongs to “{{other}}”.',
+    ko: '{{moved}} {{other}} 아래에 넣으세요.',
+  },
+  margin: {
+    en: 'Move {{moved}} so that it begins at the margin.',
+    ko: '{{moved}} 줄 맨 앞에서 시작하게 하세요.',
+  },
+  addDash: {
+    en: '“{{key}}” begins a list item, so it needs a hyphen and a space before it.',
+    ko: '{{key}} 줄은 목록 항목의 시작이므로 앞에 하이픈과 공백이 필요합니다.',
+  },
+  removeDash: {
+    en: '“{{key}}” does not begin a list item, so remove the hyphen before it.',
+    ko: '{{key}} 줄은 목록 항목의 시작이 아니므로 앞의 하이픈을 지우세요.',
+  },
+  spaceAfterDash: {
+    en: 'The hyphen of a list item needs a space after it.',
+    ko: '목록 항목의 하이픈 뒤에는 공백이 필요합니다.',
+  },
+  spaceAfterColon: {
+    en: 'Add a space after “{{key}}:”, or YAML does not read it as a key.',
+    ko: '{{key}}의 콜론 뒤에 공백이 있어야 YAML이 키로 읽습니다.',
+  },
+  addColon: {
+    en: '“{{key}}” is a key, so it needs one colon after it.',
+    ko: '{{key}} 키 뒤에는 콜론 하나가 필요합니다.',
+  },
+  close: {
+    en: 'The closing {{key}} is missing on this line.',
+    ko: '이 줄에 닫는 {{key}} 기호가 빠졌습니다.',
+  },
+  quote: {
+    en: 'Put “{{key}}” in quotes, because YAML reads its punctuation as syntax.',
+    ko: 'YAML이 기호를 문법으로 읽지 않도록 {{key}} 값을 따옴표로 감싸세요.',
+  },
+  brackets: {
+    en: '“{{key}}” takes a list, even if there is only one item.',
+    ko: '{{key}}에는 항목이 하나뿐이어도 목록을 써야 합니다.',
+  },
+  separator: {
+    en: 'Another object begins here, and it overwrites the one above unless a line with --- separates them.',
+    ko: '여기서 다른 오브젝트가 시작되는데, --- 줄로 구분하지 않으면 위의 오브젝트를 덮어씁니다.',
+  },
+  threeDashes: {
+    en: 'Separate objects with exactly three hyphens at the start of a line.',
+    ko: '오브젝트는 줄 맨 앞의 하이픈 3개로 구분합니다.',
+  },
+  unwrap: {
+    en: '“{{key}}” is not used here, so write its contents directly in its place.',
+    ko: '여기서는 {{key}} 없이 그 안의 내용을 바로 써야 합니다.',
+  },
+  wrap: {
+    en: '“{{key}}” belongs under “{{other}}”, which is missing here.',
+    ko: '{{key}} 필드는 {{other}} 아래에 있어야 하는데, {{other}} 줄이 빠졌습니다.',
+  },
 } satisfies Record<string, Worded>;
 
 /** What the editor has found in a manifest's text. */
@@ -68,9 +208,66 @@ export interface TextError {
   readonly params: Readonly<Record<string, string>>;
 }
 
+/** The buttons of the repairs that do more than replace a word. */
+const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
+  tabs: { en: 'Replace them with spaces', ko: '공백으로 바꾸기' },
+  blanks: { en: 'Replace them with spaces', ko: '공백으로 바꾸기' },
+  dashes: { en: 'Replace it with a hyphen', ko: '하이픈으로 바꾸기' },
+  quotes: { en: 'Replace them with straight quotes', ko: '곧은 따옴표로 바꾸기' },
+  notText: { en: 'Put it in quotes', ko: '따옴표로 감싸기' },
+  command: { en: 'Keep only the YAML', ko: 'YAML만 남기기' },
+  slashes: { en: 'Replace // with #', ko: '#으로 바꾸기' },
+  fence: { en: 'Remove them', ko: '지우기' },
+  unquote: { en: 'Remove the quotes', ko: '따옴표 지우기' },
+  align: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
+  nest: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
+  margin: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
+  addDash: { en: 'Add the hyphen', ko: '하이픈 넣기' },
+  removeDash: { en: 'Remove the hyphen', ko: '하이픈 지우기' },
+  spaceAfterDash: { en: 'Add the space', ko: '공백 넣기' },
+  spaceAfterColon: { en: 'Add the space', ko: '공백 넣기' },
+  addColon: { en: 'Use a colon', ko: '콜론 넣기' },
+  close: { en: 'Add {{key}}', ko: '{{key}} 넣기' },
+  quote: { en: 'Put it in quotes', ko: '따옴표로 감싸기' },
+  brackets: { en: 'Make it a list', ko: '목록으로 바꾸기' },
+  separator: { en: 'Add ---', ko: '--- 넣기' },
+  threeDashes: { en: 'Use ---', ko: '---로 고치기' },
+  unwrap: { en: 'Remove {{key}}', ko: '{{key}} 지우기' },
+  wrap: { en: 'Add {{other}}', ko: '{{other}} 넣기' },
+};
+
+const USE_WORD: Worded = { en: 'Use {{meant}}', ko: '{{meant}}[으로/로] 고치기' };
+
+/** A quoted value can be as long as its file. */
+const QUOTED_MAX = 200;
+
+/** Words a change of indentation: which lines move, and how far. */
+function movement({ key, by, lines }: TextError['params']): Worded {
+  const [spaces, more, isLeft] = [Math.abs(Number(by)), Number(lines) - 1, Number(by) < 0];
+  const following = more > 0 ? `, with the next ${more === 1 ? 'line' : `${more} lines`},` : '';
+  return {
+    en: `“${key}”${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
+    ko: `${key}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
+  };
+}
+
+function filled(text: Worded, params: TextError['params']): Worded {
+  const fill = (language: keyof Worded): string =>
+    printable(
+      text[language].replace(/\{\{(\w+)\}\}/g, (_, name: string) => {
+        const value = name === 'moved' ? movement(params)[language] : (params[name] ?? '');
+        return value.length > QUOTED_MAX ? `${value.slice(0, QUOTED_MAX)}…` : value;
+      }),
+    );
+  return { en: fill('en'), ko: josa(fill('ko')) };
+}
+
 /** Returns the help for an error in a manifest's text, as plain text. */
 export function manifestAdvice({ code, params }: TextError): Worded {
-  const fill = (text: string): string =>
-    printable(text.replace(/\{\{(\w+)\}\}/g, (_, name: string) => params[name] ?? ''));
-  return { en: fill(ADVICE[code].en), ko: josa(fill(ADVICE[code].ko)) };
+  return filled(ADVICE[code], params);
+}
+
+/** Returns the label of the button that repairs an error. */
+export function repairLabel({ code, params }: TextError): Worded {
+  return filled(BUTTONS[code] ?? USE_WORD, params);
 }

@@ -9,7 +9,7 @@ export interface AppliedFrom extends AppliedObject {
   readonly file: ManifestFile;
 }
 
-/** Advice on how the files fit together. */
+/** Advice on a line, or on how the files fit together. */
 export interface Hint {
   readonly file: string;
   readonly line: number;

@@ -7,6 +7,7 @@ import type { OpenedCluster } from '../../library/openCluster.ts';
 import type { Availability } from './availability.ts';
 import { availability, ownedBy, WORKLOAD_KINDS } from './availability.ts';
 import { failureLog, isOutdated } from './failures.ts';
+import { mistakeHints } from './mistakeHints.ts';
 import type { PlacedProblem } from './placeProblems.ts';
 import { placeProblems } from './placeProblems.ts';
 import type { ManifestFile, Skipped } from './readManifests.ts';
@@ -289,7 +290,7 @@ export async function checkManifests(
     seconds: ms / 1000,
     hash,
     objects,
-    hints: applyHints(applied, namespace),
+    hints: [...files.flatMap(mistakeHints), ...applyHints(applied, namespace)],
     workloads: workloads.map((w) => ({
       ...w,
       ...logs.get(w.key),

@@ -47,6 +47,13 @@ it('does not call a CronJob ok if its first run will fail', async () => {
   expect(reportText(report)).toMatch(/^WARN +CronJob.*config-missing/ms);
 });
 
+it("[KC91] gives the editor's advice beside kubectl's message", async () => {
+  const spec = 'spec:\n  containers:\n  - name: web\n      image: nginx';
+  const text = reportText(await check(object('v1', 'Pod', 'web', spec)));
+  expect(text).toContain('mapping values are not allowed in this context');
+  expect(text).toContain('0.yaml:7: Hint: Move “image” 2 spaces to the left');
+});
+
 it('gives one hint for each cause', async () => {
   const definition =
     'spec: {group: a.io, scope: Cluster, names: {kind: Site, plural: sites}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}';
@@ -63,6 +70,7 @@ it('gives one hint for each cause', async () => {
   );
   expect(hints.map(({ sentence }) => sentence)).toEqual(
     [
+      /apiVersion for Namespace is v1/,
       /-n shop/,
       /twice: at 2.yaml:1 and at 3.yaml:1/,
       /robot .* 4.yaml:6. Move/,

@@ -10,6 +10,7 @@ import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/mani
 import type { Handover } from '../PlainText.tsx';
 import { scrollsToLit } from '../scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
+import { followTypedLine } from './followTypedLine.ts';
 import { letTabLeave } from './letTabLeave.ts';
 import { NoteMarks } from './NoteMarks.tsx';
 import { ProblemMarks } from './ProblemMarks.tsx';
@@ -269,6 +270,7 @@ export function MonacoPane({ file, from }: Props) {
     made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
     made.onDidChangeModel(() => fitHeight(made));
     takeOver(made, from);
+    followTypedLine(made);
     made.onDidLayoutChange(() => keepSpareLines(made));
     // Notes that appear below must not hide the caret.
     made.onDidLayoutChange(() => made.hasTextFocus() && made.revealPosition(made.getPosition()!));
@@ -302,12 +304,15 @@ export function MonacoPane({ file, from }: Props) {
   useEffect(() => {
     const model = modelOf(file);
     if (model.getValue() === file.text) return;
+    // A repair is its own step of Undo, apart from the typing before and after it.
+    model.pushStackElement();
     // The old text with the new line ends must not count as an edit.
     isSyncing.current = true;
     model.pushEOL(lineEndOf(file));
     isSyncing.current = false;
     const range = model.getFullModelRange();
     model.pushEditOperations([], [{ range, text: file.text }], () => null);
+    model.pushStackElement();
   }, [file]);
 
   useEffect(() => {

@@ -1,5 +1,4 @@
 import { Lightbulb } from 'lucide-react';
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { manifestAdvice } from '../../../../errors/manifestAdvice.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
@@ -11,9 +10,10 @@ import { activeVerdicts, revealLine, useEditor } from '../../../base/stores/edit
 import { useRejections } from '../../../base/stores/rejections.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import type { Advice } from './advice.ts';
-import { adviceFor, adviceOn } from './advice.ts';
+import { adviceOn } from './advice.ts';
 import { AdviceButton } from './AdviceButton.tsx';
 import { hasEnded, podsOf } from './podsOf.ts';
+import { useAdvice } from './useAdvice.ts';
 
 function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
   const { t } = useTranslation('editor');
@@ -49,7 +49,7 @@ function Note({ file, advice }: { file: EditorFile; advice: Advice }) {
 /** Short notes about the manifest, with a fix in one press where there is one. */
 export function AdviceList({ file }: { file: EditorFile }) {
   const { t } = useTranslation('editor');
-  const all = useMemo(() => adviceFor(file.text), [file.text]);
+  const all = useAdvice(file);
   const inErrors = new Set(useRejections().map((rejection) => adviceOn(rejection, file, all)));
   const advice = all.filter((one) => !inErrors.has(one)).slice(0, 3);
   if (advice.length === 0) return null;

@@ -1,4 +1,4 @@
-import { useDeferredValue, useMemo } from 'react';
+import { useDeferredValue } from 'react';
 import { useTranslation } from 'react-i18next';
 import { manifestAdvice } from '../../../../errors/manifestAdvice.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
@@ -8,13 +8,14 @@ import { late } from '../../../base/kit/late.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useInExam } from '../../../base/stores/lessonStore.ts';
+import { useInExam } from '../../../base/stores/lessonStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { Recreate } from '../Recreate.tsx';
 import type { Advice } from './advice.ts';
-import { adviceFor, adviceOn } from './advice.ts';
+import { adviceOn } from './advice.ts';
 import { AdviceButton } from './AdviceButton.tsx';
+import { useAdvice } from './useAdvice.ts';
 
 const EnableGateway = late(async () => (await import('../EnableGateway.tsx')).EnableGateway);
 
@@ -28,21 +29,25 @@ function Item({ file, rejection, advice }: ItemProps) {
   const { t } = useTranslation('editor');
   const worded = useWorded();
   const isInExam = useInExam();
-  const { line, message, recreate, needsGateway } = rejection;
+  const { message, recreate, needsGateway } = rejection;
+  // The parser often stops on another line than the one to change.
+  const { line } = advice ?? rejection;
+  // The catalog explains the rules of validation in both languages.
+  const isExplained = advice !== undefined && advice.code !== 'invalid';
   return (
     <li className="editor-note fail">
       <Mark name="error" />
       <div>
-        <Button look="link" onClick={() => showRejection(rejection, true)}>
+        <Button look="link" onClick={() => showRejection({ ...rejection, line }, true)}>
           {t(rejection.file === file.name ? 'line' : 'fileLine', { file: rejection.file, line })}
         </Button>{' '}
         {/* The repair comes first, so that a long message cannot push it out of view. */}
-        {advice && (
+        {isExplained && (
           <>
             {worded(manifestAdvice(advice))} <AdviceButton file={file} advice={advice} isUrgent />
           </>
         )}
-        {advice || isInExam ? <Verbatim message={message} /> : <Explained message={message} />}
+        {isExplained || isInExam ? <Verbatim message={message} /> : <Explained message={message} />}
         {recreate && <Recreate {...recreate} />}
         {needsGateway && <EnableGateway />}
       </div>
@@ -53,8 +58,7 @@ function Item({ file, rejection, advice }: ItemProps) {
 /** Renders each error of an Apply as a list item, with a link to its line and its repair. */
 export function Rejections({ rejections }: { rejections: readonly Rejection[] }) {
   const file = useDeferredValue(useEditor(activeFile));
-  const isHidden = useCausesHidden();
-  const advice = useMemo(() => (isHidden ? [] : adviceFor(file.text)), [file.text, isHidden]);
+  const advice = useAdvice(file);
   return rejections.map((rejection, index) => (
     <Item
       key={index}

@@ -71,10 +71,4 @@ describe('notes about a manifest', () => {
     expect(codes(text)).toEqual([['dockerNamespace', 3]]);
     expect(codes(`kind: Namespace\nmetadata: { name: docker }\n---\n${text}`)).toEqual([]);
   });
-
-  it('quotes a label that is no text, and keeps its comment', () => {
-    expect(adviceFor('labels: # 레이블\n  ver: 20.04 # 버전\n')).toMatchObject([
-      { code: 'notText', fixed: 'labels: # 레이블\n  ver: "20.04" # 버전\n' },
-    ]);
-  });
 });

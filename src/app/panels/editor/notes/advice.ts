@@ -3,17 +3,16 @@ import { isNode } from 'yaml';
 import { templateOf, templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { TextError } from '../../../../errors/manifestAdvice.ts';
 import { isMap } from '../../../../go/json/jsonValue.ts';
-import { editDocument, valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
 import type { ManifestDocument } from '../../../../kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
 import type { ObjectChange } from '../change/changeManifest.ts';
 import { namespaceFor } from '../change/findObject.ts';
-import { slipsIn } from './slipsIn.ts';
 
 /** A short note about what is in the editor, and an edit that would help. */
-export interface Advice extends TextError {
+export interface Advice extends TextError, Partial<Pick<Mistake, 'edit' | 'reportedAt'>> {
   readonly line: number;
   /** The text as the edit would leave it. */
   readonly fixed?: string;
@@ -32,41 +31,6 @@ const COMMAND = ['sleep', 'infinity'];
 
 function lineIn(doc: ManifestDocument, node: Node): number {
   return doc.startLine + lineOf(doc.text, node.range![0]) - 1;
-}
-
-/** Returns where a document begins: at the start of a line, unless JSON precedes it there. */
-function startIn(text: string, doc: ManifestDocument): number {
-  const lineStart = text.split('\n', doc.startLine - 1).reduce((n, l) => n + l.length + 1, 0);
-  return Math.max(lineStart, text.indexOf(doc.text.trimEnd(), lineStart));
-}
-
-/** Adds the selector that apps/v1 requires, and that the beta versions took from the template's labels. */
-function withSelector(text: string, { startLine, value }: ManifestDocument): string {
-  const matchLabels = valueAt(value, ['spec', 'template', 'metadata', 'labels']);
-  if (valueAt(value, ['spec', 'selector']) || !isMap(matchLabels)) return text;
-  const [doc, ...sameLine] = readManifest(text).filter((own) => own.startLine === startLine);
-  if (!doc || sameLine.length > 0) return text;
-  return editDocument(text, doc, [
-    { op: 'set', path: ['spec', 'selector'], value: { matchLabels } },
-  ]);
-}
-
-function slipAdvice(text: string, doc: ManifestDocument): readonly Advice[] {
-  return slipsIn(doc.tree?.contents).map(({ word, meant, kind }) => {
-    const start = startIn(text, doc) + word.range![0];
-    const typed = word.source ?? '';
-    // Quotes around the word stay.
-    const fixed = text.slice(0, start) + text.slice(start).replace(typed, meant);
-    return {
-      code: kind ? 'apiVersion' : 'slip',
-      line: lineIn(doc, word),
-      params: { typed, meant, ...(kind && { kind }) },
-      // A getter, so that the text is read again only for the few notes that are shown.
-      get fixed() {
-        return meant === 'apps/v1' ? withSelector(fixed, doc) : fixed;
-      },
-    };
-  });
 }
 
 /** Finds the containers that only start a shell, and that the kubelet restarts when it has exited. */
@@ -105,8 +69,8 @@ function namespaceAdvice(docs: readonly ManifestDocument[]): readonly Advice[] {
 export function adviceFor(text: string): readonly Advice[] {
   const docs = text.length > PARSED_MAX ? [] : readManifest(text);
   return [
-    ...oddText(text.split('\n')),
-    ...docs.flatMap((doc) => slipAdvice(text, doc)),
+    // The schema knows better which values must be strings.
+    ...oddText(text.split('\n')).filter(({ code }) => code !== 'notText'),
     ...(docs.length > 0 ? shellAdvice(text) : []),
     ...namespaceAdvice(docs),
   ];
@@ -119,10 +83,11 @@ export function adviceOn(
   advice: readonly Advice[],
 ): Advice | undefined {
   if (error.file !== file.name) return undefined;
-  return advice.find(({ code, line, params }) => {
+  return advice.find(({ code, line, params, reportedAt = [] }) => {
     const isNamed = error.message.includes(params['typed'] ?? '');
     // kubectl reports a wrong apiVersion at the kind, which is on the line next to it.
     const reach = code === 'apiVersion' ? 1 : 0;
-    return code !== 'shell' && isNamed && Math.abs(line - error.line) <= reach;
+    const isNear = Math.abs(line - error.line) <= reach || reportedAt.includes(error.line);
+    return code !== 'shell' && isNamed && isNear;
   });
 }

@@ -1,0 +1,209 @@
+import type { TextError } from '../../errors/manifestAdvice.ts';
+import { equalJson } from '../../go/json/jsonValue.ts';
+import { readManifest } from '../manifest/readManifest.ts';
+import { blockCandidates, structureCandidates, wordCandidates } from './candidates.ts';
+import type { Candidate, LineEdit, Misfit } from './Misfit.ts';
+import { isStranded, neighbor, unevenSteps } from './outline.ts';
+import { SchemaCheck } from './SchemaCheck.ts';
+
+/** A mistake in a manifest: a place, one sentence, and at most one edit. */
+export interface Mistake extends TextError {
+  /** The line to change, from 1. */
+  readonly line: number;
+  /** The lines at which kubectl or the API server may report it. */
+  readonly reportedAt: readonly number[];
+  readonly edit?: LineEdit;
+}
+
+/** What the parser and the schema make of a text. */
+interface Reading extends Readonly<
+  Pick<SchemaCheck, 'misfits' | 'unmet' | 'oddities' | 'hasKind'>
+> {
+  readonly lines: readonly string[];
+  readonly values: readonly unknown[];
+}
+
+interface Trial {
+  readonly edit: Candidate;
+  readonly after: Reading;
+}
+
+const MISTAKES_MAX = 5;
+
+/** Misfits that only another word repairs. */
+const OF_A_WORD = new Set<Misfit['code']>([
+  'slip',
+  'apiVersion',
+  'millibytes',
+  'fewBytes',
+  'manyCpus',
+]);
+
+function read(lines: readonly string[]): Reading {
+  const docs = readManifest(lines.join('\n'));
+  const checks = docs.map((doc) => new SchemaCheck(doc));
+  return {
+    lines,
+    values: docs.map(({ value }) => value),
+    misfits: checks.flatMap(({ misfits }) => misfits).sort((a, b) => a.at - b.at),
+    unmet: checks.flatMap(({ unmet }) => unmet),
+    oddities: checks.reduce((sum, { oddities }) => sum + oddities, 0),
+    hasKind: checks.every(({ hasKind }) => hasKind),
+  };
+}
+
+/** Returns whether a misfit from before an edit is the one that is found after it. */
+function isSame(old: Misfit, now: Misfit, { at, count, lines }: LineEdit): boolean {
+  const moved = old.at < at ? old.at : old.at + lines.length - count;
+  const wordOf = ({ params }: Misfit) => params['typed'] ?? params['key'];
+  return moved === now.at && old.code === now.code && wordOf(old) === wordOf(now);
+}
+
+const remains = (misfit: Misfit, { edit, after }: Trial): boolean =>
+  after.misfits.some((now) => isSame(misfit, now, edit));
+
+/** Returns whether an edit ends a misfit and causes no other. It may reveal those that were out of sight. */
+function fits(before: Reading, misfit: Misfit, trial: Trial): boolean {
+  const { edit, after } = trial;
+  if (remains(misfit, trial) || (before.hasKind && !after.hasKind)) return false;
+  // The API server accepts a duplicate key, so its repair must not make it reject more.
+  if (misfit.code === 'duplicate' && after.unmet.length > before.unmet.length) return false;
+  return after.misfits.every((now) => {
+    if (now.code === 'syntax') return false;
+    if (misfit.code === 'separator' || before.misfits.some((old) => isSame(old, now, edit)))
+      return true;
+    const isAtEdit = now.at === edit.at || now.at === misfit.at;
+    if (now.word || now.code === 'invalid' || now.code === 'notOneOf')
+      return !isAtEdit || (misfit.code === 'syntax' && now.word !== undefined);
+    const isFar = now.at < edit.at - 1 || now.at > edit.at + edit.count + 1;
+    return misfit.code === 'syntax' && isFar && !isAtEdit;
+  });
+}
+
+/** Keeps the trials with the lowest value of each measure in turn. */
+function lowest(trials: readonly Trial[], ...measures: ((trial: Trial) => number)[]) {
+  return measures.reduce((left, measure) => {
+    const values = left.map(measure);
+    const least = Math.min(...values);
+    return left.filter((_, i) => values[i] === least);
+  }, trials);
+}
+
+/** Returns the trials that fit best, one for each object that they lead to. */
+function best(trials: readonly Trial[]): readonly Trial[] {
+  const fitting = lowest(
+    trials,
+    ({ after }) => Number(!after.hasKind),
+    ({ after }) => after.misfits.length,
+    ({ after }) => after.unmet.length,
+    ({ after }) => after.oddities,
+    // Quotes make anything fit, and a key more or less is no longer a slip of the hand.
+    ({ edit }) => Number(['quote', 'wrap', 'unwrap'].includes(edit.code)),
+  );
+  const neatest = fitting.map(
+    (trial) =>
+      lowest(
+        fitting.filter(({ after }) => equalJson(after.values, trial.after.values)),
+        ({ after }) => unevenSteps(after.lines),
+        ({ edit }) => edit.count,
+      )[0]!,
+  );
+  return [...new Set(neatest)];
+}
+
+function repaired({ edit: { code, params, ...edit } }: Trial, ended: readonly number[]): Mistake {
+  return { code, params, line: edit.at + 1, reportedAt: ended.map((at) => at + 1), edit };
+}
+
+/** Says what is known. If the edits that fit agree on a line, that is the place. */
+function unrepaired({ code, params, at }: Misfit, trials: readonly Trial[]): Mistake {
+  const places = new Set(trials.map(({ edit }) => edit.at));
+  const isPlaced = code === 'syntax' && places.size === 1;
+  const isLevel = isPlaced && trials.every(({ edit }) => 'by' in edit.params);
+  const line = (isPlaced ? trials[0]!.edit.at : at) + 1;
+  return { code: isLevel ? 'severalLevels' : code, params, line, reportedAt: [at + 1] };
+}
+
+/** Finds the mistakes of one document by trying small edits against the parser and the schema. */
+export class RepairSearch {
+  readonly mistakes: readonly Mistake[];
+  /** One unit for each line of an edited text, and one for each character of it that was parsed. */
+  work = 0;
+  readonly #limit: number;
+
+  constructor(lines: readonly string[], limit: number) {
+    const reading = read(lines);
+    // An unfinished document is searched after each line, and mostly in vain.
+    this.#limit = reading.misfits.length > 0 ? limit : limit / 5;
+    this.mistakes = reading.misfits.length > 0 ? this.#explain(reading) : this.#complete(reading);
+  }
+
+  /** Returns no trial if the work runs out, because an edit that was not tried might fit as well. */
+  #try({ lines }: Reading, edits: Iterable<Candidate>, stranded = -1): readonly Trial[] {
+    const trials: Trial[] = [];
+    const size = lines.reduce((sum, line) => sum + line.length + 1, 0);
+    for (const edit of edits) {
+      if (this.work + lines.length + size > this.#limit) return [];
+      this.work += lines.length;
+      const edited = lines.toSpliced(edit.at, edit.count, ...edit.lines);
+      const seams = [edit.at, neighbor(edited, edit.at + edit.lines.length - 1, 1), stranded];
+      const movesText = 'by' in edit.params || edit.code.endsWith('Dash');
+      if (movesText && seams.some((at) => isStranded(edited, at))) continue;
+      this.work += size;
+      trials.push({ edit, after: read(edited) });
+    }
+    return trials;
+  }
+
+  #repairs(before: Reading, misfit: Misfit): readonly Trial[] {
+    const fitting = (trials: readonly Trial[]) =>
+      best(trials.filter((trial) => fits(before, misfit, trial)));
+    const words = fitting(this.#try(before, wordCandidates(before.lines, misfit)));
+    if (words.length > 0 || OF_A_WORD.has(misfit.code)) return words;
+    const isSyntax = misfit.code === 'syntax';
+    const edits = structureCandidates(before.lines, misfit, before.misfits);
+    const trials = this.#try(before, edits, isSyntax ? misfit.at : -1);
+    const found = fitting(trials);
+    if (found.length > 0 || !isSyntax) return found;
+    // A second syntax error fails every edit, so the text above it is searched alone.
+    const errors = trials.flatMap(({ after }) =>
+      after.misfits.filter(({ code }) => code === 'syntax'),
+    );
+    const end = Math.max(...errors.map(({ at }) => at)) - 1;
+    if (end <= misfit.at + 1 || end >= before.lines.length) return [];
+    return this.#repairs({ ...before, lines: before.lines.slice(0, end) }, misfit);
+  }
+
+  #explain(reading: Reading): readonly Mistake[] {
+    const mistakes: Mistake[] = [];
+    let open = reading.misfits;
+    while (open.length > 0 && mistakes.length < MISTAKES_MAX) {
+      const misfit = open[0]!;
+      const trials = this.#repairs(reading, misfit);
+      const ended = open.filter(
+        (other) =>
+          other === misfit || (trials.length > 0 && !trials.some((t) => remains(other, t))),
+      );
+      const places = ended.map(({ at }) => at);
+      // A value may be invalid only until the fields that it must agree with are written.
+      const isEarly = misfit.code === 'invalid' && reading.unmet.length > 0;
+      if (trials.length === 1) mistakes.push(repaired(trials[0]!, places));
+      else if (!isEarly) mistakes.push(unrepaired(misfit, trials));
+      open = open.filter((other) => !ended.includes(other));
+    }
+    return mistakes;
+  }
+
+  /** A document that only fails validation may be unfinished, so it gets advice only if one edit makes it valid. */
+  #complete(reading: Reading): readonly Mistake[] {
+    if (reading.unmet.length === 0) return [];
+    const trials = this.#try(reading, blockCandidates(reading.lines, reading.unmet[0]!));
+    const valid = best(
+      trials.filter(
+        ({ after: { hasKind, misfits, unmet, oddities } }) =>
+          hasKind && misfits.length + unmet.length === 0 && oddities <= reading.oddities,
+      ),
+    );
+    return valid.length === 1 ? [repaired(valid[0]!, reading.unmet)] : [];
+  }
+}

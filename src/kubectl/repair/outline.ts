@@ -1,0 +1,100 @@
+type Lines = readonly string[];
+
+const KEY = /^ *(?:- +)*([\w./-]+|"[^"]*"|'[^']*'):(?: |$)/;
+
+/** Returns the number of spaces before a line's text. */
+export function indentOf(line: string): number {
+  return line.length - line.trimStart().length;
+}
+
+/** Returns the column after a line's indentation and list markers. */
+export function keyColumn(line: string): number {
+  return /^ *(?:- +)*/.exec(line)![0].length;
+}
+
+/** Returns whether a line begins a list item. */
+export function isItem(line: string): boolean {
+  return /^ *-(?: |$)/.test(line);
+}
+
+/** Returns whether a line is neither blank nor a comment. */
+export function hasContent(line: string): boolean {
+  return /^\s*[^\s#]/.test(line);
+}
+
+/** Returns the key with which a line begins. */
+export function keyIn(line: string): string | undefined {
+  return KEY.exec(line)?.[1];
+}
+
+/** Splits a line before its comment and trailing spaces. */
+export function splitComment(line: string): readonly [string, string] {
+  const comment = [...line.matchAll(/"[^"]*"|'[^']*'| #/g)].find(([text]) => text === ' #');
+  const code = line.slice(0, comment?.index).trimEnd();
+  return [code, line.slice(code.length)];
+}
+
+/** Returns the word by which a sentence refers to a line. */
+export function nameOf(line: string): string {
+  return keyIn(line) ?? splitComment(line)[0].slice(keyColumn(line));
+}
+
+/** Returns the index of the nearest line with content in a direction, or -1. */
+export function neighbor(lines: Lines, at: number, step: 1 | -1): number {
+  if (at < 0) return -1;
+  for (let i = at + step; i >= 0 && i < lines.length; i += step)
+    if (hasContent(lines[i]!)) return i;
+  return -1;
+}
+
+/** A list may begin in the column of its key, and is still below it. */
+function depthOf(line: string): number {
+  return indentOf(line) + (isItem(line) ? 0.5 : 0);
+}
+
+/** Returns the line before this one and the lines that contain it, from the inside out. */
+export function openLines(lines: Lines, at: number): readonly number[] {
+  const open: number[] = [];
+  let depth = Infinity;
+  for (let i = neighbor(lines, at, -1); i >= 0 && depth > 0; i = neighbor(lines, i, -1)) {
+    if (depthOf(lines[i]!) >= depth) continue;
+    depth = depthOf(lines[i]!);
+    open.push(i);
+  }
+  return open;
+}
+
+/** Returns the index after a line and what it contains, optionally with the later lines of its level. */
+export function blockEnd(lines: Lines, at: number, withSiblings = false): number {
+  const least = depthOf(lines[at]!) + (withSiblings ? 0 : 0.5);
+  let last = at;
+  for (let i = at; i >= 0 && (i === at || depthOf(lines[i]!) >= least); i = neighbor(lines, i, 1))
+    last = i;
+  return last + 1;
+}
+
+/** Returns whether a key begins in a column where YAML allows none. This spares most runs of the parser. */
+export function isStranded(lines: Lines, at: number): boolean {
+  const line = lines[at];
+  if (line === undefined || keyIn(line) === undefined) return false;
+  const open = openLines(lines, at).map((i) => splitComment(lines[i]!)[0]);
+  const indent = indentOf(line);
+  const isFree = (above: string): boolean =>
+    indentOf(above) < indent && /(?:[|>][-+\d]*|[[{,]|[&!]\S+|-)$/.test(above);
+  if (open.length === 0 || open[0]!.startsWith('---') || open.some(isFree)) return false;
+  if (open[0]!.endsWith(':') && indent >= keyColumn(open[0]!)) return false;
+  return !open.some((above) =>
+    isItem(line) ? isItem(above) && indentOf(above) === indent : keyColumn(above) === indent,
+  );
+}
+
+/** Counts the blocks that are not indented by the document's usual step. */
+export function unevenSteps(lines: Lines): number {
+  const content = lines.filter(hasContent);
+  const steps = content.slice(1).flatMap((line, i) => {
+    const step = indentOf(line) - keyColumn(content[i]!);
+    return splitComment(content[i]!)[0].endsWith(':') && (step > 0 || !isItem(line)) ? step : [];
+  });
+  const others = (usual: number): number => steps.filter((step) => step !== usual).length;
+  return Math.min(others(2), others(4)) + indentOf(content[0] ?? '');
+}

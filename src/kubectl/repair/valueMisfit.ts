@@ -1,0 +1,116 @@
+import type { Scalar } from 'yaml';
+import { decode } from '../../engine/api/fields/decode.ts';
+import type { Field, Struct } from '../../engine/api/fields/Field.ts';
+import { isMistyped } from '../../engine/api/helpers/isSlip.ts';
+import type { TextError } from '../../errors/manifestAdvice.ts';
+import type { Replacement } from './Misfit.ts';
+
+/** What is wrong with a word, and the words to try in its place. */
+export interface WordMisfit extends TextError {
+  readonly replacements?: readonly Replacement[];
+}
+
+const EXPECTED = {
+  string: 'needsString',
+  bool: 'needsBoolean',
+  int32: 'needsInteger',
+  int64: 'needsInteger',
+  float64: 'needsValue',
+  time: 'needsTime',
+  microTime: 'needsTime',
+  quantity: 'needsQuantity',
+  intOrString: 'needsValue',
+  bytes: 'needsBase64',
+  any: 'needsValue',
+  struct: 'needsMap',
+  map: 'needsMap',
+  list: 'needsList',
+} as const satisfies Record<Field['type'], TextError['code']>;
+
+/** Says what a field takes. */
+export function expectation({ type }: Field, key: string): TextError {
+  return { code: EXPECTED[type], params: { key } };
+}
+
+/** Offers another word for a scalar, in the same quotes. */
+export function replacement(
+  word: Scalar,
+  meant: string,
+  code: TextError['code'] = 'slip',
+  params: TextError['params'] = {},
+): Replacement {
+  const quote = word.type === 'QUOTE_DOUBLE' ? '"' : word.type === 'QUOTE_SINGLE' ? "'" : '';
+  return { code, params: { typed: word.source!, meant, ...params }, text: quote + meant + quote };
+}
+
+/** Offers each name of which a word may be a typing error. A difference in case alone comes first. */
+export function spellings(word: Scalar, names: readonly string[]): readonly Replacement[] {
+  const typed = String(word.value).toLowerCase();
+  const same = names.filter((name) => name.toLowerCase() === typed);
+  const near = same.length > 0 ? same : names.filter((n) => isMistyped(typed, n.toLowerCase()));
+  return near.map((name) => replacement(word, name));
+}
+
+/** Describes a word that is none of a field's values. */
+export function notOneOf(word: Scalar, key: string, values: readonly string[]): WordMisfit {
+  const params = { key, typed: word.source!, values: values.filter(Boolean).join(', ') };
+  return { code: 'notOneOf', params, replacements: spellings(word, values) };
+}
+
+const holders = new WeakMap<Field, Struct>();
+
+/** Asks the API server's decoder, which reads only whole structs. */
+function decodes(field: Field, value: unknown): boolean {
+  if (!holders.has(field)) holders.set(field, { go: '', fields: { value: field } });
+  return decode(holders.get(field)!, { value }).error === undefined;
+}
+
+/** Reads a quantity's unit as people write it. */
+function intendedQuantity(typed: string, key: string): string | undefined {
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(typed.toLowerCase()) ?? [];
+  if (!key.endsWith('cpu'))
+    return /^[kmgt]i?b?$/.test(unit) ? `${amount}${unit[0]!.toUpperCase()}i` : undefined;
+  if (/^(?:cores?|v?cpus?)$/.test(unit)) return amount;
+  return unit.startsWith('m') ? `${amount}m` : undefined;
+}
+
+/** Finds a valid quantity that is off by a factor of a million or more. */
+function implausible(word: Scalar, key: string): WordMisfit | undefined {
+  const typed = word.source!;
+  const isSize = /(?:memory|storage|sizeLimit)$/.test(key);
+  const code =
+    (isSize && /^[1-9]\d{0,4}m$/.test(typed) && 'millibytes') ||
+    (isSize && /^[1-9]\d{1,3}$/.test(typed) && 'fewBytes') ||
+    (key.endsWith('cpu') && /^[1-9]\d*[MG]i?$/.test(typed) && 'manyCpus');
+  if (!code) return undefined;
+  const meant = intendedQuantity(typed, key);
+  return { code, params: { typed }, replacements: meant ? [replacement(word, meant, code)] : [] };
+}
+
+/** Returns other ways to write a scalar that its field cannot decode. */
+function conversions(word: Scalar, { type }: Field, key: string): readonly Replacement[] {
+  const typed = word.source!;
+  const bare = (meant: string): Replacement => ({ ...replacement(word, meant), text: meant });
+  if (type === 'string') return [{ code: 'notText', params: { value: typed }, text: `"${typed}"` }];
+  if (type === 'quantity') {
+    const meant = intendedQuantity(typed, key);
+    return meant ? [replacement(word, meant, 'unit')] : [];
+  }
+  if (type !== 'bool' && !type.startsWith('int')) return [];
+  if (word.type !== 'PLAIN' && /^-?\w+$/.test(typed))
+    return [{ code: 'unquote', params: { key, value: typed }, text: typed }];
+  if (type === 'bool') return spellings(word, ['true', 'false']);
+  return key.endsWith('Seconds') && /^\d+s$/.test(typed) ? [bare(typed.slice(0, -1))] : [];
+}
+
+/** Returns what is wrong with a scalar as the value of a field. */
+export function valueMisfit(word: Scalar, field: Field, key: string): WordMisfit | undefined {
+  const { value } = word;
+  if (field.type === 'string' && typeof value === 'string') {
+    const isListed = !field.enum || value === '' || field.enum.includes(value);
+    return isListed ? undefined : notOneOf(word, key, field.enum);
+  }
+  if (!decodes(field, value))
+    return { ...expectation(field, key), replacements: conversions(word, field, key) };
+  return field.type === 'quantity' ? implausible(word, key) : undefined;
+}
