@@ -137,8 +137,8 @@ const ADVICE = {
     ko: 'CPU의 1,000분의 1은 소문자 m으로 쓰며, {{typed}}[은/는] CPU 100만 개 이상을 뜻합니다.',
   },
   unquote: {
-    en: 'Remove the quotes around {{value}}, because “{{key}}” does not take a string.',
-    ko: '{{key}}에는 문자열을 쓸 수 없으므로 {{value}}의 따옴표를 지우세요.',
+    en: 'Remove the quotes around {{value}}, so that it is not read as a string.',
+    ko: '문자열로 읽히지 않도록 {{value}}의 따옴표를 지우세요.',
   },
   align: {
     en: 'Move {{moved}} so that it lines up with “{{other}}”.',

@@ -74,3 +74,22 @@ test('Do it for me shows its solution in the editor, and Undo takes it back', as
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(editor.region).toContainText('type: ClusterIP');
 });
+
+test('a line gets its note when the caret leaves, and the repair is one step of Undo', async ({
+  page,
+  editor,
+}) => {
+  await page.goto('/?lang=en&paused=1');
+  await editor.paste('apiVersion: v1\nkind: configMap\nmetadata: { name: a }\n');
+  const notes = editor.region.getByRole('list', { name: 'Notes' }).getByRole('listitem');
+  await expect(notes).toHaveCount(1);
+  await page.keyboard.type('imutable: true # mine');
+  await expect(editor.region).toContainText('imutable: true # mine');
+  await expect(notes).toHaveCount(1);
+  await page.keyboard.press('Enter');
+  await notes.getByRole('button', { name: 'Use immutable' }).click();
+  await expect(editor.region).toContainText('immutable: true # mine');
+  await editor.text.focus();
+  await page.keyboard.press('ControlOrMeta+Z');
+  await expect(editor.region).toContainText('imutable: true # mine');
+});

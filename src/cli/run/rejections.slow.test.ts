@@ -49,7 +49,8 @@ it('does not call a CronJob ok if its first run will fail', async () => {
 
 it("[KC91] gives the editor's advice beside kubectl's message", async () => {
   const spec = 'spec:\n  containers:\n  - name: web\n      image: nginx';
-  const text = reportText(await check(object('v1', 'Pod', 'web', spec)));
+  const text = reportText(await check(object('v1', 'Pod', 'web', spec), 'metadata:\n\tname: a'));
+  expect(text).toContain('1.yaml:2: Hint: The indentation contains tabs');
   expect(text).toContain('mapping values are not allowed in this context');
   expect(text).toContain('0.yaml:7: Hint: Move “image” 2 spaces to the left');
 });

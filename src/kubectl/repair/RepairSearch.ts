@@ -99,12 +99,12 @@ function best(trials: readonly Trial[]): readonly Trial[] {
     ({ after }) => after.oddities,
     // Quotes make anything fit, and a key more or less is no longer a slip of the hand.
     ({ edit }) => Number(['quote', 'wrap', 'unwrap'].includes(edit.code)),
+    ({ after }) => unevenSteps(after.lines),
   );
   const neatest = fitting.map(
     (trial) =>
       lowest(
         fitting.filter(({ after }) => equalJson(after.values, trial.after.values)),
-        ({ after }) => unevenSteps(after.lines),
         ({ edit }) => edit.count,
       )[0]!,
   );

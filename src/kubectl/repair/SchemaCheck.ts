@@ -14,7 +14,14 @@ import { placeIn, positionOf } from '../manifest/positionOf.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
 import type { Misfit } from './Misfit.ts';
 import type { WordMisfit } from './valueMisfit.ts';
-import { expectation, notOneOf, replacement, spellings, valueMisfit } from './valueMisfit.ts';
+import {
+  expectation,
+  notOneOf,
+  replacement,
+  rewritings,
+  spellings,
+  valueMisfit,
+} from './valueMisfit.ts';
 
 const ANY: Field = { type: 'any' };
 const KIND_NAMES = [...new Set(KINDS.map(({ kind }) => kind))];
@@ -200,12 +207,10 @@ export class SchemaCheck {
       this.#add(word, notOneOf(word, key, values));
       return true;
     }
-    const name = typed.toLowerCase().replace(/[_ ]/g, '-');
-    const asName = /^[a-z]/.test(name) && name !== typed ? [replacement(word, name)] : [];
     this.#add(word, {
       code: 'invalid',
       params: { typed, key, reason: reason.split(/ \((?:e\.g\.|regex)/)[0]! },
-      replacements: isKey ? spellings(word, RESOURCE_NAMES) : asName,
+      replacements: isKey ? spellings(word, RESOURCE_NAMES) : rewritings(word),
     });
     return true;
   }

@@ -144,7 +144,9 @@ function* punctuated(text: string): Generator<readonly [Candidate['code'], strin
   const head = text.slice(0, text.length - value.length);
   for (const mark of unpaired(value)) {
     const isFlow = /^[[{]/.test(value) && mark in CLOSERS;
-    for (const { index } of isFlow ? value.matchAll(/,| ?[\]}]/g) : [{ index: value.length }]) {
+    for (const { index } of isFlow
+      ? value.matchAll(/,| ?[\]}]/g)
+      : [{ index: value.search(/,?$/) }]) {
       const before = value.slice(0, index);
       const isOtherQuote = mark in CLOSERS && /["']$/.test(before) && unpaired(value).length > 1;
       yield [

@@ -57,6 +57,15 @@ export function notOneOf(word: Scalar, key: string, values: readonly string[]): 
   return { code: 'notOneOf', params, replacements: spellings(word, values) };
 }
 
+/** Offers a rejected string as a number, such as a port, or else as a DNS name. */
+export function rewritings(word: Scalar): readonly Replacement[] {
+  const typed = word.source!;
+  if (word.type !== 'PLAIN' && /^\d+$/.test(typed))
+    return [{ code: 'unquote', params: { value: typed }, text: typed }];
+  const name = typed.toLowerCase().replace(/[_ ]/g, '-');
+  return /^[a-z]/.test(name) && name !== typed ? [replacement(word, name)] : [];
+}
+
 const holders = new WeakMap<Field, Struct>();
 
 /** Asks the API server's decoder, which reads only whole structs. */
@@ -98,7 +107,7 @@ function conversions(word: Scalar, { type }: Field, key: string): readonly Repla
   }
   if (type !== 'bool' && !type.startsWith('int')) return [];
   if (word.type !== 'PLAIN' && /^-?\w+$/.test(typed))
-    return [{ code: 'unquote', params: { key, value: typed }, text: typed }];
+    return [{ code: 'unquote', params: { value: typed }, text: typed }];
   if (type === 'bool') return spellings(word, ['true', 'false']);
   return key.endsWith('Seconds') && /^\d+s$/.test(typed) ? [bare(typed.slice(0, -1))] : [];
 }

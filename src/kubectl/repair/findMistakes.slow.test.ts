@@ -158,6 +158,11 @@ it.each(['', '--\n', '----\n', '  ---\n'])('separates two objects with %j betwee
   expect(fixes(POD + line + POD)).toEqual([`${POD}---\n${POD}`]);
 });
 
+it('removes the quotes that turn a port number into a name', () => {
+  const probed = `${POD}      livenessProbe: { tcpSocket: { port: 81 } }\n`;
+  expect(fixes(probed.replace('81', '"81"'))).toEqual([probed]);
+});
+
 it('repairs the first of two syntax errors', () => {
   const second = POD.replace('limits:', 'limits');
   expect(fixes(second.replace('image:', '  image:'))).toEqual([second]);
