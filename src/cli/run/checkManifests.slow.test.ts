@@ -157,7 +157,7 @@ describe('kubarium run', () => {
       'ingressClassName: traefik, defaultBackend: {service: {name: kubernetes, port: {number: 443}}}';
     const text = `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: a}\nspec: {${spec}}`;
     expect(reportText(await check([{ name: 'a', text }]))).toMatch(
-      /no-controller]\n.* add its IngressClass to the files\.\n/,
+      /no-controller]\n.* add its IngressClass and its controller to the files\.\n/,
     );
   });
 
