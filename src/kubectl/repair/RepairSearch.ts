@@ -177,6 +177,8 @@ export class RepairSearch {
   #explain(reading: Reading): readonly Mistake[] {
     const mistakes: Mistake[] = [];
     let open = reading.misfits;
+    const isUnfinished =
+      reading.unmet.length > 0 || open.some(({ code }) => code === 'unknownField');
     while (open.length > 0 && mistakes.length < MISTAKES_MAX) {
       const misfit = open[0]!;
       const trials = this.#repairs(reading, misfit);
@@ -186,7 +188,7 @@ export class RepairSearch {
       );
       const places = ended.map(({ at }) => at);
       // A value may be invalid only until the fields that it must agree with are written.
-      const isEarly = misfit.code === 'invalid' && reading.unmet.length > 0;
+      const isEarly = misfit.code === 'invalid' && isUnfinished;
       if (trials.length === 1) mistakes.push(repaired(trials[0]!, places));
       else if (!isEarly) mistakes.push(unrepaired(misfit, trials));
       open = open.filter((other) => !ended.includes(other));

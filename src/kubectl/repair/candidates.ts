@@ -6,7 +6,7 @@ import {
   isItem,
   keyColumn,
   keyIn,
-  nameOf,
+  lineLabel,
   neighbor,
   openLines,
   splitComment,
@@ -65,8 +65,8 @@ function* moves(lines: Lines, at: number, misfits: readonly Misfit[]): Generator
       yield {
         code: sibling ? 'align' : other ? 'nest' : 'margin',
         params: {
-          key: nameOf(line),
-          other: nameOf(other ?? ''),
+          key: lineLabel(line),
+          other: lineLabel(other ?? ''),
           by: String(by),
           lines: String(end - at),
         },
@@ -85,7 +85,7 @@ function* dashes(lines: Lines, at: number): Generator<Candidate> {
   const code = isItem(line) ? 'removeDash' : 'addDash';
   const edit = (edited: Lines): Candidate => ({
     code,
-    params: { key: nameOf(line) },
+    params: { key: lineLabel(line) },
     at,
     count: edited.length,
     lines: edited,

@@ -35,7 +35,7 @@ export function splitComment(line: string): readonly [string, string] {
 }
 
 /** Returns the word by which a sentence refers to a line. */
-export function nameOf(line: string): string {
+export function lineLabel(line: string): string {
   return keyIn(line) ?? splitComment(line)[0].slice(keyColumn(line));
 }
 
