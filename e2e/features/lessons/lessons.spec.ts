@@ -263,7 +263,7 @@ test('an exam ends with its time, and is exported with the progress of the first
     byId(page, 'progress/export').click(),
   ]);
   await byId(page, 'progress/clear').click();
-  await byId(page, 'region/lessons').getByRole('button', { name: 'Close' }).click();
+  await expect(byId(page, 'notice/copy')).toContainText('The progress was cleared.');
   await expect(byId(page, 'progress/chapter/proxy')).toContainText('0 of');
   const buffer = readFileSync(await download.path());
   await byId(page, 'progress/import').setInputFiles({

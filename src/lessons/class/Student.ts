@@ -29,11 +29,27 @@ export function repeatedNames(students: readonly Student[]): readonly string[] {
   return students.filter((_, at) => isRepeated(names[at]!, at)).map(studentName);
 }
 
+const wordsOf = ({ name }: Student): readonly string[] =>
+  name
+    .normalize()
+    .toLowerCase()
+    .match(/\p{L}+|\p{N}+/gu) ?? [];
+
+/** A student may first forget their name or number. Returns the file with the full name, if that is certain. */
+function withFullName(file: Student, sameId: readonly Student[]): Student {
+  const fits = (short: Student, long: Student): boolean =>
+    wordsOf(short).every((word) => wordsOf(long).includes(word));
+  const longer = sameId.filter((other) => fits(file, other));
+  const [longest = file] = longer.sort((a, b) => wordsOf(b).length - wordsOf(a).length);
+  return longer.every((other) => fits(other, longest)) ? longest : file;
+}
+
 /** Groups files by student: the name must be the same, and unless `byName` is set, also an ID. */
 export function filesByStudent(files: readonly Student[], byName = false): readonly Student[][] {
   const namesakes = new Map<string, Student[][]>();
   for (const file of files) {
-    const name = comparableName(file.name);
+    const sameId = files.filter(({ id }) => id !== undefined && id === file.id);
+    const name = comparableName(withFullName(file, sameId).name);
     const groups = namesakes.get(name) ?? [];
     const own = groups.filter(
       (group) => (byName && name !== '') || group.some((other) => shareAnId(other, file)),

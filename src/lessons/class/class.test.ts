@@ -105,6 +105,13 @@ describe('the students of a class', () => {
     expect(classRows(files.toReversed(), [])).toEqual(classRows(files, []));
   });
 
+  it('have one row if they only completed their name', () => {
+    const named = (...names: string[]) =>
+      rows({ files: names.map((name) => student(name, [], { id: 'x' })) });
+    expect(named('', 'Mina Kim 2024', 'Mina Kim')).toEqual(['Mina Kim 2024 0']);
+    expect(named('Kim', 'Mina Kim', 'Jun Kim')).toHaveLength(3);
+  });
+
   it('stay apart when only the id or only the name is equal', () => {
     const kim = student('Kim', ['a.1'], { id: 'x' });
     const others = [{ id: 'y' }, { id: undefined }, { name: 'Lee' }].map((o) => ({ ...kim, ...o }));

@@ -21,6 +21,7 @@ function rowOf(files: readonly Student[], courses: readonly KnownCourse[]): Clas
   const matched = inFixedOrder(files).map((file) => matchCourses(file, courses));
   return {
     ...matched.reduce((sum, file) => ({ ...sum, ...mergeProgress(sum, file) })),
+    name: matched.map(({ name }) => name.trim()).sort((a, b) => b.length - a.length)[0]!,
     guesses: mergeGuesses(
       matched.flatMap(({ guesses }) => Object.entries(guesses)),
       likelyFirstGuess,

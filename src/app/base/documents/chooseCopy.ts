@@ -37,7 +37,7 @@ export function replaceOriginal(copy: SavedDocument, kinds: DocumentKinds): void
   const { kind, key } = original;
   clearCurrent(copy);
   const moved = setCurrent({
-    // A teacher who goes back to an earlier course shares it as the newest revision.
+    // The chosen version of a course is shared as the newest revision, even if it is from a backup.
     ...newVersion(withKey(asSuccessor(copy, original), key)),
     copyOf: original.copyOf,
   });

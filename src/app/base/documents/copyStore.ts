@@ -8,6 +8,7 @@ interface Notice {
     | 'outdated'
     | 'ownCourse'
     | 'switched'
+    | 'cleared'
     | 'progressAdded'
     | 'otherLearner';
   /** The title of a document, or the name of a learner. */

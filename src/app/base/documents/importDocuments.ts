@@ -122,8 +122,11 @@ export function importDocument(document: NewDocument): SavedDocument {
 /** Takes a version out of the trash, and lists it. */
 export function restoreDocument(version: SavedDocument): void {
   takeFromTrash(version);
+  // A teacher who goes back to an earlier course shares it as the newest revision.
+  const restored =
+    version.kind === 'course' ? newVersion(version) : { ...version, removed: undefined };
   // It may seem to be listed only because this tab has not yet seen another tab replace it.
-  setCurrent(admit({ ...version, removed: undefined }, relativesOfSaved(version)));
+  setCurrent(admit(restored, relativesOfSaved(version)));
 }
 
 /** What a backup has changed. */

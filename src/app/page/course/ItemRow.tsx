@@ -26,6 +26,8 @@ function Bullet({ isNext }: { isNext: boolean }) {
 export function ItemRow({ course, chapter, item, isNext = false }: Props) {
   const { t } = useTranslation('coursePage');
   const isDone = useProgress((progress) => isItemDone(item, progress));
+  const { tasks = [] } = item;
+  const done = useProgress((progress) => tasks.filter((key) => progress.done.includes(key)).length);
   if (item.isUnavailable)
     return (
       <span className="course-item">
@@ -48,6 +50,11 @@ export function ItemRow({ course, chapter, item, isNext = false }: Props) {
       >
         {isDone ? <Mark name="ready" /> : <Bullet isNext={isNext} />}
         <LessonText text={item.title} />
+        {!isDone && done > 0 && (
+          <small className="dim">
+            {done}/{tasks.length}
+          </small>
+        )}
         {isDone && <span className="sr">, {t('lessons:isDone')}</span>}
       </ItemLink>
       {item.about && (

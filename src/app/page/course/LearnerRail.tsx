@@ -32,10 +32,11 @@ export function LearnerRail({
   const count = course.chapters.length;
   const size =
     course.id === BUILT_IN_COURSE.id ? t('builtInSize', { all: count }) : t('size', { count });
+  const summary = finished.length > 0 ? t('done', { done: finished.length, count }) : size;
   return (
     <ChapterRail
       course={course}
-      subtitle={finished.length > 0 ? t('done', { done: finished.length, count }) : size}
+      subtitle={[progress.name.trim(), summary].filter(Boolean).join(' · ')}
       foot={PAGES.map(([page, icon, name]) => (
         <SectionButton
           key={page}

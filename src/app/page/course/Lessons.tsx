@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { showNotice } from '../../base/documents/copyStore.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
@@ -24,8 +25,8 @@ import './lessonsPage.css';
 
 const LessonEditor = late(
   withTexts(
-    ['fileChoice', 'link'],
-    async () => (await import('../authoring/LessonEditor.tsx')).LessonEditor,
+    ['fileChoice', 'link', 'teach'],
+    async () => (await import('./teach/ItemEditor.tsx')).ItemEditor,
   ),
   Loading,
 );
@@ -100,6 +101,10 @@ export function Lessons() {
   const isAsking = useCourseQuestions((questions) => questions.length > 0);
   const inExam = useInExam();
   useHidesView();
+  // A notice must not follow the learner into a lesson, where its Undo would be a trap.
+  useEffect(() => {
+    return () => showNotice(undefined);
+  }, []);
   if (inExam) return <ClosedForExam />;
   if (!isLoaded) return <Loading />;
   return (

@@ -1,4 +1,5 @@
 import { Download } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
@@ -10,13 +11,13 @@ import { exportProgress } from '../curriculum/progressFile.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { openChosen } from './openFiles.ts';
 import {
-  clearProgress,
   progressDocument,
   setProgress,
   showImported,
   useImported,
   useProgress,
 } from '../curriculum/progress.ts';
+import { NO_PROGRESS } from '../curriculum/storedProgress.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Table } from '../../base/kit/Table.tsx';
 import { ExamResults } from './ExamResults.tsx';
@@ -112,6 +113,49 @@ function ImportChoice({ own, imported }: { own: Progress; imported: Progress }) 
   );
 }
 
+/** The name and the buttons of Hand in. Someone who types over a name may be the next student. */
+function OwnControls({ own }: { own: Progress }) {
+  const { t } = useTranslation('lessons');
+  const [found, setFound] = useState(own);
+  if (found.id !== own.id) setFound({ ...own, name: found.id ? own.name : '' });
+  const isRenamed = haveDifferentNames(found, own) && !own.name.includes(found.name.trim());
+  const leaveTo = (next?: Progress): void => {
+    if (isRenamed) setProgress({ name: found.name });
+    switchLearner(next);
+  };
+  return (
+    <>
+      <div className="course-controls fields flex-wrap">
+        <label>
+          {t('progress.name')}{' '}
+          <input
+            maxLength={80}
+            value={own.name}
+            onChange={(e) => setProgress({ name: e.target.value })}
+          />
+        </label>
+        <Button look="primary" icon={Download} data-id="progress/export" onClick={exportProgress}>
+          {t('handIn.save')}
+        </Button>
+        <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
+          {t('progress.import')}
+        </FileButton>
+        <Button look="bare" data-id="progress/clear" onClick={() => leaveTo()}>
+          {t('progress.clear')}
+        </Button>
+      </div>
+      {isRenamed && (
+        <p className="course-controls warning-note flex-wrap">
+          {t('progress.renamed', { own: found.name })}
+          <Button onClick={() => leaveTo({ ...NO_PROGRESS, name: own.name })}>
+            {t('progress.startOwn')}
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
 /** Hand in: the visitor's progress by chapter, or that of an imported file. */
 export function ProgressPage({ course }: { course: Syllabus }) {
   const { t } = useTranslation('lessons');
@@ -125,29 +169,7 @@ export function ProgressPage({ course }: { course: Syllabus }) {
           : t('coursePage:handIn')}
       </h2>
       {!imported && <p className="course-lead">{t('coursePage:handIn.about')}</p>}
-      {imported ? (
-        <ImportChoice own={own} imported={imported} />
-      ) : (
-        <div className="course-controls fields flex-wrap">
-          <label>
-            {t('progress.name')}{' '}
-            <input
-              maxLength={80}
-              value={own.name}
-              onChange={(e) => setProgress({ name: e.target.value })}
-            />
-          </label>
-          <Button look="primary" icon={Download} data-id="progress/export" onClick={exportProgress}>
-            {t('handIn.save')}
-          </Button>
-          <FileButton dataId="progress/import" accept=".json" multiple onFiles={openChosen}>
-            {t('progress.import')}
-          </FileButton>
-          <Button look="bare" data-id="progress/clear" onClick={clearProgress}>
-            {t('progress.clear')}
-          </Button>
-        </div>
-      )}
+      {imported ? <ImportChoice own={own} imported={imported} /> : <OwnControls own={own} />}
       <ChapterTable course={course} progress={imported ?? own} />
       <ExamResults exams={(imported ?? own).exams} />
       {!imported && <p className="fine-print">{t('progress.about')}</p>}

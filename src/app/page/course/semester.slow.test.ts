@@ -28,6 +28,7 @@ async function newComputer() {
   const code = {
     ...(await import('../../base/documents/copyStore.ts')),
     ...(await import('../../base/documents/documents.ts')),
+    ...(await import('../../base/documents/importDocuments.ts')),
     ...(await import('../../panels/keep/backup/makeBackup.ts')),
     ...(await import('../../panels/keep/backup/restoreBackup.ts')),
     ...(await import('../curriculum/courseFiles.ts')),
@@ -233,7 +234,7 @@ it('replaces only an unedited import without asking, and can undo that', async (
   expect(await teacher().open(adapted)).toBe('asks: both');
 });
 
-it("keeps a course's origin through an older tab's edit and a backup", async () => {
+it("keeps a course's origin through an older tab's edit, a backup and the trash", async () => {
   const [teacher, laptop, student] = [
     await newComputer(),
     await newComputer(),
@@ -249,6 +250,12 @@ it("keeps a course's origin through an older tab's edit and a backup", async () 
   const third = laptop().share(courseOf(3));
   await student().open(first);
   expect(await student().open(third)).toBe('updated');
+  laptop().restoreDocument((await laptop().listTrash()).find(({ name }) => name === 'Week 2')!);
+  const restored = laptop().sharedSource(laptop().findCourse('own:cloud-2')!);
+  expect([await student().open(restored), ...student().titles()]).toEqual([
+    'updated',
+    'cloud: Week 2',
+  ]);
 });
 
 it('replaces neither a course nor a learner with a backup', async () => {

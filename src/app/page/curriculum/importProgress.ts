@@ -9,15 +9,15 @@ import {
   useProgress,
 } from './progress.ts';
 
-/** Gives the browser to another learner, and offers to undo that. */
-export function switchLearner(next: Progress): void {
+/** Gives the browser to another learner, or without one clears the progress. Offers to undo that. */
+export function switchLearner(next?: Progress): void {
   const before = useProgress.getState();
   const trashed = trashProgress(next);
   const undo = (): void => {
     trashProgress(before);
     if (trashed) takeFromTrash(trashed);
   };
-  showNotice({ is: 'switched', name: next.name, undo });
+  showNotice({ is: next ? 'switched' : 'cleared', name: next?.name ?? '', undo });
 }
 
 /** Adds a file's progress to the learner's own, and offers to undo that. */

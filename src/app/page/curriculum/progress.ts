@@ -129,12 +129,6 @@ export function trashProgress(next = NO_PROGRESS): SavedDocument | undefined {
   return trashed;
 }
 
-/** Clears the progress. It is shown like an imported file, so that it can be added again. */
-export function clearProgress(): void {
-  showImported(useProgress.getState());
-  trashProgress();
-}
-
 /** Shows progress from a file in place of the visitor's own; undefined closes it. */
 export function showImported(progress: Progress | undefined): void {
   useImported.setState(progress, true);

@@ -1,2 +1,2 @@
 /** A longer link makes a code too fine to scan from a seat. */
-export const QR_LINK_MAX = 400;
+export const QR_LINK_MAX = 460;

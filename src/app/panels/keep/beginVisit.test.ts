@@ -606,10 +606,19 @@ describe('a cluster that is replaced', () => {
       return page.setLessonWorkAside('lesson-lab', title)!;
     };
     const first = leave('First');
-    await page.trashOutdatedCopy(first, 'unstored');
+    await page.trashOutdatedCopy(first, Infinity, 'unstored');
+    await page.trashOutdatedCopy(first, 0, leave('Before its last change'));
     expect(await page.listDeletedWork()).toEqual([]);
-    await page.trashOutdatedCopy(first, leave('Second'));
+    await page.trashOutdatedCopy(first, Infinity, leave('Second'));
     expect(await page.listDeletedWork()).toMatchObject([{ name: 'First' }]);
+  });
+
+  it('is named after its lesson, even if that was never left', async () => {
+    const { summaryOf } = await load().then(() => import('./OpenVisit.ts'));
+    const work = { at: 1, name: '', files: false, lesson: 'First Pod' };
+    const nameWith = (profile: string) =>
+      summaryOf({ ...work, clusters: { [profile]: ['web'] } }, { files: [], active: 0 });
+    expect([nameWith('lesson-lab'), nameWith('lab')]).toEqual(['First Pod', 'web']);
   });
 
   it('needs a yes where nothing can be stored', async () => {

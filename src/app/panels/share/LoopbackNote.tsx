@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { isLoopback } from '../../base/link/isLoopback.ts';
+import './share.css';
 
 /** Warns if links to a page work only on this machine. */
 export function LoopbackNote({ page }: { page: string }) {

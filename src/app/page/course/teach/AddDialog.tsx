@@ -23,7 +23,7 @@ import { FileButton } from '../../curriculum/FileButton.tsx';
 import { Problems } from '../../curriculum/Problems.tsx';
 import { allItems } from '../../lectures/class/courseLink.ts';
 import { editCourse } from './editCourse.ts';
-import { ownItemsIn, putOwnItems, writeItem } from './ownItems.ts';
+import { ownItemsIn, putOwnItems, withUnusedId, writeItem } from './ownItems.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 
@@ -104,7 +104,7 @@ export function AddDialog({ list, onClose }: { list: ItemList; onClose: () => vo
   };
   const write = (): void => {
     onClose();
-    writeItem(list, EXAMPLES[kind]);
+    writeItem(list, withUnusedId(EXAMPLES[kind]));
   };
   return (
     <Dialog

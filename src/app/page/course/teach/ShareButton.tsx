@@ -8,7 +8,7 @@ import { late } from '../../../base/kit/late.tsx';
 
 const ShareCourse = late(
   withTexts(
-    ['recording', 'fileChoice', 'link'],
+    ['recording', 'fileChoice', 'link', 'share'],
     async () => (await import('./ShareCourse.tsx')).ShareCourse,
   ),
 );

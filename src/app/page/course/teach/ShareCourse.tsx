@@ -6,6 +6,7 @@ import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { usePacked } from '../../../panels/share/usePacked.ts';
 import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
+import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { findSavedCourse } from '../../curriculum/savedCourses.ts';
 import { courseLink, allItems, sharedSource } from '../../lectures/class/courseLink.ts';
@@ -79,6 +80,7 @@ export function ShareCourse({ course, chapter, onClose }: Props) {
               onFocus={({ target }) => target.select()}
             />
             <LongLinkNote link={link} />
+            <LoopbackNote page={pageAddress()} />
           </>
         )
       )}

@@ -3,12 +3,14 @@ import { addOwnItems } from '../../../../lessons/class/courseEdits.ts';
 import type { OwnItem } from '../../../../lessons/class/readOwnItem.ts';
 import { readOwnItem } from '../../../../lessons/class/readOwnItem.ts';
 import type { ItemKind } from '../../../../lessons/course/Syllabus.ts';
+import { PHASES } from '../../../../lessons/course/Syllabus.ts';
+import { unusedId } from '../../../../lessons/class/unusedId.ts';
 import { fileKindOf } from '../../../../lessons/fileKindOf.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { setDraftTarget } from '../../authoring/draftTarget.ts';
+import { setDraftTarget, useDraftTarget } from '../../authoring/draftTarget.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { chooseCourse, currentCourse } from '../../curriculum/courses.ts';
 import { editLesson, useDraft } from '../../curriculum/draft/draft.ts';
@@ -46,10 +48,8 @@ export function putOwnItems(list: ItemList, items: readonly OwnItem[], edited?: 
   editCourse((file) => addOwnItems(file, list, named), translate(`teach:did.${did}`, { title }));
 }
 
-/** Opens a text in the editor, with a button that saves it in a list of the current course. */
-export function writeItem(list: ItemList, source: string, edited?: string): void {
+function offerToSave(list: ItemList, edited: string | undefined): void {
   const { id } = currentCourse();
-  editLesson(source);
   setDraftTarget({
     key: useDraft.getState().key,
     label: translate('teach:saveIn', { title: plainTitle(list.chapter.title) }),
@@ -61,4 +61,36 @@ export function writeItem(list: ItemList, source: string, edited?: string): void
       if (chapter && 'value' in read) putOwnItems({ ...list, chapter }, [read.value], edited);
     },
   });
+}
+
+/** Opens a text in the editor, with a button that saves it in a list of the current course. */
+export function writeItem(list: ItemList, source: string, edited?: string): void {
+  editLesson(source);
+  offerToSave(list, edited);
+}
+
+/** Returns an example with an ID of its own, so that it does not replace an item that began as the same example. */
+export function withUnusedId(example: string): string {
+  const taken = [...(findSavedCourse(currentCourse().id)?.items.values() ?? [])].map(
+    ({ head }) => head.id,
+  );
+  return example.replace(
+    /^id: ([\w-]+)/m,
+    (_, id: string) => `id: ${unusedId(id, [id, ...taken])}`,
+  );
+}
+
+/** Gives that button to a draft that was opened elsewhere, if it is a version of one of the course's own items. */
+export function recognizeDraft(key: string): void {
+  if (useDraftTarget.getState()?.key === key) return;
+  const course = currentCourse();
+  const read = findSavedCourse(course.id) && readOwnItem(useDraft.getState().text);
+  if (!read || 'problems' in read) return;
+  const { kind, id } = read.value;
+  for (const chapter of course.chapters)
+    for (const phase of PHASES) {
+      const item = chapter[phase].find((one) => one.file && one.kind === kind && one.id === id);
+      // Without a file to replace, a draft that gets another ID becomes another item.
+      if (item) return offerToSave({ chapter, phase }, undefined);
+    }
 }
