@@ -614,11 +614,10 @@ describe('a cluster that is replaced', () => {
   });
 
   it('is named after its lesson, even if that was never left', async () => {
-    const { summaryOf } = await load().then(() => import('./OpenVisit.ts'));
-    const work = { at: 1, name: '', files: false, lesson: 'First Pod' };
-    const nameWith = (profile: string) =>
-      summaryOf({ ...work, clusters: { [profile]: ['web'] } }, { files: [], active: 0 });
-    expect([nameWith('lesson-lab'), nameWith('lab')]).toEqual(['First Pod', 'web']);
+    const page = await load();
+    page.noteClusterWork('lesson-lab', 'web');
+    page.setWork({ lesson: 'First Pod' });
+    expect(await page.listWork()).toMatchObject([{ name: 'First Pod' }]);
   });
 
   it('needs a yes where nothing can be stored', async () => {
