@@ -135,10 +135,7 @@ function hasComments(document: Document): boolean {
  * Rebuilds a recording from the file that any release wrote for it. Returns undefined for any other
  * file, and if the recording would lose any of its content.
  */
-export function recoverRecording({
-  lecture,
-  source,
-}: Omit<LectureEntry, 'name'>): Recording | undefined {
+export function recoverRecording({ lecture, source }: LectureEntry): Recording | undefined {
   const document = parseDocument(source, { logLevel: 'error' });
   const file = v.safeParse(FILE, document.toJS());
   if (!file.success || hasComments(document)) return undefined;

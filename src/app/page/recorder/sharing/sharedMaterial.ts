@@ -32,7 +32,7 @@ function recordingOf(lecture: Lecture, source: string): Recording | undefined {
   const saved = findDocument('lecture', lecture.id);
   const json = contentOf(saved, RECORDING_FILE) ?? contentOf(saved, FINISHED_FILE);
   const own = json !== undefined && contentOf(saved) === source ? readRecording(json) : undefined;
-  return own ?? recoverRecording({ lecture, source });
+  return own ?? recoverRecording({ name: lecture.id, lecture, source });
 }
 
 function recordedItem(recording: Recording, source: string): Material<string> {
