@@ -58,6 +58,25 @@ function unknownKindSentence(failed: AppliedFrom, all: readonly AppliedFrom[]): 
   );
 }
 
+/** `-n` creates one namespace, so it helps only if no other one needs it. */
+function namespaceSentence(name: string, all: readonly AppliedFrom[], given: string): string {
+  const written = new Set(
+    all.flatMap(({ key, rejected }) => [
+      key,
+      ...(rejected ?? []).map((o) => `${o.kind}/${o.name}`),
+    ]),
+  );
+  const needsOther = all.some(({ key, code }) => {
+    const { namespace } = parseKey(key);
+    const isAbsent = code === 404 || (namespace === given && given !== 'default');
+    return isAbsent && !['', name].includes(namespace) && !written.has(`Namespace/${namespace}`);
+  });
+  const advice = needsOther
+    ? 'Add a Namespace at the top of this file: -n creates only one, and the files need several'
+    : `If your cluster has it, run with -n ${name}. Otherwise, add a Namespace to the files`;
+  return `No file creates the namespace ${name}. ${advice}.`;
+}
+
 function rejectionSentence(
   failed: AppliedFrom,
   all: readonly AppliedFrom[],
@@ -76,8 +95,7 @@ function rejectionSentence(
     );
     if (cause)
       return `${kindAndName(key)} is missing because of the error at ${placeOf(cause)}. Fix that first.`;
-    if (kind === 'Namespace')
-      return `No file creates the namespace ${name}. If your cluster has it, run with -n ${name}. Otherwise, add a Namespace to the files.`;
+    if (kind === 'Namespace') return namespaceSentence(name, all, namespace);
   }
   return undefined;
 }

@@ -7,6 +7,7 @@ import { parseFlags, UsageError } from '../Subcommand.ts';
 import { checkManifests } from './checkManifests.ts';
 import { readManifests } from './readManifests.ts';
 import { reportText } from './reportText.ts';
+import { withImageFlag } from './withImageFlag.ts';
 import type { Cluster } from '../../library/api.ts';
 
 /** The text of `--help`. */
@@ -68,6 +69,8 @@ export async function main(args: readonly string[]): Promise<number> {
     await opened.cluster.kubectl(`minikube addons enable ${name}`);
   const { namespace, strict } = values;
   const report = await checkManifests(opened, files, { ms, namespace, strict, skipped });
-  process.stdout.write(`${output === 'json' ? printableJson(report) : reportText(report)}\n`);
+  process.stdout.write(
+    `${output === 'json' ? printableJson(report) : withImageFlag(reportText(report))}\n`,
+  );
   return report.ok ? 0 : 1;
 }

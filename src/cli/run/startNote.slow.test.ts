@@ -4,6 +4,7 @@ import { createShell } from '../../library/createShell.ts';
 import { openCluster } from '../../library/openCluster.ts';
 import { checkManifests } from './checkManifests.ts';
 import { reportText } from './reportText.ts';
+import { withImageFlag } from './withImageFlag.ts';
 
 const PROBE = { tcpSocket: { port: 8080 } };
 const limit = (cpu: string) => ({ resources: { limits: { cpu } } });
@@ -51,7 +52,9 @@ describe('[US10] an estimated start', () => {
     };
     const apply = (name: string) =>
       type(`kubectl apply -f - <<< '${pod(name, { livenessProbe: PROBE }).text}'`);
-    const [, command] = /estimated at 60s.* run: (.*)/.exec(await apply('a')) ?? [];
+    const note = await apply('a');
+    expect(withImageFlag(note)).toContain("run with --image 'tomcat:11 start=3s'");
+    const [, command] = /estimated at 60s.* run: (.*)/.exec(note) ?? [];
     expect(command).toBe('image set tomcat:11 start=3s');
     expect(await type('kubectl label pod a tier=web')).not.toContain('start time');
     await type(command!);

@@ -187,7 +187,7 @@ function lineOfInfo(info: Info): number {
 /** Returns one problem for every field that the refusal names; else one for the whole object. */
 function problemsOf(info: Info, e: unknown, message: string): readonly Problem[] {
   const doc: ManifestDocument = info.doc!;
-  const fields = e instanceof StatusError ? refusedFields(e.status) : [];
+  const fields = e instanceof StatusError ? refusedFields(e.status, info.object['kind']) : [];
   if (fields.length === 0) {
     return [{ ...positionOf(doc, `${info.prefix}metadata.name`), message }];
   }

@@ -1,3 +1,4 @@
+import { base64ErrorAt } from '../../go/base64.ts';
 import type { StatusBody } from '../client/errors.ts';
 
 /** A field that a refusal is about. */
@@ -10,11 +11,24 @@ export interface RefusedField {
 
 const anything = (): boolean => true;
 
+/** The field of a kind that holds base64. Go's decoder does not name it in its error. */
+const BASE64_FIELDS: ReadonlyMap<unknown, string> = new Map([
+  ['Secret', 'data'],
+  ['ConfigMap', 'binaryData'],
+  ['CertificateSigningRequest', 'spec.request'],
+]);
+
+const isNotBase64 = (value: unknown): boolean =>
+  typeof value === 'string' && base64ErrorAt(value) !== undefined;
+
 /**
  * Returns the fields that a Status names: its causes, or the paths that strict decoding and JSON
  * unmarshalling write into the message.
  */
-export function refusedFields(s: StatusBody): readonly RefusedField[] {
+export function refusedFields(s: StatusBody, kind: unknown): readonly RefusedField[] {
+  const path = BASE64_FIELDS.get(kind);
+  const [message] = /illegal base64 data at input byte \d+$/.exec(s.message ?? '') ?? [];
+  if (path && message) return [{ path, message, wrong: isNotBase64 }];
   const causes = s.details?.causes ?? [];
   const named = namedInMessage(s.message ?? '');
   // The cause of a rejected patch is the whole patch, and only its message has the field.

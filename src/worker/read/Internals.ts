@@ -32,6 +32,8 @@ export interface PodSocket extends AppSocket {
   readonly isOpen: boolean;
   /** The source or the settings of a built image plainly state the port. */
   readonly isStated?: true | undefined;
+  /** A stand-in has it because its container declares it. The real program may listen elsewhere. */
+  readonly isOnlyDeclared?: true;
 }
 
 /** A Pod as the kernel of its node has it, with the policies that apply in each direction. */

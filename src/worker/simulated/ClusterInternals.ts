@@ -1,5 +1,6 @@
 import { takenNames } from '../../engine/operations/newWorker.ts';
 import { hasOpenPorts } from '../../engine/runtime/hasOpenPorts.ts';
+import { isOnlyDeclared } from '../../engine/runtime/programs/standIn.ts';
 import { startAndCost } from '../../engine/runtime/slowStart.ts';
 import { IngressControllerActor } from '../../engine/addons/ingress/IngressControllerActor.ts';
 import type { Node } from '../../engine/api/core/node/fields.ts';
@@ -90,9 +91,16 @@ export class ClusterInternals implements Internals {
     for (const { id, name } of runtime?.state.pods.get(uidOnNode(pod))?.containers ?? []) {
       for (const server of runtime!.programs.serversOf(id)) {
         const owner = { container: name, program: server.model, isOpen: hasOpenPorts(server) };
+        const standIn = server.model === 'stand-in' && runtime!.state.specs.get(id);
         for (const { port, loopback = false, isStated } of server.sockets) {
           if (found.get(port)?.loopback ?? true)
-            found.set(port, { port, loopback, ...owner, ...(isStated && { isStated }) });
+            found.set(port, {
+              port,
+              loopback,
+              ...owner,
+              ...(isStated && { isStated }),
+              ...(standIn && isOnlyDeclared(standIn, port) && { isOnlyDeclared: true }),
+            });
         }
       }
     }

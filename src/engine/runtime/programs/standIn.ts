@@ -52,6 +52,12 @@ function portsOf(spec: NewContainer, named: number | undefined): readonly number
   return socket ? [socket.port] : [];
 }
 
+/** Returns whether a stand-in has a port only because its container declares it. */
+export function isOnlyDeclared(spec: NewContainer, port: number): boolean {
+  if (spec.built ?? descriptionOf(spec).listen) return false;
+  return spec.ports.includes(port) && codeSocket(spec, spec.env).port !== port;
+}
+
 /** A DaemonSet's Pod on the host network would otherwise answer on every port of every node. */
 export function isNodeAgent({ spec, ip }: ProgramHost): boolean {
   return ip === '' && spec.labels?.['pod-template-generation'] !== undefined;
@@ -106,22 +112,21 @@ function evidenceOf(stated: Plan['stated']): string {
   return ` (according to ${stated.source}${stated.host === undefined ? '; the address 0.0.0.0 is assumed' : ''})`;
 }
 
-function describe({
-  listen,
-  after,
-  exit,
-  needs,
-  isAssumed,
-  loopback,
-  anyPort,
-  stated,
-}: Plan): string {
+/** One image can have other ports in each Pod, so its note says for which Pods it holds. */
+function scopeOf({ anyPort, listen }: Plan, spec: NewContainer): string {
+  if (anyPort) return ' (in a Pod that declares no port)';
+  if (listen.length === 0 || !listen.every((port) => isOnlyDeclared(spec, port))) return '';
+  return ` (assumed, in a Pod that declares ${listen.length === 1 ? 'that port' : 'those ports'})`;
+}
+
+function describe(plan: Plan, scope = ''): string {
+  const { listen, after, exit, needs, isAssumed, loopback, anyPort, stated } = plan;
   const ports = listen.map((port) => (port === loopback ? `${port} of 127.0.0.1` : port));
-  const unlisted = anyPort ? ANY_PORT : 'listens on no port';
+  const unlisted = anyPort ? ANY_PORT + scope : 'listens on no port';
   const text = [
     listen.length === 0
       ? unlisted
-      : `answers HTTP on port ${ports.join(', ')}${evidenceOf(stated)}`,
+      : `answers HTTP on port ${ports.join(', ')}${evidenceOf(stated)}${scope}`,
     ...(needs.length > 0 ? [`needs ${needs.join(', ')}`] : []),
     ...(after < Infinity ? [`exits with ${exit} after ${after}s`] : []),
   ].join(' and ');
@@ -153,7 +158,7 @@ export function standInNote(played: ProgramHost, command?: Command): string {
   if (typeof plan === 'string') return `${start}; ${plan}`;
   const volumes = new Set(spec.mounts?.filter((m) => !m.readOnly).map((m) => m.volume));
   const files = volumes.size > 0 ? `. It writes no files to ${[...volumes].join(', ')}` : '';
-  return `${start} that ${describe(plan)}; the command "image set" or the Pod annotation ${STAND_IN_ANNOTATION} changes this${files}`;
+  return `${start} that ${describe(plan, scopeOf(plan, spec))}; the command "image set" or the Pod annotation ${STAND_IN_ANNOTATION} changes this${files}`;
 }
 
 /** Returns the start of code that ends at once: a step of a script, a probe or a hook. */

@@ -7,7 +7,7 @@ import { containersOf } from '../../../engine/runtime/calls/podSources.ts';
 import { isServerPort } from '../../../engine/runtime/calls/protocols.ts';
 import { imageOf } from '../../../engine/runtime/images/imageOf.ts';
 import { isSystemImage } from '../../../engine/runtime/Programs.ts';
-import type { FieldPath } from '../../../protocol/problems.ts';
+import type { FieldPath, Worded } from '../../../protocol/problems.ts';
 import type { PodSocket } from '../../read/Internals.ts';
 import { setField } from './actions.ts';
 import { endings } from './endings.ts';
@@ -50,6 +50,24 @@ export function numberIn({ spec }: Pod, target: number | string): number | undef
   if (typeof target === 'number') return target;
   return declaredPorts(spec).find(({ name }) => name === target)?.containerPort;
 }
+
+/** Says what is known in place of "does not listen", if a Pod's ports are only assumed from its spec. */
+export function declaredInstead({ workload, pod }: Omit<Listener, 'sockets'>): Worded | undefined {
+  const assumed = workload.evidence.socketsOf(pod).filter((s) => s.isOnlyDeclared);
+  if (!assumed[0]) return undefined;
+  const { container } = assumed[0];
+  const ports = assumed.flatMap((s) => (s.container === container ? s.port : [])).join(', ');
+  return {
+    en: `${container} declares ${ports}`,
+    ko: `${container}에 선언된 포트는 ${ports}입니다`,
+  };
+}
+
+/** Follows a sentence that sets a port against `declaredInstead`. */
+export const ONE_IS_WRONG: Worded = {
+  en: 'One of the two is wrong: check which port the program listens on.',
+  ko: '둘 중 하나가 잘못되었으니 프로그램이 실제로 리슨하는 포트를 확인하세요.',
+};
 
 /** Returns a button that changes a target port. */
 export function setTarget(service: string, field: FieldPath, port: number | string): Action {

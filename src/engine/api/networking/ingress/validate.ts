@@ -150,5 +150,6 @@ export function validateIngressStatus(o: Ingress, old: Ingress): readonly FieldE
 /** Models: pkg/registry/networking/ingress/strategy.go WarningsOnCreate */
 export function ingressWarnings(o: Ingress, old: Ingress | undefined): readonly string[] {
   if (old || o.metadata?.annotations?.[CLASS] === undefined) return [];
+  if (o.spec?.ingressClassName !== undefined) return [];
   return [`annotation "${CLASS}" is deprecated, please use 'spec.ingressClassName' instead`];
 }

@@ -5,7 +5,7 @@ import type { Endpoint } from '../requests/tryPage.ts';
 import { endpointsOf, serverAt } from '../requests/tryPage.ts';
 import type { Action, Rule } from '../Rule.ts';
 import type { ServiceSubject } from '../ServiceSubject.ts';
-import { targetPorts } from '../targetPorts.ts';
+import { declaredInstead, targetPorts } from '../targetPorts.ts';
 import { plain } from '../wording.ts';
 import { isReady } from '../WorkloadSubject.ts';
 
@@ -49,13 +49,19 @@ export const endpointRefuses: Rule<'service'> = {
           const pods = podsIn([bad]);
           const total = podsIn(all).length;
           const labels = { object: w.key, field: [...w.field.slice(0, -1), 'metadata', 'labels'] };
+          const declared = declaredInstead(bad);
           return {
             field: SELECTOR,
             identity: `${service.key} ${w.key}`,
-            says: {
-              en: `**The Service also selects ${w.name},** which does not listen on port ${port}. Connections to ${pods.length} of ${total} endpoints are refused.`,
-              ko: `**Service가 ${w.name}도 선택하는데,** ${w.name}[은/는] ${port} 포트에서 리슨하지 않습니다. 엔드포인트 ${total}개 중 ${pods.length}개가 연결을 거부합니다.`,
-            },
+            says: declared
+              ? {
+                  en: `**The Service also selects ${w.name},** where ${declared.en}, not ${port}. If that is right, connections to ${pods.length} of ${total} endpoints are refused.`,
+                  ko: `**Service가 ${w.name}도 선택해** ${port} 포트로 보내지만 ${declared.ko}. 선언이 맞다면 엔드포인트 ${total}개 중 ${pods.length}개가 연결을 거부합니다.`,
+                }
+              : {
+                  en: `**The Service also selects ${w.name},** which does not listen on port ${port}. Connections to ${pods.length} of ${total} endpoints are refused.`,
+                  ko: `**Service가 ${w.name}도 선택하는데,** ${w.name}[은/는] ${port} 포트에서 리슨하지 않습니다. 엔드포인트 ${total}개 중 ${pods.length}개가 연결을 거부합니다.`,
+                },
             other: w.key,
             pods,
             counterparts: [labels, { object: service.key, field }],

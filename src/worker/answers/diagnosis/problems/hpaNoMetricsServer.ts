@@ -1,5 +1,6 @@
 import type { Rule } from '../Rule.ts';
 import { scaleTarget } from '../scaleTarget.ts';
+import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
 
 const NO_METRICS_API = /could not find the requested resource \(get pods\.metrics/;
@@ -27,6 +28,7 @@ export const hpaNoMetricsServer: Rule<'autoscaler'> = {
           en: '**The HPA needs metrics-server.**',
           ko: '**HPA에 metrics-server가 필요합니다.**',
         },
+        symptom: kubectlFor(hpa.key, `describe ${kubectlName(hpa.key)}`),
         action: {
           button: { en: 'Install it', ko: '설치하기' },
           remedy: { do: 'install', addon: 'metrics-server' },

@@ -3,12 +3,14 @@ import type { Ingress } from '../../../../engine/api/networking/ingress/fields.t
 import {
   annotationField,
   annotationOf,
+  NGINX_CONTROLLER,
 } from '../../../../engine/api/networking/ingress/nginxAnnotations.ts';
+import type { IngressClass } from '../../../../engine/api/networking/ingressclass/fields.ts';
 import { splitTarget } from '../../../../engine/network/sockets/requestTarget.ts';
 import type { IngressSubject } from '../IngressSubject.ts';
 import { forwardsOf } from '../requests/forwards.ts';
 import { endpointsOf, tryPage } from '../requests/tryPage.ts';
-import type { Rule } from '../Rule.ts';
+import type { Fault, Rule } from '../Rule.ts';
 import { code } from '../wording.ts';
 
 /** A link to another file of the same site. */
@@ -30,9 +32,47 @@ function linkedPages(ingress: IngressSubject) {
   });
 }
 
+/** Counts the capture groups of a regular expression, including the named ones. */
+function groupCount(path: string): number {
+  return path.replace(/\\.|\[[^\]]*\]/g, '_').match(/\((?!\?)|\(\?P?[<']\w/g)?.length ?? 0;
+}
+
+/** The target is meant to keep a part of the request, but a path captures none of its groups. */
+function missingGroup(
+  { evidence, object, key, className }: IngressSubject,
+  target: string,
+): Fault | undefined {
+  const first = Math.min(...[...target.matchAll(/\$([1-9])/g)].map(([, n]) => Number(n)));
+  if (first === Infinity) return undefined;
+  const controller = evidence.get<IngressClass>(`IngressClass/${className}`)?.spec?.controller;
+  if (controller !== NGINX_CONTROLLER) return undefined;
+  const lacking = (object.spec?.rules ?? []).flatMap(({ http }, i) =>
+    (http?.paths ?? []).flatMap(({ path = '/', pathType }, j) => {
+      const isOnePage = pathType === 'Exact' || path.endsWith('$');
+      const field = ['spec', 'rules', i, 'http', 'paths', j, 'path'];
+      return isOnePage || groupCount(path) >= first ? [] : { path, field };
+    }),
+  );
+  if (!lacking[0]) return undefined;
+  const [group, path, rewritten] = [
+    `$${first}`,
+    lacking[0].path,
+    target.replace(/\$\d/g, '') || '/',
+  ].map((text) => code(text));
+  return {
+    field: annotationField('rewrite-target'),
+    says: {
+      en: `**\`rewrite-target\` uses ${group}, but the path ${path} has no such capture group,** so all its requests go to ${rewritten}. Add the group, or remove the annotation.`,
+      ko: `**\`rewrite-target\`의 ${group}에 해당하는 캡처 그룹이 ${path} 경로에 없어** 요청이 모두 ${rewritten} 경로로 바뀝니다. 그룹을 추가하거나 어노테이션을 지우세요.`,
+    },
+    counterparts: lacking.map(({ field }) => ({ object: key, field })),
+    breaks: [],
+  };
+}
+
 /**
  * `rewrite-target` discards the rest of a path. That does no harm to a backend with one page, so it
- * counts only for a request that was sent, or that a browser would send next.
+ * counts only for a missing group, or a request that was sent or that a browser would send next.
  */
 export const ingressRewritesPath: Rule<'ingress'> = {
   id: 'ingress-rewrites-path',
@@ -40,7 +80,10 @@ export const ingressRewritesPath: Rule<'ingress'> = {
   tone: 'amber',
   find(ingress) {
     const { evidence, object, key, namespace } = ingress;
-    if (annotationOf(object, 'rewrite-target') === undefined) return [];
+    const target = annotationOf(object, 'rewrite-target');
+    if (target === undefined) return [];
+    const missing = missingGroup(ingress, target);
+    if (missing) return [missing];
     const sent = evidence.ask('rewritten', (deciders) => deciders.lastRequests().rewritten);
     const all = evidence.list<Ingress>('Ingress', namespace);
     for (const page of [...linkedPages(ingress), ...(sent ? [sent] : [])]) {

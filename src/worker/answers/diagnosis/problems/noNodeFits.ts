@@ -185,8 +185,11 @@ function pendingFault(w: WorkloadSubject, pod: Pod): Fault | undefined {
   const why =
     (scheduler && tryScheduling(scheduler, judged)) ??
     reportedPlacement(judged, w.evidence.nodes());
-  // The rules for claims report these.
-  if (why.refusals.some((one) => one.kind === 'claim' || one.kind === 'noVolume')) return undefined;
+  if (why.refusals.some((one) => one.kind === 'claim' || one.kind === 'noVolume')) {
+    // The rules for claims report these, but the scheduler stops at a claim before it tries a node.
+    const next = scheduler && neverFits(scheduler, judged);
+    return next && faultOf(w, pod, next);
+  }
   const action: Action = {
     button: { en: 'Why?', ko: '이유 보기' },
     remedy: { do: 'why', object: objectKey(pod) },

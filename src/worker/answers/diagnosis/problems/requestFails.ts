@@ -11,13 +11,18 @@ import { requestSentence } from '../requests/requestSentence.ts';
 import { endpointsOf, serverAt } from '../requests/tryPage.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
-import { targetPorts } from '../targetPorts.ts';
+import { declaredInstead, ONE_IS_WRONG, targetPorts } from '../targetPorts.ts';
 import { code, followedBy } from '../wording.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
 import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
 import { isMistyped } from '../../../../engine/api/helpers/isSlip.ts';
 import { labelTexts } from '../../../read/Workload.ts';
 import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
+
+const HEADLESS = {
+  en: 'A headless Service does not translate ports.',
+  ko: '헤드리스 Service는 포트를 바꿔 주지 않습니다.',
+};
 
 /** A Service has the name of a workload, but neither a selector nor endpoints of its own. */
 function noSelector(service: ServiceSubject): readonly Fault[] {
@@ -132,19 +137,30 @@ function ofCaller(w: WorkloadSubject): readonly Fault[] {
       return withoutClusterDns(w, service);
     const endpoints = service.isProxied || named.port === 0 ? [] : endpointsOf(service, named.port);
     if (endpoints.length === 0 || !endpoints.every((endpoint) => isRefusing(endpoint))) return [];
+    const declared = endpoints.map(declaredInstead).find(Boolean);
     const [en, ko] = named.holder.startsWith('Secret/')
-      ? ['the port', '포트']
+      ? declared
+        ? ['another port', '다른 포트']
+        : ['the port', '포트']
       : [`port ${named.port}`, `${named.port} 포트`];
-    const says = {
-      en: `**No Pod of ${service.name} listens on ${en}, which ${w.name} calls.** A headless Service does not translate ports.`,
-      ko: `**${w.name}[이/가] 호출하는 ${ko}에서 리슨하는 ${service.name}의 Pod가 없습니다.** 헤드리스 Service는 포트를 바꿔 주지 않습니다.`,
-    };
+    const mismatch = declared
+      ? followedBy(
+          {
+            en: `**${w.name} calls ${en} of ${service.name},** but ${declared.en}.`,
+            ko: `**${w.name}[은/는] ${service.name}의 ${ko}를 호출하지만** ${declared.ko}.`,
+          },
+          ONE_IS_WRONG,
+        )
+      : {
+          en: `**No Pod of ${service.name} listens on ${en}, which ${w.name} calls.**`,
+          ko: `**${w.name}[이/가] 호출하는 ${ko}에서 리슨하는 ${service.name}의 Pod가 없습니다.**`,
+        };
     const variable = podTexts(w.evidence, w.namespace, w.spec).find(
       ({ container, text }) => container === named.container && text === `${named.port}`,
     );
     return {
       ...placeOf(w, { ...named, ...variable }),
-      says,
+      says: followedBy(mismatch, HEADLESS),
       other: service.key,
       pods: w.pods,
       ...breaksCalls(w),

@@ -5,9 +5,11 @@ import type { Fault, Rule } from '../Rule.ts';
 import { only } from '../similarName.ts';
 import type { Listener } from '../targetPorts.ts';
 import {
+  declaredInstead,
   declaredPorts,
   listenersOf,
   numberIn,
+  ONE_IS_WRONG,
   setTarget,
   targetPorts,
   withUnknownPorts,
@@ -121,7 +123,8 @@ export const targetPortClosed: Rule<'service'> = {
       // The second port of MySQL is for another protocol.
       const usual = free.filter((s) => s.program !== 'mysqld' || s.port !== MYSQL_X_PORT);
       const meant = only([...new Set(usual.map((s) => s.port))]);
-      const { en, ko } = insteadOf(first, meant);
+      const declared = declaredInstead(first);
+      const { en, ko } = declared ?? insteadOf(first, meant);
       const sidecar = withUnknownPorts(first)[0]?.name;
       const isNamed = typeof target === 'string';
       const to = isNamed ? `${port} (${target})` : port;
@@ -142,10 +145,9 @@ export const targetPortClosed: Rule<'service'> = {
       const isDefault =
         service.spec.ports![field[2] as number]!.port === target &&
         service.object.metadata?.annotations?.[LAST_APPLIED]?.includes('"targetPort"') === false;
-      return (
-        withUnreadConfig(fault, first, port) ??
-        (isDefault ? { ...fault, says: followedBy(fault.says, DEFAULTED) } : fault)
-      );
+      const hints = [...(declared ? [ONE_IS_WRONG] : []), ...(isDefault ? [DEFAULTED] : [])];
+      const says = hints.reduce(followedBy, fault.says);
+      return withUnreadConfig(fault, first, port) ?? { ...fault, says };
     });
   },
 };

@@ -17,6 +17,7 @@ import { restart } from '../actions.ts';
 import { ContainerPlaces, isInSecret } from '../reasons/ContainerPlaces.ts';
 import type { Fault } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
+import { declaredInstead, ONE_IS_WRONG } from '../targetPorts.ts';
 import { isRefusing, START_S } from './isRefusing.ts';
 import { code, followedBy } from '../wording.ts';
 import type { Forward } from './forwards.ts';
@@ -121,7 +122,16 @@ function upstreamFaults(
       en: `${name} forwards ${code(asked)} there.`,
       ko: `${name}[은/는] ${code(asked)} 요청을 그곳으로 전달합니다.`,
     };
-    const says = followedBy(requestSentence({ is: 'portClosed', ip: host, port }), hint);
+    const declared = declaredInstead(tried);
+    const says = declared
+      ? followedBy(
+          {
+            en: `**${name} forwards ${code(asked)} to port ${port},** but ${declared.en}.`,
+            ko: `**${name}[은/는] ${code(asked)} 요청을 ${port} 포트로 전달하지만** ${declared.ko}.`,
+          },
+          ONE_IS_WRONG,
+        )
+      : followedBy(requestSentence({ is: 'portClosed', ip: host, port }), hint);
     return isRefusing({ ...tried, port }, true) ? [{ ...inServer(tried), ...origin, says }] : [];
   }
   const object = w.evidence.get<Service>(serviceNamed(w.evidence, host, w.namespace));
