@@ -24,7 +24,8 @@ function socketFor(
   const found = exact ?? sockets.find((socket) => !used.includes(socket.port)) ?? sockets[0];
   if (!found) return undefined;
   const { loopback, container: owner } = found;
-  return { port: found.port, loopback, owner, isAssumed: isAssumed(found.port) };
+  const isInDoubt = !exact && found.isOnlyDeclared === true;
+  return { port: found.port, loopback, owner, isAssumed: isInDoubt || isAssumed(found.port) };
 }
 
 function targetOf(

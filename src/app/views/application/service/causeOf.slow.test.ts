@@ -48,6 +48,12 @@ it.each<[cause: string, Exposed, problem?: string]>([
   expect(problemFor(access, causeOf(access)!, clusterProblems(cluster))?.id).toBe(problem);
 });
 
+it('does not take the declared port of an unknown image for a fact', async () => {
+  const container = { image: 'acme/orders:1', ports: [{ containerPort: 90 }] };
+  const { look } = await start(exposedApp({ container, port: { targetPort: 3000 } }));
+  expect(causeOf(look())).toMatchObject({ id: 'targetPort', isAssumed: true });
+});
+
 it.each<[string, Exposed, object]>([
   [
     'a database',

@@ -9,6 +9,8 @@ import { isAbout } from '../../../base/stores/problemStore.ts';
 export interface Cause {
   readonly id: KeyAfter<'serviceAccess:cause.'>;
   readonly values?: Readonly<Record<string, string | number>>;
+  /** The port on which the Pod listens instead is only assumed. */
+  readonly isAssumed?: boolean;
   /** The stop of a request, whose sentence replaces the cause's own. */
   readonly stop?: Stop | undefined;
 }
@@ -41,7 +43,11 @@ function causeInPods({
     return { id: 'targetName', values: { name: ports[portIndex]?.targetPort ?? '' } };
   if (ready.some((backend) => backend.fit === 'fits')) return { id: 'somePods', values };
   if (!socket) return { id: 'noSocket', values };
-  return { id: type === 'Headless' ? 'headlessPort' : 'targetPort', values };
+  return {
+    id: type === 'Headless' ? 'headlessPort' : 'targetPort',
+    values,
+    isAssumed: socket.isAssumed,
+  };
 }
 
 function causeInDoors({ callers, ports, portIndex, type }: ServiceAccess): Cause | undefined {

@@ -25,10 +25,10 @@ export function resultText(result: AccessResult | undefined, t: Texts): string {
 }
 
 /** Returns a cause as a sentence with markup. */
-export function causeText({ id, values, stop }: Cause, t: Texts): string {
+export function causeText({ id, values, stop, isAssumed }: Cause, t: Texts): string {
   return stop
     ? t(`request:say.${stop.code}`, literals(stop.params))
-    : t(`cause.${id}`, literals(values));
+    : t(isAssumed ? 'assumedPort' : `cause.${id}`, literals(values));
 }
 
 function lessonOf(
