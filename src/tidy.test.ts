@@ -501,7 +501,7 @@ describe('the house', () => {
   it('makes no RegExp from text that a user can write', () => {
     // JavaScript's engine backtracks, so a user's pattern can freeze it: use go/regexp.ts.
     const reasons: Readonly<Record<string, string>> = {
-      'app/panels/editor/monaco/indentRules.ts': 'its own constant patterns',
+      'app/panels/editor/writing/indentRules.ts': 'its own constant patterns',
       'build/newerApis.ts': 'an identifier in the source',
       'engine/preset/Stencil.ts': 'alternatives of names that the preset generates',
       'engine/shell/text/Regex.ts': 'one character class, tested against one character',

@@ -26,7 +26,7 @@ interface TextFiles {
   gateway: typeof import('./views/application/gateway/gateway.en.json');
   guess: typeof import('./page/curriculum/guess.en.json');
   help: typeof import('./page/frame/help/help.en.json');
-  hints: typeof import('./panels/editor/monaco/hints.en.json');
+  hints: typeof import('./panels/editor/writing/hints.en.json');
   describe: typeof import('./panels/describe/describe.en.json');
   images: typeof import('./base/kit/images.en.json');
   inspector: typeof import('./views/inspector/inspector.en.json');

@@ -4,12 +4,12 @@ import { fileKindOf } from './fileKindOf.ts';
 import { LECTURE } from './lecture/Lecture.ts';
 import { LESSON } from './Lesson.ts';
 
-/** A field or a value that may be written at a place of a lesson, lecture or experiment. */
+/** A field or a value that may be written at a place of a lesson, lecture, experiment or manifest. */
 export interface Completion {
   readonly label: string;
   /** What is inserted. A field that holds fields or a list ends on the next line. */
   readonly text: string;
-  readonly kind: 'required' | 'optional' | 'value';
+  readonly kind: 'required' | 'optional' | 'value' | 'skeleton';
 }
 
 /** The parts of a valibot schema that completion reads. */

@@ -2,7 +2,7 @@ import { applicationAnswer } from './answers/application/applicationAnswer.ts';
 import { objectFields } from './answers/application/objectFields.ts';
 import { obstacles } from './answers/diagnosis/nodeRoom.ts';
 import { imageOrigin } from './answers/image/imageOrigin.ts';
-import { currentObjects, workloadKey } from './answers/object/currentObjects.ts';
+import { currentObjects, objectsOfKinds, workloadKey } from './answers/object/currentObjects.ts';
 import { kindSummary } from './answers/object/kindSummary.ts';
 import { objectAnswer } from './answers/object/objectAnswer.ts';
 import { listPage } from './answers/overview/listPage.ts';
@@ -28,6 +28,8 @@ export const SOURCE_QUESTIONS = {
   /** Several objects as they are now. */
   currentObjects: (source: Source, q: { readonly keys: readonly string[] }) =>
     currentObjects(source, q.keys),
+  /** The objects that a manifest can refer to. */
+  objectsOfKinds,
   /** The key of the workload that owns a Pod. */
   workloadKey: (source: Source, q: OfObject) => workloadKey(source, q.key),
   /** What the inspector shows first of a Service, an Ingress, a policy or a workload. */

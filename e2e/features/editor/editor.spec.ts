@@ -108,6 +108,33 @@ test('Tab completes, Enter ends the line, and the caret keeps room below it', as
   await expect.poll(linesBelow).toBeGreaterThan(1.9);
 });
 
+test('the editor guides from a blank file to a Service for its Pod', async ({ page, editor }) => {
+  const accept = async (label: string): Promise<void> => {
+    await expect(page.locator('.suggest-widget.visible .focused .label-name')).toHaveText(label);
+    await page.keyboard.press('Tab');
+  };
+  await page.goto('/?lang=en&paused=1');
+  await editor.focus();
+  await page.keyboard.press('ControlOrMeta+A');
+  await page.keyboard.press('Backspace');
+  await expect(editor.region.getByText('Type a kind, such as Pod')).toBeVisible();
+  await page.keyboard.type('Pod');
+  await accept('Pod');
+  await page.keyboard.type('shop');
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('\n---\nkind: Service\nmetadata:\nname: shop\n');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('spec:\nsel');
+  await accept('selector');
+  await accept('app: shop');
+  await expect(editor.text).toHaveValue(
+    /\n---\nkind: Service\nmetadata:\n {2}name: shop\nspec:\n {2}selector:\n {4}app: shop$/,
+  );
+  await page.keyboard.press('ControlOrMeta+K');
+  await page.keyboard.press('ControlOrMeta+I');
+  await expect(page.getByText('The Service sends traffic to Pods').first()).toBeVisible();
+});
+
 test('Monaco loads with the first touch, in the same place, and keeps caret and keys', async ({
   page,
   editor,

@@ -1,6 +1,6 @@
 import { KINDS } from '../../engine/api/kinds.ts';
 import type { Plugin } from 'vite';
-import type { Describe } from '../../engine/api/fields/jsonSchema.ts';
+import type { Describe, JsonSchema } from '../../engine/api/fields/jsonSchema.ts';
 import { jsonSchema } from '../../engine/api/fields/jsonSchema.ts';
 import { EXPLAINED_STRUCTS } from '../../kubectl/explain/explainedStructs.ts';
 import type { Reference } from '../../kubectl/explain/Reference.ts';
@@ -38,8 +38,19 @@ function reference(): Reference {
   return { structs, types };
 }
 
+function editorSchema(): JsonSchema {
+  const schema = jsonSchema(KINDS, describe);
+  const definitions = Object.entries(schema.definitions!).map(([name, struct]) => {
+    const names = Object.keys(struct.properties!);
+    const model = modelOf(name.replace(/\.\d+$/, ''), names);
+    const requiredByApi = names.filter((field) => model?.fields.get(field)?.required);
+    return [name, { ...struct, requiredByApi }] as const;
+  });
+  return { ...schema, definitions: Object.fromEntries(definitions) };
+}
+
 const MODULES: Readonly<Record<string, () => unknown>> = {
-  'virtual:kubernetes-schema': () => jsonSchema(KINDS, describe),
+  'virtual:kubernetes-schema': editorSchema,
   'virtual:kubernetes-reference': reference,
 };
 

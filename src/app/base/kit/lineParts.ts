@@ -6,13 +6,15 @@ export interface LineParts {
   readonly comment: string;
 }
 
-const LEAD_AND_KEY = /^((?:\s|- )*)(?:([^\s#:"'[{][^#:]*|"[^"]*")(?=:(?:\s|$)))?/;
+/** A key with its colon. */
+export const YAML_KEY = /^(?:"[^"]*"|'[^']*'|(?!- )[^\s#"'[{](?:(?!:\s| #).)*):(?!\S)/;
 const QUOTED_OR_COMMENT = /"[^"]*"|'[^']*'|(?<!\S)(#.*)/g;
 
 /** Splits a line for a text that is coloured without a parser. */
 export function lineParts(line: string): LineParts {
-  const [head, lead = '', key = ''] = LEAD_AND_KEY.exec(line)!;
-  const tail = line.slice(head.length);
+  const [lead] = /^(?:\s|- )*/.exec(line)!;
+  const key = YAML_KEY.exec(line.slice(lead.length))?.[0].slice(0, -1) ?? '';
+  const tail = line.slice(lead.length + key.length);
   const at = [...tail.matchAll(QUOTED_OR_COMMENT)].find((m) => m[1])?.index ?? tail.length;
   return { lead, key, rest: tail.slice(0, at), comment: tail.slice(at) };
 }

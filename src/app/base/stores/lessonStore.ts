@@ -72,3 +72,11 @@ export const useInExam = create<boolean>(() => false);
 export function setInExam(inExam: boolean): void {
   useInExam.setState(inExam, true);
 }
+
+/** Whether the task has a question that the learner has not answered yet. */
+export const usePredicting = create<boolean>(() => false);
+
+/** Records whether a prediction is still open. */
+export function setPredicting(isOpen: boolean): void {
+  usePredicting.setState(isOpen, true);
+}

@@ -7,20 +7,15 @@ import type { Problem } from '../../../lessons/readDocument.ts';
 import { actAsField } from '../../panels/editor/monaco/actAsField.ts';
 import { letTabLeave } from '../../panels/editor/monaco/letTabLeave.ts';
 import { startMonaco } from '../../panels/editor/monaco/startMonaco.ts';
-import {
-  indentWhileBusy,
-  TYPING_OPTIONS,
-  YAML_NESTING,
-} from '../../panels/editor/monaco/typing.ts';
+import { asSuggestion } from '../../panels/editor/monaco/suggestions.ts';
+import { followNesting, TYPING_OPTIONS, YAML_NESTING } from '../../panels/editor/monaco/typing.ts';
 import { setDraft } from '../curriculum/draft/draft.ts';
 
 /** A language of its own, so that the completion and the checks of manifests leave it alone. */
 const LANGUAGE = 'lesson';
 
 /** The order of the suggestions. */
-const RANKS = { required: 0, value: 1, optional: 2 };
-
-const SUGGEST = { id: 'editor.action.triggerSuggest', title: '' };
+const RANKS = { skeleton: 0, required: 0, value: 1, optional: 2 };
 
 function suggest(
   model: monaco.editor.ITextModel,
@@ -28,35 +23,11 @@ function suggest(
 ): monaco.languages.CompletionList {
   const typed = /[\w/-]*$/.exec(model.getLineContent(lineNumber).slice(0, column - 1))![0];
   const range = new monaco.Range(lineNumber, column - typed.length, lineNumber, column);
-  const { Property, EnumMember } = monaco.languages.CompletionItemKind;
-  const indent = `\n${' '.repeat(range.startColumn - 1)}`;
-  const suggestions = completionsAt(model.getValue(), lineNumber - 1, column - 1).map(
-    ({ label, text, kind }, i) => ({
-      label: {
-        label,
-        description: kind === 'required' ? translate('lessons:editor.required') : '',
-      },
-      range,
-      insertText: text.replace('\n', indent),
-      insertTextRules: monaco.languages.CompletionItemInsertTextRule.KeepWhitespace,
-      kind: kind === 'value' ? EnumMember : Property,
-      sortText: String(1000 * (RANKS[kind] + 1) + i),
-      ...(kind !== 'value' && { command: SUGGEST }),
-    }),
-  );
-  // Monaco shows “No suggestions” after a field without known values.
-  for (const s of suggestions)
-    if (s.command && !hasFollowers(model, range, s.insertText)) delete s.command;
+  const suggestions = completionsAt(model.getValue(), lineNumber - 1, column - 1).map((each, i) => {
+    const description = each.kind === 'required' ? translate('lessons:editor.required') : '';
+    return asSuggestion(each, range, 1000 * RANKS[each.kind] + i, description);
+  });
   return { suggestions };
-}
-
-/** Returns whether there is something to suggest after inserting a text. */
-function hasFollowers(model: monaco.editor.ITextModel, range: monaco.Range, text: string): boolean {
-  const all = model.getValue();
-  const before = all.slice(0, model.getOffsetAt(range.getStartPosition())) + text;
-  const lines = before.split('\n');
-  const after = all.slice(model.getOffsetAt(range.getEndPosition()));
-  return completionsAt(before + after, lines.length - 1, lines.at(-1)!.length).length > 0;
 }
 
 function registerLanguage(): void {
@@ -121,7 +92,7 @@ export function SourcePane({ text, problems, warnings, reveal, onCaret }: Props)
     editor.current = made;
     letTabLeave(made);
     actAsField(made);
-    indentWhileBusy(made);
+    followNesting(made);
     made.focus();
     made.onDidChangeModelContent((e) => e.isFlush || setDraft(made.getValue()));
     made.onDidChangeCursorPosition((e) => onCaret(e.position.lineNumber));

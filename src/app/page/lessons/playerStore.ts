@@ -8,7 +8,12 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, hideTraffic, setInExam } from '../../base/stores/lessonStore.ts';
+import {
+  hideCauses,
+  hideTraffic,
+  setInExam,
+  setPredicting,
+} from '../../base/stores/lessonStore.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
 import { ATTEMPTS_KEY, isOfCurrentLearner } from '../curriculum/progress.ts';
@@ -108,9 +113,12 @@ usePlayer.subscribe(({ entry }, was) => {
 
 usePlayer.subscribe((player) => {
   const hidden = hidesCauses(player);
-  const view = player.entry && taskView(player.entry.lesson, player.status?.index ?? 0);
+  const index = player.status?.index ?? 0;
+  const view = player.entry && taskView(player.entry.lesson, index);
+  const isAsked = player.entry?.lesson.tasks[index]?.question !== undefined;
   hideCauses('lesson', hidden);
   setInExam(player.exam !== undefined);
+  setPredicting(isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done');
   hideTraffic(hidden && view !== 'traffic' && view !== 'race');
 });
 

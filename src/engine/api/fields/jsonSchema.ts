@@ -13,6 +13,8 @@ export interface JsonSchema {
   readonly additionalProperties?: boolean | JsonSchema;
   readonly items?: JsonSchema;
   readonly required?: readonly string[];
+  /** Ours: completion puts these first, but a text that is still being written is not marked for lacking them. */
+  readonly requiredByApi?: readonly string[];
   readonly if?: JsonSchema;
   readonly then?: JsonSchema;
   readonly allOf?: readonly JsonSchema[];
@@ -118,10 +120,7 @@ export function jsonSchema(kinds: readonly Kind[], describe: Describe): JsonSche
   return {
     type: 'object',
     required: ['apiVersion', 'kind'],
-    properties: {
-      apiVersion: { type: 'string', enum: [...new Set(kinds.map(apiVersionOf))] },
-      kind: { type: 'string', enum: [...new Set(kinds.map((k) => k.kind))] },
-    },
+    properties: { apiVersion: { type: 'string' }, kind: { type: 'string' } },
     allOf,
     definitions: definitions.made,
   };

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, usePredicting } from '../../../base/stores/lessonStore.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../isManifest.ts';
@@ -14,7 +14,7 @@ import { letTabLeave } from './letTabLeave.ts';
 import { NoteMarks } from './NoteMarks.tsx';
 import { ProblemMarks } from './ProblemMarks.tsx';
 import { startMonaco } from './startMonaco.ts';
-import { indentWhileBusy, TYPING_OPTIONS } from './typing.ts';
+import { followNesting, TYPING_OPTIONS } from './typing.ts';
 
 interface Props {
   readonly file: EditorFile;
@@ -98,7 +98,6 @@ function create(host: HTMLElement, label: string): Instance {
     minimap: { enabled: false },
     scrollBeyondLastLine: false,
     lineDecorationsWidth: 0,
-    guides: { indentation: false },
     glyphMargin: false,
     folding: true,
     insertSpaces: true,
@@ -248,6 +247,15 @@ function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: Edit
   }, [editor, isPasted]);
 }
 
+/** Says in an empty manifest how to get a skeleton. */
+function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boolean): void {
+  const { t } = useTranslation('hints');
+  const placeholder = !usePredicting() && isOffered ? t('suggestion.prompt') : '';
+  useEffect(() => {
+    editor.current?.updateOptions({ placeholder });
+  }, [editor, placeholder]);
+}
+
 /** The manifest in Monaco: completion, hover and problems of the served kinds. */
 export function MonacoPane({ file, from }: Props) {
   const { t } = useTranslation('editor');
@@ -263,7 +271,7 @@ export function MonacoPane({ file, from }: Props) {
     editor.current = made;
     letTabLeave(made);
     actAsField(made);
-    indentWhileBusy(made);
+    followNesting(made);
     made.setModel(modelOf(file));
     fitHeight(made);
     made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
@@ -329,6 +337,7 @@ export function MonacoPane({ file, from }: Props) {
     editor.current?.updateOptions({ renderValidationDecorations: isChecked ? 'on' : 'off' });
   }, [isChecked]);
 
+  usePrompt(editor, isChecked);
   useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);

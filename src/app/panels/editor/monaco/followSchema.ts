@@ -6,21 +6,25 @@ import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import { GATEWAY_KINDS } from '../../../../engine/api/gateway/unmodelled.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 
-/** Offers values as completions only. As an enum, the hover would list them all and refuse custom kinds. */
-function withValues(name: string, more: readonly string[]): JSONSchema {
-  const field = (builtIn as JsonSchema).properties![name]!;
-  const defaultSnippets = [...field.enum!, ...more].map((label) => ({ label, bodyText: label }));
-  return { type: 'string', defaultSnippets };
-}
+const BUILT_IN = builtIn as JsonSchema;
+
+const apiVersion = { enum: [`${GATEWAY_GROUP}/v1`, `${GATEWAY_GROUP}/v1beta1`] };
 
 /** The built-in kinds, and only the names of those of Gateway API. */
-export const FIRST_SCHEMA = {
-  ...builtIn,
-  properties: {
-    apiVersion: withValues('apiVersion', [`${GATEWAY_GROUP}/v1`, `${GATEWAY_GROUP}/v1beta1`]),
-    kind: withValues('kind', GATEWAY_KINDS),
-  },
-} as JSONSchema;
+const FIRST_SCHEMA: JsonSchema = {
+  ...BUILT_IN,
+  allOf: [
+    ...BUILT_IN.allOf!,
+    ...GATEWAY_KINDS.map((kind) => ({ if: { properties: { kind: { const: kind }, apiVersion } } })),
+  ],
+};
+
+let latest = Promise.resolve(FIRST_SCHEMA);
+
+/** Returns the schema of a text, unless its file is for another tool. */
+export async function schemaFor(model: monaco.editor.ITextModel): Promise<JsonSchema | undefined> {
+  return model.uri.path.endsWith('.yaml') ? latest : undefined;
+}
 
 /** Calls `update` with the fields of Gateway API once a text names its group. */
 export function followSchema(update: (schema: JSONSchema) => unknown): void {
@@ -32,10 +36,17 @@ export function followSchema(update: (schema: JSONSchema) => unknown): void {
     )
       return;
     isAsked = true;
-    fetchLate(() => import('./gatewaySchema.ts')).then(
-      (code) => update(code.withGatewayFields(FIRST_SCHEMA as JsonSchema) as JSONSchema),
-      // The next change tries again.
-      () => (isAsked = false),
+    latest = fetchLate(() => import('../writing/gatewaySchema.ts')).then(
+      ({ withGatewayFields }) => {
+        const schema = withGatewayFields(BUILT_IN);
+        update(schema as JSONSchema);
+        return schema;
+      },
+      () => {
+        // The next change tries again.
+        isAsked = false;
+        return FIRST_SCHEMA;
+      },
     );
   };
   monaco.editor.onDidCreateModel((model) => {

@@ -15,6 +15,7 @@ import 'monaco-editor/features/indentation/register';
 import 'monaco-editor/features/lineSelection/register';
 import 'monaco-editor/features/linesOperations/register';
 import 'monaco-editor/features/multicursor/register';
+import 'monaco-editor/features/placeholderText/register';
 import 'monaco-editor/features/smartSelect/register';
 import 'monaco-editor/features/snippet/register';
 import 'monaco-editor/features/suggest/register';
@@ -24,9 +25,11 @@ import 'monaco-editor/features/wordHighlighter/register';
 import 'monaco-editor/features/wordOperations/register';
 import { language } from 'monaco-editor/languages/definitions/yaml/yaml';
 import { configureMonacoYaml, type JSONSchema } from 'monaco-yaml';
-import { FIRST_SCHEMA, followSchema } from './followSchema.ts';
+import builtIn from 'virtual:kubernetes-schema';
+import { followSchema } from './followSchema.ts';
 import { addHoverHints } from './hoverHints.ts';
 import { applyMonacoTheme } from './monacoTheme.ts';
+import { addSuggestions } from './suggestions.ts';
 import { YAML_NESTING } from './typing.ts';
 import YamlWorker from './yaml.worker?worker';
 import { withYamlWorker } from './yamlWorker.ts';
@@ -49,14 +52,15 @@ export function startMonaco(): void {
     enableSchemaRequest: false,
     isKubernetes: true,
     validate: true,
-    completion: true,
-    hover: true,
-    schemas: schemasOf(FIRST_SCHEMA),
+    completion: false,
+    hover: false,
+    schemas: schemasOf(builtIn),
   });
   // Monaco's own registration of YAML loads late, and would then replace these rules for Enter.
   monaco.languages.setMonarchTokensProvider('yaml', language);
   monaco.languages.setLanguageConfiguration('yaml', YAML_NESTING);
   followSchema((schema) => yaml.update({ schemas: schemasOf(schema) }));
+  addSuggestions();
   addHoverHints();
   applyMonacoTheme();
   const theme = new MutationObserver(applyMonacoTheme);

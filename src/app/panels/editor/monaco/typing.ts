@@ -1,5 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
-import { INDENT_RULES } from './indentRules.ts';
+import { INDENT_RULES } from '../writing/indentRules.ts';
+import { isIndentedSeparator, outerColumn } from '../writing/outdent.ts';
 import './typing.css';
 
 /** How every editor of the page takes keys: Enter ends the line, and only Tab completes. */
@@ -24,6 +25,7 @@ export const YAML_NESTING: monaco.languages.LanguageConfiguration = {
 /** The parts of an editor that Monaco's types leave out. */
 interface EditorInternals {
   onWillType(listener: (text: string) => void): void;
+  onDidType(listener: (text: string) => void): void;
   getModel(): { readonly tokenization: { forceTokenization(line: number): void } };
 }
 
@@ -31,11 +33,43 @@ interface EditorInternals {
  * Makes Enter indent at any typing speed. Monaco skips its rules until it has tokenized the lines
  * above, which it does only while the page is idle.
  */
-export function indentWhileBusy(editor: monaco.editor.IStandaloneCodeEditor): void {
+function indentWhileBusy(editor: monaco.editor.IStandaloneCodeEditor): void {
   const internals = editor as unknown as EditorInternals;
   internals.onWillType((text) => {
     if (text !== '\n') return;
     for (const { startLineNumber } of editor.getSelections() ?? [])
       internals.getModel().tokenization.forceTokenization(startLineNumber);
+  });
+}
+
+/** Returns the text and its caret, counted from 0, if there is one caret in YAML and nothing is selected. */
+function soleCaret(editor: monaco.editor.IStandaloneCodeEditor) {
+  const model = editor.getModel();
+  const [caret, other] = editor.getSelections() ?? [];
+  if (!model || model.getLanguageId() === 'plaintext' || other || !caret?.isEmpty())
+    return undefined;
+  const before = model.getLineContent(caret.startLineNumber).slice(0, caret.startColumn - 1);
+  return { model, before, line: caret.startLineNumber - 1 };
+}
+
+/** Makes Enter indent, Backspace go back a level, and `---` go to the margin. */
+export function followNesting(editor: monaco.editor.IStandaloneCodeEditor): void {
+  indentWhileBusy(editor);
+  (editor as unknown as EditorInternals).onDidType((text) => {
+    const caret = text.endsWith('-') && soleCaret(editor);
+    if (!caret || !caret.before.endsWith(' ---')) return;
+    const { model, line, before } = caret;
+    const range = new monaco.Range(line + 1, 1, line + 1, before.indexOf('-') + 1);
+    if (isIndentedSeparator(model.getLinesContent(), line))
+      editor.executeEdits('separator', [{ range, text: '' }]);
+  });
+  editor.onKeyDown((event) => {
+    const caret = event.equals(monaco.KeyCode.Backspace) && soleCaret(editor);
+    if (!caret || !/^ +$/.test(caret.before)) return;
+    const { model, line, before } = caret;
+    const outer = outerColumn(model.getLinesContent(), line, before.length);
+    // Monaco's own Backspace then deletes the selection, with its usual steps of Undo.
+    if (outer !== undefined)
+      editor.setSelection(new monaco.Range(line + 1, outer + 1, line + 1, before.length + 1));
   });
 }

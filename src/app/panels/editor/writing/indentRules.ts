@@ -1,3 +1,5 @@
+import { YAML_KEY } from '../../../base/kit/lineParts.ts';
+
 /** After a line that matches `beforeText`, the next one is indented by `spaces` more. */
 interface IndentRule {
   readonly beforeText: RegExp;
@@ -9,7 +11,7 @@ const LEVEL = 2;
 /** The widths of the dashes before a key: none, `- `, and so on up to three nested lists. */
 const DASH_WIDTHS = [0, 2, 3, 4, 6];
 
-const KEY = String.raw`(?:"[^"]*"|'[^']*'|(?!- )[^\s#"'[{](?:(?!: | #).)*):`;
+const KEY = YAML_KEY.source.replace('^', '');
 const ANCHOR = String.raw`(?: +&\S+)?`;
 const BLOCK_SCALAR = String.raw`[|>][-+\d]*`;
 const END = String.raw`(?: +#.*| *)$`;

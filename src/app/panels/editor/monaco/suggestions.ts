@@ -1,0 +1,60 @@
+import * as monaco from 'monaco-editor/editor';
+import type { Completion } from '../../../../lessons/completions.ts';
+import { completeManifest } from '../writing/completeManifest.ts';
+import { fieldSentence } from '../writing/explainField.ts';
+import { valueSources } from '../writing/valueSources.ts';
+import { schemaFor } from './followSchema.ts';
+import { loadHints } from './loadHints.ts';
+
+const { Property, EnumMember, Snippet } = monaco.languages.CompletionItemKind;
+const { KeepWhitespace, InsertAsSnippet } = monaco.languages.CompletionItemInsertTextRule;
+
+const ICONS = { required: Property, optional: Property, value: EnumMember, skeleton: Snippet };
+
+const SUGGEST_NEXT = { id: 'editor.action.triggerSuggest', title: '' };
+
+/** Returns a completion as a row of Monaco's list. Lower ranks come first. */
+export function asSuggestion(
+  { label, text, kind }: Completion,
+  range: monaco.Range,
+  rank: number,
+  description = '',
+): monaco.languages.CompletionItem {
+  return {
+    label: { label, description },
+    range,
+    insertText: text.replaceAll('\n', `\n${' '.repeat(range.startColumn - 1)}`),
+    insertTextRules: KeepWhitespace | (kind === 'skeleton' ? InsertAsSnippet : 0),
+    kind: ICONS[kind],
+    sortText: String(rank).padStart(5, '0'),
+    ...(text.endsWith(' ') && { command: SUGGEST_NEXT }),
+  };
+}
+
+/** Adds completion to manifests. */
+export function addSuggestions(): void {
+  monaco.languages.registerCompletionItemProvider('yaml', {
+    triggerCharacters: [' '],
+    async provideCompletionItems(model, { lineNumber, column }, { triggerCharacter }) {
+      const lines = model.getLinesContent();
+      const place = { line: lineNumber - 1, column: column - 1 };
+      // While the user indents, Tab must go on indenting.
+      if (triggerCharacter && !/[:-] $/.test(lines[place.line]!.slice(0, place.column)))
+        return undefined;
+      const [schema, hints] = await Promise.all([schemaFor(model), loadHints()]);
+      if (!schema) return undefined;
+      const { from, to, completions } = await completeManifest(
+        lines,
+        place,
+        schema,
+        valueSources(),
+      );
+      const range = new monaco.Range(lineNumber, from + 1, lineNumber, to + 1);
+      const suggestions = completions.map((each, rank) => ({
+        ...asSuggestion(each, range, rank, hints[`suggestion.${each.kind}`]),
+        ...(each.field && { documentation: { value: fieldSentence(each.field, hints) ?? '' } }),
+      }));
+      return { suggestions };
+    },
+  });
+}

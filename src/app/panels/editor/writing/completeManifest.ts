@@ -1,0 +1,230 @@
+import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
+import { isMap } from '../../../../go/json/jsonValue.ts';
+import { resolvesToText } from '../../../../go/yaml/yamlScalar.ts';
+import type { Completion } from '../../../../lessons/completions.ts';
+import { COMMON_FIELDS, COMMON_VALUES, QUANTITY_KEYS } from './common.ts';
+import { LABEL_REFERENCES, REFERENCES, type Referrer } from './references.ts';
+import type { YamlEntry } from './scanYaml.ts';
+import {
+  entriesBelow,
+  entryData,
+  isAligned,
+  ITEM,
+  scalarAt,
+  scanDocument,
+  scanDocuments,
+} from './scanYaml.ts';
+import type { SchemaField } from './schemaField.ts';
+import {
+  fieldBelow,
+  holdsQuantities,
+  requiredIn,
+  rowFor,
+  schemaField,
+  schemaKinds,
+} from './schemaField.ts';
+import { SKELETONS } from './skeletons.ts';
+
+/** The user's other manifests and cluster. */
+export interface ValueSources {
+  readonly texts: () => readonly string[];
+  /** The Namespace of objects that name none. */
+  readonly namespace: string;
+  readonly stored: (kinds: readonly string[], namespace: string) => Promise<readonly unknown[]>;
+}
+
+interface ManifestCompletion extends Completion {
+  readonly field?: SchemaField;
+}
+
+/** The word at the caret, and what is around it. */
+interface Caret {
+  readonly schema: JsonSchema;
+  readonly sources: ValueSources | undefined;
+  readonly lines: readonly string[];
+  readonly root: YamlEntry;
+  readonly entry: YamlEntry;
+  readonly isQuoted: boolean;
+  readonly hasColon: boolean;
+}
+
+/** Stands for the word at the caret while the text is read. */
+const WORD = '\0';
+
+/** Longer lines are data, and searching them for a word would be slow. */
+const LINE_MAX = 2000;
+
+const wordsIn = (text = ''): readonly string[] => text.match(/\S+/g) ?? [];
+
+const isFinished = (value: unknown): value is string | number =>
+  typeof value === 'number' || (typeof value === 'string' && /^[\w./][\w./:@-]*$/.test(value));
+
+function inOrder(names: readonly string[], first: readonly string[]): readonly string[] {
+  return [...new Set([...first.filter((name) => names.includes(name)), ...names])];
+}
+
+function referrer({ root, lines }: Caret, sources: ValueSources, map: YamlEntry): Referrer {
+  const namespaceIn = (document: YamlEntry): string =>
+    scalarAt(document, 'metadata', 'namespace') || sources.namespace;
+  const find: Referrer['find'] = async (kinds, namespace = namespaceIn(root)) => {
+    const others = sources.texts().filter((text) => kinds.some((kind) => text.includes(kind)));
+    const written = [lines, ...others.map((text) => text.split(/\r?\n/))]
+      .flatMap(scanDocuments)
+      .filter((each) => kinds.includes(scalarAt(each, 'kind')))
+      .filter((each) => namespace === '' || namespaceIn(each) === namespace);
+    return [...written.map(entryData), ...(await sources.stored(kinds, namespace))];
+  };
+  return { root, map, find };
+}
+
+/** Quotes a string that YAML would read as something else, and every string in JSON. */
+function asString({ isQuoted, root }: Caret, text: string): string {
+  const isPlain = !root.bracket && resolvesToText(text) && /^[\w./].*(?<!:)$/.test(text);
+  return isQuoted || isPlain ? text : JSON.stringify(text);
+}
+
+async function labelsFor(
+  caret: Caret,
+  map: YamlEntry,
+): Promise<readonly (readonly [string, string])[]> {
+  const gather = rowFor(LABEL_REFERENCES, schemaField(caret.schema, map)!);
+  if (!gather || !caret.sources) return [];
+  return (await gather(referrer(caret, caret.sources, map.parent!)))
+    .filter(isMap)
+    .flatMap((labels) => Object.entries(labels))
+    .flatMap(([key, value]) =>
+      isFinished(key) && isFinished(value) ? [[key, String(value)] as const] : [],
+    );
+}
+
+/** Returns the kinds of the document's API version, or the versions of its kind. */
+function kindsOrVersions({ schema, root, entry }: Caret): readonly string[] {
+  const known = schemaKinds(schema);
+  const all = inOrder(
+    known.map(({ kind }) => kind),
+    [...SKELETONS.keys()],
+  ).flatMap((kind) => known.filter((each) => each.kind === kind));
+  const [kind, version] = [scalarAt(root, 'kind'), scalarAt(root, 'apiVersion')];
+  const fitting = all.filter((each) => each.kind === kind || each.version === version);
+  return (fitting.length > 0 ? fitting : all).map((each) =>
+    entry.key === 'kind' ? each.kind : each.version,
+  );
+}
+
+async function values(caret: Caret, field: SchemaField): Promise<readonly Completion[]> {
+  const { entry, sources, root } = caret;
+  const { type = 'string', enum: allowed } = field.schema;
+  if (!sources || type === 'object') return [];
+  if (type === 'array') {
+    if (caret.isQuoted) return [];
+    const items = await values(caret, fieldBelow(caret.schema, field, ITEM)!);
+    return items.map((item) => ({ ...item, text: `[${item.text}]` }));
+  }
+  const map = entry.parent!;
+  const referred = (await rowFor(REFERENCES, field)?.(referrer(caret, sources, map))) ?? [];
+  const labels = (await labelsFor(caret, map)).filter(([key]) => key === entry.key);
+  const all = [
+    ...(map === root && ['apiVersion', 'kind'].includes(entry.key) ? kindsOrVersions(caret) : []),
+    ...referred.filter(isFinished),
+    ...labels.map(([, value]) => value),
+    ...(allowed ?? wordsIn(type === 'boolean' ? 'true false' : rowFor(COMMON_VALUES, field))),
+  ];
+  return all.map(String).flatMap((label) => {
+    const isBare = type === 'boolean' || (type.includes('integer') && /^\d+$/.test(label));
+    if (label === '' || (isBare ? caret.isQuoted : type === 'integer')) return [];
+    return { label, text: isBare ? label : asString(caret, label), kind: 'value' };
+  });
+}
+
+/** Returns a key with what leads to its value. */
+function keyText(caret: Caret, map: YamlEntry, name: string, { type }: JsonSchema): string {
+  const key = asString(caret, name);
+  if (caret.hasColon || caret.isQuoted) return key;
+  if (map !== caret.entry && caret.entry.children.length > 0) return `${key}:`;
+  if (map.bracket) return `${key}: `;
+  return `${key}:${type === 'array' ? '\n  - ' : type === 'object' ? '\n  ' : ' '}`;
+}
+
+function keys(caret: Caret, map: YamlEntry, parent: SchemaField): readonly ManifestCompletion[] {
+  const required = requiredIn(parent.schema);
+  const all = holdsQuantities(parent)
+    ? wordsIn(rowFor(QUANTITY_KEYS, parent) ?? 'cpu memory')
+    : Object.keys(parent.schema.properties ?? {});
+  const common = inOrder(all, wordsIn(COMMON_FIELDS[parent.id] ?? COMMON_FIELDS[parent.struct]));
+  return inOrder(
+    common,
+    common.filter((name) => required.includes(name)),
+  )
+    .filter((name) => !map.children.some(({ key }) => key === name))
+    .map((label) => {
+      const field = fieldBelow(caret.schema, parent, label)!;
+      const text = keyText(caret, map, label, field.schema);
+      return { label, text, field, kind: required.includes(label) ? 'required' : 'optional' };
+    });
+}
+
+/** Returns what can begin an item of a list. */
+async function itemStarts(caret: Caret, item: SchemaField): Promise<readonly ManifestCompletion[]> {
+  if (item.schema.type !== 'object') return values(caret, item);
+  return caret.entry.parent!.bracket || caret.isQuoted ? [] : keys(caret, caret.entry, item);
+}
+
+async function atKey(caret: Caret): Promise<readonly ManifestCompletion[]> {
+  const { entry, root, schema, hasColon, isQuoted } = caret;
+  const map = entry.parent!;
+  const field = schemaField(schema, map);
+  if (!field || !(map.bracket || isAligned(entry))) return [];
+  const item = fieldBelow(schema, field, ITEM);
+  if (item) {
+    const starts = map.bracket || hasColon ? [] : await itemStarts(caret, item);
+    return starts.map((each) => ({ ...each, text: `- ${each.text.replace('\n', '\n  ')}` }));
+  }
+  const labels = (await labelsFor(caret, map))
+    .filter(([name]) => !map.children.some(({ key }) => key === name))
+    .map((pair): Completion => {
+      const text = pair
+        .slice(0, hasColon || isQuoted ? 1 : 2)
+        .map((part) => asString(caret, part))
+        .join(': ');
+      return { label: text, text, kind: 'value' };
+    });
+  const isBlank = entriesBelow(root).length === 1 && !hasColon && !root.bracket;
+  const skeletons = isBlank && caret.sources ? [...SKELETONS] : [];
+  return [
+    ...skeletons.map(([label, text]): Completion => ({ label, text, kind: 'skeleton' })),
+    ...labels,
+    ...keys(caret, map, field),
+  ];
+}
+
+async function atValue(caret: Caret): Promise<readonly ManifestCompletion[]> {
+  const field = schemaField(caret.schema, caret.entry);
+  if (!field) return [];
+  return caret.entry.key === ITEM ? itemStarts(caret, field) : values(caret, field);
+}
+
+/**
+ * Returns what may replace the word at a place, the most likely first, and the columns of that word.
+ * Without `sources` these are only the names of fields.
+ */
+export async function completeManifest(
+  written: readonly string[],
+  { line, column }: Pick<YamlEntry, 'line' | 'column'>,
+  schema: JsonSchema,
+  sources: ValueSources | undefined,
+): Promise<{ from: number; to: number; completions: readonly ManifestCompletion[] }> {
+  const text = written[line]!;
+  const nothing = { from: column, to: column, completions: [] };
+  if (text.length > LINE_MAX) return nothing;
+  const from = text.slice(0, column).search(/(?:\w[\w./:@-]*)?$/);
+  const to = column + /^(?:[\w./@-]|:(?=\w))*/.exec(text.slice(column))![0].length;
+  const lines = written.with(line, text.slice(0, from) + WORD + text.slice(to));
+  const root = scanDocument(lines, line);
+  const entry = entriesBelow(root).find(({ key, value }) => key === WORD || value === WORD);
+  if (!entry) return nothing;
+  const isQuoted = /["']/.test(text.charAt(from - 1));
+  const hasColon = /^["']? *:/.test(text.slice(to));
+  const caret = { schema, sources, lines, root, entry, isQuoted, hasColon };
+  const all = await (entry.key === WORD ? atKey(caret) : atValue(caret));
+  return { from, to, completions: [...new Map(all.map((each) => [each.label, each])).values()] };
+}

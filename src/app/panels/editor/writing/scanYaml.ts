@@ -1,0 +1,163 @@
+import { lineParts } from '../../../base/kit/lineParts.ts';
+
+/** A document, a key or an item of a list. Lines and columns count from 0. */
+export interface YamlEntry {
+  /** Without quotes. An item has `ITEM`, and a document ''. */
+  readonly key: string;
+  readonly line: number;
+  readonly column: number;
+  readonly parent: YamlEntry | undefined;
+  readonly children: YamlEntry[];
+  /** A scalar without quotes, or ''. */
+  value: string;
+  /** The bracket that encloses its children. */
+  bracket?: string;
+}
+
+export const ITEM = '-';
+
+const SEPARATOR = /^---(?:\s|$)/;
+const BLOCK_SCALAR = /^[|>][-+\d]*$/;
+const FLOW_TOKEN = /"(?:\\.|[^"\\])*"|'[^']*'|#.*|[{}[\],:]|(?:[^\s{}[\],:]|:(?=[^\s{}[\],]))+/g;
+
+/** Deeper lines are left out, so that no text overflows the stack. */
+const DEPTH_MAX = 100;
+
+const unquote = (text: string): string => text.replace(/^(["'])(.*)\1$/, '$2');
+
+function add(parent: YamlEntry, key: string, line: number, column: number): YamlEntry {
+  const entry = { key, line, column, parent, children: [], value: '' };
+  parent.children.push(entry);
+  return entry;
+}
+
+/** Returns whether an entry begins in the same column as another of its parent, or is the only one. */
+export function isAligned(entry: YamlEntry): boolean {
+  const all = entry.parent!.children;
+  return all.length === 1 || all.some((other) => other !== entry && other.column === entry.column);
+}
+
+class Scanner {
+  readonly root: YamlEntry = {
+    key: '',
+    line: -1,
+    column: -1,
+    parent: undefined,
+    children: [],
+    value: '',
+  };
+  /** The innermost entry that can take indented lines. */
+  #open = this.root;
+  #blockScalar: YamlEntry | undefined;
+  #brackets: YamlEntry[] = [];
+  /** The entry that takes the next value inside brackets. */
+  #waiting: YamlEntry | undefined;
+
+  read(text: string, line: number): void {
+    const indent = text.search(/\S/);
+    if (indent < 0 || indent > 2 * DEPTH_MAX || text[indent] === '#') return;
+    if (this.#blockScalar && indent > this.#blockScalar.column) return;
+    this.#blockScalar = undefined;
+    const [outer] = this.#brackets;
+    if (outer && (indent > outer.column || /^\s*[}\]]/.test(text)))
+      return this.#flow(text, line, 0);
+    this.#brackets = [];
+    this.#block(`${text} `, line);
+  }
+
+  #place(key: string, line: number, column: number): YamlEntry {
+    let parent = this.#open;
+    // A list may begin in the column of its key.
+    const holds = (entry: YamlEntry): boolean =>
+      entry.column < column || (entry.column === column && key === ITEM && entry.key !== ITEM);
+    while (!holds(parent)) parent = parent.parent!;
+    return add(parent, key, line, column);
+  }
+
+  #block(text: string, line: number): void {
+    const { lead, key, rest } = lineParts(text);
+    if (lead.length > 2 * DEPTH_MAX) return;
+    for (const { index } of lead.matchAll(/-/g)) this.#open = this.#place(ITEM, line, index);
+    const value = rest
+      .slice(key ? 1 : 0)
+      .replace(/^\s*[&!]\S+/, '')
+      .trim();
+    const isFlow = /^[{[]/.test(value);
+    if (!key && !isFlow && !lead.includes('-')) {
+      // This is a key whose colon is missing.
+      this.#open = this.#place(value, line, lead.length);
+      return;
+    }
+    const entry = key ? this.#place(unquote(key.trim()), line, lead.length) : this.#open;
+    // A misplaced line must not take the lines below it away from their parent.
+    if (key && (!value || isAligned(entry))) this.#open = value ? entry.parent! : entry;
+    if (BLOCK_SCALAR.test(value)) this.#blockScalar = entry;
+    this.#waiting = entry;
+    if (isFlow) this.#flow(text, line, text.indexOf(value, lead.length + key.length));
+    else entry.value = unquote(value);
+  }
+
+  #flow(text: string, line: number, from: number): void {
+    for (const { 0: token, index } of text.slice(from).matchAll(FLOW_TOKEN)) {
+      const inner = this.#brackets.at(-1);
+      if (token === ':' || token.startsWith('#')) continue;
+      if (/^[,}\]]$/.test(token)) {
+        if (token !== ',') this.#brackets.pop();
+        this.#waiting = undefined;
+      } else if (!this.#waiting && inner?.bracket === '{') {
+        this.#waiting = add(inner, unquote(token), line, from + index);
+      } else {
+        this.#waiting ??= inner && add(inner, ITEM, line, from + index);
+        if (!this.#waiting || this.#brackets.length > DEPTH_MAX) return;
+        this.#take(this.#waiting, token);
+      }
+    }
+  }
+
+  #take(entry: YamlEntry, token: string): void {
+    if (token === '{' || token === '[') {
+      entry.bracket = token;
+      this.#brackets.push(entry);
+      this.#waiting = undefined;
+    } else entry.value = `${entry.value} ${unquote(token)}`.trim();
+  }
+}
+
+/** Reads the document around a line by its indentation and brackets. Unlike a parser, it goes on below a mistake. */
+export function scanDocument(lines: readonly string[], line: number): YamlEntry {
+  let at = line;
+  while (at >= 0 && !SEPARATOR.test(lines[at]!)) at--;
+  const scanner = new Scanner();
+  for (at++; at < lines.length && !SEPARATOR.test(lines[at]!); at++) scanner.read(lines[at]!, at);
+  return scanner.root;
+}
+
+/** Reads every document of a text. */
+export function scanDocuments(lines: readonly string[]): readonly YamlEntry[] {
+  return lines.flatMap((text, at) =>
+    at === 0 || SEPARATOR.test(text) ? scanDocument(lines, at) : [],
+  );
+}
+
+/** Returns all entries inside one, in the order of the text. */
+export function entriesBelow(entry: YamlEntry, found: YamlEntry[] = []): readonly YamlEntry[] {
+  for (const child of entry.children) {
+    found.push(child);
+    entriesBelow(child, found);
+  }
+  return found;
+}
+
+/** Returns the scalar at a path of keys, or ''. */
+export function scalarAt(entry: YamlEntry | undefined, ...keys: readonly string[]): string {
+  return (
+    keys.reduce((at, key) => at?.children.find((child) => child.key === key), entry)?.value ?? ''
+  );
+}
+
+/** Returns an entry as data, in which every scalar is a string. */
+export function entryData({ children, value }: YamlEntry): unknown {
+  if (children.length === 0) return value;
+  if (children[0]!.key === ITEM) return children.map(entryData);
+  return Object.fromEntries(children.map((child) => [child.key, entryData(child)]));
+}
