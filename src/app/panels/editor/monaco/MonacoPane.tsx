@@ -337,7 +337,7 @@ export function MonacoPane({ file, from }: Props) {
     editor.current?.updateOptions({ renderValidationDecorations: isChecked ? 'on' : 'off' });
   }, [isChecked]);
 
-  usePrompt(editor, isChecked);
+  usePrompt(editor, isChecked && file.text === '');
   useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);

@@ -29,7 +29,7 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
   backendRefs: 'port weight',
 };
 
-/** Images whose programs are simulated. */
+/** Well-known images of the catalogue. */
 export const COMMON_IMAGES = `nginx:1.27 busybox:1.36 httpd:2.4 redis:7 postgres:17 mysql:8.4 mariadb:11
   wordpress:6 alpine:3.21 ubuntu:24.04 traefik/whoami:v1.11 stefanprodan/podinfo:6.14.1
   hashicorp/http-echo:1.0 gcr.io/google-samples/hello-app:1.0`;

@@ -221,7 +221,8 @@ export async function completeManifest(
   const lines = written.with(line, text.slice(0, from) + WORD + text.slice(to));
   const root = scanDocument(lines, line);
   const entry = entriesBelow(root).find(({ key, value }) => key === WORD || value === WORD);
-  if (!entry) return nothing;
+  // A key in place of `image:nginx` would delete the value.
+  if (!entry || (entry.key === WORD && text.slice(from, to).includes(':'))) return nothing;
   const isQuoted = /["']/.test(text.charAt(from - 1));
   const hasColon = /^["']? *:/.test(text.slice(to));
   const caret = { schema, sources, lines, root, entry, isQuoted, hasColon };
