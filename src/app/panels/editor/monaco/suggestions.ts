@@ -24,7 +24,7 @@ export function asSuggestion(
     label: { label, description },
     range,
     insertText: text.replaceAll('\n', `\n${' '.repeat(range.startColumn - 1)}`),
-    insertTextRules: KeepWhitespace | (kind === 'skeleton' ? InsertAsSnippet : 0),
+    insertTextRules: kind === 'skeleton' ? KeepWhitespace | InsertAsSnippet : KeepWhitespace,
     kind: ICONS[kind],
     sortText: String(rank).padStart(5, '0'),
     ...(text.endsWith(' ') && { command: SUGGEST_NEXT }),
