@@ -24,6 +24,7 @@ export function asSuggestion(
     label: { label, description },
     range,
     insertText: text.replaceAll('\n', `\n${' '.repeat(range.startColumn - 1)}`),
+    // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- these are bit flags
     insertTextRules: kind === 'skeleton' ? KeepWhitespace | InsertAsSnippet : KeepWhitespace,
     kind: ICONS[kind],
     sortText: String(rank).padStart(5, '0'),
