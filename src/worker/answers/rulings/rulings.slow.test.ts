@@ -24,7 +24,11 @@ const object = (type: string, namespace: string, name: string, spec: object) => 
   const [apiVersion, kind] = type.split(' ');
   return { apiVersion, kind, metadata: { namespace, name }, spec };
 };
-const container = (name: string, more: object = {}) => ({ name, image: 'nginx', ...more });
+const container = (name: string, more: object = {}) => ({
+  name,
+  image: 'nginxinc/nginx-unprivileged',
+  ...more,
+});
 const limits = (amounts: object) => ({ resources: { limits: amounts } });
 const second = (more: object) => ({ containers: [container('app'), container('side', more)] });
 const workload = (

@@ -3,7 +3,7 @@ import { session } from '../../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
-import { isManifest } from '../isManifest.ts';
+import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import type { ValueSources } from './completeManifest.ts';
 
 /** Suggestions wait this long for a busy worker, ms. Those from the files need no cluster. */
