@@ -52,7 +52,10 @@ diskTest(
       await page.locator(`.course-bar-dots a[href*="lesson=${id}"]`).click();
       await expect(page.locator(`[data-id^="task/${id}."][aria-current="true"]`)).toBeVisible();
     };
-    await page.goto('/?lang=en&lesson=first-deployment&pace=1');
+    await page.goto('/?lang=en&pace=1');
+    await kubectl(page, 'create configmap mine');
+    await openPlace(page, 'lessons');
+    await page.locator('a[href*="lesson=first-deployment"]').first().click();
     await strip.expectPhase('open');
     await kubectl(page, 'create configmap work');
     await editor.paste('# my notes');
@@ -71,6 +74,18 @@ diskTest(
     await later.locator('.course-bar-dots a[href*="lesson=first-deployment"]').click();
     await expect(later.getByText('my notes').first()).toBeVisible();
     expect(await kubectl(later, 'get configmaps')).toMatch(/more[^]*work/);
+
+    // The first visit has the user's own cluster, so it opens again, with an outdated attempt.
+    await kubectl(later, 'create configmap last');
+    await new TaskStrip(later).press('leave');
+    await expect.poll(() => kubectl(later, 'get configmaps')).not.toContain('last');
+    await later.evaluate(() => window.kubarium.keep());
+    const last = await openBrowser('restarted');
+    await last.goto('/?lang=en');
+    await new TaskStrip(last).expectPhase('open');
+    expect(await kubectl(last, 'get configmaps')).toMatch(/last[^]*more/);
+    await new TaskStrip(last).press('leave');
+    await expect.poll(() => kubectl(last, 'get configmaps')).toContain('mine');
   },
 );
 

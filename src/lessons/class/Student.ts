@@ -35,9 +35,12 @@ const wordsOf = ({ name }: Student): readonly string[] =>
     .toLowerCase()
     .match(/\p{L}+|\p{N}+/gu) ?? [];
 
+const lettersOf = ({ name }: Student): string => comparableName(name).replaceAll(/\P{L}/gu, '');
+
 /** A student may first forget their name or number. Returns the file with the full name, if that is certain. */
 function withFullName(file: Student, sameId: readonly Student[]): Student {
   const fits = (short: Student, long: Student): boolean =>
+    ['', lettersOf(long)].includes(lettersOf(short)) &&
     wordsOf(short).every((word) => wordsOf(long).includes(word));
   const longer = sameId.filter((other) => fits(file, other));
   const [longest = file] = longer.sort((a, b) => wordsOf(b).length - wordsOf(a).length);

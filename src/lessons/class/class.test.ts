@@ -109,7 +109,8 @@ describe('the students of a class', () => {
     const named = (...names: string[]) =>
       rows({ files: names.map((name) => student(name, [], { id: 'x' })) });
     expect(named('', 'Mina Kim 2024', 'Mina Kim')).toEqual(['Mina Kim 2024 0']);
-    expect(named('Kim', 'Mina Kim', 'Jun Kim')).toHaveLength(3);
+    expect(named('', 'Mina Kim', 'Jun Kim')).toHaveLength(3);
+    expect(named('Kim Min', 'Kim Min Ji', 'Kim Ji Min')).toHaveLength(3);
   });
 
   it('stay apart when only the id or only the name is equal', () => {

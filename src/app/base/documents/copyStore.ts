@@ -8,6 +8,7 @@ interface Notice {
     | 'outdated'
     | 'ownCourse'
     | 'switched'
+    | 'switchedToUnnamed'
     | 'cleared'
     | 'progressAdded'
     | 'otherLearner';

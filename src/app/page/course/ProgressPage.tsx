@@ -5,18 +5,16 @@ import { isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import type { Progress } from '../../../lessons/Progress.ts';
-import { haveDifferentNames, shareAnId } from '../../../lessons/Progress.ts';
-import { addImportedProgress, switchLearner } from '../curriculum/importProgress.ts';
+import { haveDifferentNames } from '../../../lessons/Progress.ts';
+import {
+  addImportedProgress,
+  mayBeOtherLearner,
+  switchLearner,
+} from '../curriculum/importProgress.ts';
 import { exportProgress } from '../curriculum/progressFile.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { openChosen } from './openFiles.ts';
-import {
-  progressDocument,
-  setProgress,
-  showImported,
-  useImported,
-  useProgress,
-} from '../curriculum/progress.ts';
+import { setProgress, showImported, useImported, useProgress } from '../curriculum/progress.ts';
 import { NO_PROGRESS } from '../curriculum/storedProgress.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Table } from '../../base/kit/Table.tsx';
@@ -71,11 +69,7 @@ function closeImported(): void {
 function ImportChoice({ own, imported }: { own: Progress; imported: Progress }) {
   const { t } = useTranslation('lessons');
   const isOther = haveDifferentNames(own, imported);
-  const mayBeOther =
-    own.name.trim() === '' &&
-    imported.name !== '' &&
-    !!progressDocument(own) &&
-    !shareAnId(own, imported);
+  const mayBeOther = imported.name !== '' && mayBeOtherLearner(own, imported);
   const names = { name: imported.name, own: own.name };
   const choose = (take: (progress: Progress) => void) => (): void => {
     take(imported);

@@ -16,7 +16,11 @@ import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress } from '../curriculum/courseProgress.ts';
-import { switchLearner } from '../curriculum/importProgress.ts';
+import {
+  addImportedProgress,
+  mayBeOtherLearner,
+  switchLearner,
+} from '../curriculum/importProgress.ts';
 import {
   addProgress,
   keepProgressInTrash,
@@ -102,8 +106,11 @@ async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Prom
   const read = readProgress(contentOf(document) ?? '');
   if ('problems' in read) return { is: 'unchanged' };
   const { courses: _, ...progress } = withCourseKeys(read.value, (key) => keys?.get(key));
-  if (!haveDifferentNames(useProgress.getState(), progress)) addProgress(progress);
+  const own = useProgress.getState();
+  const isOther = haveDifferentNames(own, progress);
+  if (!isOther && !mayBeOtherLearner(own, progress)) addProgress(progress);
   else if (document.removed) switchLearner(progress);
+  else if (!isOther) addImportedProgress(progress);
   else {
     // A backup replaces nothing.
     showNotice({ is: 'otherLearner', name: progress.name });

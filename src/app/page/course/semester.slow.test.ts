@@ -269,10 +269,36 @@ it('replaces neither a course nor a learner with a backup', async () => {
   }
   await home().restoreBackup(backups[1]!);
   expect(home().titles()).toEqual(['cloud: Week 1', 'cloud-2: Week 2']);
+  await home().open(links[1]!);
+  expect(JSON.stringify(home().useCopies.getState())).toContain('cloud-2');
   await lab().restoreBackup(backups[0]!);
   expect(lab().titles()).toEqual(['cloud: Week 2']);
   expect(lab().useProgress.getState()).toMatchObject({ name: 'Ben', done: ['cloud/lab1.a'] });
   const trashed = (await lab().listTrash()).find(({ name }) => name === 'Ann')!;
   await lab().DOCUMENT_ACTIONS.progress!.putBack!(trashed);
   expect(lab().useProgress.getState()).toMatchObject({ name: 'Ann', done: ['cloud/lab0.a'] });
+});
+
+it('does not merge a restored progress with that of a student who has entered no name', async () => {
+  const lab = (await newComputer())();
+  lab.addProgress({ name: 'Ann', done: ['a.1'] });
+  const trashed = lab.trashProgress()!;
+  lab.addProgress({ done: ['b.1'] });
+  await lab.DOCUMENT_ACTIONS.progress!.putBack!(trashed);
+  expect(lab.useProgress.getState()).toMatchObject({ name: 'Ann', done: ['a.1'] });
+  const unnamed = (await lab.listTrash()).find(({ name }) => name === '')!;
+  await lab.DOCUMENT_ACTIONS.progress!.putBack!(unnamed);
+  expect(lab.useProgress.getState()).toMatchObject({ name: '', done: ['b.1'] });
+});
+
+it('asks about a course that release 1.3 numbered, and advises against a shorter one', async () => {
+  const [teacher, student] = [await newComputer(), await newComputer()];
+  const [first, second] = [1, 2].map((week) => teacher().share(courseOf(week)));
+  const numbered = (text: string) => withoutRevision(text).replace('id: cloud', 'id: cloud-2');
+  await student().open(numbered(second!));
+  expect(await student().open(numbered(first!))).toBe('asks: mine');
+  await student().answerAboutCourse('mine');
+  expect(await student().open(second!)).toBe('asks: replace');
+  await student().answerAboutCourse('replace');
+  expect(student().titles()).toEqual(['cloud-2: Week 2']);
 });

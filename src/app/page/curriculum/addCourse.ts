@@ -5,20 +5,21 @@ import type { Problem, Read } from '../../../lessons/readDocument.ts';
 import type { Folder } from '../../../lessons/readLesson.ts';
 import { COURSE_FILE } from '../../../lessons/readLesson.ts';
 import { keepBoth } from '../../base/documents/chooseCopy.ts';
-import { showNotice } from '../../base/documents/copyStore.ts';
+import { askAboutCopy, showNotice } from '../../base/documents/copyStore.ts';
 import { findDocument, setCurrent, takeFromTrash } from '../../base/documents/documents.ts';
 import {
   findHosted,
   importDocument,
   importedRevision,
+  originalOf,
   updateDocument,
 } from '../../base/documents/importDocuments.ts';
 import { contentOf } from '../../base/documents/kinds.ts';
 import type { NewDocument, SavedDocument } from '../../base/documents/SavedDocument.ts';
-import { hasAllOf } from '../../base/documents/SavedDocument.ts';
+import { hasAllOf, slotOf } from '../../base/documents/SavedDocument.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { checkCourse } from './checkCourse.ts';
-import { compareCourse } from './compareCourse.ts';
+import { compareCourse, lacksPartsOf } from './compareCourse.ts';
 import { claimOrigin } from './courseOrigin.ts';
 import type { CourseAnswer } from './coursePage.ts';
 import { askAboutCourse, showProblems, turnToPage } from './coursePage.ts';
@@ -72,8 +73,11 @@ function adviceFor(saved: SavedDocument, document: NewDocument): CourseAnswer {
   const isEdited =
     saved.origin ?? readSavedCourse(saved)!.file.chapters.some(({ hidden }) => hidden);
   if (isEdited) return 'both';
+  if (importedRevision(document)) return 'replace';
   // Only links from before there were revisions lack one.
-  return importedRevision(saved) && !importedRevision(document) ? 'mine' : 'replace';
+  const seemsOlder =
+    importedRevision(saved) ?? lacksPartsOf(readSavedCourse(saved)!, readSavedCourse(document)!);
+  return seemsOlder ? 'mine' : 'replace';
 }
 
 function settle(answer: CourseAnswer, key: string, document: NewDocument): SavedDocument {
@@ -107,6 +111,8 @@ export async function addCourse(document: NewDocument, open?: OpenCourse): Promi
     isCourseFile && !handedIn().isBlock && !findHosted(document) && compareCourse(document);
   if (!relation) return show(importDocument(document), open);
   const { is, saved } = relation;
+  // A backup or an embed has added it beside the course that has the progress.
+  if (is !== 'unknown' && originalOf(saved)) askAboutCopy(slotOf(saved));
   if (is === 'newer') return show(replace(saved, document, 'updated'), open);
   if (is === 'unknown') {
     return askAboutCourse({

@@ -1,5 +1,6 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import { sharedCourse } from '../../../lessons/class/sharedCourse.ts';
+import { isNumberedCopy } from '../../../lessons/class/unusedId.ts';
 import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
 import { normalized } from '../../../lessons/readDocument.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
@@ -20,10 +21,32 @@ function comparable({ files = {}, ...rest }: OwnCourse['file']): unknown {
   return JSON.parse(JSON.stringify({ ...rest, files: Object.fromEntries(texts) }));
 }
 
-/** Returns whether a course is the saved one, or what sharing makes of it. */
-function isPartOf({ file, items }: OwnCourse, given: OwnCourse): boolean {
+/** Returns a course as it is shared with its speaker notes, and without them. */
+function sharedForms({ file, items }: OwnCourse) {
   const lectures = [...items].flatMap(([name, { kind }]) => (kind === 'lecture' ? name : []));
-  return [file, sharedCourse(file, []), sharedCourse(file, lectures)].some((form) =>
+  return [sharedCourse(file, []), sharedCourse(file, lectures)] as const;
+}
+
+/** Returns whether a course lacks an item or the speaker notes of the saved one. */
+export function lacksPartsOf(saved: OwnCourse, given: OwnCourse): boolean {
+  const hasNotes = (course: OwnCourse): boolean => !equalJson(...sharedForms(course));
+  const lacksItem = [...saved.items.keys()].some((name) => !given.items.has(name));
+  return lacksItem || (hasNotes(saved) && !hasNotes(given));
+}
+
+/** Release 1.3 shared a copy under its numbered key instead of its ID. */
+function findRenumbered({ key, name }: NewDocument): SavedDocument | undefined {
+  return documentsOf('course').find(
+    (one) =>
+      one.name === name &&
+      (isNumberedCopy(one.key, key) || isNumberedCopy(key, one.key)) &&
+      readSavedCourse(one),
+  );
+}
+
+/** Returns whether a course is the saved one, or what sharing makes of it. */
+function isPartOf(saved: OwnCourse, given: OwnCourse): boolean {
+  return [saved.file, ...sharedForms(saved)].some((form) =>
     equalJson(comparable(form), comparable(given.file)),
   );
 }
@@ -47,6 +70,6 @@ export function compareCourse(document: NewDocument): Relation | undefined {
   }
   const same = namesakes.find((saved) => isPartOf(readSavedCourse(saved)!, course));
   if (same) return { is: 'same', saved: same };
-  const saved = latest?.saved ?? namesakes.at(-1);
+  const saved = latest?.saved ?? namesakes.at(-1) ?? findRenumbered(document);
   return saved && { is: 'unknown', saved };
 }

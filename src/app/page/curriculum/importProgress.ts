@@ -1,13 +1,21 @@
 import type { Progress } from '../../../lessons/Progress.ts';
+import { comparableName, shareAnId } from '../../../lessons/Progress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { takeFromTrash } from '../../base/documents/documents.ts';
 import {
   addProgress,
   keepProgressInTrash,
+  progressDocument,
   replaceProgress,
   trashProgress,
   useProgress,
 } from './progress.ts';
+
+/** Returns whether nothing connects a progress with the learner's own, as when only one has a name. */
+export function mayBeOtherLearner(own: Progress, other: Progress): boolean {
+  const hasSameName = comparableName(own.name) === comparableName(other.name);
+  return !hasSameName && !shareAnId(own, other) && progressDocument(own) !== undefined;
+}
 
 /** Gives the browser to another learner, or without one clears the progress. Offers to undo that. */
 export function switchLearner(next?: Progress): void {
@@ -17,7 +25,8 @@ export function switchLearner(next?: Progress): void {
     trashProgress(before);
     if (trashed) takeFromTrash(trashed);
   };
-  showNotice({ is: next ? 'switched' : 'cleared', name: next?.name ?? '', undo });
+  const switched = next?.name ? 'switched' : 'switchedToUnnamed';
+  showNotice({ is: next ? switched : 'cleared', name: next?.name ?? '', undo });
 }
 
 /** Adds a file's progress to the learner's own, and offers to undo that. */

@@ -261,6 +261,10 @@ export function resumeLesson(): boolean {
   void act(async (attempt) => {
     // Only a listed lesson has a URL.
     await fetchClicked(() => listCourseOf(entry.lesson.id));
+    if (saved.isOutdated && attempt === current && findUnfinished(entry)) {
+      await openLesson(entry, 0, undefined, true);
+      return;
+    }
     const { index } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
     if (useView.getState().inPlace !== 'lessons') {

@@ -129,6 +129,8 @@ interface Saved extends OfLearner {
   readonly source: string;
   readonly records: TaskRecord[];
   readonly lasting: Lasting;
+  /** Another visit has continued it. */
+  readonly isOutdated?: boolean;
 }
 
 const VISITS_MAX = 6;
@@ -154,6 +156,12 @@ export function savedLessons(): readonly Saved[] {
 /** Returns the lesson that this tab's visit had open. */
 export function readSaved(): Saved | undefined {
   return savedLessons().find(({ visit }) => visit === visitId());
+}
+
+/** Records that a visit's lesson goes on elsewhere, until that visit stores it again. */
+export function markOutdated(visit: string): void {
+  const all = allSaved().map((s) => (s?.visit === visit ? { ...s, isOutdated: true } : s));
+  storage.write(ATTEMPTS_KEY, JSON.stringify(all));
 }
 
 let lastSaved: Saved | undefined;

@@ -22,6 +22,7 @@ async function newBrowser() {
   stubBrowserStorage();
   Object.assign(window, { location: { search: '' } });
   const code = {
+    ...(await import('../../base/kit/storage.ts')),
     ...(await import('../curriculum/progress.ts')),
     ...(await import('./playerStore.ts')),
     ...(await import('./unfinished.ts')),
@@ -59,4 +60,18 @@ it("keeps each learner's attempt for their return", async () => {
   attempt('second', true);
   trashProgress(first);
   expect(found()).toBe('first');
+});
+
+it("finds the latest attempt that release 1.3 stored, unless it is a previous learner's", async () => {
+  const { found, storage, ATTEMPTS_KEY, UNFINISHED_KEY } = await newBrowser();
+  const store = (key: string, fields: object) => {
+    const attempt = { ...ENTRY, records: [{ index: 0 }], opened: [], lasting: { opened: [] } };
+    storage.write(key, JSON.stringify([{ ...attempt, ...fields }]));
+  };
+  store(ATTEMPTS_KEY, { visit: 'cleared', records: [{ index: 0, done: {} }] });
+  expect(found()).toBeUndefined();
+  store(ATTEMPTS_KEY, { visit: 'later' });
+  expect(found()).toBe('later');
+  store(UNFINISHED_KEY, { copy: 'earlier', continuedIn: 'later' });
+  expect(found()).toBe('later');
 });

@@ -20,7 +20,7 @@ import type { OfLearner } from '../curriculum/progress.ts';
 import { isOfCurrentLearner, UNFINISHED_KEY, useProgress } from '../curriculum/progress.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import type { Answers, Lasting } from './playerStore.ts';
-import { savedLessons, setLessonFiles, usePlayer, visitId } from './playerStore.ts';
+import { markOutdated, savedLessons, setLessonFiles, usePlayer, visitId } from './playerStore.ts';
 
 // A browser can close without warning, so an attempt is listed from the learner's first change on.
 
@@ -38,12 +38,26 @@ export interface Unfinished extends Pick<Entry, 'course' | 'source'>, OfLearner 
 /** The work of older ones is still in the list of saved work. */
 const LESSONS_MAX = 12;
 
+/** Release 1.3 kept the earlier copy listed while a visit continued it. */
+function withLatestWork({
+  continuedIn,
+  ...left
+}: Unfinished & { continuedIn?: string }): Unfinished {
+  const later = continuedIn && savedLessons().find(({ visit }) => visit === continuedIn);
+  if (!later || later.source !== left.source || later.records.length === 0) return left;
+  return { ...left, ...attemptIn(later.lasting), records: later.records, copy: later.visit };
+}
+
 function readAll(): readonly Unfinished[] {
   const stored = storage.readJson(UNFINISHED_KEY);
-  return (Array.isArray(stored) ? stored : []).filter(
-    (each) =>
-      typeof each?.source === 'string' && Array.isArray(each.records) && Array.isArray(each.opened),
-  );
+  return (Array.isArray(stored) ? stored : [])
+    .filter(
+      (each) =>
+        typeof each?.source === 'string' &&
+        Array.isArray(each.records) &&
+        Array.isArray(each.opened),
+    )
+    .map(withLatestWork);
 }
 
 function writeAll(all: readonly Unfinished[]): void {
@@ -87,9 +101,14 @@ function attemptIn({ opened, guesses, firstGuesses, helped, revealed }: Lasting)
 /** Release 1.3 listed only the lessons that were left within the page. */
 function closedWithBrowser(entry: Entry): readonly Unfinished[] {
   const { done } = useProgress.getState();
-  const reached = taskKeys(entry).findIndex((key) => !done.includes(key));
+  const keys = taskKeys(entry);
+  const reached = keys.findIndex((key) => !done.includes(key));
+  // Its Clear left the attempts of the previous learner behind.
+  const isOwn = (record: TaskRecord): boolean => !record.done || done.includes(keys[record.index]!);
   return savedLessons()
-    .filter(({ visit, lasting }) => visit !== visitId() && !lasting.exam)
+    .filter(
+      ({ visit, lasting, records }) => visit !== visitId() && !lasting.exam && records.every(isOwn),
+    )
     .filter(({ records }) => reached >= 0 && records.length >= Math.max(1, reached))
     .map((saved) => ({ ...saved, ...attemptIn(saved.lasting), copy: saved.visit }));
 }
@@ -159,6 +178,7 @@ export function takeWorkBack(left: Unfinished, { files, active }: FilesRow): voi
   dropBlankFile();
   noteClusterWork(LESSON_PROFILE);
   trashEarlier(left, copy);
+  markOutdated(copy);
   const from = { copy, at: Date.now() };
   writeAll(readAll().map((each) => (isHere(each) ? { ...each, from } : each)));
 }
