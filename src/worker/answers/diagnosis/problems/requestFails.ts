@@ -147,7 +147,7 @@ function ofCaller(w: WorkloadSubject): readonly Fault[] {
       ? followedBy(
           {
             en: `**${w.name} calls ${en} of ${service.name},** but ${declared.en}.`,
-            ko: `**${w.name}[은/는] ${service.name}의 ${ko}를 호출하지만** ${declared.ko}.`,
+            ko: `**${w.name}[은/는] ${service.name}의 ${ko}[을/를] 호출하지만** ${declared.ko}.`,
           },
           ONE_IS_WRONG,
         )
