@@ -22,9 +22,9 @@ test.describe('bad input is answered at its line, and the page lives on', () => 
     await editor.paste(yaml.replace('spec:', 'spec:\n  restartPolicy: Sometimes'));
     await editor.apply.click();
     await expect(editor.answers.getByRole('listitem')).toContainText([
-      /^Line 4 The Pod "Web_1" is invalid: metadata\.name: Invalid value: "Web_1": a lowercase/,
+      /^Line 4 .*Use web-1.*The Pod "Web_1" is invalid: metadata\.name: Invalid value: "Web_1": a lowercase/,
       /^Line 11 spec\.containers\[0\]\.ports\[0\]\.containerPort: Invalid value: 99999/,
-      /^Line 6 spec\.restartPolicy: Unsupported value: "Sometimes"/,
+      /^Line 6 .*must be one of.*spec\.restartPolicy: Unsupported value: "Sometimes"/,
     ]);
 
     await editor.paste(pod('huge', '    resources: { requests: { cpu: "400" } }\n'));
