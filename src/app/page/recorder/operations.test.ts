@@ -49,6 +49,7 @@ function lectureOf(recording: Recording) {
 
 function fromFile(recording: Recording): Recording | undefined {
   return recoverRecording({
+    name: '',
     lecture: lectureOf(recording),
     source: lectureSource(recording),
   });

@@ -58,7 +58,7 @@ it('reads the recording in a backup of 1.3.0, with its image, prose and points',
 
 function recovered(source: string) {
   const { value: lecture } = readLecture(source) as { value: Lecture };
-  return recoverRecording({ lecture, source });
+  return recoverRecording({ name: 'own:a', lecture, source });
 }
 
 it.each(['1.1.0', '1.1.0-shop', '78eea300', '1.3.0'])(

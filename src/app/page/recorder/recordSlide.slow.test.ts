@@ -276,7 +276,10 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
       }
       const source = lectureSource(teacher.recording);
       expect(await play(source), source).toEqual(teacher.hashes);
-      expect(recoverRecording({ lecture: teacher.lecture, source }), source).toBeDefined();
+      expect(
+        recoverRecording({ name: '', lecture: teacher.lecture, source }),
+        source,
+      ).toBeDefined();
       expect(lectureOutline(teacher.lecture).map(({ step }) => step.id)).toEqual(
         teacher.recording.slides.map(({ id }) => id),
       );
@@ -475,7 +478,7 @@ describe('the evidence of a slide', { timeout: 120_000 }, () => {
   it('returns to the preview when a slide from a file is retaken at its moment', async () => {
     const teacher = await teach('kubectl get pods');
     const { lecture, recording } = teacher;
-    teacher.recording = recoverRecording({ lecture, source: lectureSource(recording) })!;
+    teacher.recording = recoverRecording({ name: '', lecture, source: lectureSource(recording) })!;
     await teacher.open('slide-1');
     await teacher.addSlide({ retaken: 'slide-1' });
     expect(await cardsOf(teacher)).toEqual([expect.stringContaining('Running')]);
