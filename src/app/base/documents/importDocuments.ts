@@ -24,7 +24,7 @@ import { withKey } from './withKey.ts';
  * Returns the listed documents that may be this one, starting with the one that has its key. A link may
  * still have the numbered key of a copy that has since replaced the original.
  */
-function relativesOf({ kind, key }: NewDocument): readonly SavedDocument[] {
+export function relativesOf({ kind, key }: NewDocument): readonly SavedDocument[] {
   return documentsOf(kind)
     .filter(
       (other) =>

@@ -20,7 +20,7 @@ vi.mock('../../base/kit/download.ts', () => ({
   download: (name: string, text: string) => page.downloads.push([name, text]),
 }));
 
-/** Returns a function that sits down at a new browser, and gives its code. */
+/** Returns a function that switches to a new browser and returns its modules. */
 async function newComputer() {
   vi.resetModules();
   stubBrowserStorage();
@@ -104,7 +104,7 @@ interface HandIn extends Facts {
   readonly file: TextFile;
 }
 
-/** Lets a student import one of their files, or begin afresh. Returns what the browser must have then. */
+/** Lets a student import one of their files, or start over. Returns what the browser must have then. */
 async function sitDown(browser: Browser, before: Facts, name: string, brought: HandIn | undefined) {
   if (!brought) {
     browser.trashProgress();

@@ -1,10 +1,9 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import { sharedCourse } from '../../../lessons/class/sharedCourse.ts';
-import { isNumberedCopy } from '../../../lessons/class/unusedId.ts';
 import type { OwnCourse } from '../../../lessons/course/readOwnCourse.ts';
 import { normalized } from '../../../lessons/readDocument.ts';
 import { documentsOf } from '../../base/documents/documents.ts';
-import { importedRevision } from '../../base/documents/importDocuments.ts';
+import { importedRevision, relativesOf } from '../../base/documents/importDocuments.ts';
 import type { NewDocument, SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { revisionOf } from './courseOrigin.ts';
 import { readSavedCourse } from './readSavedCourse.ts';
@@ -35,12 +34,9 @@ export function lacksPartsOf(saved: OwnCourse, given: OwnCourse): boolean {
 }
 
 /** Release 1.3 shared a copy under its numbered key instead of its ID. */
-function findRenumbered({ key, name }: NewDocument): SavedDocument | undefined {
-  return documentsOf('course').find(
-    (one) =>
-      one.name === name &&
-      (isNumberedCopy(one.key, key) || isNumberedCopy(key, one.key)) &&
-      readSavedCourse(one),
+function findRenumbered(document: NewDocument): SavedDocument | undefined {
+  return relativesOf(document).find(
+    (one) => one.key !== document.key && one.name === document.name && readSavedCourse(one),
   );
 }
 

@@ -158,7 +158,7 @@ export function readSaved(): Saved | undefined {
   return savedLessons().find(({ visit }) => visit === visitId());
 }
 
-/** Records that a visit's lesson goes on elsewhere, until that visit stores it again. */
+/** Records that a visit's lesson was continued elsewhere, until that visit stores it again. */
 export function markOutdated(visit: string): void {
   const all = allSaved().map((s) => (s?.visit === visit ? { ...s, isOutdated: true } : s));
   storage.write(ATTEMPTS_KEY, JSON.stringify(all));

@@ -103,7 +103,7 @@ function closedWithBrowser(entry: Entry): readonly Unfinished[] {
   const { done } = useProgress.getState();
   const keys = taskKeys(entry);
   const reached = keys.findIndex((key) => !done.includes(key));
-  // Its Clear left the attempts of the previous learner behind.
+  // In that release, Clear left the attempts of the previous learner behind.
   const isOwn = (record: TaskRecord): boolean => !record.done || done.includes(keys[record.index]!);
   return savedLessons()
     .filter(

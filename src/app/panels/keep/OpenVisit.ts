@@ -33,7 +33,7 @@ function isWritten(now: FilesRow, before: FilesRow): boolean {
   );
 }
 
-/** Returns the names of the objects that the user created, or else of the files. A lesson's title stands for its objects. */
+/** Returns the names of the objects that the user created, or else of the files. A lesson's title replaces its objects. */
 export function summaryOf({ clusters, lesson }: Work, { files, aside }: FilesRow): string {
   const { [LESSON_PROFILE]: inLesson, ...others } = clusters;
   const objects = (

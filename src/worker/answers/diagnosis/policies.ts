@@ -17,7 +17,7 @@ interface Connection extends Pick<Tuple, 'protocol' | 'dport'> {
 
 export const hasAddress = (pod: Pod): boolean => Boolean(pod.status?.podIP);
 
-/** Stands for the address of a Pod that does not exist yet. */
+/** A placeholder for the address of a Pod that does not exist yet. */
 const UNASSIGNED = '0.0.0.0';
 
 /** Returns the Pod whose calls are judged. Between the runs of a Job, that is its next one. */

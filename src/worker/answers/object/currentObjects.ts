@@ -14,7 +14,7 @@ export function currentObjects(
 
 const PER_KIND_MAX = 200;
 
-/** Returns the first objects of some kinds. A workload stands for its ReplicaSets, Jobs and Pods. */
+/** Returns the first objects of some kinds. A workload represents its ReplicaSets, Jobs and Pods. */
 export function objectsOfKinds(
   source: ObjectSource,
   q: { readonly kinds: readonly string[]; readonly namespace: string },

@@ -39,7 +39,7 @@ export function addSuggestions(): void {
     async provideCompletionItems(model, { lineNumber, column }, { triggerCharacter }) {
       const lines = model.getLinesContent();
       const place = { line: lineNumber - 1, column: column - 1 };
-      // While the user indents, Tab must go on indenting.
+      // While the user indents, Tab must keep indenting.
       if (triggerCharacter && !/[:-] $/.test(lines[place.line]!.slice(0, place.column)))
         return undefined;
       const [schema, hints] = await Promise.all([schemaFor(model), loadHints()]);

@@ -48,7 +48,7 @@ interface Caret {
   readonly hasColon: boolean;
 }
 
-/** Stands for the word at the caret while the text is read. */
+/** A placeholder for the word at the caret while the text is read. */
 const WORD = '\0';
 
 /** Longer lines are data, and searching them for a word would be slow. */

@@ -123,7 +123,7 @@ class Scanner {
   }
 }
 
-/** Reads the document around a line by its indentation and brackets. Unlike a parser, it goes on below a mistake. */
+/** Reads the document around a line by its indentation and brackets. Unlike a parser, it continues after a mistake. */
 export function scanDocument(lines: readonly string[], line: number): YamlEntry {
   let at = line;
   while (at >= 0 && !SEPARATOR.test(lines[at]!)) at--;
