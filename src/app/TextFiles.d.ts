@@ -88,7 +88,7 @@ interface TextFiles {
   story: typeof import('./base/story/story.en.json');
   tags: typeof import('./panels/canvas/tags/tags.en.json');
   teach: typeof import('./page/course/teach/teach.en.json');
-  templates: typeof import('./panels/editor/templates.en.json');
+  templates: typeof import('./panels/editor/templates/templates.en.json');
   terminal: typeof import('./panels/terminal/terminal.en.json');
   timeline: typeof import('./panels/timeline/timeline.en.json');
   timePicture: typeof import('./views/application/time/picture/timePicture.en.json');

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import en from '../app/panels/editor/templates.en.json';
+import en from '../app/panels/editor/templates/templates.en.json';
 import { TEMPLATES } from './templates.ts';
 
 const FOLDER = join(import.meta.dirname, 'templates');

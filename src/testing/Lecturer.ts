@@ -12,7 +12,7 @@ import type { Beat } from '../app/base/stores/Scene.ts';
 import { currentBeat, useScene } from '../app/base/stores/sceneStore.ts';
 import { hopSentence } from '../app/base/stores/useSay.ts';
 import { connectDirector } from '../app/page/frame/connectDirector.ts';
-import { applyActive } from '../app/panels/editor/applying.ts';
+import { applyActive } from '../app/panels/editor/apply/applying.ts';
 import schedule from '../app/views/scenes/schedule/schedule.en.json';
 import { plainText } from '../protocol/markup.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';

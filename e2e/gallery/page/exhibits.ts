@@ -10,7 +10,7 @@ import { selectWhenThere } from '../../../src/app/base/stores/selectWhenThere.ts
 import { setLeg, showTraffic } from '../../../src/app/base/stores/trafficTab.ts';
 import type { ViewId } from '../../../src/app/base/stores/views.ts';
 import { openTab, select, showView } from '../../../src/app/base/stores/viewStore.ts';
-import { applyActive } from '../../../src/app/panels/editor/applying.ts';
+import { applyActive } from '../../../src/app/panels/editor/apply/applying.ts';
 import { showApplicationTab, showSubview } from '../../../src/app/base/stores/applicationStore.ts';
 import { loadExamples } from '../../../src/app/views/scenes/Examples.ts';
 import { SCENE_NAMES } from '../../../src/protocol/sceneNames.ts';

@@ -58,7 +58,7 @@ async function openNotes(document: SavedDocument): Promise<void> {
 
 async function putFilesBack({ files }: SavedDocument): Promise<Restored> {
   const { hasRoomFor, putFiles } = await fetchLate(
-    () => import('../../panels/editor/files/putFiles.ts'),
+    () => import('../../panels/editor/opening/putFiles.ts'),
   );
   // An entry that exceeds the limit by itself must still be restorable, into an empty editor.
   if (!hasRoomFor(files.slice(0, MAX_FILES).map(({ name }) => name))) return { is: 'noRoom' };

@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { isCompose } from '../../../kubectl/manifest/isCompose.ts';
 import type { RawFile } from '../../../lessons/decodeFolder.ts';
 import { BYTES_MAX } from '../../../lessons/decodeFolder.ts';
-import { recognizeFile } from '../../panels/editor/files/recognizeFile.ts';
-import { openIncoming } from '../../panels/editor/incoming.ts';
+import { recognizeFile } from '../../panels/editor/opening/recognizeFile.ts';
+import { openIncoming } from '../../panels/editor/opening/incoming.ts';
 
 /**
  * Returns the files that are plainly not for lessons, such as a saved run or a manifest. Unknown files

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Control } from '../../../lessons/experiment/Experiment.ts';
 import type { ControlPlace } from '../../../lessons/experiment/variantFiles.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import type { NoteMark } from '../../panels/editor/noteMarks.ts';
+import type { NoteMark } from '../../panels/editor/text/noteMarks.ts';
 import { NamedControl } from './ControlButtons.tsx';
 import { isChanged, mainControl } from './controlTexts.ts';
 import type { ExcerptLine } from './excerptOf.ts';

@@ -4,7 +4,7 @@ import { chosenValue } from '../../../lessons/experiment/choices.ts';
 import type { Control } from '../../../lessons/experiment/Experiment.ts';
 import { lineParts } from '../../base/kit/lineParts.ts';
 import { YamlLine } from '../../base/kit/YamlLine.tsx';
-import type { NoteMark } from '../../panels/editor/noteMarks.ts';
+import type { NoteMark } from '../../panels/editor/text/noteMarks.ts';
 import { ControlButtons } from './ControlButtons.tsx';
 import { isChanged, valueText } from './controlTexts.ts';
 import type { ExcerptLine } from './excerptOf.ts';

@@ -27,7 +27,7 @@ import { redo } from './undo.ts';
 import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
-import { finishApplying, useApplying } from '../../panels/editor/applying.ts';
+import { finishApplying, useApplying } from '../../panels/editor/apply/applying.ts';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */

@@ -1,6 +1,6 @@
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { evenSource } from '../../views/scenes/even/evenSource.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';

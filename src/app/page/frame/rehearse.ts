@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { applyActive } from '../../panels/editor/applying.ts';
+import { applyActive } from '../../panels/editor/apply/applying.ts';
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { Playback } from '../../base/stores/playback.ts';

@@ -4,7 +4,7 @@ import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
 import { codeInAddress } from '../../base/link/shareAddress.ts';
 import { followProblems } from '../../base/session/followProblems.ts';
-import { followTerminalApplies } from '../../panels/editor/followTerminalApplies.ts';
+import { followTerminalApplies } from '../../panels/editor/apply/followTerminalApplies.ts';
 import { session } from '../../base/session/session.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { setPlaying } from '../../base/stores/playback.ts';

@@ -26,7 +26,7 @@ import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { setDockOpen, setJob, showView, useView } from '../../base/stores/viewStore.ts';
 import { isUsersChange, scripted } from '../../base/stores/workStore.ts';
 import { setWatching } from '../../base/stores/useEditorFolded.ts';
-import { wantPicture } from '../../panels/editor/besideApply.ts';
+import { wantPicture } from '../../panels/editor/apply/besideApply.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { setLessonFiles, usePlayer, taskView } from './playerStore.ts';

@@ -8,7 +8,7 @@ vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => ({}) }));
 vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));
 vi.mock('../../base/screen/currentScreen.ts', () => ({ currentScreen: vi.fn() }));
-vi.mock('../../panels/editor/applying.ts', () => ({ markApplied: vi.fn() }));
+vi.mock('../../panels/editor/apply/applying.ts', () => ({ markApplied: vi.fn() }));
 vi.mock('../../panels/editor/change/followUndo.ts', () => ({ followUndo: vi.fn() }));
 vi.mock('./solveInEditor.ts', () => ({
   solveInEditor: async () => ({

@@ -6,7 +6,7 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { CloseButton } from '../../base/kit/Button.tsx';
 import { overlaps, type Rect } from '../../base/kit/geometry.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { AFTER_APPLY } from '../../panels/editor/Outcome.tsx';
+import { AFTER_APPLY } from '../../panels/editor/apply/Outcome.tsx';
 import './offers.css';
 import { placeBubble } from './placeBubble.ts';
 

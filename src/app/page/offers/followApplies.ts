@@ -1,6 +1,6 @@
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import type { CueOf } from '../../base/stores/Scene.ts';

@@ -1,8 +1,8 @@
 import { translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { killLine } from '../../panels/breaking/killLine.ts';
-import { applyActive } from '../../panels/editor/applying.ts';
-import { noteCommand } from '../../panels/editor/commandNote.ts';
+import { applyActive } from '../../panels/editor/apply/applying.ts';
+import { noteCommand } from '../../panels/editor/apply/commandNote.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../base/stores/editorStore.ts';

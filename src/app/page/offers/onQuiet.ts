@@ -1,5 +1,5 @@
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 

@@ -4,7 +4,7 @@ import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { wasPasted } from '../../base/stores/pastedFiles.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';

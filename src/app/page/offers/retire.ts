@@ -1,8 +1,8 @@
 import type { PodRow } from '../../../protocol/rows.ts';
 import { summarize } from '../../base/stores/summarize.ts';
 import { namespaceFlag } from '../../panels/editor/change/findObject.ts';
-import { noteCommand } from '../../panels/editor/commandNote.ts';
-import { deleteAtOnce } from '../../panels/editor/deleteAtOnce.ts';
+import { noteCommand } from '../../panels/editor/apply/commandNote.ts';
+import { deleteAtOnce } from '../../panels/editor/apply/deleteAtOnce.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { FIRST_FILE, useEditor } from '../../base/stores/editorStore.ts';

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { replayStory } from '../../base/stores/replay.ts';
 import { showView } from '../../base/stores/viewStore.ts';

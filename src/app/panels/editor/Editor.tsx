@@ -4,24 +4,26 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { hasOwnKeys, keyIn } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
-import { applyActive } from './applying.ts';
+import { applyActive } from './apply/applying.ts';
 import { LateConvertRow } from './compose/lateCompose.ts';
 import './editor.css';
 import { useFilesNotes } from './files/filesNotes.ts';
-import { FileTabs } from './FileTabs.tsx';
+import { FileTabs } from './files/FileTabs.tsx';
 import { Headline } from './Headline.tsx';
-import { takePaste } from './incoming.ts';
+import { takePaste } from './opening/incoming.ts';
 import {
   isComposeFile,
   isKustomization,
   isManifest,
 } from '../../../kubectl/manifest/isManifest.ts';
-import { Outcome } from './Outcome.tsx';
-import { SaveRow } from './SaveRow.tsx';
-import { saveActive } from './saving.ts';
-import { Text } from './Text.tsx';
+import { Outcome } from './apply/Outcome.tsx';
+import { SaveRow } from './files/SaveRow.tsx';
+import { saveActive } from './files/saving.ts';
+import { Text } from './text/Text.tsx';
 
-const Gallery = late(withTexts(['templates'], async () => (await import('./Gallery.tsx')).Gallery));
+const Gallery = late(
+  withTexts(['templates'], async () => (await import('./templates/Gallery.tsx')).Gallery),
+);
 const FilesNotes = late(
   withTexts(['files'], async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles),
 );

@@ -9,7 +9,7 @@ import { queryParameters, linkSteps } from '../../base/link/address.ts';
 import { BLOCK_PANELS, figureOf, FIGURES } from '../../base/link/blockPanels.ts';
 import { CHOICES } from '../../base/link/parseLink.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
-import { allContents } from '../editor/fileContents.ts';
+import { allContents } from '../editor/opening/fileContents.ts';
 import { FileChoice } from './FileChoice.tsx';
 import { fileStep } from './fileStep.ts';
 import './linkForm.css';

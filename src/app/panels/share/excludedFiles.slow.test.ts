@@ -29,9 +29,9 @@ const { recordSlide } = await import('../../page/recorder/recordSlide.ts');
 const { recordedFiles, sharedRecording } =
   await import('../../page/recorder/sharing/sharedRecording.ts');
 const { sharedMaterial } = await import('../../page/recorder/sharing/sharedMaterial.ts');
-const { applyActive } = await import('../editor/applying.ts');
+const { applyActive } = await import('../editor/apply/applying.ts');
 const { convertActive, editManifests } = await import('../editor/compose/converting.ts');
-const { writeContent } = await import('../editor/fileContents.ts');
+const { writeContent } = await import('../editor/opening/fileContents.ts');
 const { renamePath } = await import('../editor/files/nameFiles.ts');
 const { addTerminal, closeTerminal, runInTerminal } = await import('../terminal/pageShell.ts');
 const { choiceOf, NO_EDITS, withTicks } = await import('./Choice.ts');

@@ -1,5 +1,5 @@
 import { formerNamesOf, sourcesOf } from '../../base/stores/terminalFiles.ts';
-import { editorText } from '../editor/fileContents.ts';
+import { editorText } from '../editor/opening/fileContents.ts';
 import { privateFiles } from './privateFiles.ts';
 import { hasSecret } from './secrets.ts';
 

@@ -7,7 +7,7 @@ import { encodeShare } from '../../base/link/shareCode.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
-import { allContents } from '../editor/fileContents.ts';
+import { allContents } from '../editor/opening/fileContents.ts';
 import type { Choice } from './Choice.ts';
 import type { History } from './history.ts';
 import { withBareReads } from './history.ts';

@@ -3,7 +3,7 @@ import { isCompose } from '../../../kubectl/manifest/isCompose.ts';
 import { isAbsolute } from '../../../compose/read/pathInside.ts';
 import { absolutePath, baseName } from '../../../engine/shell/paths.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
-import { editorText } from '../editor/fileContents.ts';
+import { editorText } from '../editor/opening/fileContents.ts';
 import { folderPrefix, isKustomization, isYamlName } from '../../../kubectl/manifest/isManifest.ts';
 import { hasSecret } from './secrets.ts';
 

@@ -16,7 +16,7 @@ import {
   restoreFiles,
   useEditor,
 } from '../../base/stores/editorStore.ts';
-import { allContents, writeContent } from '../editor/fileContents.ts';
+import { allContents, writeContent } from '../editor/opening/fileContents.ts';
 import { fileStep } from './fileStep.ts';
 import { hasConvertedVariables } from './privateFiles.ts';
 import { hasSecret, writesSecret } from './secrets.ts';

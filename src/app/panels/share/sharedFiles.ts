@@ -16,7 +16,7 @@ import {
   editorText,
   isUneditedExample,
   NEW_TABS_MAX,
-} from '../editor/fileContents.ts';
+} from '../editor/opening/fileContents.ts';
 import { closeFilesNotes } from '../editor/files/filesNotes.ts';
 
 type RunFiles = Pick<SharedRun, 'file' | 'files'>;

@@ -3,7 +3,12 @@ import { HELM_REPOSITORIES_FILE } from '../../../terminal/helmRepositoriesFile.t
 import type { ShellFiles } from '../../../terminal/HomeFiles.ts';
 import { activateFile, setFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
-import { fileNames, readContent, removeContent, writeContent } from '../editor/fileContents.ts';
+import {
+  fileNames,
+  readContent,
+  removeContent,
+  writeContent,
+} from '../editor/opening/fileContents.ts';
 import { keepCopy } from '../editor/files/deletedFiles.ts';
 
 /** What the shell has done since it last waited. The files of one `rm -r` are restored together. */

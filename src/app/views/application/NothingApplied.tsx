@@ -3,7 +3,7 @@ import { Box, Line, Text } from '../../base/draw/shapes.tsx';
 import { middleOf, rectAt } from '../../base/kit/geometry.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { can } from '../../base/stores/realStore.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { runShop } from './runShop.ts';
 import { useReplaying } from '../../panels/share/useReplaying.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../protocol/application.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { rejectionCaption, useRejections } from '../../base/stores/rejections.ts';

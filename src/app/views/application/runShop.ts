@@ -1,4 +1,4 @@
-import { applyActive } from '../../panels/editor/applying.ts';
+import { applyActive } from '../../panels/editor/apply/applying.ts';
 import { director } from '../../base/stores/Director.ts';
 import { openFile } from '../../base/stores/editorStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';

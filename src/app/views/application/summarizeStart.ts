@@ -1,6 +1,6 @@
 import type { TextKey } from '../../base/kit/translate.ts';
 import type { Application } from '../../../protocol/application.ts';
-import { useApplying } from '../../panels/editor/applying.ts';
+import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
 import { onFewerRejections, rejectionCaption, rejectionsIn } from '../../base/stores/rejections.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';

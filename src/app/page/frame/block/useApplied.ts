@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import { useApplying } from '../../../panels/editor/applying.ts';
+import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 
 /** Calls back when the API server has accepted all of the reader's Apply. */

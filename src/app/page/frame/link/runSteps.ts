@@ -1,8 +1,8 @@
 import { PROXY_MODES } from '../../../../engine/api/ProxyMode.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { applyCommand } from '../../../panels/editor/applyCommand.ts';
-import { appliedOf } from '../../../panels/editor/applyManifest.ts';
+import { applyCommand } from '../../../panels/editor/apply/applyCommand.ts';
+import { appliedOf } from '../../../panels/editor/apply/applyManifest.ts';
 import type { LinkStep } from '../../../base/link/address.ts';
 import type { LinkProblem } from '../../../base/link/linkStore.ts';
 import { showLinkStep } from '../../../base/link/linkStore.ts';

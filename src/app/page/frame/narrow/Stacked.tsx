@@ -10,7 +10,7 @@ import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { ControlPlaneFolded } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
-import { pictureWanted } from '../../../panels/editor/besideApply.ts';
+import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';

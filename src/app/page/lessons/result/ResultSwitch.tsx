@@ -16,7 +16,7 @@ import { useResultPlace } from '../../../base/stores/lessonStore.ts';
 import { useHistoryVersion } from '../../../base/stores/terminalHistory.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useWork } from '../../../base/stores/workStore.ts';
-import { wantPicture } from '../../../panels/editor/besideApply.ts';
+import { wantPicture } from '../../../panels/editor/apply/besideApply.ts';
 import { giveRoom, lowerTerminal, whenTerminalIdle } from './giveRoom.ts';
 import { namedPicture, timeSubjectOf } from './resultPictures.ts';
 import '../../../base/kit/beforeAfter.css';

@@ -1,5 +1,5 @@
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import { allContents } from '../../../panels/editor/fileContents.ts';
+import { allContents } from '../../../panels/editor/opening/fileContents.ts';
 import type { Choice } from '../../../panels/share/Choice.ts';
 import type { History, Sender } from '../../../panels/share/history.ts';
 import { historyOf } from '../../../panels/share/history.ts';

@@ -13,9 +13,9 @@ const { session } = await import('../../../base/session/session.ts');
 const { activeFile, editorShown, setText, useEditor } =
   await import('../../../base/stores/editorStore.ts');
 const { rejectionsIn } = await import('../../../base/stores/rejections.ts');
-const { applyActive } = await import('../applying.ts');
-const { useCommandNote } = await import('../commandNote.ts');
-const { followTerminalApplies } = await import('../followTerminalApplies.ts');
+const { applyActive } = await import('../apply/applying.ts');
+const { useCommandNote } = await import('../apply/commandNote.ts');
+const { followTerminalApplies } = await import('../apply/followTerminalApplies.ts');
 const { recreateObject, repairText } = await import('./applyChange.ts');
 const { addObject, fixObject } = await import('./fixObject.ts');
 const { setPolicy, toggleSecret } =

@@ -4,8 +4,8 @@ import { editManifest, editsBetween } from '../../../../kubectl/apply/editManife
 import { EDIT_HEADER, editable } from '../../../../kubectl/resources/editableText.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import { type EditorFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { useApplying } from '../applying.ts';
-import { noteCommand, useCommandNote } from '../commandNote.ts';
+import { useApplying } from '../apply/applying.ts';
+import { noteCommand, useCommandNote } from '../apply/commandNote.ts';
 import { isAppliedAs, namespaceFor, objectIn } from './findObject.ts';
 
 /** Returns whether a file's object was generated from the cluster. Its Apply also removes what it lacks. */

@@ -3,7 +3,7 @@ import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { setLitLines, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
-import { markApplied } from '../applying.ts';
+import { markApplied } from '../apply/applying.ts';
 import { setFilesNotes } from '../files/filesNotes.ts';
 import { appliedNamespace, isAppliedAs } from './findObject.ts';
 import { buildKustomizations } from './kustomizations.ts';

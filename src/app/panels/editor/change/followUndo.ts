@@ -4,7 +4,7 @@ import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import { setText, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
-import { markApplied } from '../applying.ts';
+import { markApplied } from '../apply/applying.ts';
 
 /** A fix that was written into a file. */
 interface Fix {

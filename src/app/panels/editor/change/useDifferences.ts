@@ -5,7 +5,7 @@ import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { useApplying } from '../applying.ts';
+import { useApplying } from '../apply/applying.ts';
 import type { Difference } from './differences.ts';
 import { differencesOf } from './differences.ts';
 

@@ -14,9 +14,9 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { openTrash } from '../../../base/stores/visitStore.ts';
-import { applyAllFiles } from '../applying.ts';
-import { unusedName } from '../fileContents.ts';
-import { chooseFiles } from '../incoming.ts';
+import { applyAllFiles } from '../apply/applying.ts';
+import { unusedName } from '../opening/fileContents.ts';
+import { chooseFiles } from '../opening/incoming.ts';
 import type { Naming } from './NameForm.tsx';
 
 interface Props {

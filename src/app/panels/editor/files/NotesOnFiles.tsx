@@ -2,19 +2,19 @@ import { Folder, Play, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
-import { applyAllFiles } from '../applying.ts';
-import { tally } from '../tally.ts';
+import { applyAllFiles } from '../apply/applying.ts';
+import { tally } from '../apply/tally.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { NEW_TABS_MAX } from '../fileContents.ts';
+import { NEW_TABS_MAX } from '../opening/fileContents.ts';
 import { setFileListOpen } from './fileListOpen.ts';
 import { openTrash } from '../../../base/stores/visitStore.ts';
 import './files.css';
 import type { AppliedAll, Omitted, Opened, Refused, Zipped } from './filesNotes.ts';
 import { setFilesNotes, useFilesNotes } from './filesNotes.ts';
-import { APPLY_SCRIPT } from './zipNames.ts';
+import { APPLY_SCRIPT } from '../opening/zipNames.ts';
 
 const NAMES_MAX = 8;
 

@@ -6,7 +6,7 @@ import { kustomize, manifestOf } from '../../../../kubectl/kustomize/kustomize.t
 import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { HOME } from '../../../../terminal/HomeFiles.ts';
-import { editorText } from '../fileContents.ts';
+import { editorText } from '../opening/fileContents.ts';
 import { isKustomization, kustomizeArgument } from '../../../../kubectl/manifest/isManifest.ts';
 
 /** The bytes of the editor's files, by name. */

@@ -2,7 +2,7 @@ import { baseName } from '../../../../engine/shell/paths.ts';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
 import { download } from '../../../base/kit/download.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { allContents } from '../fileContents.ts';
+import { allContents } from '../opening/fileContents.ts';
 import { setFilesNotes } from './filesNotes.ts';
 import { writeZip } from './writeZip.ts';
 

@@ -3,7 +3,7 @@ import { baseName } from '../../../../engine/shell/paths.ts';
 import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
 import { byName } from './fileRows.ts';
 import type { Omitted, Refused } from './filesNotes.ts';
-import { BUNDLE_MAX } from './recognizeFile.ts';
+import { BUNDLE_MAX } from '../opening/recognizeFile.ts';
 
 /** The files of a folder or a zip that will be opened, and what will not. */
 export interface Folder {

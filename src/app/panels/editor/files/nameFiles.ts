@@ -8,7 +8,7 @@ import {
 } from '../../../base/stores/editorStore.ts';
 import { moveSources, noteRenamed } from '../../../base/stores/terminalFiles.ts';
 import { noteFileWork } from '../../../base/stores/workStore.ts';
-import { fileNames } from '../fileContents.ts';
+import { fileNames } from '../opening/fileContents.ts';
 import { covers, foldersAbove } from './fileRows.ts';
 import { closeFilesNotes } from './filesNotes.ts';
 

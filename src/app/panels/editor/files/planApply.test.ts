@@ -6,7 +6,7 @@ import { FIRST_FILES } from '../../../base/stores/editorStore.ts';
 import { placeInSources } from './buildKustomization.ts';
 import { planApply } from './planApply.ts';
 import { writeZip } from './writeZip.ts';
-import { safeNames } from './zipNames.ts';
+import { safeNames } from '../opening/zipNames.ts';
 
 type Files = Readonly<Record<string, string>>;
 

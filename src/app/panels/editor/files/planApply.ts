@@ -1,6 +1,6 @@
 import { absolutePath } from '../../../../engine/shell/paths.ts';
 import { notText } from '../../../../kubectl/manifest/decodeFile.ts';
-import { editorText, isUneditedExample } from '../fileContents.ts';
+import { editorText, isUneditedExample } from '../opening/fileContents.ts';
 import {
   folderPrefix,
   isKustomization,

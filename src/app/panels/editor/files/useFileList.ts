@@ -2,12 +2,12 @@ import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { activateFileNamed, activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { fileNames, unusedName } from '../fileContents.ts';
+import { fileNames, unusedName } from '../opening/fileContents.ts';
 import { covers, foldersAbove, foundRows, treeRows } from './fileRows.ts';
 import type { Cursor } from './FileTree.tsx';
 import type { RowAction } from './FileTreeRow.tsx';
 import type { Naming } from './NameForm.tsx';
-import { deletePath } from './putFiles.ts';
+import { deletePath } from '../opening/putFiles.ts';
 
 /** A list of no more files than this begins with all of its folders expanded. */
 const EXPANDED_MAX = 20;

@@ -1,13 +1,13 @@
 import { zipSync } from 'fflate/browser';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
-import { applyCommand } from '../applyCommand.ts';
-import { isUneditedExample } from '../fileContents.ts';
+import { applyCommand } from '../apply/applyCommand.ts';
+import { isUneditedExample } from '../opening/fileContents.ts';
 import { folderPrefix, isKustomization } from '../../../../kubectl/manifest/isManifest.ts';
 import type { Contents } from './buildKustomization.ts';
 import type { Zipped } from './filesNotes.ts';
 import type { ApplyPlan } from './planApply.ts';
 import { comesFirst, planApply } from './planApply.ts';
-import { APPLY_SCRIPT, renamedLine, safeNames } from './zipNames.ts';
+import { APPLY_SCRIPT, renamedLine, safeNames } from '../opening/zipNames.ts';
 
 /** The names that `kubectl apply -f FOLDER` reads. */
 const READ_BY_KUBECTL = /\.(?:ya?ml|json)$/;

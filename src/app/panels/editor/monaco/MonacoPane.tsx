@@ -7,8 +7,8 @@ import { useCausesHidden, usePredicting } from '../../../base/stores/lessonStore
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
-import type { Handover } from '../PlainText.tsx';
-import { scrollsToLit } from '../scrollsToLit.ts';
+import type { Handover } from '../text/PlainText.tsx';
+import { scrollsToLit } from '../text/scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
 import { followTypedLine } from './followTypedLine.ts';
 import { letTabLeave } from './letTabLeave.ts';

@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import { type RefObject, useEffect, useState } from 'react';
-import { useNoteMarks } from '../noteMarks.ts';
+import { useNoteMarks } from '../text/noteMarks.ts';
 
 const TINT = { isWholeLine: true, className: 'noted-line', marginClassName: 'noted-line' };
 

@@ -1,8 +1,8 @@
 import * as monaco from 'monaco-editor/editor';
 import { useEffect, useState } from 'react';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
-import type { Underline } from '../underlines.ts';
-import { useUnderlines } from '../underlines.ts';
+import type { Underline } from '../text/underlines.ts';
+import { useUnderlines } from '../text/underlines.ts';
 
 type Instance = monaco.editor.IStandaloneCodeEditor;
 

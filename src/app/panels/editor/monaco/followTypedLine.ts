@@ -1,7 +1,7 @@
 import type * as monaco from 'monaco-editor/editor';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
-import { setTypedLine, useTypedLine } from '../notes/typedLine.ts';
+import { setTypedLine, useTypedLine } from '../diagnostics/typedLine.ts';
 
 /** A note that appeared at once could move the button that is being clicked. */
 const BLUR_MS = 300;

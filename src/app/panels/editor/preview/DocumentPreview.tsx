@@ -5,7 +5,7 @@ import { Explained } from '../../../base/kit/Explained.tsx';
 import { revealLine } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
-import { ownWarning } from '../ownWarning.ts';
+import { ownWarning } from '../apply/ownWarning.ts';
 import type { DocumentDiff } from './diffOf.ts';
 import type { ObjectOutlook, Outcome } from './outcomeOf.ts';
 import { PodsAhead } from './PodsAhead.tsx';

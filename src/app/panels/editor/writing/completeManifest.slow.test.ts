@@ -8,7 +8,7 @@ import { gatewayDefinitions } from '../../../../scenarios/gateway/definitions.ts
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { hideCauses, setInExam, setPredicting } from '../../../base/stores/lessonStore.ts';
-import { appliedOf } from '../applyManifest.ts';
+import { appliedOf } from '../apply/applyManifest.ts';
 import { COMMON_IMAGES } from './common.ts';
 import { completeManifest, type ValueSources } from './completeManifest.ts';
 import { withGatewayFields } from './gatewaySchema.ts';

@@ -10,7 +10,7 @@ import { readNow } from '../../../base/stores/timeStore.ts';
 import { useCalm } from '../../../base/stores/useCalm.ts';
 import { useCommandsRun } from '../../../base/stores/useCommandsRun.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightFields } from '../../../panels/editor/showField.ts';
+import { lightFields } from '../../../panels/editor/text/showField.ts';
 import { containerSubject, splitSubject } from '../containerSubject.ts';
 import { podNamed } from '../followShown.ts';
 import { ScrollCue } from '../ScrollCue.tsx';

@@ -7,8 +7,8 @@ import { showEditor } from '../../../base/stores/editorStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { openTab } from '../../../base/stores/viewStore.ts';
 import { fixObject } from '../../../panels/editor/change/fixObject.ts';
-import { noteCommand } from '../../../panels/editor/commandNote.ts';
-import { storedObject } from '../../../panels/editor/showField.ts';
+import { noteCommand } from '../../../panels/editor/apply/commandNote.ts';
+import { storedObject } from '../../../panels/editor/text/showField.ts';
 
 /** Returns a function that runs changes in order, because each starts from what the one before has left. */
 function createQueue() {

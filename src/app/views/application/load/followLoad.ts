@@ -6,7 +6,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightField } from '../../../panels/editor/showField.ts';
+import { lightField } from '../../../panels/editor/text/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';

@@ -7,7 +7,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { YamlLine } from '../../../base/kit/YamlLine.tsx';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightFields, showField } from '../../../panels/editor/showField.ts';
+import { lightFields, showField } from '../../../panels/editor/text/showField.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';

@@ -2,7 +2,7 @@ import { useDeferredValue, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import { plainText } from '../../../../protocol/markup.ts';
-import { setUnderlines } from '../../../panels/editor/underlines.ts';
+import { setUnderlines } from '../../../panels/editor/text/underlines.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';

@@ -7,7 +7,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { fileWith, namespaceFor } from '../../../panels/editor/change/findObject.ts';
-import { showField } from '../../../panels/editor/showField.ts';
+import { showField } from '../../../panels/editor/text/showField.ts';
 import { CopiedCommand } from './CopiedCommand.tsx';
 
 /** A longer text is not parsed. */

@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightField } from '../../../panels/editor/showField.ts';
+import { lightField } from '../../../panels/editor/text/showField.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { showView } from '../../../base/stores/viewStore.ts';

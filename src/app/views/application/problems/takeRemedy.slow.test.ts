@@ -16,7 +16,7 @@ import { changedValue } from '../../inspector/why/changePod.ts';
 vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
 const { recreateObject } = await import('../../../panels/editor/change/applyChange.ts');
-const { useCommandNote } = await import('../../../panels/editor/commandNote.ts');
+const { useCommandNote } = await import('../../../panels/editor/apply/commandNote.ts');
 const { automation } = await import('../../../base/session/automation.ts');
 const { session } = await import('../../../base/session/session.ts');
 const { activeFile, setText, useEditor } = await import('../../../base/stores/editorStore.ts');

@@ -1,7 +1,7 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightField } from '../../../panels/editor/showField.ts';
+import { lightField } from '../../../panels/editor/text/showField.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';

@@ -7,7 +7,7 @@ import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightFields } from '../../../panels/editor/showField.ts';
+import { lightFields } from '../../../panels/editor/text/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';

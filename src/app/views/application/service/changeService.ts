@@ -5,7 +5,7 @@ import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
 import { fileWith, objectIn } from '../../../panels/editor/change/findObject.ts';
 import { addObject, fixObject } from '../../../panels/editor/change/fixObject.ts';
-import { storedObject } from '../../../panels/editor/showField.ts';
+import { storedObject } from '../../../panels/editor/text/showField.ts';
 import { clientPod } from '../../traffic/view/manifests.ts';
 import { newIngress } from './edits.ts';
 

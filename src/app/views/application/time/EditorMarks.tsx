@@ -2,7 +2,7 @@ import { useDeferredValue, useEffect } from 'react';
 import type { TimeNote } from '../../../../protocol/timeNotes.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { appliedNamespace } from '../../../panels/editor/change/findObject.ts';
-import { setNoteMarks } from '../../../panels/editor/noteMarks.ts';
+import { setNoteMarks } from '../../../panels/editor/text/noteMarks.ts';
 import { markedLines } from './markedLines.ts';
 
 /** A longer text is not parsed, because this runs after every keystroke. */

@@ -1,6 +1,6 @@
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
 import type { NoteField } from '../../../../protocol/timeNotes.ts';
-import type { NoteMark } from '../../../panels/editor/noteMarks.ts';
+import type { NoteMark } from '../../../panels/editor/text/noteMarks.ts';
 
 function lineOf(
   text: string,

@@ -1,6 +1,6 @@
 import type { TimeNote } from '../../../../protocol/timeNotes.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
-import { showField } from '../../../panels/editor/showField.ts';
+import { showField } from '../../../panels/editor/text/showField.ts';
 
 /** Shows the field of a note in the editor. */
 export function showNote({ field }: TimeNote): void {

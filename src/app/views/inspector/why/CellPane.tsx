@@ -7,7 +7,7 @@ import { revealLine } from '../../../base/stores/editorStore.ts';
 import type { WhyPlace } from '../../../base/stores/whyStore.ts';
 import { lightNodeFacts, showWhyAs, useWhy } from '../../../base/stores/whyStore.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { useLitLines } from '../../../panels/editor/useLitLines.ts';
+import { useLitLines } from '../../../panels/editor/text/useLitLines.ts';
 import { usePodLines } from './usePodLines.ts';
 
 type WhyCell = NonNullable<Answers['whyCell']>;

@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { useLitLines } from '../../../panels/editor/useLitLines.ts';
+import { useLitLines } from '../../../panels/editor/text/useLitLines.ts';
 import { usePodLines } from '../../inspector/why/usePodLines.ts';
 import { TRAY_EM } from './Board.ts';
 import { FactsTable } from './FactsTable.tsx';

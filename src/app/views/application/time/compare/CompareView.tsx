@@ -13,7 +13,7 @@ import {
   showEditor,
   useEditor,
 } from '../../../../base/stores/editorStore.ts';
-import { useBesideApply } from '../../../../panels/editor/besideApply.ts';
+import { useBesideApply } from '../../../../panels/editor/apply/besideApply.ts';
 import { SubjectMenu } from '../SubjectMenu.tsx';
 import { TableSwitch } from '../TableSwitch.tsx';
 import type { CompareAction } from './actions.ts';

@@ -4,7 +4,7 @@ import { useWorded } from '../../../../base/i18n/useWorded.ts';
 import { Button } from '../../../../base/kit/Button.tsx';
 import { RichText } from '../../../../base/kit/RichText.tsx';
 import { reportFailure } from '../../../../base/stores/failureStore.ts';
-import { showField } from '../../../../panels/editor/showField.ts';
+import { showField } from '../../../../panels/editor/text/showField.ts';
 import { OutcomeText } from '../../../comparison/OutcomeText.tsx';
 import type { Edit } from './Edit.ts';
 import type { Judgment } from './judgeEdit.ts';

@@ -8,7 +8,7 @@ import { notedScripts } from '../../../../base/session/scriptJournal.ts';
 import { session } from '../../../../base/session/session.ts';
 import { reportFailure } from '../../../../base/stores/failureStore.ts';
 import { withSources } from '../../../../base/session/fileReads.ts';
-import { allContents } from '../../../../panels/editor/fileContents.ts';
+import { allContents } from '../../../../panels/editor/opening/fileContents.ts';
 import { choiceOf, NO_EDITS } from '../../../../panels/share/Choice.ts';
 import type { ListedFile } from '../../../../panels/share/listFiles.ts';
 import { listFiles } from '../../../../panels/share/listFiles.ts';

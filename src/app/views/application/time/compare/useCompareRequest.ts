@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { TimeAction } from '../../../../../protocol/overTime.ts';
 import { useIsPinned } from '../../../../base/kit/pinnable.ts';
 import type { EditorFile } from '../../../../base/stores/editorStore.ts';
-import { useApplying } from '../../../../panels/editor/applying.ts';
+import { useApplying } from '../../../../panels/editor/apply/applying.ts';
 import {
   comparisonWanted,
   wantComparison,

@@ -1,0 +1,184 @@
+import { ChevronDown, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import type { TextKey } from '../../../base/kit/translate.ts';
+import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import type { Verdict } from '../../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  activeVerdicts,
+  FIRST_FILE,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
+import { useFirstScreen } from '../../../base/stores/firstScreen.ts';
+import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import type { Progress } from './applying.ts';
+import { applyActive, stopApplying, useApplying } from './applying.ts';
+import { setBesideApply } from './besideApply.ts';
+import { clearCommandNote, useCommandNote } from './commandNote.ts';
+import { applyCommand } from './applyCommand.ts';
+import { StandingClock } from './StandingClock.tsx';
+import { tally } from './tally.ts';
+import { Verdicts } from './Verdicts.tsx';
+
+const Notes = late(async () => (await import('../diagnostics/Notes.tsx')).Notes);
+const DiffersNote = late(async () => (await import('../change/DiffersNote.tsx')).DiffersNote);
+const CompareButton = late(
+  withTexts(
+    ['compareButton'],
+    async () => (await import('../change/CompareButton.tsx')).CompareButton,
+  ),
+);
+const FileProblems = late(() => handedIn().loadFileProblems());
+
+/** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
+export const AFTER_APPLY = 'after-apply';
+
+function ApplyButton({ first }: { first: boolean }) {
+  const { t } = useTranslation('editor');
+  const sent = useApplying((s) => s.sent);
+  const due = useEditor((s) => {
+    const { id, text } = activeFile(s);
+    return !s.verdicts[id] || (sent[id] ?? text) !== text;
+  });
+  return (
+    <Button
+      className={`apply-button ${due ? 'due' : ''} ${first ? 'first' : ''}`}
+      data-id="button/apply"
+      title="Ctrl+Enter"
+      aria-keyshortcuts="Control+Enter Meta+Enter"
+      onClick={() => void applyActive()}
+    >
+      <Play size={14} fill="currentColor" aria-hidden />
+      {t('apply')}
+    </Button>
+  );
+}
+
+function ProgressText({ stopped, done, documents }: Progress) {
+  const { t } = useTranslation('editor');
+  return (
+    <p>
+      {t(stopped ? 'stopped' : 'applying', { done, documents })}{' '}
+      {!stopped && (
+        <Button look="link" onClick={stopApplying}>
+          {t('stop')}
+        </Button>
+      )}
+    </p>
+  );
+}
+
+/** Renders what Apply will do: an invitation on the first screen, and later its command. */
+function Prompt({ first }: { first: boolean }) {
+  const { t } = useTranslation('editor');
+  const name = useEditor((s) => activeFile(s).name);
+  if (!first) return <code className="dim">{applyCommand(name)}</code>;
+  return (
+    <p className="invitation">
+      <b>{t('invite.press')}</b> {t('invite.watch')}
+    </p>
+  );
+}
+
+function CommandNote({ command, why }: { command: string; why: TextKey }) {
+  const { t } = useTranslation('editor');
+  return (
+    <p className="command-note" data-id="editor/command">
+      <CloseButton size="small" label={t('closeNote')} onClick={clearCommandNote} />
+      <RichText text={t(why)} /> {command && <code className="code-block pre-wrap">{command}</code>}
+    </p>
+  );
+}
+
+interface SummaryProps {
+  readonly verdicts: readonly Verdict[];
+  readonly open: boolean;
+  readonly onToggle: () => void;
+}
+
+/** Renders many results in one line: a button that unfolds the accepted ones, if there are any. */
+function Summary({ verdicts, open, onToggle }: SummaryProps) {
+  const { t } = useTranslation('editor');
+  const counts = tally(verdicts);
+  const parts = counts.map(({ verb, count, only }, i) => (
+    <span key={verb} className={verb}>
+      {i > 0 && ' · '}
+      {only ? <code>{only}</code> : t(`${i === 0 ? 'objects' : 'more'}.${verb}`, { count })}
+    </span>
+  ));
+  if (counts.every((c) => c.verb === 'failed'))
+    return <p className="answer-tally flex-row">{parts}</p>;
+  return (
+    <Button
+      look="plain"
+      className="answer-tally flex-row"
+      data-id="button/answers"
+      aria-expanded={open}
+      onClick={onToggle}
+    >
+      <span>{parts}</span>
+      <ChevronDown size={14} aria-hidden />
+    </Button>
+  );
+}
+
+/** Renders Apply with its result in one line, and above them what needs attention. */
+export function Outcome() {
+  const first = useFirstScreen();
+  const verdicts = useEditor(activeVerdicts);
+  const { pending, progress } = useApplying();
+  const [unfolded, setUnfolded] = useState<readonly Verdict[]>();
+  const open = unfolded === verdicts;
+  const active = useEditor((s) => s.active);
+  const note = useCommandNote((n) => (n?.file === active ? n : undefined));
+  // The first file has no notes before its Apply, so the first screen needs no YAML parser.
+  const noted = useEditor((s) => activeFile(s).text !== FIRST_FILE.text) || verdicts.length > 0;
+  const hidden = useCausesHidden();
+  const troubled = useProblems((all) => all.length > 0);
+  const isRejected = useEditor((s) =>
+    rejectionsIn(s).some(({ file }) => file === activeFile(s).name),
+  );
+  // A difference could give a hidden cause away, and an error has said more already.
+  const compares = noted && !hidden && !pending && !isRejected;
+  const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
+  const result = (): ReactNode => {
+    if (progress) return <ProgressText {...progress} />;
+    if (verdicts.length === 0) return !note?.command && <Prompt first={first} />;
+    if (single) return <Verdicts verdicts={verdicts} open />;
+    const toggle = (): void => setUnfolded(open ? undefined : verdicts);
+    return <Summary verdicts={verdicts} open={open} onToggle={toggle} />;
+  };
+  return (
+    <>
+      <div className="apply-row flex-row">
+        <div className="grow">
+          <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
+          {compares && <DiffersNote key={active} />}
+          {troubled && !hidden && <FileProblems />}
+        </div>
+        <div className="beside-apply" ref={setBesideApply}>
+          {noted && !hidden && <CompareButton />}
+        </div>
+        <ApplyButton first={first} />
+      </div>
+      <div id={AFTER_APPLY} />
+      <div className={open ? 'editor-notes prose unfolded' : 'editor-notes prose'}>
+        {pending && <StandingClock />}
+        <div aria-live="polite">
+          {note && <CommandNote {...note} />}
+          {!single && <Verdicts verdicts={verdicts} open={open} />}
+        </div>
+        {hidden ? <HiddenNote about="editor" /> : noted && <Notes />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+import { infoKey } from '../../../../kubectl/apply/applyObject.ts';
+import { Client } from '../../../../kubectl/client/Client.ts';
+import { hasReason } from '../../../../kubectl/client/errors.ts';
+import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { sessionTransport } from '../../../base/session/transport.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { namespaceFlag, namespaceFor } from '../change/findObject.ts';
+import { noteCommand } from './commandNote.ts';
+import { replaceCommand } from './replaceCommand.ts';
+
+/** Interval at which an object with finalizers is looked up, µs. */
+const POLL_US = 200_000;
+
+function objectsIn(text: string, [key]: readonly string[]) {
+  const rule = { namespace: namespaceFor(text, key), enforce: false };
+  return manifestObjects(text, 'STDIN', rule).infos;
+}
+
+/**
+ * The first half of `kubectl replace --force --grace-period=0`: deletes those objects of a manifest
+ * that have one of the keys, and waits until they are gone. Rejects when a deletion is refused.
+ */
+export async function deleteAtOnce(
+  text: string,
+  keys: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const transport = sessionTransport({ run: false, hurry: true });
+  const client = new Client(transport, () => undefined, signal);
+  const options = { propagationPolicy: 'Background', gracePeriodSeconds: 0 };
+  for (const info of objectsIn(text, keys)) {
+    if (!keys.includes(infoKey(info))) continue;
+    try {
+      await client.delete(info.kind, info, options, {});
+      while (await client.get(info.kind, info.namespace, info.name))
+        await transport.sleep(POLL_US, signal);
+    } catch (error) {
+      if (!hasReason(error, 'NotFound')) throw error;
+    }
+  }
+}
+
+/** Deletes objects of the active file so that Apply creates them again, and explains that. */
+export function deleteToReplace(
+  text: string,
+  keys: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const { name } = activeFile(useEditor.getState());
+  const why = keys.every((key) => key.startsWith('Pod/')) ? 'editor:replace.pod' : 'editor:replace';
+  const flag = namespaceFlag(text, keys[0]);
+  if (keys.length > 0)
+    noteCommand(replaceCommand(name, keys, objectsIn(text, keys).map(infoKey)) + flag, why);
+  return deleteAtOnce(text, keys, signal);
+}

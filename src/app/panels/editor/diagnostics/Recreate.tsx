@@ -1,0 +1,46 @@
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import { useWorded } from '../../../base/i18n/useWorded.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { reveal } from '../../../base/kit/reveal.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { recreateObject } from '../change/applyChange.ts';
+
+interface Props {
+  /** Key of the object whose change was refused, and the manifest that was applied. */
+  readonly object: string;
+  readonly text: string;
+}
+
+/** Offers to delete an object and apply its manifest again, as long as the manifest is unchanged. */
+export function Recreate({ object, text }: Props) {
+  const { t } = useTranslation('editor');
+  const worded = useWorded();
+  const warning = useId();
+  const second = useTime((s) => Math.floor(s.now / SECOND));
+  const { asking, value: files } = useAsked({ ask: 'lostFiles', key: object }, second);
+  if (!useEditor((s) => activeFile(s).text === text) || asking) return null;
+  return (
+    <>
+      {files && (
+        <strong id={warning} className="explanation">
+          {t('recreate.deletes', { files: worded(files) })}
+        </strong>
+      )}
+      <Button
+        look="primary"
+        size="multiline"
+        className="fix"
+        data-id="button/recreate"
+        aria-describedby={files && warning}
+        ref={reveal}
+        onClick={() => void recreateObject(text, object)}
+      >
+        {t('recreate')}
+      </Button>
+    </>
+  );
+}

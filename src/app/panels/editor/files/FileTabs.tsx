@@ -1,0 +1,118 @@
+import { FileDiff, Folder, Plus } from 'lucide-react';
+import { useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
+import { baseName } from '../../../../engine/shell/paths.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { useSize } from '../../../base/kit/useSize.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import {
+  activateFile,
+  activeFile,
+  closeFile,
+  isExample,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { setFileListOpen, useFileListOpen } from './fileListOpen.ts';
+import { noteClosed } from './filesNotes.ts';
+import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
+import { visibleTabs } from './visibleTabs.ts';
+
+const FileList = late(withTexts(['files'], async () => (await import('./FileList.tsx')).FileList));
+
+/** Until the row is measured, it has room for the two examples, px. */
+const USUAL_WIDTH = 200;
+
+/** The tabs of the open files, and the buttons for the file list, the preview and the templates. */
+export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview') => void }) {
+  const { t } = useTranslation('editor');
+  // Subscribes to the names only: the texts change with every keystroke.
+  const ids = useEditor(useShallow((s) => s.files.filter((f) => !f.isClosed).map((f) => f.id)));
+  const names = useEditor(useShallow((s) => s.files.filter((f) => !f.isClosed).map((f) => f.name)));
+  const tabs = ids.map((id, i) => ({ id, name: names[i]! }));
+  const count = useEditor((s) => s.files.length);
+  const active = useEditor((s) => s.active);
+  const untouched = useEditor((s) => s.untouched);
+  const edited = useEditor((s) => !s.files.every(isExample));
+  const applies = useEditor((s) => isManifest(activeFile(s)));
+  const details = useView((s) => s.details);
+  const isListOpen = useFileListOpen();
+  const [row, setRow] = useState<HTMLElement | null>(null);
+  const width = useSize(row).width || USUAL_WIDTH;
+  const [startBefore, setStart] = useState(0);
+  const { start, end } = visibleTabs(ids.length, ids.indexOf(active), width, startBefore);
+  if (start !== startBefore) setStart(start);
+  // Tabs that are short of room drop the extension, which tells them apart least.
+  const isCrowded = end - start > 2;
+  const hidden = tabs.length - (end - start);
+  const close = (id: number, name: string): void => {
+    flushSync(() => closeFile(id));
+    noteClosed(name);
+    row?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
+  };
+  return (
+    <div className="file-tabs">
+      <fieldset aria-label={t('files')} ref={setRow}>
+        {tabs.slice(start, end).map(({ id, name }) => (
+          <span key={id} className={id === active ? 'file-tab chosen' : 'file-tab'}>
+            <Button
+              look="plain"
+              translate="no"
+              label={name}
+              aria-pressed={id === active}
+              onClick={() => activateFile(id)}
+            >
+              {isCrowded && id !== active
+                ? baseName(name).replace(/(.)\.ya?ml$/, '$1')
+                : baseName(name)}
+            </Button>
+            {id === active && !untouched && tabs.length > 1 && (
+              <CloseButton
+                size="small"
+                label={t('close', { name })}
+                onClick={() => close(id, name)}
+              />
+            )}
+          </span>
+        ))}
+      </fieldset>
+      {applies && (edited || details) && (
+        <Button
+          look="bare"
+          icon={FileDiff}
+          data-id="button/preview"
+          onClick={() => onDialog('preview')}
+        >
+          {t('preview')}
+        </Button>
+      )}
+      <Button
+        look="bare"
+        icon={Plus}
+        data-id="button/templates"
+        onClick={() => onDialog('gallery')}
+      >
+        {t('templates')}
+      </Button>
+      {(!handedIn().isBlock || count > end - start) && (
+        <Button
+          look="bare"
+          icon={Folder}
+          aria-haspopup="dialog"
+          data-id="button/files"
+          onClick={() => setFileListOpen(true)}
+        >
+          {t('menu')}
+          {hidden > 0 && <sup aria-hidden>+{hidden}</sup>}
+        </Button>
+      )}
+      {isListOpen && (
+        <FileList onTemplates={() => onDialog('gallery')} onClose={() => setFileListOpen(false)} />
+      )}
+    </div>
+  );
+}

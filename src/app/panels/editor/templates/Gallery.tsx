@@ -1,0 +1,93 @@
+import { FilePlus } from 'lucide-react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { computedKey } from '../../../base/kit/translate.ts';
+import type { Template } from '../../../../scenarios/templates.ts';
+import { TEMPLATES } from '../../../../scenarios/templates.ts';
+import { openFile } from '../../../base/stores/editorStore.ts';
+import { templateText } from '../../../base/stores/templateText.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import { PRESETS } from '../../../../scenarios/scenarios.ts';
+
+/** A manifest, or a whole cluster. */
+type Entry = Template | { readonly id: string; readonly group: 'large' };
+
+const ENTRIES: readonly Entry[] = [
+  ...TEMPLATES,
+  ...PRESETS.toReversed().map(({ id }) => ({ id, group: 'large' as const })),
+];
+const GROUPS = [...new Set(ENTRIES.map((x) => x.group))];
+
+/** All templates: groups on the left, the chosen one's manifest on the right. */
+export function Gallery({ onClose }: { onClose: () => void }) {
+  const { t, i18n } = useTranslation('templates');
+  const [chosen, choose] = useState<Entry>(TEMPLATES[0]!);
+  const [text, setPreview] = useState('');
+  useEffect(() => {
+    if (chosen.group === 'large') return undefined;
+    let current = true;
+    void templateText(chosen.id).then((x) => {
+      if (current) setPreview(x);
+    });
+    return () => {
+      current = false;
+    };
+  }, [chosen]);
+  const open = (x: Entry): void => {
+    if (x.group === 'large')
+      window.open(`?scenario=${x.id}&lang=${i18n.language}`, '_blank', 'noopener');
+    else void templateText(x.id).then((content) => openFile(x.id, content));
+    onClose();
+  };
+  const openEmpty = (): void => {
+    openFile('new', '');
+    onClose();
+  };
+  return (
+    <Dialog className="gallery" title={t('title')} onClose={onClose}>
+      <Button
+        icon={FilePlus}
+        className="dialog-corner"
+        data-id="button/new-file"
+        onClick={openEmpty}
+      >
+        {t('newFile')}
+      </Button>
+
+      <div className="gallery-body">
+        <div className="gallery-list">
+          {GROUPS.map((g) => (
+            <section key={g} aria-label={t(`group.${g}`)}>
+              <h3 className="subheading">{t(`group.${g}`)}</h3>
+              <ul>
+                {ENTRIES.filter((x) => x.group === g).map((x) => (
+                  <li key={x.id}>
+                    <Button
+                      look="row"
+                      className={x === chosen ? 'chosen' : ''}
+                      onFocus={() => choose(x)}
+                      onMouseEnter={() => choose(x)}
+                      onClick={() => open(x)}
+                      data-id={`template/${x.id}`}
+                    >
+                      {t(computedKey(`templates:${x.id}.title`))}
+                    </Button>
+                  </li>
+                ))}
+              </ul>
+            </section>
+          ))}
+        </div>
+        <div className="gallery-preview flex-column">
+          <p className="prose">{t(computedKey(`templates:${chosen.id}.about`))}</p>
+          {chosen.group !== 'large' && <Verbatim className="code-block">{text}</Verbatim>}
+          <Button look="primary" onClick={() => open(chosen)}>
+            {t(chosen.group === 'large' ? 'openCluster' : 'open')}
+          </Button>
+        </div>
+      </div>
+    </Dialog>
+  );
+}

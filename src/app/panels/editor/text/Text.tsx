@@ -1,0 +1,31 @@
+import type { CSSProperties } from 'react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { PlainText } from './PlainText.tsx';
+import { useMonaco } from './useMonaco.ts';
+
+/** A pointer that only crosses the text on its way to Apply loads nothing, ms. */
+const HOVER_MS = 250;
+
+/** Renders the active file. A keystroke renders only this part of the editor at once. */
+export function Text() {
+  const { t } = useTranslation('editor');
+  const file = useEditor(activeFile);
+  const { Pane, from, load } = useMonaco();
+  const cancelLoad = useRef<() => void>(undefined);
+  const leave = (): void => cancelLoad.current?.();
+  return (
+    <div
+      className="editor-text flex-column"
+      translate="no"
+      style={{ '--task-label': JSON.stringify(t('taskLine')) } as CSSProperties}
+      onFocus={load}
+      onPointerEnter={() => (cancelLoad.current = pageClock.after(HOVER_MS, load))}
+      onPointerLeave={leave}
+    >
+      {Pane ? <Pane file={file} from={from} /> : <PlainText file={file} />}
+    </div>
+  );
+}

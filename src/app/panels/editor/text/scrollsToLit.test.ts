@@ -1,0 +1,18 @@
+import { expect, it, vi } from 'vitest';
+import { HandClock } from '../../../../testing/HandClock.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+
+vi.stubGlobal('window', {});
+pageClock.inject(new HandClock());
+const { useEditor } = await import('../../../base/stores/editorStore.ts');
+const { scrollsToLit } = await import('./scrollsToLit.ts');
+
+it.each([
+  [14, 'blue', true],
+  [200, 'blue', false],
+  [200, 'amber', true],
+] as const)('a text of %i lines scrolls to %s lines: %s', (lines, litTone, scrolls) => {
+  const files = [{ id: 1, name: 'a.yaml', text: 'a: b\n'.repeat(lines) }];
+  useEditor.setState({ files, active: 1, litTone });
+  expect(scrollsToLit()).toBe(scrolls);
+});
