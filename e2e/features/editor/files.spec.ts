@@ -88,7 +88,7 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   await page.getByRole('button', { name: 'Save as a file' }).click();
   const run = readFileSync(await (await saved).path(), 'utf8');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  await page.keyboard.press('Control+z');
+  await page.locator('[data-id="button/undo"]').click();
   await expect(summary).toBeHidden();
   expect(await maps()).not.toContain('dev-');
 

@@ -26,6 +26,7 @@ test("a linked lesson is listed beside the user's own, until they replace that",
   await page.locator('[data-id="button/lessons-page"]').click();
   await expectListed(['Mine', 'Theirs']);
   await notice.getByRole('button', { name: 'Replace the one I had' }).click();
+  await expect(notice.getByRole('button', { name: 'Undo' })).toBeVisible();
   await expectListed(['Theirs']);
   await notice.getByRole('button', { name: 'Undo' }).click();
   await expectListed(['Mine', 'Theirs']);

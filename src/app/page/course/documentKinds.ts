@@ -14,8 +14,10 @@ import type {
 } from '../../base/documents/SavedDocument.ts';
 import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { chooseSection, useView } from '../../base/stores/viewStore.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress } from '../curriculum/courseProgress.ts';
+import { rememberCourse, useCourseStore } from '../curriculum/courseStore.ts';
 import {
   addImportedProgress,
   mayBeOtherLearner,
@@ -69,10 +71,14 @@ async function putFilesBack({ files }: SavedDocument): Promise<Restored> {
 }
 
 function moveCourse(from: string, to: string): () => void {
-  const follow = (before: string, after: string): void =>
+  const follow = (before: string, after: string): void => {
+    // The course page must not wait for a download, or it would show the built-in course meanwhile.
+    if (useCourseStore.getState().chosen === OWN + before) rememberCourse(OWN + after);
+    if (['', OWN + before].includes(useView.getState().section)) chooseSection(OWN + after);
     void fetchClicked(() => import('../lessons/followCourse.ts')).then((code) =>
       code?.followCourse(before, after),
     );
+  };
   const moveBack = moveProgress(from, to);
   follow(from, to);
   return () => {
