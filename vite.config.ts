@@ -148,12 +148,8 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     plugins: () => [licenses.worker(), newerApisPlugin(), splitWorkerPlugin(shared)],
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
-  resolve: {
-    // monaco-yaml's worker manager imports a path that Monaco no longer has.
-    alias: [{ find: /^monaco-editor\/esm\/vs\/(.*?)(\.js)?$/, replacement: 'monaco-editor/$1.js' }],
-  },
   optimizeDeps: {
-    include: ['monaco-yaml', 'monaco-yaml/yaml.worker.js', 'monaco-editor/editor'],
+    include: ['monaco-editor/editor'],
     rolldownOptions: { plugins: [trimFlowPlugin()] },
   },
   build: { record, experiments }[mode] ?? (isSsrBuild ? node : page),

@@ -380,7 +380,7 @@ describe('the house', () => {
 
   it('posts messages only between the page and its workers, and between tabs about documents', () => {
     const allowed =
-      /^(worker|standalone|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/base\/kit\/claim\.ts$|^app\/panels\/editor\/[\w/]*[wW]orker\w*\.ts$/;
+      /^(worker|standalone|app\/base\/(session|experiment|documents)|app\/page\/frame\/(block|clock)|app\/panels\/canvas\/(flying|tiles)|app\/views\/application\/load)\/|^app\/base\/kit\/claim\.ts$/;
     const bad = sources.filter((s) => /\.postMessage\(/.test(s.text) && !allowed.test(s.path));
     expect(bad.map((s) => s.path)).toEqual([]);
   });

@@ -28,6 +28,7 @@ interface TextFiles {
   help: typeof import('./page/frame/help/help.en.json');
   hints: typeof import('./panels/editor/writing/hints.en.json');
   describe: typeof import('./panels/describe/describe.en.json');
+  diagnostics: typeof import('./panels/editor/diagnostics/diagnostics.en.json');
   images: typeof import('./base/kit/images.en.json');
   inspector: typeof import('./views/inspector/inspector.en.json');
   keep: typeof import('./panels/keep/keep.en.json');

@@ -10,7 +10,7 @@ export const LINK_BUDGETS = {
   'second-worker': 463,
   'default-boot': 83,
   'lesson-boot': 120,
-  lesson: 162,
+  lesson: 149,
   course: 22,
   shell: 193,
   lecture: 218,
@@ -58,10 +58,7 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     Math.max(...sources(pattern).map((source) => added([source], before)));
 
   const common = sources(/runLink/, /textFiles/, /\/lessons\.ko/, /switchViews/, /copyNames/);
-  const lesson = [
-    ...common,
-    ...sources(/lessons\/openLink/, /TaskStrip/, /\/Notes\.tsx/, /\/Messages\.tsx/),
-  ];
+  const lesson = [...common, ...sources(/lessons\/openLink/, /TaskStrip/, /\/Messages\.tsx/)];
   const lecture = [
     ...common,
     ...sources(

@@ -13,8 +13,6 @@ const CREDITS = 'src/docs/credits.md';
 const NOTICES: Readonly<Record<string, string>> = {
   '@bufbuild/protobuf':
     'Copyright Buf Technologies, Inc., under Apache-2.0, whose text is in the first section.',
-  '@vscode/l10n':
-    'Copyright (c) Microsoft Corporation, under the MIT licence, whose text is in the section of monaco-editor.',
   '@xterm/xterm':
     'Includes parts of Visual Studio Code, Copyright (c) Microsoft Corporation, under the MIT licence above.',
   d2coding:
@@ -27,8 +25,6 @@ const NOTICES: Readonly<Record<string, string>> = {
     'Includes DOMPurify, (c) Cure53 and other contributors (Apache-2.0 or MPL-2.0), used under Apache-2.0, whose text is in the first section.',
     'Includes the font codicon.ttf, Copyright (c) Microsoft Corporation (https://github.com/microsoft/vscode-codicons), unchanged, under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/).',
   ].join('\n'),
-  'monaco-yaml':
-    'Includes yaml-language-server, Copyright (c) Red Hat, Inc. and others, and vscode-json-languageservice, Copyright (c) Microsoft Corporation, both under the MIT licence above.',
   'react-remove-scroll-bar':
     'Copyright (c) Anton Korzunov, under the MIT licence, whose text is in the section of react-remove-scroll.',
 };

@@ -132,7 +132,7 @@ export const API_ERRORS: ErrorTable = {
   },
   required: {
     message: '…: Required value',
-    pattern: /Required value|^Missing property/,
+    pattern: /Required value/,
     en: 'A required field is missing. Add the field named in the message.',
     ko: '필수 필드가 없습니다. 메시지에 나온 필드를 추가하세요.',
   },
@@ -158,7 +158,7 @@ export const API_ERRORS: ErrorTable = {
   },
   invalid: {
     message: 'The … is invalid: …: Invalid value',
-    pattern: /is invalid|(Invalid|Unsupported|Duplicate) value|^Value is not accepted/,
+    pattern: /is invalid|(Invalid|Unsupported|Duplicate) value/,
     isGeneral: true,
     en: 'A field has an invalid value. Correct the field named in the message, and reapply the manifest.',
     ko: '허용되지 않는 값입니다. 메시지에 나온 필드를 고친 뒤 다시 적용하세요.',

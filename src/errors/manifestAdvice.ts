@@ -1,6 +1,8 @@
 import { josa } from '../protocol/josa.ts';
+import { literal } from '../protocol/markup.ts';
 import { printable } from '../protocol/printable.ts';
 import type { Worded } from '../protocol/problems.ts';
+import { helpOnRule, koreanReason } from './validationRules.ts';
 
 /** Errors that the editor finds in a manifest's text, so that it can name the word at fault. */
 const ADVICE = {
@@ -64,6 +66,10 @@ const ADVICE = {
     en: 'YAML cannot be read from here on, so check the indentation, colons, and quotes on this line and above it.',
     ko: '여기부터 YAML을 읽을 수 없으니 이 줄과 윗줄의 들여쓰기, 콜론, 따옴표를 확인하세요.',
   },
+  misfit: {
+    en: 'This line has a mistake in its syntax or in the name of its field.',
+    ko: '이 줄의 문법이나 필드 이름이 잘못되었습니다.',
+  },
   severalLevels: {
     en: 'This line is not indented correctly, and it fits in more than one of the blocks above it.',
     ko: '이 줄은 들여쓰기가 맞지 않는데, 들어갈 수 있는 블록이 여러 개입니다.',
@@ -82,7 +88,27 @@ const ADVICE = {
   },
   invalid: {
     en: 'The API server does not accept “{{typed}}” in “{{key}}”: {{reason}}.',
-    ko: 'API 서버는 {{key}}에 {{typed}} 값을 허용하지 않습니다({{reason}}).',
+    ko: 'API 서버는 {{key}}에 {{typed}} 값을 허용하지 않습니다: {{reason}}.',
+  },
+  rejected: {
+    en: 'The API server does not accept “{{key}}”: {{reason}}.',
+    ko: 'API 서버는 이 {{key}} 설정을 허용하지 않습니다: {{reason}}.',
+  },
+  required: {
+    en: '“{{parent}}” needs the field “{{key}}”.',
+    ko: '{{parent}}에는 {{key}} 필드가 필요합니다.',
+  },
+  empty: {
+    en: '“{{key}}” needs a value.',
+    ko: '{{key}}에는 값이 필요합니다.',
+  },
+  noKind: {
+    en: 'Every object needs apiVersion and kind at its top level.',
+    ko: '모든 오브젝트의 최상위에는 apiVersion과 kind가 필요합니다.',
+  },
+  unknownKind: {
+    en: 'This cluster has no kind called “{{typed}}” in {{key}}.',
+    ko: '이 클러스터의 {{key}}에는 {{typed}} 종류가 없습니다.',
   },
   needsString: {
     en: '“{{key}}” takes a single string.',
@@ -206,6 +232,8 @@ const ADVICE = {
 export interface TextError {
   readonly code: keyof typeof ADVICE;
   readonly params: Readonly<Record<string, string>>;
+  /** What kubectl or the API server says about it. */
+  readonly message?: string | undefined;
 }
 
 /** The buttons of the repairs that do more than replace a word. */
@@ -242,32 +270,51 @@ const USE_WORD: Worded = { en: 'Use {{meant}}', ko: '{{meant}}[으로/로] 고�
 const QUOTED_MAX = 200;
 
 /** Words a change of indentation: which lines move, and how far. */
-function movement({ key, by, lines }: TextError['params']): Worded {
+function movement({ by, lines }: TextError['params']): Worded {
   const [spaces, more, isLeft] = [Math.abs(Number(by)), Number(lines) - 1, Number(by) < 0];
   const following = more > 0 ? `, with the next ${more === 1 ? 'line' : `${more} lines`},` : '';
   return {
-    en: `“${key}”${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
-    ko: `${key}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
+    en: `“{{key}}”${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
+    ko: `{{key}}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
   };
 }
 
-function filled(text: Worded, params: TextError['params']): Worded {
+/** Writes a word of the manifest, which the sentence may have in quotes. */
+type Style = (word: string, isQuoted: boolean) => string;
+
+const AS_TEXT: Style = (word, isQuoted) => (isQuoted ? `“${word}”` : word);
+const AS_CODE: Style = (word) => `\`${literal(word) || '""'}\``;
+
+function filled(text: Worded, params: TextError['params'], style: Style): Worded {
   const fill = (language: keyof Worded): string =>
     printable(
-      text[language].replace(/\{\{(\w+)\}\}/g, (_, name: string) => {
-        const value = name === 'moved' ? movement(params)[language] : (params[name] ?? '');
-        return value.length > QUOTED_MAX ? `${value.slice(0, QUOTED_MAX)}…` : value;
-      }),
+      text[language]
+        .replace('{{moved}}', movement(params)[language])
+        .replace(
+          /“\{\{(\w+)\}\}(:?)”|\{\{(\w+)\}\}/g,
+          (_, quoted?: string, colon?: string, bare?: string) => {
+            const value = params[quoted ?? bare!] ?? '';
+            const short = value.length > QUOTED_MAX ? `${value.slice(0, QUOTED_MAX)}…` : value;
+            if (bare === 'reason') return language === 'ko' ? koreanReason(short) : short;
+            return style(short + (colon ?? ''), quoted !== undefined);
+          },
+        ),
     );
   return { en: fill('en'), ko: josa(fill('ko')) };
 }
 
 /** Returns the help for an error in a manifest's text, as plain text. */
 export function manifestAdvice({ code, params }: TextError): Worded {
-  return filled(ADVICE[code], params);
+  return filled(ADVICE[code], params, AS_TEXT);
 }
 
-/** Returns the label of the button that repairs an error. */
+/** Returns the help with markup. For a rule of validation, the catalog's sentence comes first. */
+export function formattedAdvice({ code, params, message = '' }: TextError): Worded {
+  const isRule = code === 'invalid' || code === 'rejected';
+  return (isRule && helpOnRule(message)) || filled(ADVICE[code], params, AS_CODE);
+}
+
+/** Returns the label of the button that repairs an error, with markup. */
 export function repairLabel({ code, params }: TextError): Worded {
-  return filled(BUTTONS[code] ?? USE_WORD, params);
+  return filled(BUTTONS[code] ?? USE_WORD, params, literal);
 }

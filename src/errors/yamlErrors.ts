@@ -40,7 +40,7 @@ export const YAML_ERRORS: ErrorTable = {
   },
   unknownField: {
     message: 'strict decoding error: unknown field "…"',
-    pattern: /unknown field|duplicate field|^Property .* is not allowed|keys must be unique/,
+    pattern: /unknown field|duplicate field/,
     en: 'A field is unknown, misplaced, or duplicated. Check its spelling and indentation.',
     ko: '이 위치에 없는 필드이거나 중복된 필드입니다. 철자와 들여쓰기를 확인하세요.',
   },
@@ -76,7 +76,7 @@ export const YAML_ERRORS: ErrorTable = {
   },
   type: {
     message: 'cannot unmarshal … into Go struct field …',
-    pattern: /cannot unmarshal|cannot be handled as|unrecognized type|^Incorrect type/,
+    pattern: /cannot unmarshal|cannot be handled as|unrecognized type/,
     en: 'A value has the wrong type or format. Quote strings, but not numbers. Start each list item with `-`.',
     ko: '값의 타입이나 형식이 다릅니다. 숫자는 따옴표 없이, 문자열은 따옴표로, 목록은 `-`로 쓰세요.',
   },

@@ -120,10 +120,10 @@ test('the list kills a Pod’s containers, and a puzzle turns the editor’s che
   await run(page, `[ "$(kubectl get pods -o jsonpath={..restartCount})" = '1 0' ]`);
 
   const squiggles = editor.region.locator('[class*=squiggly]');
-  await editor.paste('apiVersion: v1\nkind: Pod\nmetadatta: {}');
-  await expect(squiggles).not.toHaveCount(0);
+  await editor.paste('apiVersion: v1\nkind: Secret\nmetadatta: { name: a }\nimmutable: 2');
+  await expect(squiggles).toHaveCount(2);
   await page.evaluate(() => (Math.random = () => 0));
   await breakIt(page, 'worker-1/kubelet', 'puzzle');
-  await expect(editor.region).toContainText('metadatta');
-  await expect(squiggles).toHaveCount(0);
+  await expect(squiggles).toHaveCount(1);
+  await expect(editor.diagnostics).toContainText('metadatta');
 });

@@ -41,7 +41,7 @@ test('without the add-on the editor checks a Gateway, Apply offers to enable it,
   await expect(marks).toHaveCount(0);
 
   await editor.apply.click();
-  await expect(editor.region.locator('.explanation')).toHaveText(/^The Gateway API add-on/);
+  await expect(editor.diagnostics).toContainText('The Gateway API add-on');
   await byId(page, 'button/enable-gateway').click();
   await expect(byId(page, 'problem/1')).toContainText('No controller handles the class nginx');
   // The callout moves while the add-on's objects appear, which can happen in the middle of a click.

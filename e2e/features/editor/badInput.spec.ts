@@ -20,11 +20,18 @@ test.describe('bad input is answered at its line, and the page lives on', () => 
     await page.goto('/?lang=en&seed=1&pace=10');
     const yaml = pod('Web_1', '    ports:\n    - containerPort: 99999\n');
     await editor.paste(yaml.replace('spec:', 'spec:\n  restartPolicy: Sometimes'));
+    await expect(editor.diagnostics).toHaveText([/^Line 4 .*2 more.*Use web-1/]);
+    await page.keyboard.press('F8');
+    await page.keyboard.press('F8');
+    await expect(editor.diagnostics).toHaveText([/^Line 6 .*must be one of/]);
     await editor.apply.click();
-    await expect(editor.answers.getByRole('listitem')).toContainText([
-      /^Line 4 .*Use web-1.*The Pod "Web_1" is invalid: metadata\.name: Invalid value: "Web_1": a lowercase/,
-      /^Line 11 spec\.containers\[0\]\.ports\[0\]\.containerPort: Invalid value: 99999/,
-      /^Line 6 .*must be one of.*spec\.restartPolicy: Unsupported value: "Sometimes"/,
+    await expect(editor.region).toContainText('1 object rejected');
+    await editor.diagnostics.getByRole('button', { name: '2 more' }).click();
+    await editor.diagnostics.getByRole('button', { name: 'Original message' }).first().click();
+    await expect(editor.diagnostics).toHaveText([
+      /^Line 4 .*The Pod "Web_1" is invalid: metadata\.name: Invalid value: "Web_1": a lowercase/,
+      /^Line 6 /,
+      /^Line 11 .*between 1 and 65535/,
     ]);
 
     await editor.paste(pod('huge', '    resources: { requests: { cpu: "400" } }\n'));

@@ -45,7 +45,7 @@ test('quotes from a slide are mended, problems are those of YAML 1.1, and the ke
 }) => {
   await page.goto('/?lang=en&seed=1&paused=1');
   await editor.paste(`${MAP}data: { greeting: “hello” }\n`);
-  const notes = editor.region.getByRole('list', { name: 'Notes' });
+  const notes = editor.diagnostics;
   await expect(notes).toContainText('Line 4 These are curly quotes');
   await notes.getByRole('button', { name: 'Replace them with straight quotes' }).click();
   await expect(editor.region).toContainText('greeting: "hello"');

@@ -44,10 +44,10 @@ for (const [width, height, textHeight] of [
     await expect(caption).toContainText('Deployment blog was rejected. Fix line 44 of web.yaml');
     await expect(page.locator('[data-id="problems/rejected"]')).toBeVisible();
     await expect(editor.region.getByRole('button', { name: /line 44/i })).toHaveCount(1);
-    await expect(editor.region.locator('.lit-line.red').first()).toBeInViewport();
+    await expect(editor.region.locator('.problem-line.red').first()).toBeInViewport();
     const text = await editor.region.locator('.editor-text').boundingBox();
     expect(text!.height).toBeGreaterThanOrEqual(textHeight);
-    const repair = editor.answers.getByRole('button', { name: 'Use containerPort' });
+    const repair = editor.diagnostics.getByRole('button', { name: 'Use containerPort' });
     await expect(repair).toBeInViewport({ ratio: 1 });
     await repair.click();
     await expect(editor.answers).toHaveText('deployment.apps/blog created');
@@ -80,16 +80,14 @@ test('a line gets its note when the caret leaves, and the repair is one step of 
   editor,
 }) => {
   await page.goto('/?lang=en&paused=1');
-  await editor.paste('apiVersion: v1\nkind: configMap\nmetadata: { name: a }\n');
-  const notes = editor.region.getByRole('list', { name: 'Notes' }).getByRole('listitem');
-  await expect(notes).toHaveCount(1);
-  await page.keyboard.type('imutable: true # mine');
-  await expect(editor.region).toContainText('imutable: true # mine');
-  await expect(notes).toHaveCount(1);
+  await editor.paste('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\nimutable: true');
+  await expect(editor.diagnostics).toHaveCount(1);
+  await page.keyboard.type(' # mine');
+  await expect(editor.diagnostics).toHaveCount(0);
   await page.keyboard.press('Enter');
-  await notes.getByRole('button', { name: 'Use immutable' }).click();
+  await editor.diagnostics.getByRole('button', { name: 'Use immutable' }).click();
   await expect(editor.region).toContainText('immutable: true # mine');
-  await editor.text.focus();
+  await expect(editor.text).toBeFocused();
   await page.keyboard.press('ControlOrMeta+Z');
   await expect(editor.region).toContainText('imutable: true # mine');
 });

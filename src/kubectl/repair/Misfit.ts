@@ -19,6 +19,17 @@ export interface Misfit extends TextError {
   readonly parents?: readonly string[];
 }
 
+/**
+ * What a mistake is about. Further typing may end one that is `missing` anywhere in its document, and
+ * a `conflict` below it. The API server accepts a value that is `implausible`.
+ */
+export type Subject = 'syntax' | 'field' | 'value' | 'implausible' | 'missing' | 'conflict';
+
+/** An error of validation that no single word causes. */
+export interface Unmet extends Misfit {
+  readonly subject: Subject;
+}
+
 /** Replaces `count` lines, from the one with the index `at`. */
 export interface LineEdit {
   readonly at: number;

@@ -1,13 +1,15 @@
+import type { Kind } from '../../engine/api/Kind.ts';
 import type { TextError } from '../../errors/manifestAdvice.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { blockCandidates, structureCandidates, wordCandidates } from './candidates.ts';
-import type { Candidate, LineEdit, Misfit } from './Misfit.ts';
+import type { Candidate, LineEdit, Misfit, Subject } from './Misfit.ts';
 import { isStranded, neighbor, unevenSteps } from './outline.ts';
 import { SchemaCheck } from './SchemaCheck.ts';
 
 /** A mistake in a manifest: a place, one sentence, and at most one edit. */
 export interface Mistake extends TextError {
+  readonly subject: Subject;
   /** The line to change, from 1. */
   readonly line: number;
   /** The lines at which kubectl or the API server may report it. */
@@ -34,14 +36,28 @@ const MISTAKES_MAX = 5;
 const OF_A_WORD = new Set<Misfit['code']>([
   'slip',
   'apiVersion',
+  'unknownKind',
   'millibytes',
   'fewBytes',
   'manyCpus',
 ]);
 
-function read(lines: readonly string[]): Reading {
+/** All other misfits are about a value. */
+const SUBJECTS: Partial<Record<Misfit['code'], Subject>> = {
+  syntax: 'syntax',
+  separator: 'syntax',
+  duplicate: 'syntax',
+  unknownField: 'field',
+  needsList: 'field',
+  needsMap: 'field',
+  millibytes: 'implausible',
+  fewBytes: 'implausible',
+  manyCpus: 'implausible',
+};
+
+function read(lines: readonly string[], customKinds: readonly Kind[]): Reading {
   const docs = readManifest(lines.join('\n'));
-  const checks = docs.map((doc) => new SchemaCheck(doc));
+  const checks = docs.map((doc) => new SchemaCheck(doc, customKinds));
   return {
     lines,
     values: docs.map(({ value }) => value),
@@ -111,17 +127,52 @@ function best(trials: readonly Trial[]): readonly Trial[] {
   return [...new Set(neatest)];
 }
 
-function repaired({ edit: { code, params, ...edit } }: Trial, ended: readonly number[]): Mistake {
-  return { code, params, line: edit.at + 1, reportedAt: ended.map((at) => at + 1), edit };
+/** Returns a misfit's subject, and its message unless the API server accepts it. */
+function causeOf({ code, message }: Misfit): Pick<Mistake, 'subject' | 'message'> {
+  const subject = SUBJECTS[code] ?? 'value';
+  return subject === 'implausible' || code === 'duplicate' ? { subject } : { subject, message };
+}
+
+function repaired({ edit: { code, params, ...edit } }: Trial, ended: readonly Misfit[]): Mistake {
+  const reportedAt = ended.map(({ at }) => at + 1);
+  return { ...causeOf(ended[0]!), code, params, line: edit.at + 1, reportedAt, edit };
 }
 
 /** Says what is known. If the edits that fit agree on a line, that is the place. */
-function unrepaired({ code, params, at }: Misfit, trials: readonly Trial[]): Mistake {
+function unrepaired(misfit: Misfit, trials: readonly Trial[] = []): Mistake {
+  const { code, params, at } = misfit;
   const places = new Set(trials.map(({ edit }) => edit.at));
   const isPlaced = code === 'syntax' && places.size === 1;
   const isLevel = isPlaced && trials.every(({ edit }) => 'by' in edit.params);
   const line = (isPlaced ? trials[0]!.edit.at : at) + 1;
-  return { code: isLevel ? 'severalLevels' : code, params, line, reportedAt: [at + 1] };
+  return {
+    ...causeOf(misfit),
+    code: isLevel ? 'severalLevels' : code,
+    params,
+    line,
+    reportedAt: [at + 1],
+  };
+}
+
+const lacksField = ({ unmet }: Reading): boolean =>
+  unmet.some(({ subject }) => subject === 'missing');
+
+/** Returns the first unmet rule of each line. A missing field may be the cause of all the others. */
+function unmetMistakes(reading: Reading): readonly Mistake[] {
+  return reading.unmet
+    .filter((one, i, all) => all.findIndex(({ at }) => at === one.at) === i)
+    .slice(0, MISTAKES_MAX)
+    .map((one) => ({ ...unrepaired(one), subject: lacksField(reading) ? 'missing' : one.subject }));
+}
+
+/** Returns the lines, from 1, at which a document has errors, or undefined if it cannot be parsed. */
+export function faultyLines(
+  lines: readonly string[],
+  customKinds: readonly Kind[],
+): readonly number[] | undefined {
+  const { misfits, unmet } = read(lines, customKinds);
+  if (misfits.some(({ code }) => code === 'syntax')) return undefined;
+  return [...misfits, ...unmet].map(({ at }) => at + 1);
 }
 
 /** Finds the mistakes of one document by trying small edits against the parser and the schema. */
@@ -130,9 +181,11 @@ export class RepairSearch {
   /** One unit for each line of an edited text, and one for each character of it that was parsed. */
   work = 0;
   readonly #limit: number;
+  readonly #customKinds: readonly Kind[];
 
-  constructor(lines: readonly string[], limit: number) {
-    const reading = read(lines);
+  constructor(lines: readonly string[], limit: number, customKinds: readonly Kind[]) {
+    this.#customKinds = customKinds;
+    const reading = read(lines, customKinds);
     // An unfinished document is searched after each line, and mostly in vain.
     this.#limit = reading.misfits.length > 0 ? limit : limit / 5;
     this.mistakes = reading.misfits.length > 0 ? this.#explain(reading) : this.#complete(reading);
@@ -150,7 +203,7 @@ export class RepairSearch {
       const movesText = 'by' in edit.params || edit.code.endsWith('Dash');
       if (movesText && seams.some((at) => isStranded(edited, at))) continue;
       this.work += size;
-      trials.push({ edit, after: read(edited) });
+      trials.push({ edit, after: read(edited, this.#customKinds) });
     }
     return trials;
   }
@@ -159,7 +212,9 @@ export class RepairSearch {
     const fitting = (trials: readonly Trial[]) =>
       best(trials.filter((trial) => fits(before, misfit, trial)));
     const words = fitting(this.#try(before, wordCandidates(before.lines, misfit)));
-    if (words.length > 0 || OF_A_WORD.has(misfit.code)) return words;
+    // Another block may allow the value, but it means something else there.
+    const isChoice = misfit.code === 'notOneOf' && /^\w+$/.test(misfit.params['typed']!);
+    if (words.length > 0 || isChoice || OF_A_WORD.has(misfit.code)) return words;
     const isSyntax = misfit.code === 'syntax';
     const edits = structureCandidates(before.lines, misfit, before.misfits);
     const trials = this.#try(before, edits, isSyntax ? misfit.at : -1);
@@ -177,8 +232,7 @@ export class RepairSearch {
   #explain(reading: Reading): readonly Mistake[] {
     const mistakes: Mistake[] = [];
     let open = reading.misfits;
-    const isUnfinished =
-      reading.unmet.length > 0 || open.some(({ code }) => code === 'unknownField');
+    const hasUnknown = open.some(({ code }) => code === 'unknownField');
     while (open.length > 0 && mistakes.length < MISTAKES_MAX) {
       const misfit = open[0]!;
       const trials = this.#repairs(reading, misfit);
@@ -186,26 +240,28 @@ export class RepairSearch {
         (other) =>
           other === misfit || (trials.length > 0 && !trials.some((t) => remains(other, t))),
       );
-      const places = ended.map(({ at }) => at);
       // A value may be invalid only until the fields that it must agree with are written.
-      const isEarly = misfit.code === 'invalid' && isUnfinished;
-      if (trials.length === 1) mistakes.push(repaired(trials[0]!, places));
+      const isEarly = misfit.code === 'invalid' && (hasUnknown || lacksField(reading));
+      if (trials.length === 1) mistakes.push(repaired(trials[0]!, ended));
       else if (!isEarly) mistakes.push(unrepaired(misfit, trials));
+      else if (!hasUnknown) mistakes.push({ ...unrepaired(misfit), subject: 'missing' });
       open = open.filter((other) => !ended.includes(other));
     }
-    return mistakes;
+    // An unmet rule usually follows from a misfit, and shows once that is repaired.
+    const isReadAsMeant = mistakes.every(({ subject }) => subject === 'implausible');
+    return isReadAsMeant ? [...mistakes, ...unmetMistakes(reading)] : mistakes;
   }
 
-  /** A document that only fails validation may be unfinished, so it gets advice only if one edit makes it valid. */
+  /** A document that only fails validation may be unfinished, so it gets an edit only if that makes it valid. */
   #complete(reading: Reading): readonly Mistake[] {
     if (reading.unmet.length === 0) return [];
-    const trials = this.#try(reading, blockCandidates(reading.lines, reading.unmet[0]!));
+    const trials = this.#try(reading, blockCandidates(reading.lines, reading.unmet[0]!.at));
     const valid = best(
       trials.filter(
         ({ after: { hasKind, misfits, unmet, oddities } }) =>
           hasKind && misfits.length + unmet.length === 0 && oddities <= reading.oddities,
       ),
     );
-    return valid.length === 1 ? [repaired(valid[0]!, reading.unmet)] : [];
+    return valid.length === 1 ? [repaired(valid[0]!, reading.unmet)] : unmetMistakes(reading);
   }
 }

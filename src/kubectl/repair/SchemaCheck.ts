@@ -1,18 +1,17 @@
 import type { Node, Scalar, YAMLMap } from 'yaml';
 import { isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
-import { decode } from '../../engine/api/fields/decode.ts';
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
 import { isMistyped } from '../../engine/api/helpers/isSlip.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import { apiVersionOf } from '../../engine/api/Kind.ts';
-import { alternativeOf, kindOfObject, KINDS } from '../../engine/api/kinds.ts';
+import { alternativeOf, isServed, kindOfObject, KINDS } from '../../engine/api/kinds.ts';
 import type { FieldError } from '../../engine/api/meta/FieldError.ts';
-import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { validateObjectMeta } from '../../engine/api/meta/validateObjectMeta.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
-import { placeIn, positionOf } from '../manifest/positionOf.ts';
+import { placeIn } from '../manifest/positionOf.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
-import type { Misfit } from './Misfit.ts';
+import type { Misfit, Unmet } from './Misfit.ts';
+import { serverCheck } from './serverCheck.ts';
+import { reasonIn, unmetRule } from './unmetRule.ts';
 import type { WordMisfit } from './valueMisfit.ts';
 import {
   expectation,
@@ -24,7 +23,6 @@ import {
 } from './valueMisfit.ts';
 
 const ANY: Field = { type: 'any' };
-const KIND_NAMES = [...new Set(KINDS.map(({ kind }) => kind))];
 const RESOURCE_NAMES = ['cpu', 'memory', 'storage', 'ephemeral-storage'];
 
 /** What is known of a custom resource. */
@@ -55,43 +53,31 @@ function parentsFor(name: string, map: YAMLMap, { fields }: Struct): readonly st
   return Object.keys(fields).filter((parent) => holds(fields[parent]!) && !map.has(parent));
 }
 
-/** Runs the API server's validation of a new object, without admission. */
-function validationErrors(kind: Kind, value: unknown): readonly FieldError[] {
-  const decoded = decode(kind.fields, value);
-  if (decoded.error !== undefined) return [];
-  const written = decoded.value as KubeObject;
-  const metadata = {
-    ...(written.metadata?.generateName && { name: 'generated' }),
-    ...written.metadata,
-    namespace: kind.namespaced ? (written.metadata?.namespace ?? 'default') : '',
-    uid: 'new',
-  };
-  const object = kind.defaults({ ...written, metadata });
-  const pool = { objects: () => [], random: () => 0, dryRun: true };
-  const allocated = kind.allocate?.(object, undefined, pool) ?? { object };
-  // Which addresses and ports can be had depends on the cluster.
-  if (!('object' in allocated)) return [];
-  return [
-    ...validateObjectMeta(metadata, kind.namespaced, kind.validateName),
-    ...kind.validate(kind.prepareForCreate(allocated.object)),
-  ];
-}
-
 /** Compares one document with the fields and the validation of its kind. */
 export class SchemaCheck {
   readonly misfits: Misfit[] = [];
-  /** The line indexes of the other errors of validation. An unfinished document has them too. */
-  readonly unmet: number[] = [];
+  /** The other errors of validation. An unfinished document has them too. */
+  readonly unmet: Unmet[] = [];
   /** Counts what is valid but rarely meant: empty values, and plain text over several lines. */
   oddities = 0;
   hasKind = false;
   readonly #doc: ManifestDocument;
+  readonly #customKinds: readonly Kind[];
+  /** The message with which the API server fails to decode the document. */
+  #refusal: string | undefined;
 
-  constructor(doc: ManifestDocument) {
+  constructor(doc: ManifestDocument, customKinds: readonly Kind[]) {
     this.#doc = doc;
+    this.#customKinds = customKinds;
     const root = doc.tree?.contents;
-    if (doc.mistake) this.misfits.push({ code: 'syntax', params: {}, at: doc.mistake.line - 1 });
-    else if (isMap(root)) this.#object(root);
+    if (doc.mistake) {
+      const { line, message } = doc.mistake;
+      this.misfits.push({ code: 'syntax', params: {}, at: line - 1, message });
+      return;
+    }
+    if (isMap(root)) this.#object(root);
+    if (!this.hasKind && doc.value)
+      this.unmet.push({ code: 'noKind', params: {}, at: doc.line - 1, subject: 'missing' });
   }
 
   #add(node: Node, { replacements = [], ...error }: WordMisfit & Pick<Misfit, 'parents'>): void {
@@ -100,7 +86,8 @@ export class SchemaCheck {
     const { line, column, endColumn } = placeIn(this.#doc, start, end);
     const isReplaceable = replacements.length > 0 && endColumn - column === end - start;
     const word = { start: column - 1, end: endColumn - 1, replacements };
-    this.misfits.push({ ...error, at: line - 1, ...(isReplaceable && { word }) });
+    const message = error.message ?? this.#refusal;
+    this.misfits.push({ ...error, message, at: line - 1, ...(isReplaceable && { word }) });
   }
 
   #object(root: YAMLMap): void {
@@ -117,22 +104,28 @@ export class SchemaCheck {
       return this.#add(second.key as Node, { code: 'separator', params: {} });
     }
     const kind = this.#kind(name, version);
+    const checked = kind && serverCheck(kind, this.#doc.value);
+    this.#refusal = checked?.refusal;
     this.#map(root, kind?.fields ?? ANY_OBJECT, kind?.kind ?? textOf(name));
-    if (!kind) return;
-    for (const error of validationErrors(kind, this.#doc.value).slice(0, MISFITS_MAX))
-      if (!this.#explain(error)) this.unmet.push(positionOf(this.#doc, error.field).line - 1);
+    if (!checked) return;
+    for (const error of checked.errors.slice(0, MISFITS_MAX))
+      if (!this.#explain(error)) this.unmet.push(unmetRule(this.#doc, kind, error));
   }
 
   #kind(name: Scalar, version: Scalar): Kind | undefined {
-    const exact = kindOfObject(textOf(version), textOf(name));
+    const [typed, apiVersion] = [textOf(name), textOf(version)];
+    const kinds = [...KINDS, ...this.#customKinds];
+    const exact = kinds.find((one) => one.kind === typed && apiVersionOf(one) === apiVersion);
     if (exact) return exact;
-    const [spelled, ...others] = spellings(name, KIND_NAMES);
-    const kind = KINDS.find((one) => one.kind === spelled?.params['meant']);
-    if (!spelled || !kind || others.length > 0 || isForeign(textOf(version), kind))
-      return undefined;
+    this.#refusal = `no matches for kind "${typed}" in version "${apiVersion}"`;
+    const [spelled, ...others] = spellings(name, [...new Set(kinds.map(({ kind }) => kind))]);
+    const kind = kinds.find((one) => one.kind === spelled?.params['meant']);
+    if (!kind && isServed(apiVersion) && !typed.endsWith('List'))
+      this.#add(name, { code: 'unknownKind', params: { typed, key: apiVersion } });
+    if (!spelled || !kind || others.length > 0 || isForeign(apiVersion, kind)) return undefined;
     if (kind.kind !== name.value) this.#add(name, { ...spelled, replacements: [spelled] });
     // Another served version of the kind has other fields.
-    if (alternativeOf(textOf(version), kind.resource)) return undefined;
+    if (alternativeOf(apiVersion, kind.resource)) return undefined;
     const served = replacement(version, apiVersionOf(kind), 'apiVersion', { kind: kind.kind });
     if (version.value !== apiVersionOf(kind))
       this.#add(version, { ...served, replacements: [served] });
@@ -189,9 +182,9 @@ export class SchemaCheck {
   }
 
   /** Notes an error of validation at its word, if it quotes one that is written at its field. */
-  #explain({ field, message }: FieldError): boolean {
+  #explain({ field, message: cause }: FieldError): boolean {
     const [, typed, reason] =
-      /^(?:Invalid|Unsupported) value: "?([^"]+?)"?: (.+)/.exec(message) ?? [];
+      /^(?:Invalid|Unsupported) value: "?([^"]+?)"?: (.+)/.exec(cause) ?? [];
     if (typed === undefined || reason === undefined) return false;
     const steps = fieldPathSteps(field);
     const isKey = steps.at(-1) === typed;
@@ -200,16 +193,22 @@ export class SchemaCheck {
     const word = (isSeq(node) ? node.items : words).find((one) => textOf(one) === typed);
     if (!isScalar(word)) return false;
     const { line } = placeIn(this.#doc, word.range![0], word.range![1]);
-    if (this.misfits.some(({ at }) => at === line - 1)) return true;
+    const message = `${field}: ${cause}`;
+    const known = this.misfits.findIndex(({ at }) => at === line - 1);
+    if (known >= 0) {
+      this.misfits[known] = { ...this.misfits[known]!, message };
+      return true;
+    }
     const key = String(steps.findLast((step) => typeof step === 'string' && step !== typed));
     if (reason.startsWith('supported values')) {
       const values = [...reason.matchAll(/"([^"]*)"/g)].map((match) => match[1]!);
-      this.#add(word, notOneOf(word, key, values));
+      this.#add(word, { ...notOneOf(word, key, values), message });
       return true;
     }
     this.#add(word, {
       code: 'invalid',
-      params: { typed, key, reason: reason.split(/ \((?:e\.g\.|regex)/)[0]! },
+      params: { typed, key, reason: reasonIn(cause) },
+      message,
       replacements: isKey ? spellings(word, RESOURCE_NAMES) : rewritings(word),
     });
     return true;

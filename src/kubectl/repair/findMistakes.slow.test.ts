@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { manifestAdvice } from '../../errors/manifestAdvice.ts';
-import { findMistakes, involvesLine, searchSteps, WORK_MAX } from './findMistakes.ts';
+import { findMistakes, searchSteps, WORK_MAX } from './findMistakes.ts';
+import { gatewayKinds } from './gatewayKinds.ts';
 import { repairedText } from './repairedText.ts';
+import { stillOpen } from './whileTyping.ts';
 
 const POD = `apiVersion: v1
 kind: Pod # the kind
@@ -106,11 +108,15 @@ it('finds the slips below a mistyped kind and field, each at its line', () => {
 
 it.each([
   ['a correct manifest', POD],
-  ['an unknown kind', head('v1', 'Widget')],
+  ['an unknown kind', head('example.com/v1', 'Widget')],
   ['a custom resource with the name of a built-in kind', head('serving.knative.dev/v1', 'Service')],
   ['a custom resource with a similar name', head('example.com/v1', 'Pot')],
   ['another served version', `${head('autoscaling/v1', 'HorizontalPodAutoscaler')}spec: {}`],
   ['a template', POD.replace('128Mi', '{{ .Values.memory }}')],
+  [
+    'a projected token',
+    `${POD}  volumes: [{ name: a, projected: { sources: [serviceAccountToken: { path: a }] } }]`,
+  ],
   ['anchors', POD.replace('labels: {', 'annotations: &a { a: b }\n  labels: { <<: *a,')],
 ])('finds nothing in %s', (_, text) => {
   expect(mistakesIn(text)).toEqual([]);
@@ -169,14 +175,34 @@ it('repairs the first of two syntax errors', () => {
 });
 
 it('counts each line of a moved block as part of its mistake', () => {
-  const [mistake] = mistakesIn(POD.replace(/ {2}(limits|memory|cpu)/g, '$1'));
-  expect([17, 18, 19, 20, 21].filter((line) => involvesLine(mistake!, line))).toEqual([18, 19, 20]);
+  const text = POD.replace(/ {2}(limits|memory|cpu)/g, '$1');
+  const isPart = (line: number) => stillOpen(mistakesIn(text), text, line, []).length === 0;
+  expect([17, 18, 19, 20, 21].filter(isPart)).toEqual([18, 19, 20]);
+});
+
+it('checks the kinds of Gateway API by their definitions', () => {
+  const gateway = `${head('gateway.networking.k8s.io/v1', 'Gateway')}metadata: { name: edge }
+spec:
+  gatewayClassName: kubarium
+  listeners: [{ name: http, protocol: HTTP, port: 80 }]`;
+  const codes = (right: string, wrong: string) =>
+    findMistakes(gateway.replace(right, wrong), gatewayKinds()).mistakes.map(({ code }) => code);
+  expect(codes('/v1', '/v1beta1')).toEqual([]);
+  expect(codes('port', 'prot')).toEqual(['slip']);
+  expect(codes('80', '80000')).toEqual(['invalid']);
+  expect(codes(', port: 80', '')).toEqual(['required']);
+});
+
+it('reads an empty property of a definition as an empty schema', () => {
+  const definition = `${head('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:
+  versions: [{ name: v1, schema: { openAPIV3Schema: { properties: { a:, b: { additionalProperties: { properties: { c: } } } } } } }]`;
+  expect(mistakesIn(definition)[0]!.subject).toBe('missing');
 });
 
 it('reads a long file in steps, and after an edit only the changed document', () => {
   const text = Array.from({ length: 100 }, (_, i) => POD.replace('web', `web-${i}`)).join('---\n');
-  expect([...searchSteps(text)]).not.toHaveLength(0);
-  expect(searchSteps(text.replace('TCP', 'tcp')).next().value?.mistakes).toHaveLength(1);
+  expect([...searchSteps(text, [])]).not.toHaveLength(0);
+  expect(searchSteps(text.replace('TCP', 'tcp'), []).next().value?.mistakes).toHaveLength(1);
 });
 
 it('[KC91] bounds the work for 200 kB of mistakes, and still places each', () => {

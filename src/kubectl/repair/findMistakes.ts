@@ -1,3 +1,4 @@
+import type { Kind } from '../../engine/api/Kind.ts';
 import { oddText } from '../manifest/oddText.ts';
 import type { DocumentText } from '../manifest/splitDocuments.ts';
 import { splitDocuments } from '../manifest/splitDocuments.ts';
@@ -20,12 +21,12 @@ const NOTHING: Result = { mistakes: [], work: 0 };
 /** The results for the last file, by limit and text: an edit changes only one of its documents. */
 let recent = new Map<string, Result>();
 
-function search(text: string, limit: number): Result {
+function search(text: string, limit: number, customKinds: readonly Kind[]): Result {
   if (text.length > DOCUMENT_MAX) return NOTHING;
   const lines = text.split('\n');
   // Tabs, templates and the like have their own advice, and hide what the document means.
   if (oddText(lines).some(({ code }) => code !== 'notText')) return NOTHING;
-  return new RepairSearch(lines, limit);
+  return new RepairSearch(lines, limit, customKinds);
 }
 
 /** Moves a mistake from its document's lines to those of the file. */
@@ -47,7 +48,10 @@ function inFile(
 }
 
 /** Finds the mistakes of a manifest in steps, between which a page can paint. */
-export function* searchSteps(manifest: string): Generator<undefined, Result> {
+export function* searchSteps(
+  manifest: string,
+  customKinds: readonly Kind[],
+): Generator<undefined, Result> {
   const lines = manifest.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const results = new Map<string, Result>();
   const mistakes: Mistake[] = [];
@@ -56,14 +60,14 @@ export function* searchSteps(manifest: string): Generator<undefined, Result> {
   for (const { text: own, startLine, badSeparator } of splitDocuments(manifest)) {
     const text = badSeparator === undefined ? own : lines[startLine - 1]!;
     const limit = work < WORK_MAX ? WORK_MAX : 0;
-    const key = `${limit} ${text}`;
+    const key = `${limit} ${customKinds.length} ${text}`;
     let result = recent.get(key);
     if (!result) {
       if (inStep > STEP) {
         yield;
         inStep = 0;
       }
-      result = search(text, limit);
+      result = search(text, limit, customKinds);
       recent.set(key, result);
       inStep += text.length + result.work;
     }
@@ -76,15 +80,10 @@ export function* searchSteps(manifest: string): Generator<undefined, Result> {
 }
 
 /** Returns the mistakes in the structure and the values of a manifest, and the work that their repairs took. */
-export function findMistakes(manifest: string): Result {
-  const steps = searchSteps(manifest);
+export function findMistakes(manifest: string, customKinds: readonly Kind[] = []): Result {
+  const steps = searchSteps(manifest, customKinds);
   for (;;) {
     const { value } = steps.next();
     if (value) return value;
   }
-}
-
-/** Returns whether a mistake is about a line, or its edit would overwrite that line. */
-export function involvesLine({ line, reportedAt, edit }: Mistake, typed: number): boolean {
-  return reportedAt.includes(typed) || (typed >= line && typed < line + (edit?.count ?? 1));
 }

@@ -16,7 +16,7 @@ function withSelector(text: string, line: number): string {
 /** Returns a manifest after the edit for one of its mistakes. All other lines stay as they are. */
 export function repairedText(
   text: string,
-  { code, params, line, edit }: Omit<Mistake, 'reportedAt'>,
+  { code, params, line, edit }: Pick<Mistake, 'code' | 'params' | 'line' | 'edit'>,
 ): string {
   if (!edit) return text;
   // The line ends are at the odd indexes.

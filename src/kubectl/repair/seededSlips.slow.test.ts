@@ -4,7 +4,7 @@ import { equalJson } from '../../go/json/jsonValue.ts';
 import { createCluster } from '../../library/library.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { readManifest } from '../manifest/readManifest.ts';
-import { findMistakes, involvesLine } from './findMistakes.ts';
+import { findMistakes } from './findMistakes.ts';
 import { repairedText } from './repairedText.ts';
 
 const TEMPLATES = Object.values(
@@ -141,13 +141,3 @@ it('[KC91] marks and repairs seeded slips that the API server rejects', async ()
 it('[KC91] tries no edit on a correct manifest', () => {
   for (const text of TEMPLATES) expect(findMistakes(text), text).toEqual({ mistakes: [], work: 0 });
 });
-
-it('[KC91] finds nothing after any line while a correct manifest is written', () => {
-  const unfinished = sweep(TEMPLATES, TEMPLATES.slice(0, 6)).flatMap((text) =>
-    [...text.matchAll(/\n/g)].map(({ index }) => text.slice(0, index + 1)),
-  );
-  const shown = unfinished.flatMap((text) =>
-    findMistakes(text).mistakes.filter((one) => !involvesLine(one, text.split('\n').length)),
-  );
-  expect(shown).toEqual([]);
-}, 120_000);

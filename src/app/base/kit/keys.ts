@@ -11,6 +11,7 @@ export const KEYS = {
     step: ['ArrowRight', '.'],
     stepBack: ['ArrowLeft', ','],
     apply: ['Mod+Enter'],
+    diagnostic: ['F8'],
     undo: ['Mod+z'],
     search: ['Mod+k'],
     keys: ['?'],

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import type { Finding } from '../../../protocol/problems.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
 import type { SchedulingQuestion } from '../../../protocol/scheduling.ts';
 import type { DocumentKinds } from '../documents/SavedDocument.ts';
@@ -12,7 +13,7 @@ interface HandedIn {
   readonly loadScheduling: (question: SchedulingQuestion) => Promise<Scene | undefined>;
   readonly recallScene: (name: SceneName, origin: Scene['origin']) => Promise<Scene | undefined>;
   readonly loadMapProblems: () => Promise<ComponentType<{ map: HTMLElement; l: Layout }>>;
-  readonly loadFileProblems: () => Promise<ComponentType>;
+  readonly loadRemedyButton: () => Promise<ComponentType<{ problem: Finding; dataId: string }>>;
   readonly loadChangedCells: () => Promise<ComponentType<ReachChanges>>;
   /** Loads the function that opens lessons, course indexes and progress files. */
   readonly loadOpenFiles: () => Promise<(files: readonly [name: string, text: string][]) => void>;

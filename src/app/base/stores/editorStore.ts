@@ -30,6 +30,8 @@ export interface Verdict {
   readonly line: number;
   /** The file that has the line, if a kustomization has read it from another one. */
   readonly file?: string;
+  /** The text in which the line was counted. */
+  readonly text?: string | undefined;
   readonly column?: number;
   readonly message: string;
   /** The result for its object. Warnings and an object's further problems have none. */
@@ -63,8 +65,8 @@ interface EditorState {
     | undefined;
   /** Lines of the active file that something elsewhere on the page is about. */
   readonly lit: readonly number[];
-  /** `blue` for lines that are being used, `amber` for lines that block, `red` for rejected ones. */
-  readonly litTone: 'blue' | 'amber' | 'red';
+  /** `blue` for lines that are being used, `amber` for lines that block. */
+  readonly litTone: 'blue' | 'amber';
   /** The files are those of a first visit, and none was edited, opened or put in front. */
   readonly untouched: boolean;
 }
@@ -330,9 +332,9 @@ export function setApplied(applied: string): void {
   useEditor.setState({ applied });
 }
 
-/** Moves the caret of the active file to a line. */
-export function revealLine(line: number, column = 1): void {
-  useEditor.setState({ reveal: { line, column, focus: true } });
+/** Scrolls to a line of the active file. With `focus`, the caret goes there. */
+export function revealLine(line: number, column = 1, focus = true): void {
+  useEditor.setState({ reveal: { line, column, focus } });
 }
 
 /** Puts a file in front, if it exists. A closed one gets its tab back. */

@@ -1,7 +1,7 @@
 import { kindAndName } from '../../../protocol/keys.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { Verdict } from './editorStore.ts';
-import { lightLines, setLitLines, showEditor, useEditor } from './editorStore.ts';
+import { activateFile, revealLine, showEditor, useEditor } from './editorStore.ts';
 
 /** An error of an Apply, with the name of the file that has its line. */
 export type Rejection = Verdict & { readonly file: string };
@@ -38,16 +38,13 @@ export function rejectionCaption(rejections: readonly Rejection[]) {
   return { caption: `editor:rejected.${sort}`, params } as const;
 }
 
-/** Shows the file of an error, marks its rejected lines and scrolls to this one. */
+/** Shows the file of an error, and scrolls to its line. */
 export function showRejection({ file: name, line }: Rejection, focus: boolean): void {
-  const state = useEditor.getState();
-  const file = state.files.find((other) => other.name === name);
+  const file = useEditor.getState().files.find((other) => other.name === name);
   if (!file) return;
-  const others = rejectionsIn(state).filter((other) => other.file === name);
-  const lines = [...new Set([line, ...others.map((other) => other.line)])];
   showEditor();
-  lightLines(file, lines, focus);
-  setLitLines(lines, 'red');
+  activateFile(file.id);
+  revealLine(line, 1, focus);
 }
 
 /** Returns whether one of the current errors causes a problem. */

@@ -18,9 +18,9 @@ export function handInParts(isBlock: boolean): void {
       ['problems'],
       async () => (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
     ),
-    loadFileProblems: withTexts(
+    loadRemedyButton: withTexts(
       ['problems'],
-      async () => (await import('../../views/application/problems/FileProblems.tsx')).FileProblems,
+      async () => (await import('../../views/application/problems/RemedyButton.tsx')).RemedyButton,
     ),
     loadChangedCells: withTexts(
       ['reach'],

@@ -46,8 +46,9 @@ export function useShortcuts(hasSearch: boolean): void {
       }
       // In an article, the keys scroll.
       if (showsArticle()) return;
-      // The editor handles Apply.
-      if (!meant || meant === 'apply' || e.defaultPrevented || isUsedBy(on, e.key)) return;
+      // The editor handles these.
+      if (meant === 'apply' || meant === 'diagnostic') return;
+      if (!meant || e.defaultPrevented || isUsedBy(on, e.key)) return;
       e.preventDefault();
       if (meant === 'play') {
         if (e.repeat) return;

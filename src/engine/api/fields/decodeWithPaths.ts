@@ -234,7 +234,7 @@ function decodeMap(f: Field, v: Record<string, unknown>, c: Context, owner: Stru
     c.at.push([k]);
     let item = decodeField(f.of!, v[k], c, owner);
     c.at.pop();
-    if (item === DROP) item = zeroOf(f.of!);
+    if (item === DROP) item = f.of!.type === 'struct' ? {} : zeroOf(f.of!);
     if (item !== v[k]) same = false;
     entries.push([k, item]);
   }

@@ -16,10 +16,10 @@ import {
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { useFirstScreen } from '../../../base/stores/firstScreen.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { useCaret } from '../text/caret.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { setBesideApply } from './besideApply.ts';
@@ -29,7 +29,12 @@ import { StandingClock } from './StandingClock.tsx';
 import { tally } from './tally.ts';
 import { Verdicts } from './Verdicts.tsx';
 
-const Notes = late(async () => (await import('../diagnostics/Notes.tsx')).Notes);
+const Diagnostics = late(
+  withTexts(
+    ['diagnostics', 'images'],
+    async () => (await import('../diagnostics/Diagnostics.tsx')).Diagnostics,
+  ),
+);
 const DiffersNote = late(async () => (await import('../change/DiffersNote.tsx')).DiffersNote);
 const CompareButton = late(
   withTexts(
@@ -37,7 +42,6 @@ const CompareButton = late(
     async () => (await import('../change/CompareButton.tsx')).CompareButton,
   ),
 );
-const FileProblems = late(() => handedIn().loadFileProblems());
 
 /** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
 export const AFTER_APPLY = 'after-apply';
@@ -105,7 +109,7 @@ interface SummaryProps {
   readonly onToggle: () => void;
 }
 
-/** Renders many results in one line: a button that unfolds the accepted ones, if there are any. */
+/** Renders many results in one line: a button that unfolds them. */
 function Summary({ verdicts, open, onToggle }: SummaryProps) {
   const { t } = useTranslation('editor');
   const counts = tally(verdicts);
@@ -115,8 +119,6 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
       {only ? <code>{only}</code> : t(`${i === 0 ? 'objects' : 'more'}.${verb}`, { count })}
     </span>
   ));
-  if (counts.every((c) => c.verb === 'failed'))
-    return <p className="answer-tally flex-row">{parts}</p>;
   return (
     <Button
       look="plain"
@@ -147,6 +149,9 @@ export function Outcome() {
   const isRejected = useEditor((s) =>
     rejectionsIn(s).some(({ file }) => file === activeFile(s).name),
   );
+  // A lesson opens sooner without the checks, which its own files rarely need.
+  const isUntouched = [useLessonOpen(), useCaret(({ line }) => line === 0)].every(Boolean);
+  const isChecked = (noted && !isUntouched) || troubled || isRejected || verdicts.length > 0;
   // A difference could give a hidden cause away, and an error has said more already.
   const compares = noted && !hidden && !pending && !isRejected;
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
@@ -163,7 +168,6 @@ export function Outcome() {
         <div className="grow">
           <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
           {compares && <DiffersNote key={active} />}
-          {troubled && !hidden && <FileProblems />}
         </div>
         <div className="beside-apply" ref={setBesideApply}>
           {noted && !hidden && <CompareButton />}
@@ -177,7 +181,8 @@ export function Outcome() {
           {note && <CommandNote {...note} />}
           {!single && <Verdicts verdicts={verdicts} open={open} />}
         </div>
-        {hidden ? <HiddenNote about="editor" /> : noted && <Notes />}
+        {hidden && <HiddenNote about="editor" />}
+        {isChecked && <Diagnostics />}
       </div>
     </>
   );

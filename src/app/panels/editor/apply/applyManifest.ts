@@ -146,7 +146,7 @@ export function appliedOf(results: readonly AppliedObject[], text: string): Appl
   const verdicts = results.length === 0 ? [NOTHING] : results.flatMap((r) => verdictsOf(r, text));
   const unknown = verdicts.find((v) => !v.ok && v.message.endsWith(ENABLE_GATEWAY));
   return {
-    verdicts: verdicts.map((v) => (v === unknown ? { ...v, needsGateway: true } : v)),
+    verdicts: verdicts.map((v) => ({ ...v, text, ...(v === unknown && { needsGateway: true }) })),
     subject: subjectOf(taken),
   };
 }

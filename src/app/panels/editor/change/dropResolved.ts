@@ -2,7 +2,7 @@ import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { setLitLines, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
+import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { markApplied } from '../apply/applying.ts';
 import { setFilesNotes } from '../files/filesNotes.ts';
 import { appliedNamespace, isAppliedAs } from './findObject.ts';
@@ -27,7 +27,6 @@ async function dropResolvedIn(file: EditorFile, text: string): Promise<void> {
   setVerdicts(file.id, left);
   setFilesNotes({ applied: undefined });
   if (isWhole) markApplied(file.id, file.text);
-  if (now.active === file.id && now.litTone === 'red') setLitLines([]);
 }
 
 /** Removes the errors of objects that have since been applied as their files describe them. */

@@ -20,7 +20,7 @@ export function otherErrors(before: EditorFile, text: string, key: string): read
     // The fixed document may have been unreadable, or have had another name.
     const isNamed = rejected !== undefined && objectIn(text, rejected) !== undefined;
     if (!isNamed && line >= doc.startLine && line < end) return [];
-    if (recreate?.text !== before.text) return [{ ...error, line }];
-    return [{ ...error, line, recreate: { ...recreate, text } }];
+    if (recreate?.text !== before.text) return [{ ...error, line, text }];
+    return [{ ...error, line, text, recreate: { ...recreate, text } }];
   });
 }

@@ -13,12 +13,11 @@ function enable(signal: AbortSignal): Promise<void> {
 
 /** Offers to enable the add-on gateway and to apply the file again. */
 export function EnableGateway() {
-  const { t } = useTranslation('editor');
+  const { t } = useTranslation('diagnostics');
   return (
     <Button
       look="primary"
       size="multiline"
-      className="fix enable"
       data-id="button/enable-gateway"
       title={ENABLE_GATEWAY}
       ref={reveal}

@@ -17,7 +17,7 @@ interface Props {
 
 /** Offers to delete an object and apply its manifest again, as long as the manifest is unchanged. */
 export function Recreate({ object, text }: Props) {
-  const { t } = useTranslation('editor');
+  const { t } = useTranslation('diagnostics');
   const worded = useWorded();
   const warning = useId();
   const second = useTime((s) => Math.floor(s.now / SECOND));
@@ -33,7 +33,6 @@ export function Recreate({ object, text }: Props) {
       <Button
         look="primary"
         size="multiline"
-        className="fix"
         data-id="button/recreate"
         aria-describedby={files && warning}
         ref={reveal}

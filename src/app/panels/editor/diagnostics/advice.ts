@@ -12,7 +12,8 @@ import type { ObjectChange } from '../change/changeManifest.ts';
 import { namespaceFor } from '../change/findObject.ts';
 
 /** A short note about what is in the editor, and an edit that would help. */
-export interface Advice extends TextError, Partial<Pick<Mistake, 'edit' | 'reportedAt'>> {
+export interface Advice
+  extends TextError, Partial<Pick<Mistake, 'edit' | 'reportedAt' | 'subject'>> {
   readonly line: number;
   /** The text as the edit would leave it. */
   readonly fixed?: string;
@@ -22,7 +23,7 @@ export interface Advice extends TextError, Partial<Pick<Mistake, 'edit' | 'repor
   readonly about?: string;
 }
 
-/** A longer text is not parsed, because this runs after every keystroke. */
+/** A longer text is not parsed, because this runs after every line. */
 const PARSED_MAX = 30_000;
 
 const SHELL_IMAGE =
@@ -74,20 +75,4 @@ export function adviceFor(text: string): readonly Advice[] {
     ...(docs.length > 0 ? shellAdvice(text) : []),
     ...namespaceAdvice(docs),
   ];
-}
-
-/** Returns that piece of a file's advice which explains an error, and is shown as part of it. */
-export function adviceOn(
-  error: { readonly file: string; readonly line: number; readonly message: string },
-  file: { readonly name: string },
-  advice: readonly Advice[],
-): Advice | undefined {
-  if (error.file !== file.name) return undefined;
-  return advice.find(({ code, line, params, reportedAt = [] }) => {
-    const isNamed = error.message.includes(params['typed'] ?? '');
-    // kubectl reports a wrong apiVersion at the kind, which is on the line next to it.
-    const reach = code === 'apiVersion' ? 1 : 0;
-    const isNear = Math.abs(line - error.line) <= reach || reportedAt.includes(error.line);
-    return code !== 'shell' && isNamed && isNear;
-  });
 }

@@ -70,9 +70,11 @@ async function applySteps(
         ),
       );
       all.push(...verdicts);
-      const own = verdicts.map(({ file: at, ...rest }) =>
-        at === undefined || at === step.name ? rest : { ...rest, file: at },
-      );
+      const own = verdicts.map(({ file: at = step.name, ...rest }) => ({
+        ...rest,
+        text: files.find(({ name }) => name === at)?.text,
+        ...(at !== step.name && { file: at }),
+      }));
       if (file) setVerdicts(file.id, own);
     }
     setApplied(subjectOf(all.flatMap(({ object }) => object ?? [])));

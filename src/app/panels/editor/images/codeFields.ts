@@ -1,18 +1,26 @@
 import { isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
 import { ownCodeOf } from '../../../../engine/api/core/pod/ownCode.ts';
-import type { ImageField } from './imageFields.ts';
+import { lineOf } from '../../../../kubectl/manifest/readManifest.ts';
 
-/** A container with own code. `at` is the offset of the key `command` or `args`. */
-interface CodeField extends ImageField {
+/** A container with own code, at the line of the key `command` or `args`. */
+interface CodeField {
+  readonly image: string;
+  readonly line: number;
   readonly container: string;
   readonly program: string;
 }
+
+const COMMAND = /\b(?:command|args)"?:/;
+
+/** A longer text is not parsed, because this runs after every line. */
+const PARSED_MAX = 30_000;
 
 const textOf = (node: unknown): string => (isScalar(node) ? String(node.value) : '');
 const wordsOf = (node: unknown): string[] => (isSeq(node) ? node.items.map(textOf) : []);
 
 /** Finds the containers of a manifest whose command line runs code. */
 export function codeFields(text: string): readonly CodeField[] {
+  if (text.length > PARSED_MAX || !COMMAND.test(text)) return [];
   const found: CodeField[] = [];
   for (const document of parseAllDocuments(text)) {
     visit(document, {
@@ -33,7 +41,7 @@ export function codeFields(text: string): readonly CodeField[] {
           if (program && isScalar(line))
             found.push({
               image: textOf(image),
-              at: line.range![0],
+              line: lineOf(text, line.range![0]),
               container: textOf(name),
               program,
             });

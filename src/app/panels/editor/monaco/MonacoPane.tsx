@@ -1,8 +1,8 @@
 import * as monaco from 'monaco-editor/editor';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
-import { activeVerdicts, endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, usePredicting } from '../../../base/stores/lessonStore.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
@@ -10,10 +10,9 @@ import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/mani
 import type { Handover } from '../text/PlainText.tsx';
 import { scrollsToLit } from '../text/scrollsToLit.ts';
 import { actAsField } from './actAsField.ts';
-import { followTypedLine } from './followTypedLine.ts';
+import { followCaret } from './followCaret.ts';
 import { letTabLeave } from './letTabLeave.ts';
-import { NoteMarks } from './NoteMarks.tsx';
-import { ProblemMarks } from './ProblemMarks.tsx';
+import { LineMarks } from './LineMarks.tsx';
 import { startMonaco } from './startMonaco.ts';
 import { followNesting, TYPING_OPTIONS } from './typing.ts';
 
@@ -158,25 +157,6 @@ function takeOver(editor: Instance, from: Handover | undefined): void {
   if (from.focused) editor.focus();
 }
 
-function markers(verdicts: readonly Verdict[], model: monaco.editor.ITextModel): void {
-  const last = model.getLineCount();
-  const found = verdicts
-    .filter((v) => !v.ok && v.file === undefined)
-    .map((v) => {
-      const line = Math.min(v.line, last);
-      return {
-        severity: monaco.MarkerSeverity.Error,
-        message: v.message,
-        source: 'kube-apiserver',
-        startLineNumber: line,
-        endLineNumber: line,
-        startColumn: v.column ?? model.getLineFirstNonWhitespaceColumn(line),
-        endColumn: model.getLineMaxColumn(line),
-      };
-    });
-  monaco.editor.setModelMarkers(model, 'kube-apiserver', found);
-}
-
 /** Highlights the lines that another panel refers to. */
 function useLitLines(editor: React.RefObject<Instance | undefined>): void {
   const lit = useEditor((s) => s.lit);
@@ -263,7 +243,6 @@ export function MonacoPane({ file, from }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Instance>(undefined);
   const isSyncing = useRef(false);
-  const verdicts = useEditor(activeVerdicts);
   const reveal = useEditor((s) => s.reveal);
 
   useLayoutEffect(() => {
@@ -278,7 +257,7 @@ export function MonacoPane({ file, from }: Props) {
     made.onDidContentSizeChange((e) => e.contentHeightChanged && fitHeight(made));
     made.onDidChangeModel(() => fitHeight(made));
     takeOver(made, from);
-    followTypedLine(made);
+    followCaret(made);
     made.onDidLayoutChange(() => keepSpareLines(made));
     // Notes that appear below must not hide the caret.
     made.onDidLayoutChange(() => made.hasTextFocus() && made.revealPosition(made.getPosition()!));
@@ -324,10 +303,6 @@ export function MonacoPane({ file, from }: Props) {
   }, [file]);
 
   useEffect(() => {
-    markers(verdicts, modelOf(file));
-  }, [file, verdicts]);
-
-  useEffect(() => {
     if (!reveal) return;
     editor.current?.revealLineInCenterIfOutsideViewport(reveal.line);
     if (reveal.focus) {
@@ -337,12 +312,7 @@ export function MonacoPane({ file, from }: Props) {
     endReveal();
   }, [reveal]);
 
-  const isChecked = !useCausesHidden() && isManifest(file);
-  useEffect(() => {
-    editor.current?.updateOptions({ renderValidationDecorations: isChecked ? 'on' : 'off' });
-  }, [isChecked]);
-
-  usePrompt(editor, isChecked && file.text === '');
+  usePrompt(editor, !useCausesHidden() && file.text === '' && isManifest(file));
   useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);
@@ -351,8 +321,7 @@ export function MonacoPane({ file, from }: Props) {
   return (
     <div className="monaco-pane">
       <div ref={host} className="overlay" />
-      <ProblemMarks editor={editor} />
-      <NoteMarks editor={editor} />
+      <LineMarks editor={editor} />
       {byKey && (
         <p className="leave-hint surface" aria-hidden>
           {t('leave')}

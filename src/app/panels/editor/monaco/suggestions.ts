@@ -3,7 +3,7 @@ import type { Completion } from '../../../../lessons/completions.ts';
 import { completeManifest } from '../writing/completeManifest.ts';
 import { fieldSentence } from '../writing/explainField.ts';
 import { valueSources } from '../writing/valueSources.ts';
-import { schemaFor } from './followSchema.ts';
+import { schemaFor } from './schemaFor.ts';
 import { loadHints } from './loadHints.ts';
 
 const { Property, EnumMember, Snippet } = monaco.languages.CompletionItemKind;

@@ -1,10 +1,10 @@
 declare module 'virtual:kubernetes-schema' {
-  import type { JSONSchema } from 'monaco-yaml';
-  const schema: JSONSchema;
+  const schema: object;
   export default schema;
 }
 
 declare module 'monaco-editor/languages/definitions/yaml/yaml' {
   import type { languages } from 'monaco-editor/editor';
+  export const conf: languages.LanguageConfiguration;
   export const language: languages.IMonarchLanguage;
 }

@@ -1,4 +1,4 @@
-import type { PointerEvent } from 'react';
+import type { ChangeEvent, PointerEvent } from 'react';
 import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
@@ -6,6 +6,7 @@ import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { lineParts } from '../../../base/kit/lineParts.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
+import { finishTyping, typeInLine } from './caret.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import type { Underline } from './underlines.ts';
 import { useUnderlines } from './underlines.ts';
@@ -67,9 +68,9 @@ const Line = memo(function Line({ text, lit, field, notes }: LineProps) {
   const look = field ? `problem-line ${field.tone} ${lit}` : lit;
   return (
     <div className={look || (notes && 'noted-line')} title={field?.sentence}>
-      {field && (
+      {field?.number && (
         <span className="problem-gutter">
-          <ProblemNumber n={field.n} tone={field.tone} />
+          <ProblemNumber n={field.number} tone={field.tone} />
         </span>
       )}
       {notes && <span className="note-mark" data-n={notes} />}
@@ -133,6 +134,18 @@ function Lines({ text }: { text: string }) {
   );
 }
 
+function edit(
+  file: EditorFile,
+  { target: { value, selectionEnd }, nativeEvent }: ChangeEvent<HTMLTextAreaElement>,
+): void {
+  const { inputType, data } = nativeEvent as InputEvent;
+  const isWithinLine = value.split('\n').length === file.text.split('\n').length;
+  const line = value.slice(0, selectionEnd).split('\n').length;
+  if (inputType === 'insertFromPaste' || data?.includes('\n')) finishTyping();
+  else typeInLine(line, isWithinLine ? file.text : value, isWithinLine);
+  setText(file.id, value);
+}
+
 /** The manifest in a plain field that looks like Monaco: works from the first paint on. */
 export function PlainText({ file }: { file: EditorFile }) {
   const { t } = useTranslation('editor');
@@ -164,7 +177,8 @@ export function PlainText({ file }: { file: EditorFile }) {
           autoCorrect="off"
           value={file.text}
           onPointerMove={takeTitle}
-          onChange={(e) => setText(file.id, e.target.value)}
+          onChange={(event) => edit(file, event)}
+          onBlur={finishTyping}
         />
       </div>
     </div>

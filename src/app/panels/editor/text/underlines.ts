@@ -2,15 +2,17 @@ import { create } from 'zustand';
 import type { Position } from '../../../../kubectl/manifest/positionOf.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 
-/** The field of a problem in the active file. */
+/** The place of a diagnostic in the active file. */
 export interface Underline extends Position, Pick<Finding, 'tone'> {
-  readonly n: number;
+  readonly number: number | undefined;
+  /** The columns by which the line must move to the right. */
+  readonly shift: number | undefined;
   readonly sentence: string;
 }
 
 export const useUnderlines = create<readonly Underline[]>(() => []);
 
-/** Underlines the fields of problems in the active file. */
+/** Replaces the underlines in the active file. */
 export function setUnderlines(underlines: readonly Underline[]): void {
   useUnderlines.setState(underlines, true);
 }

@@ -1,10 +1,8 @@
 import type { ReactNode } from 'react';
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { reportFailure } from '../../../base/stores/failureStore.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
@@ -14,6 +12,7 @@ import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { openSubview, useCanExplain } from '../openSubview.ts';
 import { pictureOf } from './pictureOf.ts';
 import './problems.css';
+import { RemedyButton } from './RemedyButton.tsx';
 import { RemedyCommand } from './RemedyCommand.tsx';
 
 const LateDetails = late(async () => (await import('./ProblemDetails.tsx')).ProblemDetails);
@@ -53,20 +52,9 @@ export function ProblemText({ problem, onTake, isDetailed, isInPicture, children
   const { t } = useTranslation('problems');
   const worded = useWorded();
   const n = useProblems((all) => all.indexOf(problem) + 1);
-  const [busy, setBusy] = useState(false);
   const sentence = useId();
   const explaining = pictureOf(problem);
   const picture = useCanExplain(explaining?.show) && !isInPicture ? explaining : undefined;
-  const take = (): void => {
-    if (busy) return;
-    setBusy(true);
-    onTake?.();
-    const done = (): void => setBusy(false);
-    fetchClicked(() => import('./takeRemedy.ts'))
-      .then((code) => code?.takeRemedy(problem))
-      .catch(reportFailure)
-      .finally(done);
-  };
   return (
     <>
       <ProblemNumber n={n} tone={problem.tone} />
@@ -82,18 +70,12 @@ export function ProblemText({ problem, onTake, isDetailed, isInPicture, children
       )}
       <div className="problem-buttons flex-wrap">
         {can('change') ? (
-          <Button
-            look="primary"
-            size="multiline"
-            data-id={`remedy/${problem.id}`}
-            aria-describedby={problem.caveat ? `${sentence} ${sentence}caveat` : sentence}
-            aria-disabled={busy}
-            onClick={take}
-          >
-            <span>
-              <RichText text={worded(problem.button)} />
-            </span>
-          </Button>
+          <RemedyButton
+            problem={problem}
+            dataId={`remedy/${problem.id}`}
+            describedBy={problem.caveat ? `${sentence} ${sentence}caveat` : sentence}
+            onTake={onTake}
+          />
         ) : (
           <RemedyCommand problem={problem} />
         )}

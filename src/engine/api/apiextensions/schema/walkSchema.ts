@@ -1,12 +1,19 @@
 import { isMap } from '../../../../go/json/jsonValue.ts';
+import { decode } from '../../fields/decode.ts';
 import type { SchemaProps } from './SchemaProps.ts';
+import { SCHEMA_PROPS } from './SchemaProps.ts';
 
 export type JsonMap = Readonly<Record<string, unknown>>;
+
+/** `additionalProperties` may also be a boolean, so it is stored as it was written. */
+const decoded = new WeakMap<object, SchemaProps>();
 
 /** The schema of other properties than the declared ones; undefined when there may be none. */
 export function otherSchema(s: SchemaProps): SchemaProps | undefined {
   const other = s.additionalProperties;
-  return typeof other === 'object' ? other : undefined;
+  if (typeof other !== 'object') return undefined;
+  if (!decoded.has(other)) decoded.set(other, decode(SCHEMA_PROPS, other).value as SchemaProps);
+  return decoded.get(other);
 }
 
 /** Returns the schema of a property, declared or not. */

@@ -1,0 +1,138 @@
+import { ChevronDown, Lightbulb } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { plainText } from '../../../../protocol/markup.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { Verbatim } from '../../../base/kit/Explained.tsx';
+import { POPUPS } from '../../../base/kit/followFocus.ts';
+import { hasOwnKeys, keyIn } from '../../../base/kit/keys.ts';
+import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { activateFileNamed, revealLine, showEditor } from '../../../base/stores/editorStore.ts';
+import { useCaret } from '../text/caret.ts';
+import { useUnderlines } from '../text/underlines.ts';
+import type { Diagnostic } from './Diagnostic.ts';
+import { RepairButton } from './RepairButton.tsx';
+
+const LISTED_MAX = 100;
+
+function goTo({ file, line }: Diagnostic): void {
+  if (file !== undefined) activateFileNamed(file);
+  revealLine(line, useUnderlines.getState().find((one) => one.line === line)?.column);
+}
+
+function Toggle({
+  isOpen,
+  onToggle,
+  children,
+}: {
+  isOpen: boolean;
+  onToggle: (isOpen: boolean) => void;
+  children: ReactNode;
+}) {
+  return (
+    <Button
+      look="plain"
+      className="diagnostic-toggle"
+      aria-expanded={isOpen}
+      onClick={() => onToggle(!isOpen)}
+    >
+      {children}
+      <ChevronDown size={12} aria-hidden />
+    </Button>
+  );
+}
+
+function Row({ diagnostic, children }: { diagnostic: Diagnostic; children: ReactNode }) {
+  const { t } = useTranslation('diagnostics');
+  const [isOpen, setOpen] = useState(false);
+  const { file, line, tone, number, sentence, message } = diagnostic;
+  return (
+    <li className={`diagnostic ${tone}`}>
+      {number ? <ProblemNumber n={number} tone={tone} /> : <Lightbulb size={18} aria-hidden />}
+      <p>
+        <Button look="link" onClick={() => goTo(diagnostic)}>
+          {t(file ? 'fileLine' : 'line', { ns: 'editor', file, line })}
+        </Button>{' '}
+        {sentence ? <RichText text={sentence} /> : <Verbatim message={message ?? ''} />}
+      </p>
+      <div className="diagnostic-buttons flex-wrap">
+        {sentence && message && (
+          <Toggle isOpen={isOpen} onToggle={setOpen}>
+            {t('message')}
+          </Toggle>
+        )}
+        {children}
+        <RepairButton diagnostic={diagnostic} />
+      </div>
+      {isOpen && sentence && message && <Verbatim message={message} />}
+    </li>
+  );
+}
+
+/** Tells screen readers of each new diagnostic once, however often the caret brings its row back. */
+function News({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
+  const { t } = useTranslation('editor');
+  const region = useRef<HTMLParagraphElement>(null);
+  const told = useRef(new Set<string>());
+  useEffect(() => {
+    // A problem's sentence changes with time, and a line's number with each Enter above it.
+    const keyOf = ({ group, code, word, sentence }: Diagnostic): string =>
+      group === 'problem' ? `${code} ${word}` : sentence;
+    const first = diagnostics.find((one) => !told.current.has(keyOf(one)));
+    told.current = new Set(diagnostics.map(keyOf));
+    if (first)
+      region.current!.textContent = `${t('line', { line: first.line })}: ${plainText(first.sentence) || first.message}`;
+    else if (diagnostics.length === 0) region.current!.textContent = '';
+  }, [diagnostics, t]);
+  return <p className="sr" aria-live="polite" ref={region} />;
+}
+
+/** Shows the diagnostic at the caret, or else the first, and on request all of them. */
+export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
+  const { t } = useTranslation('diagnostics');
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen && diagnostics.length < 2) setOpen(false);
+  // A line can have several.
+  const [stepped, setStepped] = useState(0);
+  const atCaret = useCaret(({ line }) =>
+    diagnostics[stepped]?.line === line
+      ? stepped
+      : diagnostics.findIndex((one) => one.line === line),
+  );
+  const step = useEffectEvent((event: KeyboardEvent): void => {
+    if (keyIn('page', event) !== 'diagnostic' || diagnostics.length === 0) return;
+    if (hasOwnKeys(event.target) || (event.target as Element).closest?.(POPUPS)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const next = event.shiftKey ? Math.max(atCaret, 0) - 1 + diagnostics.length : atCaret + 1;
+    setStepped(next % diagnostics.length);
+    showEditor();
+    goTo(diagnostics[next % diagnostics.length]!);
+  });
+  useEffect(() => {
+    window.addEventListener('keydown', step, true);
+    return () => window.removeEventListener('keydown', step, true);
+  }, []);
+  const first = isOpen ? 0 : Math.max(atCaret, 0);
+  const shown = diagnostics.slice(first, first + (isOpen ? LISTED_MAX : 1));
+  return (
+    <>
+      {shown.length > 0 && (
+        <ul className="diagnostics" aria-label={t('list')} data-id="editor/diagnostics">
+          {shown.map((diagnostic, index) => (
+            <Row key={index} diagnostic={diagnostic}>
+              {index === 0 && diagnostics.length > 1 && (
+                <Toggle isOpen={isOpen} onToggle={setOpen}>
+                  {t('more', { others: diagnostics.length - 1 })}
+                </Toggle>
+              )}
+            </Row>
+          ))}
+        </ul>
+      )}
+      <News diagnostics={diagnostics} />
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+import { memo, useEffect, useState } from 'react';
+import { plainText } from '../../../../protocol/markup.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
+import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { StandIns } from '../images/StandIns.tsx';
+import { useImageNotes } from '../images/useImageNotes.ts';
+import type { Underline } from '../text/underlines.ts';
+import { setUnderlines } from '../text/underlines.ts';
+import type { Diagnostic } from './Diagnostic.ts';
+import { DiagnosticList } from './DiagnosticList.tsx';
+import './diagnostics.css';
+import type { CheckedText } from './followText.ts';
+import { followText } from './followText.ts';
+import type { Help } from './listDiagnostics.ts';
+import { useDiagnostics } from './useDiagnostics.ts';
+
+function useHelp(): Help {
+  const isWithheld = [useCausesHidden(), usePredicting()].includes(true);
+  return useInExam() ? 'exam' : isWithheld ? 'form' : 'all';
+}
+
+function underlinesOf(diagnostics: readonly Diagnostic[], text: string): readonly Underline[] {
+  const lines = diagnostics.length > 0 ? text.split('\n') : [];
+  return diagnostics.flatMap(
+    ({ line, file, word, shift, tone, number, sentence, message = '' }) => {
+      const whole = lines[line - 1];
+      if (file !== undefined || whole === undefined) return [];
+      const marked = word && whole.includes(word) ? word : whole.trim();
+      const column = whole.indexOf(marked) + 1;
+      const place = { line, column, endColumn: column + marked.length };
+      return { ...place, shift, tone, number, sentence: plainText(sentence) || message };
+    },
+  );
+}
+
+function OfFile({ checked }: { checked: CheckedText }) {
+  const { file, settled } = checked;
+  const help = useHelp();
+  const examined = help === 'all' && !isExample(file) ? settled : '';
+  const images = useImageNotes(examined);
+  const diagnostics = useDiagnostics(checked, images.diagnostics, help);
+  useEffect(() => {
+    if (diagnostics.length === 0) return undefined;
+    setUnderlines(underlinesOf(diagnostics, settled));
+    return () => setUnderlines([]);
+  }, [diagnostics, settled]);
+  const isRejected = diagnostics.some(({ group }) => group === 'syntax' || group === 'rejection');
+  return (
+    <>
+      {!isRejected && <StandIns text={examined} notes={images.standIns} />}
+      <DiagnosticList diagnostics={diagnostics} />
+    </>
+  );
+}
+
+/** Checks the active file, marks its lines, and lists what was found. */
+export const Diagnostics = memo(function Diagnostics() {
+  const [checked, setChecked] = useState<CheckedText>();
+  useEffect(() => followText(pageClock, setChecked), []);
+  const active = useEditor((state) => state.active);
+  return checked?.file.id === active && <OfFile key={active} checked={checked} />;
+});

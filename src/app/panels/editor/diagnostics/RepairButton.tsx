@@ -1,0 +1,60 @@
+import { useTranslation } from 'react-i18next';
+import { plainText } from '../../../../protocol/markup.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import { DescribeButton } from '../../describe/DescribeButton.tsx';
+import { useImageEntry } from '../../describe/useImageEntry.ts';
+import { repairText } from '../change/applyChange.ts';
+import { changeText } from '../change/changeManifest.ts';
+import { fixObject } from '../change/fixObject.ts';
+import type { Diagnostic } from './Diagnostic.ts';
+import { Recreate } from './Recreate.tsx';
+
+const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
+const RemedyButton = late(() => handedIn().loadRemedyButton());
+
+/** A repair completes the Apply of the same text. A text that is still being written is only edited. */
+function edit(line: number, edited: (text: string) => string): void {
+  const state = useEditor.getState();
+  const file = activeFile(state);
+  const text = edited(file.text);
+  if (text === file.text) return;
+  if (state.verdicts[file.id]?.some((one) => one.text === file.text))
+    return void repairText(file, text);
+  changeText(file, text);
+  // On a touchscreen, the caret would bring the keyboard back.
+  if (!matchMedia('(pointer: coarse)').matches)
+    revealLine(line, (text.split('\n')[line - 1] ?? '').length + 1);
+}
+
+function Describe({ image }: { image: string }) {
+  return <DescribeButton entry={useImageEntry(image)} />;
+}
+
+/** Renders the button of a diagnostic, if it has a repair. */
+export function RepairButton({ diagnostic: { code, line, repair } }: { diagnostic: Diagnostic }) {
+  const { t } = useTranslation('editor');
+  const button = (label: string, onClick: () => void) => (
+    <Button look="primary" size="multiline" data-id={`fix/${code}`} onClick={onClick}>
+      {label}
+    </Button>
+  );
+  switch (repair?.do) {
+    case undefined:
+      return null;
+    case 'edit':
+      return button(plainText(repair.label), () => edit(line, repair.edited));
+    case 'keepRunning':
+      return button(t('fix.shell'), () => void fixObject(repair.change, repair.change.edits));
+    case 'recreate':
+      return <Recreate object={repair.object} text={repair.text} />;
+    case 'enableGateway':
+      return <EnableGateway />;
+    case 'describe':
+      return <Describe image={repair.image} />;
+    case 'remedy':
+      return <RemedyButton problem={repair.problem} dataId={`fix/${code}`} />;
+  }
+}

@@ -1,0 +1,112 @@
+import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
+import type { Kind } from '../../../../engine/api/Kind.ts';
+import {
+  folderPrefix,
+  isKustomization,
+  isManifest,
+} from '../../../../kubectl/manifest/isManifest.ts';
+import { searchSteps } from '../../../../kubectl/repair/findMistakes.ts';
+import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
+import { stillOpen, withoutUnfinished } from '../../../../kubectl/repair/whileTyping.ts';
+import { fetchLate } from '../../../base/kit/fetchLate.ts';
+import type { Clock } from '../../../base/kit/Timer.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { finishTyping, useCaret } from '../text/caret.ts';
+
+/** The active file with its mistakes. It does not change with further keys in the same line. */
+export interface CheckedText {
+  readonly file: EditorFile;
+  /** The text in which the line `typed`, if that is not 0, is as it was before. */
+  readonly settled: string;
+  readonly typed: number;
+  readonly mistakes: readonly Mistake[];
+}
+
+/** Even splitting a longer file after each line would slow down typing. */
+const CHECKED_MAX = 500_000;
+
+/** The key is painted first. */
+const DELAY_MS = 40;
+
+let customKinds: readonly Kind[] = [];
+
+/** A patch of a kustomization is not a whole object, and nor need be a text that the server has merged into one. */
+function mayBePartial({ id, name, text }: EditorFile): boolean {
+  const { files, verdicts } = useEditor.getState();
+  const results = verdicts[id] ?? [];
+  if (results.length > 0 && results.every((one) => one.ok && one.text === text)) return true;
+  return files.some((other) => {
+    const folder = folderPrefix(other.name);
+    const patches =
+      isKustomization(other.name) && other.text.match(/^patches.*(?:\r?\n[ #-].*)*/gm);
+    return patches && name.startsWith(folder) && patches.join().includes(name.slice(folder.length));
+  });
+}
+
+function isSame(a: CheckedText | undefined, b: CheckedText): boolean {
+  if (a?.file.id !== b.file.id || a.file.name !== b.file.name) return false;
+  const isAtSameLine = a.settled === b.settled && a.typed === b.typed;
+  return (
+    isAtSameLine &&
+    a.mistakes.length === b.mistakes.length &&
+    a.mistakes.every((one, i) => one === b.mistakes[i])
+  );
+}
+
+/** Checks the active file after each edit, in steps between which keys are painted. Returns a function that stops. */
+export function followText(clock: Clock, onChecked: (checked: CheckedText) => void): () => void {
+  const timer = new Timer(clock);
+  let search:
+    | {
+        text: string;
+        steps: ReturnType<typeof searchSteps>;
+        found?: readonly Mistake[] | undefined;
+      }
+    | undefined;
+  let shown: CheckedText | undefined;
+  const checkSoon = (): void => void (timer.running || timer.set(check, DELAY_MS));
+  const addGatewayKinds = async (): Promise<void> => {
+    // If the download fails, the next line tries again.
+    const code = await fetchLate(() => import('../../../../kubectl/repair/gatewayKinds.ts')).catch(
+      () => undefined,
+    );
+    if (!code) return;
+    customKinds = code.gatewayKinds();
+    search = undefined;
+    checkSoon();
+  };
+  function check(): void {
+    const file = activeFile(useEditor.getState());
+    const caret = useCaret.getState();
+    const settled = caret.settled ?? file.text;
+    const text = settled.length <= CHECKED_MAX && isManifest(file) ? settled : '';
+    if (search?.text !== text) {
+      search = { text, steps: searchSteps(text, customKinds) };
+      if (customKinds.length === 0 && text.includes(GATEWAY_GROUP)) void addGatewayKinds();
+    }
+    search.found ??= search.steps.next().value?.mistakes;
+    if (!search.found) return timer.set(check, 0);
+    const all = mayBePartial(file)
+      ? search.found.filter(({ subject }) => subject !== 'missing' && subject !== 'conflict')
+      : search.found;
+    const due = withoutUnfinished(all, text, caret.written, caret.line);
+    const typed = caret.settled === undefined ? 0 : caret.written;
+    const mistakes = typed === 0 ? due : stillOpen(due, file.text, typed, customKinds);
+    const checked = { file, settled, typed, mistakes };
+    if (!isSame(shown, checked)) onChecked((shown = checked));
+  }
+  const stops = [
+    () => timer.clear(),
+    useCaret.subscribe(checkSoon),
+    useEditor.subscribe((now, was) => {
+      // An Apply begins with no results. Those that follow must not interrupt the next edit.
+      const isApplied = now.verdicts[now.active]?.length === 0 && now.verdicts !== was.verdicts;
+      if (isApplied || now.active !== was.active) finishTyping();
+      checkSoon();
+    }),
+  ];
+  checkSoon();
+  return () => stops.forEach((stop) => stop());
+}

@@ -1,0 +1,155 @@
+import { beforeAll, expect, it, vi } from 'vitest';
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { findMistakes } from '../../../../kubectl/repair/findMistakes.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
+import type { Rejection } from '../../../base/stores/rejections.ts';
+import { appliedOf } from '../apply/applyManifest.ts';
+import { adviceFor } from './advice.ts';
+import type { Help, Sources } from './listDiagnostics.ts';
+import { listDiagnostics } from './listDiagnostics.ts';
+import { problemDiagnostics } from './problemDiagnostics.ts';
+import { currentRejection } from './textDiagnostics.ts';
+
+vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
+
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  selector:
+    matchLabels: { app: web }
+  template:
+    metadata:
+      labels: { app: web }
+    spec:
+      containers:
+        - name: web
+          image: nginx:1.27
+          ports:
+            - containerPort: 80
+          resources:
+            limits:
+              memory: 128Mi
+`;
+
+const PROBLEM = {
+  id: 'oom-killed',
+  object: 'Deployment/default/web',
+  field: ['spec', 'template', 'spec', 'containers', 0, 'resources', 'limits', 'memory'],
+  tone: 'red',
+  says: { en: 'It needs more memory.' },
+  remedy: { do: 'line' },
+} as unknown as Finding;
+
+const world = new LessonWorld();
+beforeAll(() => world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true }));
+
+async function errorsOf(text: string): Promise<readonly Rejection[]> {
+  const { verdicts } = appliedOf(
+    await applyText(text, world.transport, { namespace: 'default' }),
+    text,
+  );
+  return verdicts.flatMap((verdict) => (verdict.ok ? [] : { ...verdict, file: 'web.yaml' }));
+}
+
+function list(
+  text: string,
+  more: Partial<Sources> = {},
+  help: Help = 'all',
+  language: 'en' | 'ko' = 'en',
+) {
+  const advice = [...findMistakes(text).mistakes, ...adviceFor(text)];
+  const none = { rejections: [], fromCluster: [], problemCount: 0, typed: 0 };
+  return listDiagnostics({ name: 'web.yaml', text, advice, ...none, ...more }, help, language);
+}
+
+const problemsIn = (text: string, firstWords = new Map<string, string>()) =>
+  problemDiagnostics([PROBLEM], { text, namespace: 'default', firstWords }, 'en');
+
+it.each([
+  ['image', '  image', 14, 'lines up with `name`'],
+  ['  name', '\tname', 4, 'contains tabs'],
+  ['apps/v1', 'v1', 1, 'is `apps/v1`'],
+  ['Deployment', 'Website', 2, 'no kind called `Website`'],
+  ['kind: Deployment\n', '', 1, 'needs apiVersion and kind'],
+  ['name: web', 'name: 웹', 4, 'lowercase letters'],
+  ['app: web', 'app: shop', 10, 'match the selector'],
+  [/ +image.*\n/, '', 13, 'needs the field `image`'],
+  [' nginx:1.27', '', 14, '`image` needs a value'],
+  ['ports', 'port', 15, 'Did you mean `ports`?'],
+  ['80', '80800', 16, 'between 1 and 65535'],
+  ['128Mi', '128mb', 19, 'write `128Mi`'],
+  [/$/, '            requests: { memory: 1Gi }', 20, 'cannot exceed its limit'],
+  [/$/, '          livenessProbe: { periodSeconds: 1 }', 20, 'handler type'],
+  [/$/, '        - { name: web, image: redis }', 20, 'Duplicate value'],
+  [/$/, '      restartPolicy: Never', 20, '`Always`'],
+])('lists %s → %j once, and alike before and after Apply', async (right, wrong, line, said) => {
+  const text = WEB.replace(right, wrong);
+  const expected = {
+    line,
+    tone: 'red',
+    number: 1,
+    sentence: expect.stringContaining(said) as string,
+  };
+  expect(list(text)).toMatchObject([expected]);
+  const rejections = await errorsOf(text);
+  const { message } = rejections[0]!;
+  expect(list(text, { rejections })).toMatchObject([{ ...expected, message }]);
+  expect(message).toContain(list(text)[0]!.message ?? '');
+  expect(list(text, {}, 'all', 'ko')[0]!.sentence).not.toMatch(/[a-z]+ [a-z]+/);
+});
+
+it('keeps an error that only the cluster knows with its document, until that is edited', async () => {
+  const text = WEB.replace('name: web', 'name: web\n  namespace: shop');
+  const [error] = await errorsOf(text);
+  expect(list(text)).toEqual([]);
+  expect(list(text, { rejections: [error!] })[0]!.sentence).toContain('namespace does not exist');
+  expect(currentRejection(error!, `# Mine\n---\n${text}`)!.line).toBe(error!.line + 2);
+  expect(currentRejection(error!, text.replace('shop', 'default'))).toBeUndefined();
+});
+
+it('drops a problem while its field is edited', () => {
+  const firstWords = new Map<string, string>();
+  const lines = (text: string) => problemsIn(text, firstWords).map(({ line }) => line);
+  expect([WEB, WEB.replace('128', '256'), `\n${WEB}`].map(lines)).toEqual([[19], [], [20]]);
+});
+
+const MANY = [
+  ['128Mi', '128m'],
+  ['80', '80800'],
+  ['ports', 'port'],
+  ['image', '  image'],
+]
+  .map(([right, wrong]) => WEB.replace(right!, wrong!))
+  .join('---\n');
+const listMany = (help: Help) =>
+  list(MANY, { fromCluster: problemsIn(WEB), problemCount: 2 }, help);
+
+it('orders by group, and leaves problems their numbers in the diagram', () => {
+  expect(listMany('all').map(({ group, number }) => [group, number])).toEqual([
+    ['syntax', 3],
+    ['rejection', 4],
+    ['rejection', 5],
+    ['problem', 1],
+    ['note', undefined],
+  ]);
+});
+
+it('has only syntax and field names in a task that withholds help, and no repair in an exam', () => {
+  expect(listMany('form').map(({ code }) => code)).toEqual(['align', 'slip']);
+  expect(listMany('exam')).toMatchObject(
+    [74, 55].map((line) => ({ line, code: 'misfit', repair: undefined })),
+  );
+});
+
+it.each([
+  ['image', '  image'],
+  ['  name', '\tname'],
+])('keeps a line that was typed since when it repairs %s → %j', (right, wrong) => {
+  const text = WEB.replace(right, wrong);
+  const { repair } = list(text)[0]!;
+  expect(repair?.do === 'edit' && repair.edited(`${text}  repl`)).toBe(`${WEB}  repl`);
+});

@@ -1,0 +1,78 @@
+import type { Worded } from '../../../../protocol/problems.ts';
+import type { Rejection } from '../../../base/stores/rejections.ts';
+import type { Advice } from './advice.ts';
+import type { Diagnostic } from './Diagnostic.ts';
+import { adviceDiagnostic, explains, rejectionDiagnostic } from './textDiagnostics.ts';
+
+/** How much may be said before Apply: everything, or only syntax and field names, with or without repairs. */
+export type Help = 'all' | 'form' | 'exam';
+
+/** All that is known about a file. */
+export interface Sources {
+  readonly name: string;
+  readonly text: string;
+  /** The line that is being typed, or 0. */
+  readonly typed: number;
+  readonly advice: readonly Advice[];
+  readonly rejections: readonly Rejection[];
+  /** The problems and the notes that come from the cluster, and the number of all its problems. */
+  readonly fromCluster: readonly Diagnostic[];
+  readonly problemCount: number;
+}
+
+const ORDER: readonly Diagnostic['group'][] = ['syntax', 'rejection', 'problem', 'note'];
+
+function isAboutForm({ code, subject = 'syntax' }: Advice): boolean {
+  return code !== 'dockerNamespace' && (subject === 'syntax' || subject === 'field');
+}
+
+/** A sentence that describes an edit is a repair too. */
+function withoutRepair(advice: Advice): Advice {
+  const { edit, fixed: _, ...rest } = advice;
+  return edit ? { ...rest, code: 'misfit', params: {} } : rest;
+}
+
+/** Merges all sources into the one list. Whatever a task withholds is left out here, and so in every view of it. */
+export function listDiagnostics(
+  sources: Sources,
+  help: Help,
+  language: keyof Worded,
+): readonly Diagnostic[] {
+  const { name, text, typed, rejections, fromCluster } = sources;
+  const explained = new Set<Rejection>();
+  const advised = sources.advice
+    .filter((advice) => help === 'all' || isAboutForm(advice))
+    .map((advice) => {
+      const errors = rejections.filter((one) => one.file === name && explains(advice, one, text));
+      for (const error of errors) explained.add(error);
+      const error = errors.find(({ line }) => line === advice.line) ?? errors[0];
+      return adviceDiagnostic(
+        help === 'exam' ? withoutRepair(advice) : advice,
+        text,
+        error,
+        language,
+      );
+    });
+  const rejected = rejections
+    .filter((error) => !explained.has(error))
+    .map((error) => ({
+      ...rejectionDiagnostic(error, language),
+      file: error.file === name ? undefined : error.file,
+      ...(help === 'exam' && { sentence: '', repair: undefined }),
+    }));
+  const others = help === 'all' ? fromCluster : [];
+  const troubled = new Set(others.flatMap(({ group, line }) => (group === 'problem' ? line : [])));
+  let last = sources.problemCount;
+  return [
+    ...advised,
+    ...rejected,
+    ...others.filter((one) => one.group !== 'note' || !troubled.has(one.line)),
+  ]
+    .filter(({ line, file }) => line !== typed || file !== undefined)
+    .sort(
+      (a, b) =>
+        ORDER.indexOf(a.group) - ORDER.indexOf(b.group) ||
+        (a.number ?? a.line) - (b.number ?? b.line),
+    )
+    .map((one) => (one.group === 'note' ? one : { ...one, number: one.number ?? ++last }));
+}

@@ -1,0 +1,112 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { formattedAdvice } from '../../../../errors/manifestAdvice.ts';
+import { literal } from '../../../../protocol/markup.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import type { Rejection } from '../../../base/stores/rejections.ts';
+import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { useScene } from '../../../base/stores/sceneStore.ts';
+import { useCommandsRun } from '../../../base/stores/useCommandsRun.ts';
+import type { Advice } from './advice.ts';
+import { adviceFor } from './advice.ts';
+import type { Diagnostic } from './Diagnostic.ts';
+import type { CheckedText } from './followText.ts';
+import type { Help } from './listDiagnostics.ts';
+import { listDiagnostics } from './listDiagnostics.ts';
+import { hasEnded, podsOf } from './podsOf.ts';
+import { problemDiagnostics } from './problemDiagnostics.ts';
+import { currentRejection } from './textDiagnostics.ts';
+
+/** Each error of Apply is looked up in the text after each line. Results lists all of them. */
+const REJECTIONS_MAX = 50;
+
+function useCurrentRejections(file: EditorFile): readonly Rejection[] {
+  const verdicts = useEditor((state) => state.verdicts);
+  return useMemo(() => {
+    const { files } = useEditor.getState();
+    // A kustomization lists the errors in the files that it reads, and each of those has its own.
+    const sources = new Set([file.name, ...(verdicts[file.id] ?? []).map((one) => one.file)]);
+    const textOf = (name: string): string =>
+      [file, ...files].find((one) => one.name === name)?.text ?? '';
+    return rejectionsIn({ files, verdicts })
+      .filter((error) => sources.has(error.file))
+      .slice(0, REJECTIONS_MAX)
+      .flatMap((error) => currentRejection(error, textOf(error.file)) ?? []);
+  }, [file, verdicts]);
+}
+
+/** Returns the advice on a shell whose restarts have begun, unless its scene on the map explains them. */
+function useRestartingShell({ id }: EditorFile, advice: readonly Advice[]): Advice | undefined {
+  const verdicts = useEditor((state) => state.verdicts[id]) ?? [];
+  const hasScene = useScene(({ scene }) => scene?.kind === 'offers');
+  return useCluster((cluster) =>
+    advice.find(({ change }) => {
+      const own =
+        change && !hasScene ? verdicts.filter(({ object }) => object === change.object) : [];
+      return podsOf(own, cluster).some(hasEnded);
+    }),
+  );
+}
+
+/** Returns the diagnostics of the active file, as its text and the cluster change. */
+export function useDiagnostics(
+  { file, settled: text, typed, mistakes }: CheckedText,
+  imageNotes: readonly Diagnostic[],
+  help: Help,
+): readonly Diagnostic[] {
+  const { t, i18n } = useTranslation('diagnostics');
+  const language = i18n.language === 'ko' ? 'ko' : 'en';
+  const notes = useMemo(() => adviceFor(text), [text]);
+  const shell = useRestartingShell(file, notes);
+  const rejections = useCurrentRejections(file);
+  const problems = useProblems();
+  const namespace = useContextOf(namespaceOf);
+  const commands = useCommandsRun();
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- after a change, a problem may be about the edited field
+  const firstWords = useMemo(() => new Map<string, string>(), [commands]);
+  return useMemo(() => {
+    const found = problemDiagnostics(problems, { text, namespace, firstWords }, language);
+    // The problem says only that the container exits. The advice knows why, and takes its place.
+    const number = problems.findIndex(({ object }) => object === shell?.change?.object) + 1;
+    const restarts: readonly Diagnostic[] = shell
+      ? [
+          {
+            code: shell.code,
+            group: 'problem',
+            tone: 'red',
+            line: shell.line,
+            sentence: `**${t('loops', { name: literal(shell.about!) })}** ${formattedAdvice(shell)[language]}`,
+            repair: { do: 'keepRunning', change: shell.change! },
+            number: number || undefined,
+          },
+        ]
+      : [];
+    const fromCluster = [
+      ...restarts,
+      ...found.filter((one) => one.number !== number),
+      ...imageNotes,
+    ];
+    const advice = [...mistakes, ...notes.filter(({ change }) => !change)];
+    const sources = { name: file.name, text, typed, advice, rejections, fromCluster };
+    return listDiagnostics({ ...sources, problemCount: problems.length }, help, language);
+  }, [
+    file,
+    text,
+    typed,
+    mistakes,
+    notes,
+    shell,
+    rejections,
+    problems,
+    namespace,
+    firstWords,
+    imageNotes,
+    help,
+    language,
+    t,
+  ]);
+}

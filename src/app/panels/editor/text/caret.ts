@@ -1,0 +1,35 @@
+import { create } from 'zustand';
+
+/** Where the user is in the active file. Lines count from 1, and 0 is none. */
+interface Caret {
+  readonly line: number;
+  /** The line that was typed last. Its document may be unfinished. */
+  readonly written: number;
+  /** While that line is still being typed: the text before it was begun. */
+  readonly settled: string | undefined;
+}
+
+export const useCaret = create<Caret>(() => ({ line: 0, written: 0, settled: undefined }));
+
+/** Records the caret's line. Leaving a line finishes it. */
+export function moveCaret(line: number): void {
+  useCaret.setState(({ written, settled }) => ({
+    line,
+    settled: line === written ? settled : undefined,
+  }));
+}
+
+/** Records a key in a line. An edit that adds or joins lines settles its own result. */
+export function typeInLine(line: number, text: string, isWithinLine: boolean): void {
+  const { written, settled = text } = useCaret.getState();
+  useCaret.setState({
+    line,
+    written: line,
+    settled: isWithinLine && line === written ? settled : text,
+  });
+}
+
+/** Lets the whole text be judged: after a paste or an Apply, or when the user turns elsewhere. */
+export function finishTyping(): void {
+  useCaret.setState({ written: 0, settled: undefined });
+}
