@@ -94,6 +94,7 @@ import { nodeEditing } from './answers/machine/nodeEditing.ts';
 import { newWorker, takenNames } from '../engine/operations/newWorker.ts';
 import { descriptionEffect, imageEntries } from './answers/machine/descriptionAnswers.ts';
 import { Observer } from './Observer.ts';
+import { hidingCauses, WITHOUT_CAUSES } from './withoutCauses.ts';
 
 /** A question about one node. */
 interface OfNode {
@@ -122,7 +123,7 @@ function overSimulation<Table extends Record<string, (source: Source, q: never) 
  * function that computes it. None of them changes the cluster. The page's types follow from this
  * table (`protocol/questions.ts`). A worker loads this file and its readers late (`fetchQuestions.ts`).
  */
-export const QUESTIONS = {
+const READERS = {
   ...overSimulation(SOURCE_QUESTIONS),
   /** All rows, for a picture of a cluster whose frames the page does not follow. */
   rows: ({ cluster }: Run) => new Observer(cluster).base(),
@@ -295,3 +296,6 @@ export const QUESTIONS = {
   puzzle: puzzleOf,
   ...RUN_QUESTIONS,
 };
+
+/** The same table, which can also answer without causes. */
+export const QUESTIONS = hidingCauses(READERS, WITHOUT_CAUSES);

@@ -3,7 +3,6 @@ import type { Pace } from '../../../protocol/Pace.ts';
 import { fetchLate, isFetching } from '../kit/fetchLate.ts';
 import { namespaceOf, useContextOf } from '../stores/contextStore.ts';
 import { director } from '../stores/Director.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
 import { showPace } from '../stores/viewStore.ts';
 import { storeUnsaved } from '../kit/unsaved.ts';
 import { useVisit } from '../stores/visitStore.ts';
@@ -116,8 +115,8 @@ function play(pace?: Pace): Promise<void> {
 }
 
 async function problems(): ReturnType<Kubarium['problems']> {
-  const [found] = await Promise.all([session.order({ ask: 'plainProblems' }), followPuzzle()]);
-  return useCausesHidden.getState() ? [] : found;
+  await followPuzzle();
+  return session.order({ ask: 'plainProblems' });
 }
 
 /** `window.kubarium`: the cluster for tests and for teachers who script a demonstration. */

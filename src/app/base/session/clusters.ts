@@ -12,13 +12,13 @@ import {
 } from '../stores/contextStore.ts';
 import { select } from '../stores/viewStore.ts';
 import { forgetWorkIn, noteClusterWork } from '../stores/workStore.ts';
-import { session } from './session.ts';
+import { orderWithCauses } from './orderWithCauses.ts';
 
 /** The page's profiles: the worker keeps a cluster for each. */
 export const clusters: Clusters = profileClusters({
   async order(order) {
     const given: Order = order;
-    const result = await session.order(order);
+    const result = await orderWithCauses(order);
     if (given.ask === 'startProfile') noteClusterWork(given.name, given.name);
     return result;
   },

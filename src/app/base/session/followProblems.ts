@@ -32,10 +32,7 @@ export function followProblems(): void {
     restMs: APART_MS,
     followsClock: true,
   });
-  useCausesHidden.subscribe((isHidden) => {
-    if (isHidden) setProblems([]);
-    refresh();
-  });
+  useCausesHidden.subscribe((isHidden) => isHidden && setProblems([]));
   onFewerRejections(refreshSoon);
   useExamination.subscribe((state) => state === 'requested' && refresh());
 }

@@ -2,6 +2,7 @@ import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../stores/failureStore.ts';
+import { useCausesHidden } from '../stores/lessonStore.ts';
 import { useTime } from '../stores/timeStore.ts';
 
 /** A question that is repeated. */
@@ -34,6 +35,7 @@ export function endRests(): void {
 /**
  * Asks the worker now and on each refresh, with one question in flight. An answer from before a seek
  * or from a replaced cluster is dropped and asked for again, so `ask` only reads and `take` writes.
+ * Hiding or revealing causes changes the answers, so it also refreshes.
  */
 export function repeatAsking<T>(
   ask: () => Promise<T>,
@@ -89,6 +91,7 @@ export function repeatAsking<T>(
         useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
       ]
     : [];
+  subscriptions.push(useCausesHidden.subscribe(refresh));
 
   function stop(): void {
     state = 'stopped';

@@ -14,6 +14,7 @@ import { pageClock } from '../kit/pageClock.ts';
 import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
+import { useCausesHidden } from '../stores/lessonStore.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -193,7 +194,7 @@ class Session {
 
   /**
    * Sends a query or order; rejects with a `SessionError`. `leads` means that it is part of moving
-   * to another moment, for which all other messages wait.
+   * to another moment, for which all other messages wait. While causes are hidden, answers lack them.
    */
   order<A extends Order['ask']>(
     order: Extract<Order, { ask: A }>,
@@ -205,10 +206,11 @@ class Session {
       noteCommand(given.command);
     }
     const begins = order.ask === 'start' || order.ask === 'arrive';
+    const hiding = useCausesHidden.getState() && { hidesCauses: true };
     const answer = this.#ask<Results[A]>((id) => {
       if (begins) this.#starting = id;
       const noted = given.ask === 'command' ? { ...given, reads: presentReads() } : given;
-      return { type: 'order', id, order: noted };
+      return { type: 'order', id, order: { ...hiding, ...noted } };
     }, leads);
     if (leads) this.#onOrdered();
     if (begins && !this.#begun) {

@@ -1,8 +1,8 @@
 import i18next from 'i18next';
 import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import type { NeighborSlide } from '../../base/picture/NeighborSlides.ts';
-import { pageOrder } from '../../views/scenes/SceneEntry.ts';
 import { loadPicture } from '../pictures/loadPicture.ts';
 import { loadedEntry, pictureName } from '../pictures/pictureTable.ts';
 import type { Deck } from './Deck.ts';
@@ -31,7 +31,7 @@ export async function loadDrawing(step: LectureStep | undefined): Promise<void> 
 async function readAt({ rehearsals, signal }: Showing, entry: OutlineEntry, at: number) {
   const moment = await showMoment(rehearsals, entry, at, signal);
   const { parts } = rehearsals.lecture.chapters[entry.chapter]!;
-  const page = { cluster: moment.cluster, order: pageOrder };
+  const page = { cluster: moment.cluster, order: orderWithCauses };
   for (const slide of rehearsals.stepOf(entry)!.slides)
     if (slide.at === at && !signal.aborted)
       await readSlide(slide, { step: entry.step, parts }, page);

@@ -2,6 +2,7 @@ import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
@@ -16,7 +17,7 @@ const transport = sessionTransport({ run: false, isScripted: true });
 
 /** The page's connection to the cluster of a lesson. Nothing that goes through it is the user's work. */
 export const PORT: LessonPort = {
-  order: (order) => scripted(() => session.order(order)),
+  order: (order) => scripted(() => orderWithCauses(order)),
   transport,
   passive: transport,
   hurried: {

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { notedScripts } from '../../base/session/scriptJournal.ts';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { session } from '../../base/session/session.ts';
 import { comparing } from '../../base/stores/comparing.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -73,7 +74,7 @@ async function capture({ isQuestion, retaken }: Target) {
   const losesScene = isQuestion && onPage['kind'] === 'scene';
   const view = losesScene ? viewBehindScene() : onPage;
   const lost = losesScene ? (['question'] as const) : differencesFromPage(view);
-  const sources = { order: session.order.bind(session), scripts: notedScripts(), retaken };
+  const sources = { order: orderWithCauses, scripts: notedScripts(), retaken };
   const choice = choiceOf(onPage);
   // A retake asks for the current view, and a better picture could answer a question.
   const proposal = proposeSlide(
@@ -109,7 +110,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
   const isLost = await isSceneLost(page.shown);
   const before = useRecording.getState().recording;
   const take = await recordSlide(currentRecording(), page.shown, {
-    order: (order) => session.order(order),
+    order: orderWithCauses,
     scripts: notedScripts(),
     problems: page.problems,
     inFocus: page.inFocus,

@@ -1,7 +1,8 @@
 import * as v from 'valibot';
 import { LECTURE_STEP } from '../../../lessons/lecture/Lecture.ts';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
-import { loadDefinition, pageOrder } from '../../views/scenes/SceneEntry.ts';
+import { loadDefinition } from '../../views/scenes/SceneEntry.ts';
 import { currentPicture } from '../lectures/currentPicture.ts';
 import { HOP_NAMES } from '../lectures/hopNames.ts';
 import { sceneSlides } from '../lectures/sceneSlides.ts';
@@ -36,7 +37,7 @@ export async function isSceneLost({ picture, at }: Pick<MomentSlide, 'picture' |
   return sceneSlides(
     step,
     { at, vars: {} },
-    { order: pageOrder, stories: story ? [story] : [], requests: [] },
+    { order: orderWithCauses, stories: story ? [story] : [], requests: [] },
   ).then(
     () => false,
     () => true,

@@ -1,11 +1,11 @@
 import i18next from 'i18next';
 import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import { formatInstants } from '../../../lessons/lecture/timed/instants.ts';
+import { orderWithCauses as order } from '../../base/session/orderWithCauses.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
-import { pageOrder as order } from '../../views/scenes/SceneEntry.ts';
 import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { loadSlideTexts, photograph } from '../lectures/photograph.tsx';
 import { isDrawn } from '../lectures/pictures/isDrawn.ts';

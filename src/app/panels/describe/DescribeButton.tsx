@@ -5,7 +5,6 @@ import type { ImageEntry } from '../../../protocol/imageAnswers.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 
 const Form = late(
   withTexts(['describe'], async () => (await import('./DescribeDialog.tsx')).DescribeDialog),
@@ -23,8 +22,7 @@ interface Props {
 export function DescribeButton({ entry, hasIcon, children }: Props) {
   const { t } = useTranslation('images');
   const [isOpen, setOpen] = useState(false);
-  const isHidden = useCausesHidden();
-  if (!entry?.isDescribable || isHidden) return null;
+  if (!entry?.isDescribable) return null;
   const label = t('describe');
   const look = hasIcon
     ? ({ size: 'small', icon: SlidersHorizontal, label } as const)

@@ -5,7 +5,6 @@ import type { NodeRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { closeNodeEditor, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { useTime } from '../../base/stores/timeStore.ts';
 import { CordonRow } from './CordonRow.tsx';
@@ -25,7 +24,7 @@ export function EditNode({ node }: { node: NodeRow }) {
   const events = useCluster((s) => s.events);
   const version = useMemo(() => [node, running, now, events], [node, running, now, events]);
   const { value: machine } = useAsked({ ask: 'nodeEditing', name }, version);
-  const fit = useCausesHidden() ? undefined : machine?.fit;
+  const fit = machine?.fit;
   const canUndo = useCluster(hasUndoable);
   const fields = useFields();
   const finish = async (): Promise<void> => {

@@ -5,7 +5,6 @@ import { Button } from '../../base/kit/Button.tsx';
 import { navigate } from '../../base/screen/navigate.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import HINTS from './shellHints.en.json';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
 
@@ -24,7 +23,7 @@ function hintedHost(entries: readonly Entry[]): string {
 export function ServiceLink({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
   const host = useSyncExternalStore(session.subscribe, () => hintedHost(session.entries));
-  const isOffered = !useCausesHidden() && host !== '' && !handedIn().isBlock;
+  const isOffered = host !== '' && !handedIn().isBlock;
   const { namespace } = session.shell.config;
   const { value: subject } = useAsked(
     isOffered ? { ask: 'serviceAt', host, namespace } : undefined,

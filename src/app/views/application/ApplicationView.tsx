@@ -160,7 +160,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
     // What the last action has deleted keeps its outline.
-    const before = hidden || !action?.effects.deleted[0] ? facts : (action.before ?? facts);
+    const before = action?.effects.deleted[0] ? (action.before ?? facts) : facts;
     const isEmpty = [facts, before].every((state) => ownNamespaces(state).length === 0);
     return subject === '' && !isFramed && isEmpty ? 'nothing' : 'some';
   });

@@ -5,7 +5,6 @@ import { session } from '../../base/session/session.ts';
 import { withoutSetUp } from '../../base/session/withoutSetUp.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../../base/stores/failureStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from '../../base/stores/applicationStore.ts';
 import { can } from '../../base/stores/realStore.ts';
@@ -51,8 +50,7 @@ function write(
 /** Returns the Namespaces whose content the page needs even where the worker would fold them. */
 function openNamespaces(): readonly string[] {
   const { unfolded, needed, subject, awaitedPod, action } = useApplication.getState();
-  const changed =
-    action && !useCausesHidden.getState() && !readCluster().large ? subjectOf(action.effects) : [];
+  const changed = action && !readCluster().large ? subjectOf(action.effects) : [];
   const troubled = useProblems.getState().map((p) => p.at);
   const keys = [...needed, subject, awaitedPod, ...changed, ...troubled];
   const opened = Object.keys(unfolded).filter((name) => unfolded[name]);

@@ -8,7 +8,6 @@ import { useTime } from '../../base/stores/timeStore.ts';
 import type { ContainerSpec, ContainerStatus, Loose } from './looseObject.ts';
 import { DescribeButton } from '../../panels/describe/DescribeButton.tsx';
 import { useImageEntry } from '../../panels/describe/useImageEntry.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import '../../base/kit/imageNote.css';
 
 function Ports({ id }: { id: string }) {
@@ -44,14 +43,12 @@ export function ContainerImage({ object, spec, status }: Props) {
   const { name = '', image = '' } = spec;
   const [note] = useAsked({ ask: 'imageNotes', images: [image] }, 0).value ?? [];
   const entry = useImageEntry(image);
-  const isHidden = useCausesHidden();
   const value = entry?.description;
   const annotation = standInText(object?.metadata?.annotations, name);
   const id = status?.containerID?.replace('containerd://', '');
   const found = note?.kind === 'private' && id ? 'standIn' : note?.kind;
   const program = ownCodeOf(spec);
-  const described = isHidden ? undefined : 'described';
-  const kind = value && found !== 'private' ? described : (found ?? (program && 'code'));
+  const kind = value && found !== 'private' ? 'described' : (found ?? (program && 'code'));
   const isRetired = kind === 'oldFormat' || kind === 'removed';
   return (
     <>

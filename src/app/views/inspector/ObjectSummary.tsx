@@ -44,7 +44,7 @@ export function ObjectSummary({
     return (
       <>
         <HiddenNote about="details" />
-        <Related of={selected.key} version={selected.row} without={BY_SELECTOR} />
+        <Related of={selected.key} version={selected.row} />
       </>
     );
   }

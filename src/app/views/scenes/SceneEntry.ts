@@ -6,7 +6,7 @@ import type { ViewId } from '../../base/stores/views.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 
 /** Asks the cluster that the page shows. */
-export const pageOrder: SendOrder = (order) => session.order(order);
+const pageOrder: SendOrder = (order) => session.order(order);
 
 /** A scene's code and the question for its facts. */
 export interface SceneSource<Facts = unknown> {

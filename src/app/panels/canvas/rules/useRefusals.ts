@@ -4,7 +4,6 @@ import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { usePods } from '../usePods.ts';
@@ -42,10 +41,9 @@ export function useRefusals(facts: RuleFacts, isCovered: boolean) {
   const refusal = explainedRefusal(facts, selected);
   const queue = usePods('').map((one) => keyOfRow('Pod', one));
   const waiting = [selected, refusal?.subject.key ?? ''].find((key) => queue.includes(key)) ?? '';
-  const isHidden = useCausesHidden() || isCovered;
-  const present = usePresentRefusals(isHidden ? '' : waiting);
+  const present = usePresentRefusals(isCovered ? '' : waiting);
   const atTile =
-    isHidden || waiting || refusal?.subject.attempt === 'schedule' ? undefined : refusal;
+    isCovered || waiting || refusal?.subject.attempt === 'schedule' ? undefined : refusal;
   const rulings = useMemo(() => (atTile ? [atTile] : present), [atTile, present]);
   return { waiting, rulings };
 }

@@ -9,7 +9,6 @@ import { fileWith } from '../../../panels/editor/change/findObject.ts';
 import { lightField } from '../../../panels/editor/text/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
@@ -51,7 +50,7 @@ async function read(): Promise<Reading> {
   const answer = await session.order({ ask: 'load' });
   const { now, load } = answer;
   const { facts } = useApplication.getState();
-  const flows = facts && !useCausesHidden.getState() ? flowsOf(answer, facts) : [];
+  const flows = facts ? flowsOf(answer, facts) : [];
   const isOld = load && load.stoppedAt > 0 && now - load.stoppedAt > RESULTS_US;
   return {
     now,
@@ -109,7 +108,6 @@ export function followLoad(): () => void {
   });
   const subscriptions = [
     onSeconds(refresh),
-    useCausesHidden.subscribe(refresh),
     useCluster.subscribe(({ load }, was) => load !== was.load && refresh()),
     useApplication.subscribe(({ facts }, was) => {
       if (facts !== was.facts && !readTime().running) refresh();

@@ -150,12 +150,12 @@ function Buttons({ pod, container: c }: Props) {
   );
 }
 
-function stateDetails(c: InsideContainer, hidden: boolean, t: Translate<'pod'>): string {
+function stateDetails(c: InsideContainer, t: Translate<'pod'>): string {
   const seconds = Math.floor(c.ranUs / 1e6);
   const isRunning = c.status === 'Running';
   return [
     isRunning && c.class === 'waiting' && t('notReady'),
-    c.exitCode !== undefined && !hidden && `exit ${c.exitCode}`,
+    c.exitCode !== undefined && `exit ${c.exitCode}`,
     seconds > 0 && wholeSeconds(seconds < 60 ? seconds : seconds - (seconds % 60)),
     c.restarts === 0 && isRunning && t('noRestart'),
   ]
@@ -187,7 +187,7 @@ export function ContainerBox({ pod, container: c }: Props) {
             <span>
               {c.status}
               <span className="dim">
-                {stateDetails(c, hidden, t)}
+                {stateDetails(c, t)}
                 {c.restarts > 0 && (
                   <>
                     {' · '}
@@ -200,7 +200,7 @@ export function ContainerBox({ pod, container: c }: Props) {
             </span>
           </p>
         </div>
-        {!hidden && c.sockets.length > 0 && (
+        {c.sockets.length > 0 && (
           <ul className="inside-sockets" aria-label={t('sockets')}>
             {c.sockets.map(({ port, loopback }) => (
               <li

@@ -157,7 +157,7 @@ export function Drawing({ pod, workload, size, columnWidth = COLUMN_W }: Props) 
   const hidden = useCausesHidden();
   const facts = useApplication((s) => s.facts);
   const plugs = hidden ? [] : plugsOf(facts, pod);
-  const volumes = hidden ? [] : pod.volumes;
+  const { volumes } = pod;
   const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;
   const beside = size.height < SHORT_H && volumes.length > 0 && columns * columnWidth <= size.width;

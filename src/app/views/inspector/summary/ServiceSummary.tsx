@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { AppService } from '../../../../protocol/application.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { openSubview } from '../../application/openSubview.ts';
 import { ObjectLink } from './ObjectLink.tsx';
 import { Chips, Part } from './Part.tsx';
@@ -41,20 +40,17 @@ function Matches({ service: { endpoints, workloads } }: { service: AppService })
 export function ServiceSummary({ service }: { service: AppService }) {
   const { t } = useTranslation('inspector');
   const { selector, ports, elsewhere, outside } = service;
-  const hidesCauses = useCausesHidden();
   return (
     <>
-      {!hidesCauses && (
-        <p>
-          <Button
-            icon={PackageOpen}
-            data-id="action/service/open"
-            onClick={() => openSubview('service', service.key)}
-          >
-            {t('openPod')}
-          </Button>
-        </p>
-      )}
+      <p>
+        <Button
+          icon={PackageOpen}
+          data-id="action/service/open"
+          onClick={() => openSubview('service', service.key)}
+        >
+          {t('openPod')}
+        </Button>
+      </p>
       <Part title={t('summary.selector')}>
         {selector.length > 0 ? <Chips words={selector} /> : <p>{t('summary.noSelector')}</p>}
         {selector.length > 0 && <Matches service={service} />}
