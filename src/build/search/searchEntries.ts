@@ -244,7 +244,7 @@ function paragraphEntries(
 function templateEntries(keywords: Keywords): readonly SearchEntry[] {
   const [en, ko] = ['en', 'ko'].map(
     (language) =>
-      readData(`app/panels/editor/templates.${language}.json`) as Record<string, string>,
+      readData(`app/panels/editor/templates/templates.${language}.json`) as Record<string, string>,
   );
   const text = (key: string): Translated => translated({ en: en![key]!, ko: ko![key]! });
   return TEMPLATES.map(({ id, group }) => ({
