@@ -18,6 +18,7 @@ const SHORT = [
   'classroom',
   'class-links',
   'course',
+  'editor',
   'plain-url',
   'rest',
   'experiments',

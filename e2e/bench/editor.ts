@@ -1,0 +1,149 @@
+// How fast the editor shows keys and marks mistakes: `npm run bench -- editor`.
+import type { Browser, Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
+import { figure, median } from '../../src/bench/Figure.ts';
+import { EditorPanel } from '../fixtures/EditorPanel.ts';
+import { reportBesideOther } from './besideOther.ts';
+import { typical } from './busy.ts';
+import { report, wait } from './shared.ts';
+
+const THROTTLING = 4;
+/** From one key to the next, ms: 80 words a minute. */
+const APART_MS = 150;
+
+const MARK = '.editor .problem-line';
+const ROW = '[data-id="editor/diagnostics"] li';
+
+/** A second container. `\b` is Backspace. */
+const CONTAINER = `
+\b- name: cache
+image: redis:7
+ports:
+- containerPort: 6379
+\b\benv:
+- name: MODE
+value: "fast"
+\b\breadinessProbe:
+tcpSocket:
+port: 6379
+\b\bresources:
+requests:
+cpu: 100m
+memory: 64Mi`;
+
+/** These lines need no indentation keys and end without a suggestion, so older releases get the same text. */
+const FLAT_LINES = '\nworkingDir: /srv/\nargs: [serve]\n';
+
+/** Mistakes in spelling, punctuation, indentation, and a value. */
+const WRONG_LINES = ['comand: [sh]', 'tty:true', '  tty: true', 'tty true', 'tty: ture'];
+
+/** Returns 20 lines that end inside a container. */
+const deployment = (index: number): string => `---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web-${index}
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: web-${index}
+  template:
+    metadata:
+      labels:
+        app: web-${index}
+    spec:
+      containers:
+        - name: web
+          ports:
+            - containerPort: 80
+          image: nginx:1.27`;
+
+const deployments = (count: number): string =>
+  Array.from({ length: count }, (_, index) => deployment(index)).join('\n');
+
+const USUAL_FILE = deployments(300 / 20);
+const LARGE_FILE = deployments(Math.ceil(200_000 / deployment(100).length));
+
+/** Runs in the page: measures from each key to the end of the first frame that matches all selectors. */
+function measureKeys(selectors: readonly string[]): void {
+  performance.clearMeasures('key');
+  const measure = async ({ timeStamp: start }: Event): Promise<void> => {
+    do await new Promise(requestAnimationFrame);
+    while (!selectors.every((selector) => document.querySelector(selector)));
+    // This task runs after the frame's paint, and before the timers that the key has set.
+    await scheduler.postTask(() => performance.measure('key', { start }), {
+      priority: 'user-blocking',
+    });
+  };
+  const options = { capture: true, once: selectors.length > 0 };
+  window.addEventListener('keydown', (event) => void measure(event), options);
+}
+
+/** Types at a steady pace, also while the page is busy. Returns the time of each key, ms. */
+async function timeKeys(page: Page, keys: string, ...selectors: string[]): Promise<number[]> {
+  await page.evaluate(measureKeys, selectors);
+  const presses: Promise<void>[] = [];
+  for (const key of keys) {
+    presses.push(page.keyboard.press(key === '\b' ? 'Backspace' : key));
+    await wait(APART_MS);
+  }
+  await Promise.all(presses);
+  const times = () =>
+    page.evaluate(() => performance.getEntriesByName('key').map(({ duration }) => duration));
+  await expect.poll(times, { intervals: [500] }).toHaveLength(keys.length);
+  return times();
+}
+
+/** Opens a text in a new browser profile, with the caret at its end. */
+async function open(browser: Browser, url: string, text: string) {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 641 } });
+  await page.goto(`${url}?lang=en&seed=1`);
+  await page.evaluate(() => window.kubarium.ready);
+  const editor = new EditorPanel(page);
+  await editor.paste(text);
+  // The code that checks a manifest is loaded after the first edit.
+  await wait(3000);
+  return { page, editor };
+}
+
+test('editor keys', async ({ browser, baseURL }) => {
+  const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+  const times = await timeKeys(page, CONTAINER);
+  await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
+  await expect(page.locator('.suggest-widget')).toBeAttached();
+  await page.close();
+  const what = `from a key to its paint in 300 lines, CPU throttled ${THROTTLING} times, ${times.length} keys`;
+  report(figure('editor-key-median', `${what}: median`, median(times), { unit: 'ms' }));
+  report(
+    figure('editor-key', `${what}: p95`, typical([times], 0.95), { unit: 'ms', target: '<= 50' }),
+  );
+});
+
+test('editor marks', async ({ browser, baseURL }) => {
+  const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
+  const times: number[] = [];
+  for (const line of WRONG_LINES) {
+    await page.keyboard.type(`\n${line}`, { delay: APART_MS });
+    await expect(page.locator(`${MARK}, ${ROW}`)).toHaveCount(0);
+    times.push(...(await timeKeys(page, '\n', MARK, ROW)));
+    await editor.paste(USUAL_FILE);
+  }
+  await page.close();
+  const what = `from Enter on a wrong line to its mark and its sentence in 300 lines, slowest of ${times.length}`;
+  report(figure('editor-mark', what, Math.max(...times), { unit: 'ms', target: '<= 300' }));
+});
+
+test('editor large file', async ({ browser }) => {
+  // A median would hide a long pause after Enter.
+  const what = `from a key to its paint in 200 kB, mean of ${FLAT_LINES.length} keys`;
+  await reportBesideOther({ id: 'editor-large', what, target: '' }, async (url) => {
+    const { page, editor } = await open(browser, url, LARGE_FILE);
+    const times = await timeKeys(page, FLAT_LINES);
+    await expect(editor.text).toHaveValue(/srv\/\n {10}args: \[serve\]\n *$/);
+    await page.close();
+    return times.reduce((sum, time) => sum + time) / times.length;
+  });
+});
