@@ -1,7 +1,7 @@
 import * as monaco from 'monaco-editor/editor';
 import type { Completion } from '../../../../lessons/completions.ts';
 import { completeManifest } from '../writing/completeManifest.ts';
-import { fieldSentence } from '../writing/explainField.ts';
+import { fieldSentence, suggestionNote } from '../writing/explainField.ts';
 import { valueSources } from '../writing/valueSources.ts';
 import { schemaFor } from './followSchema.ts';
 import { loadHints } from './loadHints.ts';
@@ -52,7 +52,7 @@ export function addSuggestions(): void {
       );
       const range = new monaco.Range(lineNumber, from + 1, lineNumber, to + 1);
       const suggestions = completions.map((each, rank) => ({
-        ...asSuggestion(each, range, rank, hints[`suggestion.${each.kind}`]),
+        ...asSuggestion(each, range, rank, suggestionNote(each.kind, each.field, hints)),
         ...(each.field && { documentation: { value: fieldSentence(each.field, hints) ?? '' } }),
       }));
       return { suggestions };

@@ -23,11 +23,23 @@ export const COMMON_FIELDS: Readonly<Record<string, string>> = {
   PersistentVolumeClaimSpec: 'accessModes resources storageClassName',
   PersistentVolumeSpec: 'capacity accessModes storageClassName hostPath nfs',
   NetworkPolicySpec: 'podSelector policyTypes ingress egress',
+  NetworkPolicyPort: 'port',
   MetricSpec: 'resource',
   MetricTarget: 'averageUtilization',
   HTTPRouteSpec: 'parentRefs hostnames rules',
   backendRefs: 'port weight',
 };
+
+/** The fields of which a struct may have only one. */
+export const EXCLUSIVE_FIELDS: ReadonlyMap<string, RegExp> = new Map([
+  ['EnvVar', /^value(?:From)?$/],
+  ['EnvVarSource', /Ref$/],
+  ['EnvFromSource', /Ref$/],
+  ['Probe', /^(?:httpGet|tcpSocket|exec|grpc)$/],
+  ['Volume', /^(?!name$)/],
+  ['ServiceBackendPort', /^(?:name|number)$/],
+  ['PodDisruptionBudgetSpec', /^(?:minAvailable|maxUnavailable)$/],
+]);
 
 /** Well-known images of the catalogue. */
 export const COMMON_IMAGES = `nginx:1.27 busybox:1.36 httpd:2.4 redis:7 postgres:17 mysql:8.4 mariadb:11

@@ -90,6 +90,9 @@ it.each([
   ['kind: HTTPRoute\nspec:\n  §', 'parentRefs hostnames rules'],
   [`${POD}§\n      ports: []`, 'image env'],
   [`${POD}image: b\n    - §`, 'name image'],
+  [`${POD}livenessProbe: { exec: {}, § }`, 'initialDelaySeconds'],
+  [`${POD}§\n        limits: {}`, 'resources readinessProbe'],
+  [`${POD}§\n      - name: A`, 'ports env envFrom command'],
   [`${POD}image: §`, 'team/db:v1 nginx:1.27 busybox:1.36'],
 ])('begins the list in %j with %s', async (text, first) => {
   const labels = (await complete(text)).map(({ label }) => label);
@@ -125,6 +128,11 @@ it.each([
   ['kind: HTTPRoute\nspec:\n  rules:\n  - backendRefs:\n    - name: db\n      port: §', ['15432']],
   ['kind: NetworkPolicy\nspec:\n  policyTypes:\n    §', ['- Ingress', '- Egress']],
   ['kind: NetworkPolicy\nspec:\n  policyTypes: §', ['[Ingress]', '[Egress]']],
+  ['kind: NetworkPolicy\nspec:\n  policyTypes: §\n  - Egress', []],
+  [`${POD}env: [{ value: a, § }]`, ['name: ']],
+  [`${POD}\n  volumes: [{ emptyDir: {}, § }]`, ['name: ']],
+  [`${POD}\n  initContainers: [{ volumeMounts: [{ name: a }] }]\n  volumes: [{ name: § }]`, ['a']],
+  [`${POD}image: "a"§`, []],
   [`${POD}  §`, []],
   [`${POD}# §`, []],
   [`${POD}image:§`, []],
@@ -137,6 +145,7 @@ it.each([
   ['kind: Pod\nme§ta:\n  name: a', 'metadata', 'kind: Pod\nmetadata§:\n  name: a'],
   ['kind: Pod\nme§\n  name: a', 'metadata', 'kind: Pod\nmetadata:§\n  name: a'],
   [`${POD}image: ng§inx:1.2 # old`, 'nginx:1.27', `${POD}image: nginx:1.27§ # old`],
+  [`${POD}image: "ng§`, 'nginx:1.27', `${POD}image: "nginx:1.27"§`],
   [`${POD}image: "ng§"`, 'nginx:1.27', `${POD}image: "nginx:1.27§"`],
   [
     `${POD}envFrom:\n        s§`,
@@ -159,6 +168,15 @@ it.each([
 ])('works below %j', async (mistake) => {
   const offered = await complete(`${POD}\n${mistake}\n      ports:\n        - §`);
   expect(offered[0]).toMatchObject({ text: 'containerPort: ', kind: 'required' });
+});
+
+it('reads only the nearby documents of a long file, each of them whole', async () => {
+  const secret = (name: string) =>
+    `kind: Secret\nmetadata: { name: ${name} }${'\n'.repeat(1500)}---\n`;
+  const offered = await complete(
+    `${secret('far')}${secret('near')}${POD}envFrom: [{ secretRef: { name: § } }]`,
+  );
+  expect(offered.map(({ label }) => label)).toEqual(['near', 'login']);
 });
 
 it('leads to every field of every kind, and inserts what a parser reads at that path', async () => {

@@ -1,8 +1,9 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
 import { isMap } from '../../../../go/json/jsonValue.ts';
 import { resolvesToText } from '../../../../go/yaml/yamlScalar.ts';
+import { indentOf, isItem, neighbor } from '../../../../kubectl/repair/outline.ts';
 import type { Completion } from '../../../../lessons/completions.ts';
-import { COMMON_FIELDS, COMMON_VALUES, QUANTITY_KEYS } from './common.ts';
+import { COMMON_FIELDS, COMMON_VALUES, EXCLUSIVE_FIELDS, QUANTITY_KEYS } from './common.ts';
 import { LABEL_REFERENCES, REFERENCES, type Referrer } from './references.ts';
 import type { YamlEntry } from './scanYaml.ts';
 import {
@@ -54,6 +55,9 @@ const WORD = '\0';
 /** Longer lines are data, and searching them for a word would be slow. */
 const LINE_MAX = 2000;
 
+/** Values come from the documents within this many lines of the caret, so that a long file delays no key. */
+const NEARBY_LINES = 1000;
+
 const wordsIn = (text = ''): readonly string[] => text.match(/\S+/g) ?? [];
 
 const isFinished = (value: unknown): value is string | number =>
@@ -63,13 +67,15 @@ function inOrder(names: readonly string[], first: readonly string[]): readonly s
   return [...new Set([...first.filter((name) => names.includes(name)), ...names])];
 }
 
-function referrer({ root, lines }: Caret, sources: ValueSources, map: YamlEntry): Referrer {
+function referrer({ root, lines, entry }: Caret, sources: ValueSources, map: YamlEntry): Referrer {
   const namespaceIn = (document: YamlEntry): string =>
     scalarAt(document, 'metadata', 'namespace') || sources.namespace;
   const find: Referrer['find'] = async (kinds, namespace = namespaceIn(root)) => {
     const others = sources.texts().filter((text) => kinds.some((kind) => text.includes(kind)));
-    const written = [lines, ...others.map((text) => text.split(/\r?\n/))]
-      .flatMap(scanDocuments)
+    const written = [
+      ...scanDocuments(lines, entry.line - NEARBY_LINES, entry.line + NEARBY_LINES),
+      ...others.flatMap((text) => scanDocuments(text.split(/\r?\n/))),
+    ]
       .filter((each) => kinds.includes(scalarAt(each, 'kind')))
       .filter((each) => namespace === '' || namespaceIn(each) === namespace);
     return [...written.map(entryData), ...(await sources.stored(kinds, namespace))];
@@ -116,7 +122,8 @@ async function values(caret: Caret, field: SchemaField): Promise<readonly Comple
   const { type = 'string', enum: allowed } = field.schema;
   if (!sources || type === 'object') return [];
   if (type === 'array') {
-    if (caret.isQuoted) return [];
+    const below = caret.lines[neighbor(caret.lines, entry.line, 1)] ?? '';
+    if (caret.isQuoted || (isItem(below) && indentOf(below) >= entry.column)) return [];
     const items = await values(caret, fieldBelow(caret.schema, field, ITEM)!);
     return items.map((item) => ({ ...item, text: `[${item.text}]` }));
   }
@@ -145,19 +152,28 @@ function keyText(caret: Caret, map: YamlEntry, name: string, { type }: JsonSchem
   return `${key}:${type === 'array' ? '\n  - ' : type === 'object' ? '\n  ' : ' '}`;
 }
 
+/** Returns whether a field can hold the lines that are already indented below the caret. */
+function holdsLinesBelow({ entry }: Caret, map: YamlEntry, { type }: JsonSchema): boolean {
+  const [first] = entry.children;
+  return map === entry || !first || type === (first.key === ITEM ? 'array' : 'object');
+}
+
 function keys(caret: Caret, map: YamlEntry, parent: SchemaField): readonly ManifestCompletion[] {
   const required = requiredIn(parent.schema);
   const all = holdsQuantities(parent)
     ? wordsIn(rowFor(QUANTITY_KEYS, parent) ?? 'cpu memory')
     : Object.keys(parent.schema.properties ?? {});
   const common = inOrder(all, wordsIn(COMMON_FIELDS[parent.id] ?? COMMON_FIELDS[parent.struct]));
+  const present = all.filter((name) => map.children.some(({ key }) => key === name));
+  const isExclusive = (name: string) => EXCLUSIVE_FIELDS.get(parent.struct)?.test(name);
   return inOrder(
     common,
     common.filter((name) => required.includes(name)),
   )
-    .filter((name) => !map.children.some(({ key }) => key === name))
-    .map((label) => {
+    .filter((name) => !present.includes(name) && !(isExclusive(name) && present.some(isExclusive)))
+    .flatMap((label) => {
       const field = fieldBelow(caret.schema, parent, label)!;
+      if (!caret.hasColon && !holdsLinesBelow(caret, map, field.schema)) return [];
       const text = keyText(caret, map, label, field.schema);
       return { label, text, field, kind: required.includes(label) ? 'required' : 'optional' };
     });
@@ -218,14 +234,21 @@ export async function completeManifest(
   if (text.length > LINE_MAX) return nothing;
   const from = text.slice(0, column).search(/(?:\w[\w./:@-]*)?$/);
   const to = column + /^(?:[\w./@-]|:(?=\w))*/.exec(text.slice(column))![0].length;
-  const lines = written.with(line, text.slice(0, from) + WORD + text.slice(to));
+  const before = text.charAt(from - 1);
+  const isQuoted = /["']/.test(before);
+  const missingQuote = isQuoted && !text.includes(before, to) ? before : '';
+  const lines = written.with(line, text.slice(0, from) + WORD + missingQuote + text.slice(to));
   const root = scanDocument(lines, line);
   const entry = entriesBelow(root).find(({ key, value }) => key === WORD || value === WORD);
   // A key in place of `image:nginx` would delete the value.
   if (!entry || (entry.key === WORD && text.slice(from, to).includes(':'))) return nothing;
-  const isQuoted = /["']/.test(text.charAt(from - 1));
   const hasColon = /^["']? *:/.test(text.slice(to));
   const caret = { schema, sources, lines, root, entry, isQuoted, hasColon };
   const all = await (entry.key === WORD ? atKey(caret) : atValue(caret));
-  return { from, to, completions: [...new Map(all.map((each) => [each.label, each])).values()] };
+  const unique = [...new Map(all.map((each) => [each.label, each])).values()];
+  return {
+    from,
+    to,
+    completions: unique.map((each) => ({ ...each, text: each.text + missingQuote })),
+  };
 }

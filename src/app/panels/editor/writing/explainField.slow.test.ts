@@ -2,7 +2,7 @@ import builtIn from 'virtual:kubernetes-schema';
 import { expect, it } from 'vitest';
 import { parseAllDocuments, visit } from 'yaml';
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
-import { explainField, type Hints } from './explainField.ts';
+import { explainField, suggestionNote, type Hints } from './explainField.ts';
 import { withGatewayFields } from './gatewaySchema.ts';
 import en from './hints.en.json';
 import ko from './hints.ko.json';
@@ -74,6 +74,22 @@ it.each([
   ['kind: Backup\nmetadata:\n  name: a', 'name', 'ObjectMeta.name'],
 ] as const)('explains by the path in %j', (text, word, key) => {
   expect(explain(text, word, ko)).toBe(ko[key]);
+});
+
+it('puts our sentence beside a suggestion as plain text, and never the English of the API', () => {
+  const [root] = scanDocuments([
+    'kind: Pod',
+    'spec: { containers: [{ image: a, stdinOnce: true }] }',
+  ]);
+  const field = (name: string) =>
+    schemaField(
+      schema,
+      entriesBelow(root!).find(({ key }) => key === name)!,
+    );
+  expect(suggestionNote('required', field('image'), en)).toBe(
+    'required · Container image, as name:tag.',
+  );
+  expect(suggestionNote('optional', field('stdinOnce'), ko)).toBe('');
 });
 
 it("falls back on the API's description, and is silent on what is no field", () => {

@@ -1,4 +1,5 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
+import type { Completion } from '../../../../lessons/completions.ts';
 import { entriesBelow, ITEM, scanDocument, type YamlEntry } from './scanYaml.ts';
 import { rowFor, schemaField, type SchemaField } from './schemaField.ts';
 
@@ -11,6 +12,16 @@ export function fieldSentence(field: SchemaField, hints: Hints): string | undefi
   const own = rowFor(hints, field);
   const [, limit] = /^\((not|partly) modelled/.exec(description ?? '') ?? [];
   return own && limit ? `${own} ${hints[`modelled.${limit}`]}` : (own ?? description);
+}
+
+/** Returns the plain text beside a suggestion: that it is required or a skeleton, and our sentence on its field. */
+export function suggestionNote(
+  kind: Completion['kind'],
+  field: SchemaField | undefined,
+  hints: Hints,
+): string {
+  const sentence = field && rowFor(hints, field)?.replaceAll('`', '');
+  return [hints[`suggestion.${kind}`], sentence].filter(Boolean).join(' · ');
 }
 
 function entrySentence(schema: JsonSchema, entry: YamlEntry, hints: Hints): string | undefined {

@@ -32,6 +32,9 @@ function templates(objects: readonly unknown[]): readonly unknown[] {
   });
 }
 
+const containersIn = (pods: readonly unknown[]) =>
+  pick(pods, 'spec.containers', 'spec.initContainers');
+
 const ownPod = ({ root }: Referrer) => templates([entryData(root)]);
 
 const names =
@@ -133,12 +136,12 @@ export const REFERENCES: Readonly<Record<string, Gather>> = {
   ],
   'Volume.name': (from) => {
     const defined = pick(ownPod(from), 'spec.volumes.name');
-    return pick(ownPod(from), 'spec.containers.volumeMounts.name').filter(
+    return pick(containersIn(ownPod(from)), 'volumeMounts.name').filter(
       (name) => !defined.includes(name),
     );
   },
   'Container.image': async ({ find }) =>
-    pick(templates(await find(WORKLOADS)), 'spec.containers.image'),
+    pick(containersIn(templates(await find(WORKLOADS))), 'image'),
   'HTTPGetAction.port': ownPorts,
   'TCPSocketAction.port': ownPorts,
   'ServicePort.targetPort': selectedPorts('spec.selector'),

@@ -132,11 +132,18 @@ export function scanDocument(lines: readonly string[], line: number): YamlEntry 
   return scanner.root;
 }
 
-/** Reads every document of a text. */
-export function scanDocuments(lines: readonly string[]): readonly YamlEntry[] {
-  return lines.flatMap((text, at) =>
-    at === 0 || SEPARATOR.test(text) ? scanDocument(lines, at) : [],
-  );
+/** Reads every document of a text, or those that have a line in a range. */
+export function scanDocuments(
+  lines: readonly string[],
+  from = 0,
+  to = lines.length,
+): readonly YamlEntry[] {
+  const first = Math.max(from, 0);
+  return lines
+    .slice(first, to)
+    .flatMap((text, at) =>
+      at === 0 || SEPARATOR.test(text) ? scanDocument(lines, first + at) : [],
+    );
 }
 
 /** Returns all entries inside one, in the order of the text. */
