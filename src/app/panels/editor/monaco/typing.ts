@@ -10,6 +10,9 @@ export const TYPING_OPTIONS = {
   tabSize: 2,
   acceptSuggestionOnEnter: 'off',
   acceptSuggestionOnCommitCharacter: false,
+  // A closing mark is left over when the user types it on a later line, or never.
+  autoClosingBrackets: 'never',
+  autoClosingQuotes: 'never',
   wordBasedSuggestions: 'off',
 } as const satisfies monaco.editor.IStandaloneEditorConstructionOptions;
 
