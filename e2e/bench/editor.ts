@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { figure, median } from '../../src/bench/Figure.ts';
 import { EditorPanel } from '../fixtures/EditorPanel.ts';
 import { reportBesideOther } from './besideOther.ts';
-import { typical } from './busy.ts';
+import { untilIdle, typical } from './busy.ts';
 import { report, wait } from './shared.ts';
 
 const THROTTLING = 4;
@@ -80,15 +80,12 @@ function measureKeys(selectors: readonly string[]): void {
   window.addEventListener('keydown', (event) => void measure(event), options);
 }
 
-/** Types at a steady pace, also while the page is busy. Returns the time of each key, ms. */
+/** Types at a steady pace. Returns the time of each key, ms. */
 async function timeKeys(page: Page, keys: string, ...selectors: string[]): Promise<number[]> {
   await page.evaluate(measureKeys, selectors);
-  const presses: Promise<void>[] = [];
-  for (const key of keys) {
-    presses.push(page.keyboard.press(key === '\b' ? 'Backspace' : key));
-    await wait(APART_MS);
-  }
-  await Promise.all(presses);
+  // Each key waits for the one before it, or a slow machine would measure its growing queue.
+  for (const key of keys)
+    await Promise.all([page.keyboard.press(key === '\b' ? 'Backspace' : key), wait(APART_MS)]);
   const times = () =>
     page.evaluate(() => performance.getEntriesByName('key').map(({ duration }) => duration));
   await expect.poll(times, { intervals: [500] }).toHaveLength(keys.length);
@@ -109,6 +106,7 @@ async function open(browser: Browser, url: string, text: string) {
 
 test('editor keys', async ({ browser, baseURL }) => {
   const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
+  await untilIdle(page);
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
   const times = await timeKeys(page, CONTAINER);
