@@ -18,6 +18,8 @@ export const TYPING_OPTIONS = {
 
 /** How the lines of YAML nest. */
 export const YAML_NESTING: monaco.languages.LanguageConfiguration = {
+  // Monaco would align a typed `}` with some earlier `{`, even out of its block scalar.
+  brackets: [],
   folding: { offSide: true },
   onEnterRules: INDENT_RULES.map(({ beforeText, spaces }) => ({
     beforeText,

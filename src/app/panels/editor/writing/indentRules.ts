@@ -24,6 +24,7 @@ function rulesAfterDashes(width: number): IndentRule[] {
   });
   return [
     rule(`${KEY}${ANCHOR}(?: +${BLOCK_SCALAR})?${END}`, width + LEVEL),
+    rule(`(?!- | )[^#]*[[{]${END}`, width + LEVEL),
     rule(`(?:${KEY} |${BLOCK_SCALAR}${END})`, width),
   ];
 }
