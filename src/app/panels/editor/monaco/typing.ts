@@ -10,11 +10,16 @@ export const TYPING_OPTIONS = {
   tabSize: 2,
   acceptSuggestionOnEnter: 'off',
   acceptSuggestionOnCommitCharacter: false,
+  // A closing mark is left over when the user types it on a later line, or never.
+  autoClosingBrackets: 'never',
+  autoClosingQuotes: 'never',
   wordBasedSuggestions: 'off',
 } as const satisfies monaco.editor.IStandaloneEditorConstructionOptions;
 
 /** How the lines of YAML nest. */
 export const YAML_NESTING: monaco.languages.LanguageConfiguration = {
+  // Monaco would align a typed `}` with some earlier `{`, even out of its block scalar.
+  brackets: [],
   folding: { offSide: true },
   onEnterRules: INDENT_RULES.map(({ beforeText, spaces }) => ({
     beforeText,
