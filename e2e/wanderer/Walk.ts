@@ -72,7 +72,10 @@ const MOVES: readonly Move[] = [
   move(2, ids('button/step', 'button/step-back')),
   move(3, `${ids('Pod/', 'Node/', 'Deployment/', 'Service/')}, [data-part]`),
   move(6, ids('button/watch-scheduling', 'button/why', 'button/scene-even', 'button/next-problem')),
-  move(3, ids('button/send', 'button/visit', 'button/start', 'button/race', 'remedy/', 'offer/')),
+  move(
+    3,
+    ids('button/send', 'button/visit', 'button/start', 'button/race', 'remedy/', 'fix/', 'offer/'),
+  ),
 ];
 
 const FIRST_PRESSES = MOVES.map((m) => m.presses[0]!);

@@ -52,7 +52,7 @@ test('a node that a Pod selects by name can be added, and removed again @release
   const selector = 'nodeSelector: { kubernetes.io/hostname: k8s-node1 }';
   await page.goto(`/?lang=en&details=0&pace=10#apply=${pod(selector, 1)}`);
   await page.locator('[data-id="button/problems"]').click();
-  await page.getByRole('button', { name: 'Add the node k8s-node1' }).first().click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Add the node k8s-node1' }).click();
   const name = page
     .getByRole('dialog', { name: 'Add a node' })
     .getByRole('textbox', { name: 'Name' });

@@ -89,7 +89,11 @@ test('converting again keeps a fix, and Set in .env leads to the value @release'
   await dropFiles(editor.region, [['compose.yaml', compose]]);
   await convert();
   await both.getByRole('button', { name: 'Apply' }).click();
-  await page.getByRole('button', { name: 'Use db' }).first().click({ timeout: 60_000 });
+  await page
+    .locator('.problem')
+    .getByRole('button', { name: 'Use db' })
+    .first()
+    .click({ timeout: 60_000 });
   await expect(page.getByRole('button', { name: 'Use db' })).toHaveCount(0);
 
   await convert();

@@ -105,7 +105,7 @@ test('a task hides the causes until it is done, and the whole shop is in view @r
   await expect(page.locator('.problem').first()).toBeVisible();
   await expect(remedy).toHaveCount(0);
   await strip.press('continue');
-  await remedy.first().click();
+  await page.locator('.problem').locator(remedy).first().click();
   await expect(byId(page, 'visit/page')).toHaveText('Now open');
   await expect(
     byId(page, 'diagram')

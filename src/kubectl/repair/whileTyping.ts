@@ -3,6 +3,9 @@ import { documentAt } from '../manifest/documentAt.ts';
 import type { Mistake } from './RepairSearch.ts';
 import { faultyLines } from './RepairSearch.ts';
 
+/** Reading a longer document after each key would slow down typing. */
+const REREAD_MAX = 4000;
+
 /** Returns whether a mistake is about a line, or its edit would overwrite that line. */
 function involvesLine({ line, reportedAt, edit }: Mistake, typed: number): boolean {
   return reportedAt.includes(typed) || (typed >= line && typed < line + (edit?.count ?? 1));
@@ -17,7 +20,7 @@ export function stillOpen(
 ): readonly Mistake[] {
   const open = mistakes.filter((mistake) => !involvesLine(mistake, edited));
   const part = open.length > 0 ? documentAt(manifest, edited) : undefined;
-  if (!part) return open;
+  if (!part || part.text.length > REREAD_MAX) return open;
   const isOwn = ({ line }: Mistake): boolean => line >= part.startLine && line <= part.endLine;
   const faulty = open.some(isOwn) && faultyLines(part.text.split('\n'), customKinds);
   if (!faulty) return open;

@@ -128,7 +128,7 @@ export async function applyManifest(
   let done = 0;
   let shownAt = -SHOWN_APART_MS;
   const onResult = (r: AppliedObject): void => {
-    verdicts.push(...verdictsOf(r, text));
+    verdicts.push(...verdictsOf(r, text).map((verdict) => ({ ...verdict, text })));
     done++;
     if (pageClock.now() - shownAt < SHOWN_APART_MS) return;
     shownAt = pageClock.now();

@@ -129,9 +129,13 @@ function end(signal: AbortSignal): void {
   if (!signal.aborted) useApplying.setState({ pending: false, progress: undefined });
 }
 
-function showFailure(id: number, error: unknown, kept: readonly Verdict[] = []): void {
+function showFailure(
+  { id, text }: EditorFile,
+  error: unknown,
+  kept: readonly Verdict[] = [],
+): void {
   const message = error instanceof Error ? error.message : String(error);
-  setVerdicts(id, [{ ok: false, line: 1, verb: 'failed', message }, ...kept]);
+  setVerdicts(id, [{ ok: false, line: 1, verb: 'failed', message, text }, ...kept]);
 }
 
 /**
@@ -142,7 +146,8 @@ export async function applySeveral<T>(
   text: string,
   work: (signal: AbortSignal, onProgress: (done: number, documents: number) => void) => Promise<T>,
 ): Promise<T | undefined> {
-  const last = { ...activeFile(useEditor.getState()), text };
+  const file = activeFile(useEditor.getState());
+  const last = { ...file, text };
   if (isAnotherRunning(text)) await finishApplying();
   const signal = begin(last);
   const onProgress = (done: number, documents: number): void => {
@@ -151,7 +156,7 @@ export async function applySeveral<T>(
   try {
     return await session.together(() => work(signal, onProgress));
   } catch (error) {
-    if (!signal.aborted) showFailure(last.id, error);
+    if (!signal.aborted) showFailure(file, error);
     return undefined;
   } finally {
     end(signal);
@@ -217,7 +222,7 @@ export async function applyActive(
     if (error && isStillShown) showRejection({ file: name, ...error }, false);
     return !error;
   } catch (error) {
-    if (!signal.aborted) showFailure(id, error, kept);
+    if (!signal.aborted) showFailure(last, error, kept);
     return false;
   } finally {
     end(signal);

@@ -15,6 +15,8 @@ export function otherErrors(before: EditorFile, text: string, key: string): read
   const end = doc.startLine + doc.text.trimEnd().split('\n').length;
   return errors.flatMap((error): readonly Verdict[] => {
     const { rejected, recreate } = error;
+    // Its line was counted in an older text, and the user may have fixed it since.
+    if (error.text !== undefined && error.text !== before.text) return [error];
     const above = changes.findLast(({ a2 }) => a2 < error.line);
     const line = error.line + (above ? above.b2 - above.a2 : 0);
     // The fixed document may have been unreadable, or have had another name.

@@ -9,7 +9,6 @@ export type Repair =
   | { readonly do: 'keepRunning'; readonly change: ObjectChange }
   | ({ readonly do: 'recreate' } & NonNullable<Verdict['recreate']>)
   | { readonly do: 'enableGateway' }
-  | { readonly do: 'describe'; readonly image: string }
   | { readonly do: 'remedy'; readonly problem: Finding };
 
 /** Something to fix or to know in a manifest: a place, one sentence, and at most one repair. */
@@ -21,8 +20,9 @@ export interface Diagnostic {
   readonly line: number;
   /** The file that has the line, if the active one is a kustomization that reads it. */
   readonly file?: string | undefined;
-  /** The part of the line to underline, if it is not all of it. */
+  /** The part of the line to underline, if it is not all of it, and its column if that is known. */
   readonly word?: string | undefined;
+  readonly column?: number;
   /** The columns by which the line must move to the right. */
   readonly shift?: number | undefined;
   /** In the user's language, with markup. It is empty if only the message can say what is wrong. */

@@ -78,8 +78,10 @@ function News({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
   const told = useRef(new Set<string>());
   useEffect(() => {
     // A problem's sentence changes with time, and a line's number with each Enter above it.
-    const keyOf = ({ group, code, word, sentence }: Diagnostic): string =>
-      group === 'problem' ? `${code} ${word}` : sentence;
+    const keyOf = ({ group, code, word, sentence, message = sentence }: Diagnostic): string => {
+      if (group === 'problem') return `${code} ${word}`;
+      return code === 'misfit' || code === 'apply' ? message : sentence;
+    };
     const first = diagnostics.find((one) => !told.current.has(keyOf(one)));
     told.current = new Set(diagnostics.map(keyOf));
     if (first)
@@ -99,7 +101,7 @@ export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnost
   const atCaret = useCaret(({ line }) =>
     diagnostics[stepped]?.line === line
       ? stepped
-      : diagnostics.findIndex((one) => one.line === line),
+      : diagnostics.findIndex((one) => one.line === line && !one.file),
   );
   const step = useEffectEvent((event: KeyboardEvent): void => {
     if (keyIn('page', event) !== 'diagnostic' || diagnostics.length === 0) return;

@@ -3,7 +3,7 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
-import { StandIns } from '../images/StandIns.tsx';
+import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
 import type { Underline } from '../text/underlines.ts';
 import { setUnderlines } from '../text/underlines.ts';
@@ -20,14 +20,22 @@ function useHelp(): Help {
   return useInExam() ? 'exam' : isWithheld ? 'form' : 'all';
 }
 
+/** Prefers a place where it is not part of a longer word. */
+function offsetOfWord(line: string, word: string): number {
+  const first = line.indexOf(word);
+  for (let at = first; at >= 0 && word !== ''; at = line.indexOf(word, at + 1))
+    if (!/\w/.test(line.charAt(at - 1) + line.charAt(at + word.length))) return at;
+  return first;
+}
+
 function underlinesOf(diagnostics: readonly Diagnostic[], text: string): readonly Underline[] {
   const lines = diagnostics.length > 0 ? text.split('\n') : [];
   return diagnostics.flatMap(
-    ({ line, file, word, shift, tone, number, sentence, message = '' }) => {
+    ({ line, file, word, column: given, shift, tone, number, sentence, message = '' }) => {
       const whole = lines[line - 1];
       if (file !== undefined || whole === undefined) return [];
       const marked = word && whole.includes(word) ? word : whole.trim();
-      const column = whole.indexOf(marked) + 1;
+      const column = given ?? offsetOfWord(whole, marked) + 1;
       const place = { line, column, endColumn: column + marked.length };
       return { ...place, shift, tone, number, sentence: plainText(sentence) || message };
     },
@@ -50,6 +58,8 @@ function OfFile({ checked }: { checked: CheckedText }) {
     <>
       {!isRejected && <StandIns text={examined} notes={images.standIns} />}
       <DiagnosticList diagnostics={diagnostics} />
+      {/* Its form must stay open when another row is shown. */}
+      {!isRejected && images.unknown && <DescribeLink images={[images.unknown]} />}
     </>
   );
 }

@@ -4,8 +4,6 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
-import { DescribeButton } from '../../describe/DescribeButton.tsx';
-import { useImageEntry } from '../../describe/useImageEntry.ts';
 import { repairText } from '../change/applyChange.ts';
 import { changeText } from '../change/changeManifest.ts';
 import { fixObject } from '../change/fixObject.ts';
@@ -29,10 +27,6 @@ function edit(line: number, edited: (text: string) => string): void {
     revealLine(line, (text.split('\n')[line - 1] ?? '').length + 1);
 }
 
-function Describe({ image }: { image: string }) {
-  return <DescribeButton entry={useImageEntry(image)} />;
-}
-
 /** Renders the button of a diagnostic, if it has a repair. */
 export function RepairButton({ diagnostic: { code, line, repair } }: { diagnostic: Diagnostic }) {
   const { t } = useTranslation('editor');
@@ -52,8 +46,6 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
       return <Recreate object={repair.object} text={repair.text} />;
     case 'enableGateway':
       return <EnableGateway />;
-    case 'describe':
-      return <Describe image={repair.image} />;
     case 'remedy':
       return <RemedyButton problem={repair.problem} dataId={`fix/${code}`} />;
   }

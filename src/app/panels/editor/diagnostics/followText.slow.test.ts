@@ -88,9 +88,16 @@ it('clears a mark as soon as an edit of another line ends it', () => {
   expect(type('a')).toEqual([]);
 });
 
+it('asks for missing fields except in a document that the server has accepted', () => {
+  const text = `${POD}---\n${POD}`;
+  setText(1, text);
+  setVerdicts(1, [{ ok: true, line: 1, message: '', object: 'Pod/default/web', text }]);
+  expect(marks()).toEqual(['13 required']);
+});
+
 it("does not ask a kustomization's patch for missing fields", () => {
   setText(1, POD);
-  writeFile('kustomization.yaml', 'resources: [web.yaml]');
+  writeFile('kustomization.yaml', 'resources: [db.yaml]');
   expect(marks()).toEqual(['6 required']);
   writeFile('kustomization.yaml', 'patches:\n- path: web.yaml');
   expect(marks()).toEqual([]);

@@ -1,5 +1,6 @@
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import type { Kind } from '../../../../engine/api/Kind.ts';
+import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
 import {
   folderPrefix,
   isKustomization,
@@ -27,22 +28,25 @@ export interface CheckedText {
 /** Even splitting a longer file after each line would slow down typing. */
 const CHECKED_MAX = 500_000;
 
+const MISTAKES_MAX = 100;
+
 /** The key is painted first. */
 const DELAY_MS = 40;
 
 let customKinds: readonly Kind[] = [];
 
-/** A patch of a kustomization is not a whole object, and nor need be a text that the server has merged into one. */
-function mayBePartial({ id, name, text }: EditorFile): boolean {
+/** An object need not be whole if a kustomization completes it, or if the server has merged it into a stored one. */
+function mayBePartial({ id, name, text }: EditorFile, line: number): boolean {
   const { files, verdicts } = useEditor.getState();
-  const results = verdicts[id] ?? [];
-  if (results.length > 0 && results.every((one) => one.ok && one.text === text)) return true;
-  return files.some((other) => {
-    const folder = folderPrefix(other.name);
-    const patches =
-      isKustomization(other.name) && other.text.match(/^patches.*(?:\r?\n[ #-].*)*/gm);
-    return patches && name.startsWith(folder) && patches.join().includes(name.slice(folder.length));
-  });
+  const ownName = name.slice(folderPrefix(name).length);
+  if (files.some((other) => isKustomization(other.name) && other.text.includes(ownName)))
+    return true;
+  const accepted = (verdicts[id] ?? []).filter((one) => one.object && one.text === text);
+  const part = accepted.length > 0 ? documentAt(text, line) : undefined;
+  return (
+    part !== undefined &&
+    accepted.some((one) => one.line >= part.startLine && one.line < part.endLine)
+  );
 }
 
 function isSame(a: CheckedText | undefined, b: CheckedText): boolean {
@@ -88,9 +92,12 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
     }
     search.found ??= search.steps.next().value?.mistakes;
     if (!search.found) return timer.set(check, 0);
-    const all = mayBePartial(file)
-      ? search.found.filter(({ subject }) => subject !== 'missing' && subject !== 'conflict')
-      : search.found;
+    const all = search.found
+      .slice(0, MISTAKES_MAX)
+      .filter(
+        ({ subject, line }) =>
+          (subject !== 'missing' && subject !== 'conflict') || !mayBePartial(file, line),
+      );
     const due = withoutUnfinished(all, text, caret.written, caret.line);
     const typed = caret.settled === undefined ? 0 : caret.written;
     const mistakes = typed === 0 ? due : stillOpen(due, file.text, typed, customKinds);

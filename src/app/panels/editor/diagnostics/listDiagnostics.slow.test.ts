@@ -66,8 +66,8 @@ function list(
   return listDiagnostics({ name: 'web.yaml', text, advice, ...none, ...more }, help, language);
 }
 
-const problemsIn = (text: string, firstWords = new Map<string, string>()) =>
-  problemDiagnostics([PROBLEM], { text, namespace: 'default', firstWords }, 'en');
+const problemsIn = (text: string, stored = {}) =>
+  problemDiagnostics([PROBLEM], { text, namespace: 'default', stored }, 'en');
 
 it.each([
   ['image', '  image', 14, 'lines up with `name`'],
@@ -111,9 +111,10 @@ it('keeps an error that only the cluster knows with its document, until that is 
   expect(currentRejection(error!, text.replace('shop', 'default'))).toBeUndefined();
 });
 
-it('drops a problem while its field is edited', () => {
-  const firstWords = new Map<string, string>();
-  const lines = (text: string) => problemsIn(text, firstWords).map(({ line }) => line);
+it('drops a problem while its field is edited', async () => {
+  await errorsOf(WEB);
+  const stored = await world.order({ ask: 'currentObjects', keys: [PROBLEM.object] });
+  const lines = (text: string) => problemsIn(text, stored).map(({ line }) => line);
   expect([WEB, WEB.replace('128', '256'), `\n${WEB}`].map(lines)).toEqual([[19], [], [20]]);
 });
 

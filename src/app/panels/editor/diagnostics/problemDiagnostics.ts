@@ -1,6 +1,9 @@
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { asApplied, readableLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
 import type { Finding, Worded } from '../../../../protocol/problems.ts';
-import { problemKey } from '../../../base/stores/problemStore.ts';
 import type { Diagnostic } from './Diagnostic.ts';
 
 /** A longer text is not parsed, because this runs after every line. */
@@ -9,14 +12,14 @@ const PARSED_MAX = 100_000;
 interface Place {
   readonly text: string;
   readonly namespace: string;
-  /** What each problem underlined when it was first listed, by its key. New problems are added. */
-  readonly firstWords: Map<string, string>;
+  /** The objects that have the problems, by key. */
+  readonly stored: Readonly<Record<string, KubeObject | undefined>>;
 }
 
-/** Returns the cluster's problems whose fields are in a text, and have not been edited since. */
+/** Returns the cluster's problems whose fields are in a text, and have not been edited since their Apply. */
 export function problemDiagnostics(
   problems: readonly Finding[],
-  { text, namespace, firstWords }: Place,
+  { text, namespace, stored }: Place,
   language: keyof Worded,
 ): readonly Diagnostic[] {
   if (text.length > PARSED_MAX) return [];
@@ -30,11 +33,11 @@ export function problemDiagnostics(
     // After `kubectl set image`, the mistake is in the cluster and not in the file.
     if (value && typeof inFile === 'string' && inFile !== value) return [];
     const place = fieldPlace(text, object, field, namespace);
-    if (!place) return [];
+    if (!written || !place) return [];
+    const applied = readableLastApplied(stored[object] ?? {});
+    const [then, now] = [applied, asApplied(written.info.object)].map((one) => valueAt(one, field));
+    if ('kind' in applied && field.length > 0 && !equalJson(then, now)) return [];
     const word = lines[place.line - 1]?.slice(place.column - 1, place.endColumn - 1) ?? '';
-    const key = problemKey(problem);
-    if ((firstWords.get(key) ?? word) !== word) return [];
-    firstWords.set(key, word);
     const sentence = caveat ? `${says[language]} ${caveat[language]}` : says[language];
     const repair = remedy.do === 'line' ? undefined : ({ do: 'remedy', problem } as const);
     return [
@@ -43,6 +46,7 @@ export function problemDiagnostics(
         group: 'problem',
         tone,
         line: place.line,
+        column: place.column,
         word,
         sentence,
         repair,

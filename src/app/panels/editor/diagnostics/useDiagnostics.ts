@@ -1,7 +1,12 @@
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { formattedAdvice } from '../../../../errors/manifestAdvice.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { literal } from '../../../../protocol/markup.ts';
+import type { Worded } from '../../../../protocol/problems.ts';
+import { endedLine } from '../../../base/session/scriptJournal.ts';
+import { useAsked } from '../../../base/session/useAsked.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
@@ -10,7 +15,6 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
-import { useCommandsRun } from '../../../base/stores/useCommandsRun.ts';
 import type { Advice } from './advice.ts';
 import { adviceFor } from './advice.ts';
 import type { Diagnostic } from './Diagnostic.ts';
@@ -52,6 +56,28 @@ function useRestartingShell({ id }: EditorFile, advice: readonly Advice[]): Advi
   );
 }
 
+function useProblemsIn(text: string, language: keyof Worded): readonly Diagnostic[] {
+  const problems = useProblems();
+  const namespace = useContextOf(namespaceOf);
+  const verdicts = useEditor((state) => state.verdicts);
+  const line = useStore(endedLine);
+  const version = useMemo(() => [problems, verdicts, line], [problems, verdicts, line]);
+  const keys = [...new Set(problems.map(({ object }) => object))].filter((key) =>
+    text.includes(parseKey(key).name),
+  );
+  const { value } = useAsked(
+    keys.length > 0 ? { ask: 'currentObjects', keys } : undefined,
+    version,
+  );
+  // The rows stay while a further problem is looked up.
+  const [stored, setStored] = useState(value);
+  if (value && value !== stored) setStored(value);
+  return useMemo(
+    () => (stored ? problemDiagnostics(problems, { text, namespace, stored }, language) : []),
+    [problems, text, namespace, stored, language],
+  );
+}
+
 /** Returns the diagnostics of the active file, as its text and the cluster change. */
 export function useDiagnostics(
   { file, settled: text, typed, mistakes }: CheckedText,
@@ -64,14 +90,13 @@ export function useDiagnostics(
   const shell = useRestartingShell(file, notes);
   const rejections = useCurrentRejections(file);
   const problems = useProblems();
-  const namespace = useContextOf(namespaceOf);
-  const commands = useCommandsRun();
-  // oxlint-disable-next-line react-hooks/exhaustive-deps -- after a change, a problem may be about the edited field
-  const firstWords = useMemo(() => new Map<string, string>(), [commands]);
+  const found = useProblemsIn(text, language);
   return useMemo(() => {
-    const found = problemDiagnostics(problems, { text, namespace, firstWords }, language);
     // The problem says only that the container exits. The advice knows why, and takes its place.
-    const number = problems.findIndex(({ object }) => object === shell?.change?.object) + 1;
+    const number =
+      problems.findIndex(
+        ({ id, object }) => id === 'container-crashes' && object === shell?.change?.object,
+      ) + 1;
     const restarts: readonly Diagnostic[] = shell
       ? [
           {
@@ -102,8 +127,7 @@ export function useDiagnostics(
     shell,
     rejections,
     problems,
-    namespace,
-    firstWords,
+    found,
     imageNotes,
     help,
     language,

@@ -38,8 +38,14 @@ function Hint({ image, kind, meant, program, line }: Note) {
   );
 }
 
-/** The link below the folded notes. With several images it unfolds them, because each has its own form. */
-function FoldedLink({ images, unfold }: { images: readonly string[]; unfold: () => void }) {
+/** The link below the notes on images. With several images it unfolds them, because each has its own form. */
+export function DescribeLink({
+  images,
+  unfold,
+}: {
+  images: readonly string[];
+  unfold?: () => void;
+}) {
   const { t } = useTranslation('images');
   const entry = useImageEntry(images[0]!);
   return (
@@ -90,7 +96,7 @@ export function StandIns({ text, notes }: { text: string; notes: readonly Placed
           ))}
         </ul>
       </details>
-      <FoldedLink images={images} unfold={unfold} />
+      <DescribeLink images={images} unfold={unfold} />
     </>
   );
 }

@@ -22,6 +22,8 @@ function correction({ image, line }: PlacedNote, corrected: string) {
 export function useImageNotes(text: string): {
   readonly standIns: readonly PlacedNote[];
   readonly diagnostics: readonly Diagnostic[];
+  /** The first image that would run if it were described. */
+  readonly unknown: string | undefined;
 } {
   const { t } = useTranslation('images');
   const fields = useMemo(() => imageFields(text), [text]);
@@ -37,6 +39,7 @@ export function useImageNotes(text: string): {
   return useMemo(() => {
     const standIns: PlacedNote[] = [];
     const diagnostics: Diagnostic[] = [];
+    let unknown: string | undefined;
     for (const { image, line } of entries ? fields : []) {
       const index = notes?.findIndex((one) => one.image === image) ?? -1;
       if (index < 0) continue;
@@ -46,16 +49,15 @@ export function useImageNotes(text: string): {
         standIns.push(note);
         continue;
       }
+      if (kind === 'noTag' || kind === 'missing') unknown ??= image;
       const corrected = meant && meant + image.slice(image.replace(/[:@][^/]*$/, '').length);
-      const describe: Repair | undefined =
-        kind === 'noTag' || kind === 'missing' ? { do: 'describe', image } : undefined;
       const repair: Repair | undefined = corrected
         ? {
             do: 'edit',
             label: t('correct', { meant: literal(corrected) }),
             edited: correction(note, corrected),
           }
-        : describe;
+        : undefined;
       const sentence = t(`note.${kind}`, literals({ image, meant }));
       diagnostics.push({
         code: 'image',
@@ -67,6 +69,6 @@ export function useImageNotes(text: string): {
         repair,
       });
     }
-    return { standIns, diagnostics };
+    return { standIns, diagnostics, unknown };
   }, [fields, notes, entries, t]);
 }

@@ -17,7 +17,10 @@ export function followCaret(editor: monaco.editor.IStandaloneCodeEditor): void {
     const isInserted = changes.some(
       ({ rangeOffset, text }) => rangeOffset === 0 && text.includes('\n'),
     );
-    if (isInserted || isUndoing || isRedoing || !editor.hasTextFocus()) return finishTyping();
+    // Tab and Ctrl+/ change each line of a selection.
+    const isBlock = changes.length > 1 && editor.getSelections()?.length === 1;
+    if (isInserted || isBlock || isUndoing || isRedoing || !editor.hasTextFocus())
+      return finishTyping();
     const isWithinLine = changes.every(
       ({ range, text }) => range.startLineNumber === range.endLineNumber && !text.includes('\n'),
     );

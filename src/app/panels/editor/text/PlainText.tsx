@@ -6,7 +6,7 @@ import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { lineParts } from '../../../base/kit/lineParts.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
-import { finishTyping, typeInLine } from './caret.ts';
+import { finishTyping, moveCaret, typeInLine } from './caret.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import type { Underline } from './underlines.ts';
 import { useUnderlines } from './underlines.ts';
@@ -134,15 +134,15 @@ function Lines({ text }: { text: string }) {
   );
 }
 
-function edit(
-  file: EditorFile,
-  { target: { value, selectionEnd }, nativeEvent }: ChangeEvent<HTMLTextAreaElement>,
-): void {
+const lineOfCaret = ({ value, selectionEnd }: HTMLTextAreaElement): number =>
+  value.slice(0, selectionEnd).split('\n').length;
+
+function edit(file: EditorFile, { target, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void {
+  const { value } = target;
   const { inputType, data } = nativeEvent as InputEvent;
   const isWithinLine = value.split('\n').length === file.text.split('\n').length;
-  const line = value.slice(0, selectionEnd).split('\n').length;
   if (inputType === 'insertFromPaste' || data?.includes('\n')) finishTyping();
-  else typeInLine(line, isWithinLine ? file.text : value, isWithinLine);
+  else typeInLine(lineOfCaret(target), isWithinLine ? file.text : value, isWithinLine);
   setText(file.id, value);
 }
 
@@ -178,6 +178,7 @@ export function PlainText({ file }: { file: EditorFile }) {
           value={file.text}
           onPointerMove={takeTitle}
           onChange={(event) => edit(file, event)}
+          onSelect={(event) => moveCaret(lineOfCaret(event.currentTarget))}
           onBlur={finishTyping}
         />
       </div>

@@ -87,7 +87,7 @@ export function ProblemCount() {
   if (count === 0 && rejected.length > 0) return <RejectedCount rejected={rejected} />;
   if (count === 0) return isApplying ? null : <PodCount />;
   return (
-    <ProblemList problems={problems} className="btn problem-count" dataId="button/problems">
+    <ProblemList problems={problems}>
       <Mark name={problems.some((p) => p.tone === 'red') ? 'error' : 'n-pressure'} />
       <span className="problem-words">{t('count', { count })}</span>
       <span className="problem-digits" data-count={count} />

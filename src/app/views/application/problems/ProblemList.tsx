@@ -13,13 +13,11 @@ const LISTED_MAX = 100;
 
 interface Props {
   readonly problems: readonly Finding[];
-  readonly className: string;
-  readonly dataId: string;
   readonly children: ReactNode;
 }
 
 /** Renders a button that opens a list of problems, each with its remedy and its object. */
-export function ProblemList({ problems, className, dataId, children }: Props) {
+export function ProblemList({ problems, children }: Props) {
   const { t } = useTranslation('problems');
   const [open, setOpen] = useState(false);
   const name = t('count', { count: problems.length });
@@ -30,7 +28,11 @@ export function ProblemList({ problems, className, dataId, children }: Props) {
   };
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
-      <Popover.Trigger className={`${className} ${tone}`} data-id={dataId} aria-label={name}>
+      <Popover.Trigger
+        className={`btn problem-count ${tone}`}
+        data-id="button/problems"
+        aria-label={name}
+      >
         {children}
       </Popover.Trigger>
       <Popover.Portal>

@@ -32,6 +32,7 @@ export function RemedyButton({ problem, dataId, describedBy, onTake }: Props) {
     <Button
       look="primary"
       size="multiline"
+      className="remedy"
       data-id={dataId}
       aria-describedby={describedBy}
       aria-disabled={busy}
