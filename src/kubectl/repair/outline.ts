@@ -1,6 +1,12 @@
+import { BLOCK_SCALAR, lineParts, YAML_KEY, YAML_LEAD } from '../manifest/lineParts.ts';
+
 type Lines = readonly string[];
 
-const KEY = /^ *(?:- +)*([\w./-]+|"[^"]*"|'[^']*'):(?: |$)/;
+/** YAML also reads `name:: a` and `image nginx: 1` as keys, but those need a repair. */
+const USUAL_KEY = /^(?:[\w./-]+$|["'])/;
+
+/** After these, the next line may begin in any deeper column. */
+const OPEN_END = new RegExp(String.raw`(?:${BLOCK_SCALAR}|[[{,]|[&!]\S+|-)$`);
 
 /** Returns the number of spaces before a line's text. */
 export function indentOf(line: string): number {
@@ -9,7 +15,7 @@ export function indentOf(line: string): number {
 
 /** Returns the column after a line's indentation and list markers. */
 export function keyColumn(line: string): number {
-  return /^ *(?:- +)*/.exec(line)![0].length;
+  return YAML_LEAD.exec(line)![0].length;
 }
 
 /** Returns whether a line begins a list item. */
@@ -24,13 +30,13 @@ export function hasContent(line: string): boolean {
 
 /** Returns the key with which a line begins. */
 export function keyIn(line: string): string | undefined {
-  return KEY.exec(line)?.[1];
+  const key = YAML_KEY.exec(line.slice(keyColumn(line)))?.[0].slice(0, -1);
+  return key && USUAL_KEY.test(key) ? key : undefined;
 }
 
 /** Splits a line before its comment and trailing spaces. */
 export function splitComment(line: string): readonly [string, string] {
-  const comment = [...line.matchAll(/"[^"]*"|'[^']*'| #/g)].find(([text]) => text === ' #');
-  const code = line.slice(0, comment?.index).trimEnd();
+  const code = line.slice(0, line.length - lineParts(line).comment.length).trimEnd();
   return [code, line.slice(code.length)];
 }
 
@@ -79,8 +85,7 @@ export function isStranded(lines: Lines, at: number): boolean {
   if (line === undefined || keyIn(line) === undefined) return false;
   const open = openLines(lines, at).map((i) => splitComment(lines[i]!)[0]);
   const indent = indentOf(line);
-  const isFree = (above: string): boolean =>
-    indentOf(above) < indent && /(?:[|>][-+\d]*|[[{,]|[&!]\S+|-)$/.test(above);
+  const isFree = (above: string): boolean => indentOf(above) < indent && OPEN_END.test(above);
   if (open.length === 0 || open[0]!.startsWith('---') || open.some(isFree)) return false;
   if (open[0]!.endsWith(':') && indent >= keyColumn(open[0]!)) return false;
   return !open.some((above) =>

@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import { useTranslation } from 'react-i18next';
 import { chosenValue } from '../../../lessons/experiment/choices.ts';
 import type { Control } from '../../../lessons/experiment/Experiment.ts';
-import { lineParts } from '../../base/kit/lineParts.ts';
+import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
 import { YamlLine } from '../../base/kit/YamlLine.tsx';
 import type { NoteMark } from '../../panels/editor/text/noteMarks.ts';
 import { ControlButtons } from './ControlButtons.tsx';

@@ -9,7 +9,7 @@ import type { Variant } from '../../../lessons/experiment/variantOf.ts';
 import type { Text } from '../../../lessons/Lesson.ts';
 import { fillKnown } from '../../../lessons/variables.ts';
 import { plainText } from '../../../protocol/markup.ts';
-import { lineParts } from '../../base/kit/lineParts.ts';
+import { lineParts } from '../../../kubectl/manifest/lineParts.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { withParents } from './excerptOf.ts';

@@ -23,7 +23,7 @@ function useHelp(): Help {
 /** Prefers a place where it is not part of a longer word. */
 function offsetOfWord(line: string, word: string): number {
   const first = line.indexOf(word);
-  for (let at = first; at >= 0 && word !== ''; at = line.indexOf(word, at + 1))
+  for (let at = first; at >= 0 && at < line.length; at = line.indexOf(word, at + 1))
     if (!/\w/.test(line.charAt(at - 1) + line.charAt(at + word.length))) return at;
   return first;
 }

@@ -28,10 +28,13 @@ import { currentRejection } from './textDiagnostics.ts';
 /** Each error of Apply is looked up in the text after each line. Results lists all of them. */
 const REJECTIONS_MAX = 50;
 
+/** Following them would render with each key. */
+const readFiles = () => useEditor.getState().files;
+
 function useCurrentRejections(file: EditorFile): readonly Rejection[] {
   const verdicts = useEditor((state) => state.verdicts);
   return useMemo(() => {
-    const { files } = useEditor.getState();
+    const files = readFiles();
     // A kustomization lists the errors in the files that it reads, and each of those has its own.
     const sources = new Set([file.name, ...(verdicts[file.id] ?? []).map((one) => one.file)]);
     const textOf = (name: string): string =>

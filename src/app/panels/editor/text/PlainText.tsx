@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
-import { lineParts } from '../../../base/kit/lineParts.ts';
+import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
 import { scrollsToLit } from './scrollsToLit.ts';

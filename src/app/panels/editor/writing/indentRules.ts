@@ -1,4 +1,4 @@
-import { YAML_KEY } from '../../../base/kit/lineParts.ts';
+import { BLOCK_SCALAR, YAML_KEY } from '../../../../kubectl/manifest/lineParts.ts';
 
 /** After a line that matches `beforeText`, the next one is indented by `spaces` more. */
 interface IndentRule {
@@ -13,7 +13,6 @@ const DASH_WIDTHS = [0, 2, 3, 4, 6];
 
 const KEY = YAML_KEY.source.replace('^', '');
 const ANCHOR = String.raw`(?: +&\S+)?`;
-const BLOCK_SCALAR = String.raw`[|>][-+\d]*`;
 const END = String.raw`(?: +#.*| *)$`;
 
 function rulesAfterDashes(width: number): IndentRule[] {

@@ -1,4 +1,5 @@
-import { lineParts } from '../../../base/kit/lineParts.ts';
+import { BLOCK_SCALAR, lineParts } from '../../../../kubectl/manifest/lineParts.ts';
+import { hasContent, indentOf } from '../../../../kubectl/repair/outline.ts';
 
 /** A document, a key or an item of a list. Lines and columns count from 0. */
 export interface YamlEntry {
@@ -17,7 +18,7 @@ export interface YamlEntry {
 export const ITEM = '-';
 
 const SEPARATOR = /^---(?:\s|$)/;
-const BLOCK_SCALAR = /^[|>][-+\d]*$/;
+const BLOCK_HEADER = new RegExp(`^${BLOCK_SCALAR}$`);
 const FLOW_TOKEN = /"(?:\\.|[^"\\])*"|'[^']*'|#.*|[{}[\],:]|(?:[^\s{}[\],:]|:(?=[^\s{}[\],]))+/g;
 
 /** Deeper lines are left out, so that no text overflows the stack. */
@@ -54,8 +55,8 @@ class Scanner {
   #waiting: YamlEntry | undefined;
 
   read(text: string, line: number): void {
-    const indent = text.search(/\S/);
-    if (indent < 0 || indent > 2 * DEPTH_MAX || text[indent] === '#') return;
+    const indent = indentOf(text);
+    if (!hasContent(text) || indent > 2 * DEPTH_MAX) return;
     if (this.#blockScalar && indent > this.#blockScalar.column) return;
     this.#blockScalar = undefined;
     const [outer] = this.#brackets;
@@ -91,7 +92,7 @@ class Scanner {
     const entry = key ? this.#place(unquote(key.trim()), line, lead.length) : this.#open;
     // A misplaced line must not take the lines below it away from their parent.
     if (key && (!value || isAligned(entry))) this.#open = value ? entry.parent! : entry;
-    if (BLOCK_SCALAR.test(value)) this.#blockScalar = entry;
+    if (BLOCK_HEADER.test(value)) this.#blockScalar = entry;
     this.#waiting = entry;
     if (isFlow) this.#flow(text, line, text.indexOf(value, lead.length + key.length));
     else entry.value = unquote(value);
