@@ -104,20 +104,53 @@ async function open(browser: Browser, url: string, text: string) {
   return { page, editor };
 }
 
+/** Opens the same text in Monaco alone, without suggestions, to show what the machine allows. */
+async function openPlainMonaco(browser: Browser, url: string): Promise<Page> {
+  const page = await browser.newPage();
+  const options = {
+    value: USUAL_FILE,
+    language: 'yaml',
+    editContext: false,
+    quickSuggestions: false,
+    minimap: { enabled: false },
+  };
+  const body = `<div id="host" style="width: 400px; height: 420px"></div><script src="vs/loader.js"></script>
+<script>require.config({ paths: { vs: '/vs' } }); require(['vs/editor/editor.main'], () => monaco.editor.create(host, ${JSON.stringify(options)}))</script>`;
+  await page.route('**', (route) => {
+    const { pathname } = new URL(route.request().url());
+    const path = `${import.meta.dirname}/../../node_modules/monaco-editor/min${pathname}`;
+    return route.fulfill(pathname === '/' ? { contentType: 'text/html', body } : { path });
+  });
+  await page.goto(url);
+  await page.getByRole('textbox').press('ControlOrMeta+End');
+  await wait(3000);
+  return page;
+}
+
+async function throttledKeys(page: Page): Promise<number[]> {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+  return timeKeys(page, CONTAINER);
+}
+
 test('editor keys', async ({ browser, baseURL }) => {
   const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
   await untilIdle(page);
-  const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
-  const times = await timeKeys(page, CONTAINER);
+  const times = await throttledKeys(page);
   await expect(editor.text).toHaveValue(/\n {14}memory: 64Mi$/);
   await expect(page.locator('.suggest-widget')).toBeAttached();
   await page.close();
+  const plain = await openPlainMonaco(browser, baseURL!);
+  const plainTimes = await throttledKeys(plain);
+  await plain.close();
   const what = `from a key to its paint in 300 lines, CPU throttled ${THROTTLING} times, ${times.length} keys`;
-  report(figure('editor-key-median', `${what}: median`, median(times), { unit: 'ms' }));
-  report(
-    figure('editor-key', `${what}: p95`, typical([times], 0.95), { unit: 'ms', target: '<= 50' }),
-  );
+  for (const [id, all, target] of [
+    ['editor-key', times, '<= 50'],
+    ['editor-key-plain-monaco', plainTimes, ''],
+  ] as const) {
+    report(figure(`${id}-median`, `${what}: median`, median(all), { unit: 'ms' }));
+    report(figure(id, `${what}: p95`, typical([all], 0.95), { unit: 'ms', target }));
+  }
 });
 
 test('editor marks', async ({ browser, baseURL }) => {

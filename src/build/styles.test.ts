@@ -88,6 +88,8 @@ it('a rule that depends on an ancestor with :has selects few elements', () => {
   const selectors: string[] = [];
   for (const { root } of sheets) root.walkRules((rule) => void selectors.push(...rule.selectors));
   expect(selectors.filter(restylesTooMuch)).toEqual([]);
+  // Chromium may search below each such element before it looks at the element's ancestors.
+  expect(selectors.filter((selector) => /\b(?:div|span):has\(/.test(selector))).toEqual([]);
 });
 
 describe('layers', () => {

@@ -20,6 +20,7 @@ import { isTeaching, learnerPageOf } from './layout/sections.ts';
 import { LearnerRail } from './LearnerRail.tsx';
 import { reachedChapter } from './mainAction.ts';
 import '../../base/kit/fields.css';
+import { useRootClass } from '../../base/kit/useRootClass.ts';
 import '../lessons/lessons.css';
 import './lessonsPage.css';
 
@@ -100,6 +101,7 @@ export function Lessons() {
   const isLoaded = useCoursesLoaded();
   const isAsking = useCourseQuestions((questions) => questions.length > 0);
   const inExam = useInExam();
+  useRootClass('shows-lessons', !inExam);
   useHidesView();
   // A notice must not follow the learner into a lesson, where its Undo would be a trap.
   useEffect(() => {

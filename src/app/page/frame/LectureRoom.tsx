@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { Guard } from '../../base/kit/Guard.tsx';
+import { useRootClass } from '../../base/kit/useRootClass.ts';
 import { useLeftSlide } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
@@ -18,6 +19,7 @@ export function LectureRoom({ machines, dock }: RoomProps) {
   const isTall = useView((s) => s.view === 'traffic');
   const hasFile = useLeftSlide().hasFile && !isTall;
   const isOfWorkers = useDemoOfWorkers();
+  useRootClass('shows-live-demo');
   return (
     <Group className="panels lecture-room" orientation="horizontal" id="live">
       {hasFile && (

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import type { ObjectChange } from '../../panels/editor/change/changeManifest.ts';
 import { fixObject } from '../../panels/editor/change/fixObject.ts';
-import { adviceFor } from '../../panels/editor/diagnostics/advice.ts';
+import { shellAdvice } from '../../panels/editor/diagnostics/advice.ts';
 import { hasEnded, podsOf } from '../../panels/editor/diagnostics/podsOf.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
@@ -50,7 +50,7 @@ function Loop({ change, pods, onClose }: LoopProps) {
 
 /** Returns the guide for a single object whose shell ends at once, so that it restarts for ever. */
 export function loopGuide(file: EditorFile): Guide | undefined {
-  const advice = adviceFor(file.text).find((a) => a.code === 'shell');
+  const [advice] = shellAdvice(file.text);
   if (!advice) return undefined;
   const ownPods = (): readonly PodRow[] => {
     const verdicts = useEditor.getState().verdicts[file.id] ?? [];

@@ -6,6 +6,7 @@ import { COMPACT } from './screens.ts';
 import type { Presenter } from './usePresenter.ts';
 import { useSwipe } from './useSwipe.ts';
 import '../../base/kit/present.css';
+import { useRootClass } from '../../base/kit/useRootClass.ts';
 import './presenter.css';
 
 interface Props extends ComponentProps<'main'> {
@@ -17,6 +18,7 @@ interface Props extends ComponentProps<'main'> {
 export function PresenterScreen({ presenter, notes, className, children, ...rest }: Props) {
   const { t } = useTranslation('notes');
   const { blank, spot, notesHere, actions, unblank } = presenter;
+  useRootClass('shows-presenter');
   return (
     <main
       className={`presenter ${className} ${blank ? 'blank' : ''}`}

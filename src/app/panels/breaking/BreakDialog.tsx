@@ -147,7 +147,10 @@ export function BreakDialog({ machine, first, onClose }: Props) {
           <Button onClick={() => void reveal(puzzle)}>{t('reveal')}</Button>
         </div>
       ) : (
-        <Tabs.Root defaultValue={tabs.includes(first) ? first : 'kubelet'}>
+        <Tabs.Root
+          className="breaking-tabs"
+          defaultValue={tabs.includes(first) ? first : 'kubelet'}
+        >
           <Tabs.List className="tabs" aria-label={t('components')}>
             {tabs.map((id) => (
               <Tabs.Trigger key={id} value={id}>

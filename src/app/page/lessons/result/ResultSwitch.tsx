@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
@@ -9,6 +9,7 @@ import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
+import { useRootClass } from '../../../base/kit/useRootClass.ts';
 import { navigate } from '../../../base/screen/navigate.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -78,10 +79,7 @@ export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
   }, []);
   const isShown = place !== null && side !== undefined;
   useEscape(isShown && close, 'front');
-  useLayoutEffect(() => {
-    document.body.classList.toggle('shows-result', isShown);
-    return () => document.body.classList.remove('shows-result');
-  }, [isShown]);
+  useRootClass('shows-result', isShown);
   const choose = (choice: (typeof CHOICES)[number]): void => {
     if (choice === 'live') return close();
     giveRoom();

@@ -1,16 +1,22 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';
+import { useCaret } from '../text/caret.ts';
 import type { Difference } from './differences.ts';
 import { differencesOf } from './differences.ts';
 
 /** The time between two comparisons, ms. It grows with a long file or a busy worker. */
 const restMs = (tookMs: number): number => Math.min(Math.max(700, 10 * tookMs), 5000);
+
+/** A comparison reads the whole file, so it waits for this pause between two keys. */
+const PAUSE_MS = 600;
 
 const shownFile = () => activeFile(useEditor.getState());
 
@@ -21,8 +27,10 @@ function show(found: readonly Difference[] | undefined): void {
 }
 
 function follow(): () => void {
+  const typing = new Timer(pageClock);
   const asking = repeatAsking(
     async () => {
+      if (typing.running) return undefined;
       const file = shownFile();
       const found = await differencesOf(file, (keys) =>
         session.order({ ask: 'currentObjects', keys }),
@@ -34,6 +42,10 @@ function follow(): () => void {
   );
   const stops = [
     asking.stop,
+    () => typing.clear(),
+    useCaret.subscribe(
+      ({ settled }) => settled !== undefined && typing.set(asking.refreshSoon, PAUSE_MS),
+    ),
     useEditor.subscribe(({ active }, was) => {
       if (active === was.active) return asking.refreshSoon();
       show([]);

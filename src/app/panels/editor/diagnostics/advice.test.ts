@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
 import UBUNTU from '../../../../scenarios/templates/ubuntu.yaml?raw';
-import { adviceFor } from './advice.ts';
+import { adviceFor, shellAdvice } from './advice.ts';
 
 const COMMAND = '      command: ["sleep", "infinity"]';
 const codes = (text: string) => adviceFor(text).map((a) => [a.code, a.line]);
@@ -10,14 +10,14 @@ const HEAD = 'apiVersion: v1\nkind: Pod\nmetadata: { name: a }\n';
 const pod = (spec: string): string => `${HEAD}spec: { ${spec} }`;
 
 function withCommand(text: string): string {
-  const { object, edits } = adviceFor(text)[0]!.change!;
+  const { object, edits } = shellAdvice(text)[0]!.change!;
   return editManifest(text, object, edits)!;
 }
 
 describe('notes about a manifest', () => {
   it('offers a command to a shell image that has none, at its line', () => {
     expect(withCommand(UBUNTU)).toBe(`${UBUNTU}${COMMAND}\n`);
-    expect(adviceFor(UBUNTU)).toMatchObject([
+    expect(shellAdvice(UBUNTU)).toMatchObject([
       {
         code: 'shell',
         line: 11,
@@ -29,7 +29,7 @@ describe('notes about a manifest', () => {
 
   it('keeps the note and the comments when every line has one', () => {
     const commented = UBUNTU.replaceAll('\n', ' # 설명: command: 없음\n');
-    expect(adviceFor(commented)).toMatchObject([{ line: 11 }]);
+    expect(shellAdvice(commented)).toMatchObject([{ line: 11 }]);
     expect(withCommand(commented)).toBe(`${commented}${COMMAND}\n`);
   });
 
@@ -50,7 +50,7 @@ describe('notes about a manifest', () => {
     const last = parseAllDocuments(fixed.replace(/^\{"kind.*\n/, '')).at(-1)!;
     expect(last.errors).toEqual([]);
     expect(JSON.stringify(last.toJS())).toContain('"command":["sleep","infinity"]');
-    expect(adviceFor(fixed)).toEqual([]);
+    expect(shellAdvice(fixed)).toEqual([]);
   });
 
   it.each([
@@ -64,7 +64,7 @@ describe('notes about a manifest', () => {
     ['an empty item of a List', 'apiVersion: v1\nkind: List\nitems:\n- '],
     ['an item without a kind', 'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1'],
     ['a list', '- 1\n- 2\n'],
-  ])('has none for %s', (_, text) => expect(adviceFor(text)).toEqual([]));
+  ])('has none for %s', (_, text) => expect(shellAdvice(text)).toEqual([]));
 
   it('says that docker is no namespace, unless the file makes it', () => {
     const text = 'kind: Pod\nmetadata:\n  namespace: docker # driver\n';

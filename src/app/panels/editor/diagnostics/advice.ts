@@ -4,18 +4,20 @@ import { templateOf, templatePath } from '../../../../engine/api/helpers/podTemp
 import type { TextError } from '../../../../errors/manifestAdvice.ts';
 import { isMap } from '../../../../go/json/jsonValue.ts';
 import { fieldPlace, writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { byDocument } from '../../../../kubectl/manifest/byDocument.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
 import type { ManifestDocument } from '../../../../kubectl/manifest/readManifest.ts';
 import { lineOf, readManifest } from '../../../../kubectl/manifest/readManifest.ts';
 import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
 import type { ObjectChange } from '../change/changeManifest.ts';
 import { namespaceFor } from '../change/findObject.ts';
+import { imageFields } from '../images/imageFields.ts';
 
 /** A short note about what is in the editor, and an edit that would help. */
 export interface Advice
   extends TextError, Partial<Pick<Mistake, 'edit' | 'reportedAt' | 'subject'>> {
   readonly line: number;
-  /** The text as the edit would leave it. */
+  /** Its document as the edit would leave it. */
   readonly fixed?: string;
   /** The edit, if it changes a field of an object in the cluster. */
   readonly change?: ObjectChange;
@@ -35,7 +37,9 @@ function lineIn(doc: ManifestDocument, node: Node): number {
 }
 
 /** Finds the containers that only start a shell, and that the kubelet restarts when it has exited. */
-function shellAdvice(text: string): readonly Advice[] {
+export function shellAdvice(text: string): readonly Advice[] {
+  if (text.length > PARSED_MAX || !imageFields(text).some(({ image }) => SHELL_IMAGE.test(image)))
+    return [];
   const namespace = namespaceFor(text);
   return [...writtenObjects(text, namespace)].flatMap(([object, { info }]) => {
     const { containers, restartPolicy = 'Always' } = templateOf(info.object)?.spec ?? {};
@@ -66,13 +70,18 @@ function namespaceAdvice(docs: readonly ManifestDocument[]): readonly Advice[] {
   return isNode(node) ? [{ code: 'dockerNamespace', line: lineIn(user!, node), params: {} }] : [];
 }
 
-/** Returns advice for a manifest: on its characters, and on the objects of the documents that parse. */
+/** The schema knows better which values must be strings. */
+const oddLines = byDocument((text) =>
+  oddText(text.split('\n')).filter(({ code }) => code !== 'notText'),
+);
+
+/** Returns advice on a manifest's characters and namespaces. One repair fixes all characters of a sort. */
 export function adviceFor(text: string): readonly Advice[] {
-  const docs = text.length > PARSED_MAX ? [] : readManifest(text);
-  return [
-    // The schema knows better which values must be strings.
-    ...oddText(text.split('\n')).filter(({ code }) => code !== 'notText'),
-    ...(docs.length > 0 ? shellAdvice(text) : []),
-    ...namespaceAdvice(docs),
-  ];
+  const odd = new Map(
+    oddLines(text)
+      .toReversed()
+      .map((one) => [one.code, one]),
+  );
+  const namesDocker = text.length <= PARSED_MAX && /namespace"?: *["']?docker\b/.test(text);
+  return [...odd.values(), ...namespaceAdvice(namesDocker ? readManifest(text) : [])];
 }

@@ -16,7 +16,7 @@ import type { Rejection } from '../../../base/stores/rejections.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import type { Advice } from './advice.ts';
-import { adviceFor } from './advice.ts';
+import { adviceFor, shellAdvice } from './advice.ts';
 import type { Diagnostic } from './Diagnostic.ts';
 import type { CheckedText } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
@@ -47,13 +47,14 @@ function useCurrentRejections(file: EditorFile): readonly Rejection[] {
 }
 
 /** Returns the advice on a shell whose restarts have begun, unless its scene on the map explains them. */
-function useRestartingShell({ id }: EditorFile, advice: readonly Advice[]): Advice | undefined {
+function useRestartingShell({ id }: EditorFile, text: string): Advice | undefined {
   const verdicts = useEditor((state) => state.verdicts[id]) ?? [];
   const hasScene = useScene(({ scene }) => scene?.kind === 'offers');
+  const isDue = verdicts.length > 0 && !hasScene;
+  const advice = useMemo(() => (isDue ? shellAdvice(text) : []), [isDue, text]);
   return useCluster((cluster) =>
     advice.find(({ change }) => {
-      const own =
-        change && !hasScene ? verdicts.filter(({ object }) => object === change.object) : [];
+      const own = verdicts.filter(({ object }) => object === change!.object);
       return podsOf(own, cluster).some(hasEnded);
     }),
   );
@@ -90,7 +91,7 @@ export function useDiagnostics(
   const { t, i18n } = useTranslation('diagnostics');
   const language = i18n.language === 'ko' ? 'ko' : 'en';
   const notes = useMemo(() => adviceFor(text), [text]);
-  const shell = useRestartingShell(file, notes);
+  const shell = useRestartingShell(file, text);
   const rejections = useCurrentRejections(file);
   const problems = useProblems();
   const found = useProblemsIn(text, language);
@@ -118,7 +119,7 @@ export function useDiagnostics(
       ...found.filter((one) => one.number !== number),
       ...imageNotes,
     ];
-    const advice = [...mistakes, ...notes.filter(({ change }) => !change)];
+    const advice = [...mistakes, ...notes];
     const sources = { name: file.name, text, typed, advice, rejections, fromCluster };
     return listDiagnostics({ ...sources, problemCount: problems.length }, help, language);
   }, [

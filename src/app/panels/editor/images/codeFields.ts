@@ -1,5 +1,6 @@
 import { isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
 import { ownCodeOf } from '../../../../engine/api/core/pod/ownCode.ts';
+import { byDocument } from '../../../../kubectl/manifest/byDocument.ts';
 import { lineOf } from '../../../../kubectl/manifest/readManifest.ts';
 
 /** A container with own code, at the line of the key `command` or `args`. */
@@ -12,14 +13,13 @@ interface CodeField {
 
 const COMMAND = /\b(?:command|args)"?:/;
 
-/** A longer text is not parsed, because this runs after every line. */
+/** A longer document is not parsed, because this runs after every line. */
 const PARSED_MAX = 30_000;
 
 const textOf = (node: unknown): string => (isScalar(node) ? String(node.value) : '');
 const wordsOf = (node: unknown): string[] => (isSeq(node) ? node.items.map(textOf) : []);
 
-/** Finds the containers of a manifest whose command line runs code. */
-export function codeFields(text: string): readonly CodeField[] {
+function inDocument(text: string): readonly CodeField[] {
   if (text.length > PARSED_MAX || !COMMAND.test(text)) return [];
   const found: CodeField[] = [];
   for (const document of parseAllDocuments(text)) {
@@ -51,3 +51,6 @@ export function codeFields(text: string): readonly CodeField[] {
   }
   return found;
 }
+
+/** Finds the containers of a manifest whose command line runs code. */
+export const codeFields = byDocument(inDocument);

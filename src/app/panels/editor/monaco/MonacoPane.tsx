@@ -80,8 +80,12 @@ function keepSpareLines(editor: Instance): void {
 function fitHeight(editor: Instance): void {
   const least = LINES_MIN * editor.getOption(monaco.editor.EditorOption.lineHeight);
   const height = Math.max(textHeight(editor), least + PADDING.top + PADDING.bottom);
-  editor.getContainerDomNode().parentElement!.style.height = `${height}px`;
-  editor.layout();
+  const { style } = editor.getContainerDomNode().parentElement!;
+  const isShrunk =
+    Math.min(Number.parseFloat(style.height), height) > editor.getLayoutInfo().height + 1;
+  style.height = `${height}px`;
+  // Measuring is slow, and a pane that already lacks room keeps its size.
+  if (!isShrunk) editor.layout();
   keepSpareLines(editor);
 }
 

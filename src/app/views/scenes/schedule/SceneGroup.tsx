@@ -2,6 +2,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { useRootClass } from '../../../base/kit/useRootClass.ts';
 import { useLitLines } from '../../../panels/editor/text/useLitLines.ts';
 import { usePodLines } from '../../inspector/why/usePodLines.ts';
 import { TRAY_EM } from './Board.ts';
@@ -37,6 +38,7 @@ export function SceneGroup({ className, style, children, ...p }: Props) {
   const { t } = useTranslation('schedule');
   const picture = pictureAt(p);
   const isStill = useIsPinned();
+  useRootClass('shows-sheet', className === 'sheet');
   return (
     <fieldset
       className={`sched ${className}`}
