@@ -75,6 +75,8 @@ function isSame(old: Misfit, now: Misfit, { at, count, lines }: LineEdit): boole
   return moved === now.at && old.code === now.code && wordOf(old) === wordOf(now);
 }
 
+const isMove = ({ params }: Candidate): boolean => 'by' in params;
+
 const remains = (misfit: Misfit, { edit, after }: Trial): boolean =>
   after.misfits.some((now) => isSame(misfit, now, edit));
 
@@ -143,7 +145,7 @@ function unrepaired(misfit: Misfit, trials: readonly Trial[] = []): Mistake {
   const { code, params, at } = misfit;
   const places = new Set(trials.map(({ edit }) => edit.at));
   const isPlaced = code === 'syntax' && places.size === 1;
-  const isLevel = isPlaced && trials.every(({ edit }) => 'by' in edit.params);
+  const isLevel = isPlaced && trials.every(({ edit }) => isMove(edit));
   const line = (isPlaced ? trials[0]!.edit.at : at) + 1;
   return {
     ...causeOf(misfit),
@@ -181,13 +183,19 @@ export class RepairSearch {
   /** One unit for each line of an edited text, and one for each character of it that was parsed. */
   work = 0;
   readonly #limit: number;
+  #isExhausted = false;
   readonly #customKinds: readonly Kind[];
 
-  constructor(lines: readonly string[], limit: number, customKinds: readonly Kind[]) {
+  constructor(
+    lines: readonly string[],
+    limit: number,
+    customKinds: readonly Kind[],
+    isBeingTyped: boolean,
+  ) {
     this.#customKinds = customKinds;
     const reading = read(lines, customKinds);
-    // An unfinished document is searched after each line, and mostly in vain.
-    this.#limit = reading.misfits.length > 0 ? limit : limit / 5;
+    // An unfinished document would be searched after each line, and mostly in vain.
+    this.#limit = reading.misfits.length > 0 ? limit : isBeingTyped ? 0 : limit / 5;
     this.mistakes = reading.misfits.length > 0 ? this.#explain(reading) : this.#complete(reading);
   }
 
@@ -196,11 +204,12 @@ export class RepairSearch {
     const trials: Trial[] = [];
     const size = lines.reduce((sum, line) => sum + line.length + 1, 0);
     for (const edit of edits) {
-      if (this.work + lines.length + size > this.#limit) return [];
+      this.#isExhausted = this.work + lines.length + size > this.#limit;
+      if (this.#isExhausted) return [];
       this.work += lines.length;
       const edited = lines.toSpliced(edit.at, edit.count, ...edit.lines);
       const seams = [edit.at, neighbor(edited, edit.at + edit.lines.length - 1, 1), stranded];
-      const movesText = 'by' in edit.params || edit.code.endsWith('Dash');
+      const movesText = isMove(edit) || edit.code.endsWith('Dash');
       if (movesText && seams.some((at) => isStranded(edited, at))) continue;
       this.work += size;
       trials.push({ edit, after: read(edited, this.#customKinds) });
@@ -216,8 +225,22 @@ export class RepairSearch {
     const isChoice = misfit.code === 'notOneOf' && /^\w+$/.test(misfit.params['typed']!);
     if (words.length > 0 || isChoice || OF_A_WORD.has(misfit.code)) return words;
     const isSyntax = misfit.code === 'syntax';
-    const edits = structureCandidates(before.lines, misfit, before.misfits);
-    const trials = this.#try(before, edits, isSyntax ? misfit.at : -1);
+    if (this.#limit === 0 || this.#isExhausted) return [];
+    const edits = [...structureCandidates(before.lines, misfit, before.misfits)];
+    const stranded = isSyntax ? misfit.at : -1;
+    const inPlace = this.#try(
+      before,
+      edits.filter((edit) => !isMove(edit)),
+      stranded,
+    );
+    // Moves are most of the work, and none of them gives a line the colon that it lacks.
+    const lacksColon = inPlace.some(
+      ({ edit, after }) =>
+        edit.code.endsWith('Colon') && after.misfits.length + after.oddities === 0,
+    );
+    const moved = lacksColon ? [] : this.#try(before, edits.filter(isMove), stranded);
+    if (this.#isExhausted) return [];
+    const trials = [...inPlace, ...moved];
     const found = fitting(trials);
     if (found.length > 0 || !isSyntax) return found;
     // A second syntax error fails every edit, so the text above it is searched alone.

@@ -21,12 +21,17 @@ const NOTHING: Result = { mistakes: [], work: 0 };
 /** The results for the last file, by limit and text: an edit changes only one of its documents. */
 let recent = new Map<string, Result>();
 
-function search(text: string, limit: number, customKinds: readonly Kind[]): Result {
+function search(
+  text: string,
+  limit: number,
+  customKinds: readonly Kind[],
+  isBeingTyped: boolean,
+): Result {
   if (text.length > DOCUMENT_MAX) return NOTHING;
   const lines = text.split('\n');
   // Tabs, templates and the like have their own advice, and hide what the document means.
   if (oddText(lines).some(({ code }) => code !== 'notText')) return NOTHING;
-  return new RepairSearch(lines, limit, customKinds);
+  return new RepairSearch(lines, limit, customKinds, isBeingTyped);
 }
 
 /** Moves a mistake from its document's lines to those of the file. */
@@ -51,6 +56,7 @@ function inFile(
 export function* searchSteps(
   manifest: string,
   customKinds: readonly Kind[],
+  typedLine = 0,
 ): Generator<undefined, Result> {
   const lines = manifest.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const results = new Map<string, Result>();
@@ -60,14 +66,15 @@ export function* searchSteps(
   for (const { text: own, startLine, badSeparator } of splitDocuments(manifest)) {
     const text = badSeparator === undefined ? own : lines[startLine - 1]!;
     const limit = work < WORK_MAX ? WORK_MAX : 0;
-    const key = `${limit} ${customKinds.length} ${text}`;
+    const isBeingTyped = typedLine >= startLine && typedLine < startLine + own.split('\n').length;
+    const key = `${limit} ${isBeingTyped} ${customKinds.length} ${text}`;
     let result = recent.get(key);
     if (!result) {
       if (inStep > STEP) {
         yield;
         inStep = 0;
       }
-      result = search(text, limit, customKinds);
+      result = search(text, limit, customKinds, isBeingTyped);
       recent.set(key, result);
       inStep += text.length + result.work;
     }

@@ -25,6 +25,13 @@ export interface CheckedText {
   readonly mistakes: readonly Mistake[];
 }
 
+interface Search {
+  readonly text: string;
+  readonly typed: number;
+  readonly steps: ReturnType<typeof searchSteps>;
+  found?: readonly Mistake[] | undefined;
+}
+
 /** Even splitting a longer file after each line would slow down typing. */
 const CHECKED_MAX = 500_000;
 
@@ -62,13 +69,7 @@ function isSame(a: CheckedText | undefined, b: CheckedText): boolean {
 /** Checks the active file after each edit, in steps between which keys are painted. Returns a function that stops. */
 export function followText(clock: Clock, onChecked: (checked: CheckedText) => void): () => void {
   const timer = new Timer(clock);
-  let search:
-    | {
-        text: string;
-        steps: ReturnType<typeof searchSteps>;
-        found?: readonly Mistake[] | undefined;
-      }
-    | undefined;
+  let search: Search | undefined;
   let shown: CheckedText | undefined;
   const checkSoon = (): void => void (timer.running || timer.set(check, DELAY_MS));
   const addGatewayKinds = async (): Promise<void> => {
@@ -86,8 +87,9 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
     const caret = useCaret.getState();
     const settled = caret.settled ?? file.text;
     const text = settled.length <= CHECKED_MAX && isManifest(file) ? settled : '';
-    if (search?.text !== text) {
-      search = { text, steps: searchSteps(text, customKinds) };
+    const typed = caret.settled === undefined ? 0 : caret.written;
+    if (search?.text !== text || search.typed !== typed) {
+      search = { text, typed, steps: searchSteps(text, customKinds, typed) };
       if (customKinds.length === 0 && text.includes(GATEWAY_GROUP)) void addGatewayKinds();
     }
     search.found ??= search.steps.next().value?.mistakes;
@@ -99,7 +101,6 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
           (subject !== 'missing' && subject !== 'conflict') || !mayBePartial(file, line),
       );
     const due = withoutUnfinished(all, text, caret.written, caret.line);
-    const typed = caret.settled === undefined ? 0 : caret.written;
     const mistakes = typed === 0 ? due : stillOpen(due, file.text, typed, customKinds);
     const checked = { file, settled, typed, mistakes };
     if (!isSame(shown, checked)) onChecked((shown = checked));
