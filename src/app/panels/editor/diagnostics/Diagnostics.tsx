@@ -67,7 +67,9 @@ function OfFile({ checked }: { checked: CheckedText }) {
 /** Checks the active file, marks its lines, and lists what was found. */
 export const Diagnostics = memo(function Diagnostics() {
   const [checked, setChecked] = useState<CheckedText>();
-  useEffect(() => followText(pageClock, setChecked), []);
+  useEffect(() => {
+    return followText(pageClock, setChecked);
+  }, []);
   const active = useEditor((state) => state.active);
   return checked?.file.id === active && <OfFile key={active} checked={checked} />;
 });

@@ -247,6 +247,7 @@ export function MonacoPane({ file, from }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const editor = useRef<Instance>(undefined);
   const isSyncing = useRef(false);
+  const revealed = useRef(0);
   const reveal = useEditor((s) => s.reveal);
 
   useLayoutEffect(() => {
@@ -263,8 +264,13 @@ export function MonacoPane({ file, from }: Props) {
     takeOver(made, from);
     followCaret(made);
     made.onDidLayoutChange(() => keepSpareLines(made));
-    // Notes that appear below must not hide the caret.
-    made.onDidLayoutChange(() => made.hasTextFocus() && made.revealPosition(made.getPosition()!));
+    // A diagnostic that appears below must hide neither the line that was just shown nor the caret.
+    made.onDidLayoutChange(() => {
+      if (revealed.current > 0) made.revealLine(revealed.current);
+      else if (made.hasTextFocus()) made.revealPosition(made.getPosition()!);
+    });
+    made.onDidChangeCursorPosition(() => (revealed.current = 0));
+    made.onDidChangeModel(() => (revealed.current = 0));
     const resize = (): void => made.updateOptions(metricsOf(made.getContainerDomNode()));
     window.addEventListener('resize', resize);
     return () => {
@@ -313,6 +319,7 @@ export function MonacoPane({ file, from }: Props) {
       editor.current?.setPosition({ lineNumber: reveal.line, column: reveal.column ?? 1 });
       editor.current?.focus();
     }
+    revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
 

@@ -151,6 +151,20 @@ export function PlainText({ file }: { file: EditorFile }) {
   const { t } = useTranslation('editor');
   const field = useRef<HTMLTextAreaElement>(null);
   const reveal = useEditor((s) => s.reveal);
+  const revealed = useRef(0);
+  useEffect(() => {
+    const textarea = field.current!;
+    // A diagnostic that appears below the text must not hide the line that it is about.
+    const sizes = new ResizeObserver(() =>
+      scrollToLine(textarea.previousElementSibling, revealed.current),
+    );
+    sizes.observe(textarea.closest('.plain-text')!);
+    return () => {
+      revealed.current = 0;
+      sizes.disconnect();
+    };
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- another text has other lines
+  }, [file.text]);
   useEffect(() => {
     const el = field.current;
     if (!el || !reveal) return;
@@ -160,6 +174,7 @@ export function PlainText({ file }: { file: EditorFile }) {
       el.focus();
     }
     scrollToLine(el.previousElementSibling, reveal.line);
+    revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
   const coloured = file.text.length <= COLOURED_MAX;
