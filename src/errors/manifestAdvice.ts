@@ -39,8 +39,8 @@ const ADVICE = {
     ko: '둥근 따옴표입니다. YAML은 이것을 글자로 읽습니다.',
   },
   notText: {
-    en: 'YAML reads {{value}} as a boolean, a number, or null, but Kubernetes requires a string here.',
-    ko: 'YAML은 {{value}} 값을 참·거짓, 숫자 또는 빈 값으로 읽지만, 쿠버네티스는 이 자리에 문자열만 받습니다.',
+    en: 'Kubernetes requires a string here, and {{value}} is a string only in quotes.',
+    ko: '이 자리에는 문자열만 쓸 수 있는데, {{value}} 값은 따옴표로 감싸야 문자열이 됩니다.',
   },
   fence: {
     en: 'These three backticks are Markdown syntax and are not part of the manifest.',
@@ -76,7 +76,7 @@ const ADVICE = {
   },
   unknownField: {
     en: '“{{parent}}” has no field called “{{typed}}”.',
-    ko: '{{parent}}에는 {{typed}} 필드가 없습니다.',
+    ko: '{{typed}} 필드는 {{parent}} 바로 아래에 쓸 수 없습니다.',
   },
   duplicate: {
     en: '“{{key}}” appears more than once in this block, and only the last one is used.',
@@ -93,6 +93,14 @@ const ADVICE = {
   rejected: {
     en: 'The API server does not accept “{{key}}”: {{reason}}.',
     ko: 'API 서버는 이 {{key}} 설정을 허용하지 않습니다: {{reason}}.',
+  },
+  unmatched: {
+    en: 'The selector asks for “{{key}}”, so the Pod template needs the same label.',
+    ko: '셀렉터가 {{key}} 레이블을 찾으므로 Pod 템플릿에도 같은 레이블이 있어야 합니다.',
+  },
+  name: {
+    en: '“{{typed}}” has a character that is not allowed here, so use lowercase letters, digits, and hyphens.',
+    ko: '{{typed}}에는 여기에 쓸 수 없는 문자가 있으니 영문 소문자, 숫자, 하이픈을 쓰세요.',
   },
   required: {
     en: '“{{parent}}” needs the field “{{key}}”.',

@@ -9,6 +9,7 @@ import type { ManifestFile } from './readManifests.ts';
 const SAID_BY_KUBECTL = new Set([
   'invalid',
   'rejected',
+  'unmatched',
   'required',
   'empty',
   'noKind',

@@ -252,6 +252,15 @@ export class RepairSearch {
     return this.#repairs({ ...before, lines: before.lines.slice(0, end) }, misfit);
   }
 
+  /** A syntax error that no edit repairs often follows from a misplaced field above it, which it hides. */
+  #above({ lines }: Reading, { code, at, message }: Misfit): Mistake | undefined {
+    if (code !== 'syntax' || this.#limit === 0 || this.#isExhausted) return undefined;
+    const reading = read(lines.slice(0, at), this.#customKinds);
+    if (reading.misfits[0]?.code !== 'unknownField') return undefined;
+    const first = this.#explain(reading)[0]!;
+    return { ...first, message, reportedAt: [...first.reportedAt, at + 1] };
+  }
+
   #explain(reading: Reading): readonly Mistake[] {
     const mistakes: Mistake[] = [];
     let open = reading.misfits;
@@ -266,7 +275,7 @@ export class RepairSearch {
       // A value may be invalid only until the fields that it must agree with are written.
       const isEarly = misfit.code === 'invalid' && (hasUnknown || lacksField(reading));
       if (trials.length === 1) mistakes.push(repaired(trials[0]!, ended));
-      else if (!isEarly) mistakes.push(unrepaired(misfit, trials));
+      else if (!isEarly) mistakes.push(this.#above(reading, misfit) ?? unrepaired(misfit, trials));
       else if (!hasUnknown) mistakes.push({ ...unrepaired(misfit), subject: 'missing' });
       open = open.filter((other) => !ended.includes(other));
     }

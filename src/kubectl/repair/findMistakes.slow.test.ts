@@ -169,6 +169,19 @@ it('removes the quotes that turn a port number into a name', () => {
   expect(fixes(probed.replace('81', '"81"'))).toEqual([probed]);
 });
 
+it('leads out of the steps that spaces make on top of automatic indentation', () => {
+  let text = `${head('v1', 'Pod')}metadata:
+    name: tea
+    spec:
+        containers:
+            - name: tea
+                  image: nginx
+`;
+  expect(mistakesIn(text)).toMatchObject([{ line: 5, code: 'align' }]);
+  for (let i = 0; i < 2; i++) text = fixes(text)[0]!;
+  expect(mistakesIn(text)).toEqual([]);
+});
+
 it('repairs the first of two syntax errors', () => {
   const second = POD.replace('limits:', 'limits');
   expect(fixes(second.replace('image:', '  image:'))).toEqual([second]);

@@ -28,6 +28,19 @@ export function reasonIn(message: string): string {
     .split(/ \((?:e\.g\.|regex)/)[0]!;
 }
 
+/** Returns the first label of a workload's selector that its Pod template lacks, and where that belongs. */
+function unmatchedLabel(doc: ManifestDocument): Pick<Unmet, 'at' | 'params'> | undefined {
+  const path = ['spec', 'template', 'metadata', 'labels'];
+  const wanted = Object.entries(valueAt(doc.value, ['spec', 'selector', 'matchLabels']) ?? {});
+  const [key, value] =
+    wanted.find(([name, one]) => valueAt(doc.value, [...path, name]) !== one) ?? [];
+  if (key === undefined) return undefined;
+  return {
+    at: positionOf(doc, `${path.join('.')}[${key}]`).line - 1,
+    params: { key: `${key}: ${String(value)}` },
+  };
+}
+
 /** Describes an error of validation at its field, or at the nearest one that is written. */
 export function unmetRule(doc: ManifestDocument, kind: Kind, error: FieldError): Unmet {
   const path = fieldPathSteps(error.field);
@@ -45,6 +58,9 @@ export function unmetRule(doc: ManifestDocument, kind: Kind, error: FieldError):
     const params = { key: absent || key, parent };
     return { ...place, subject: 'missing', code: absent ? 'required' : 'empty', params };
   }
+  const label = error.message.includes('does not match template') && unmatchedLabel(doc);
+  if (label)
+    return { ...place, ...label, subject: isEmpty ? 'missing' : 'value', code: 'unmatched' };
   // The rules of a custom resource all fail as invalid values, whatever they miss.
   const isAboutOthers = kind.custom !== undefined || /NotFound|Forbidden/.test(error.type);
   const subject = isEmpty || isRequired ? 'missing' : isAboutOthers ? 'conflict' : 'value';

@@ -63,7 +63,7 @@ export function rewritings(word: Scalar): readonly Replacement[] {
   if (word.type !== 'PLAIN' && /^\d+$/.test(typed))
     return [{ code: 'unquote', params: { value: typed }, text: typed }];
   const name = typed.toLowerCase().replace(/[_ ]/g, '-');
-  return /^[a-z]/.test(name) && name !== typed ? [replacement(word, name)] : [];
+  return /^[a-z]/.test(name) && name !== typed ? [replacement(word, name, 'name')] : [];
 }
 
 const holders = new WeakMap<Field, Struct>();

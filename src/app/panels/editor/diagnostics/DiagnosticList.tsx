@@ -49,7 +49,7 @@ function Row({ diagnostic, children }: { diagnostic: Diagnostic; children: React
   const [isOpen, setOpen] = useState(false);
   const { file, line, tone, number, sentence, message } = diagnostic;
   return (
-    <li className={`diagnostic ${tone}`}>
+    <li className={`diagnostic ${tone}`} data-group={diagnostic.group}>
       {number ? <ProblemNumber n={number} tone={tone} /> : <Lightbulb size={18} aria-hidden />}
       <p>
         <Button look="link" onClick={() => goTo(diagnostic)}>
@@ -64,7 +64,9 @@ function Row({ diagnostic, children }: { diagnostic: Diagnostic; children: React
           </Toggle>
         )}
         {children}
-        <RepairButton diagnostic={diagnostic} />
+        <div className="diagnostic-repair flex-wrap">
+          <RepairButton diagnostic={diagnostic} />
+        </div>
       </div>
       {isOpen && sentence && message && <Verbatim message={message} />}
     </li>

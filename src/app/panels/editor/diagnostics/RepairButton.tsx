@@ -3,7 +3,12 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { activeFile, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  activeFile,
+  activeVerdicts,
+  revealLine,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import { repairText } from '../change/applyChange.ts';
 import { changeText } from '../change/changeManifest.ts';
 import { fixObject } from '../change/fixObject.ts';
@@ -13,14 +18,15 @@ import { Recreate } from './Recreate.tsx';
 const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
 const RemedyButton = late(() => handedIn().loadRemedyButton());
 
+const isApplied = (state: ReturnType<typeof useEditor.getState>): boolean =>
+  activeVerdicts(state).some(({ text }) => text === activeFile(state).text);
+
 /** A repair completes the Apply of the same text. A text that is still being written is only edited. */
 function edit(line: number, edited: (text: string) => string): void {
-  const state = useEditor.getState();
-  const file = activeFile(state);
+  const file = activeFile(useEditor.getState());
   const text = edited(file.text);
   if (text === file.text) return;
-  if (state.verdicts[file.id]?.some((one) => one.text === file.text))
-    return void repairText(file, text);
+  if (isApplied(useEditor.getState())) return void repairText(file, text);
   changeText(file, text);
   // On a touchscreen, the caret would bring the keyboard back.
   if (!matchMedia('(pointer: coarse)').matches)
@@ -30,6 +36,8 @@ function edit(line: number, edited: (text: string) => string): void {
 /** Renders the button of a diagnostic, if it has a repair. */
 export function RepairButton({ diagnostic: { code, line, repair } }: { diagnostic: Diagnostic }) {
   const { t } = useTranslation('editor');
+  const applies = useEditor(isApplied);
+  const note = <small className="repair-note">{t('applies', { ns: 'diagnostics' })}</small>;
   const button = (label: string, onClick: () => void) => (
     <Button look="primary" size="multiline" data-id={`fix/${code}`} onClick={onClick}>
       {label}
@@ -39,7 +47,12 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case undefined:
       return null;
     case 'edit':
-      return button(plainText(repair.label), () => edit(line, repair.edited));
+      return (
+        <>
+          {applies && note}
+          {button(plainText(repair.label), () => edit(line, repair.edited))}
+        </>
+      );
     case 'keepRunning':
       return button(t('fix.shell'), () => void fixObject(repair.change, repair.change.edits));
     case 'recreate':
@@ -47,6 +60,11 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'enableGateway':
       return <EnableGateway />;
     case 'remedy':
-      return <RemedyButton problem={repair.problem} dataId={`fix/${code}`} />;
+      return (
+        <>
+          {repair.problem.remedy.do === 'edit' && note}
+          <RemedyButton problem={repair.problem} dataId={`fix/${code}`} />
+        </>
+      );
   }
 }

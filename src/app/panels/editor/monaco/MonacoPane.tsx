@@ -9,6 +9,7 @@ import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
 import type { Handover } from '../text/PlainText.tsx';
 import { scrollsToLit } from '../text/scrollsToLit.ts';
+import { useUnderlines } from '../text/underlines.ts';
 import { actAsField } from './actAsField.ts';
 import { followCaret } from './followCaret.ts';
 import { letTabLeave } from './letTabLeave.ts';
@@ -148,6 +149,14 @@ function useFocusByKey(editor: React.RefObject<Instance | undefined>): boolean {
   return byKey;
 }
 
+/** A diagnostic that appears below must hide neither the line that was just `revealed` nor the caret. */
+function keepInView(editor: Instance, revealed: number): void {
+  const caret = editor.getPosition();
+  const isMarked = useUnderlines.getState().some(({ line }) => line === caret?.lineNumber);
+  if (revealed > 0) editor.revealLine(revealed);
+  else if (caret && (editor.hasTextFocus() || isMarked)) editor.revealPosition(caret);
+}
+
 function takeOver(editor: Instance, from: Handover | undefined): void {
   const model = editor.getModel();
   if (!from || !model) return;
@@ -264,11 +273,7 @@ export function MonacoPane({ file, from }: Props) {
     takeOver(made, from);
     followCaret(made);
     made.onDidLayoutChange(() => keepSpareLines(made));
-    // A diagnostic that appears below must hide neither the line that was just shown nor the caret.
-    made.onDidLayoutChange(() => {
-      if (revealed.current > 0) made.revealLine(revealed.current);
-      else if (made.hasTextFocus()) made.revealPosition(made.getPosition()!);
-    });
+    made.onDidLayoutChange(() => keepInView(made, revealed.current));
     made.onDidChangeCursorPosition(() => (revealed.current = 0));
     made.onDidChangeModel(() => (revealed.current = 0));
     const resize = (): void => made.updateOptions(metricsOf(made.getContainerDomNode()));

@@ -60,6 +60,10 @@ function soleCaret(editor: monaco.editor.IStandaloneCodeEditor) {
 /** Makes Enter indent, Backspace go back a level, and `---` go to the margin. */
 export function followNesting(editor: monaco.editor.IStandaloneCodeEditor): void {
   indentWhileBusy(editor);
+  // On a new line, Tab and Shift+Tab must indent, and not return to a skeleton's placeholders.
+  (editor as unknown as EditorInternals).onWillType(
+    (text) => text === '\n' && editor.trigger('enter', 'leaveSnippet', undefined),
+  );
   (editor as unknown as EditorInternals).onDidType((text) => {
     const caret = text.endsWith('-') && soleCaret(editor);
     if (!caret || !caret.before.endsWith(' ---')) return;

@@ -1,12 +1,13 @@
 import { FilePlus } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Template } from '../../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../../scenarios/templates.ts';
-import { openFile } from '../../../base/stores/editorStore.ts';
+import { openFile, revealLine } from '../../../base/stores/editorStore.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
-import { Button } from '../../../base/kit/Button.tsx';
+import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../../scenarios/scenarios.ts';
@@ -43,19 +44,18 @@ export function Gallery({ onClose }: { onClose: () => void }) {
   };
   const openEmpty = (): void => {
     openFile('new', '');
-    onClose();
+    // The dialog keeps the focus for as long as it is open.
+    flushSync(onClose);
+    revealLine(1);
   };
   return (
     <Dialog className="gallery" title={t('title')} onClose={onClose}>
-      <Button
-        icon={FilePlus}
-        className="dialog-corner"
-        data-id="button/new-file"
-        onClick={openEmpty}
-      >
-        {t('newFile')}
-      </Button>
-
+      <div className="dialog-corner flex-row">
+        <Button icon={FilePlus} data-id="button/new-file" onClick={openEmpty}>
+          {t('newFile')}
+        </Button>
+        <CloseButton onClick={onClose} />
+      </div>
       <div className="gallery-body">
         <div className="gallery-list">
           {GROUPS.map((g) => (

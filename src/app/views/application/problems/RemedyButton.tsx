@@ -32,7 +32,6 @@ export function RemedyButton({ problem, dataId, describedBy, onTake }: Props) {
     <Button
       look="primary"
       size="multiline"
-      className="remedy"
       data-id={dataId}
       aria-describedby={describedBy}
       aria-disabled={busy}
