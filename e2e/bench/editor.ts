@@ -155,6 +155,7 @@ test('editor keys', async ({ browser, baseURL }) => {
 
 test('editor marks', async ({ browser, baseURL }) => {
   const { page, editor } = await open(browser, baseURL!, USUAL_FILE);
+  await untilIdle(page);
   const times: number[] = [];
   for (const line of WRONG_LINES) {
     await page.keyboard.type(`\n${line}`, { delay: APART_MS });

@@ -1,6 +1,5 @@
 import { NOWHERE } from '../../engine/api/apiextensions/schema/checkValue.ts';
 import { decode } from '../../engine/api/fields/decode.ts';
-import { unknownFieldText } from '../../engine/api/fields/decodeWithPaths.ts';
 import type { Pod } from '../../engine/api/core/pod/fields.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { FieldError } from '../../engine/api/meta/FieldError.ts';
@@ -39,7 +38,7 @@ function validate(kind: Kind, written: KubeObject): readonly FieldError[] {
 export function serverCheck(kind: Kind, written: unknown): Checked {
   const { value, unknown, error } = kind.custom?.decode(written) ?? decode(kind.fields, written);
   if (error !== undefined) return { refusal: error, errors: [] };
-  const strict = unknown.map(unknownFieldText).join(', ');
+  const strict = unknown.map((path) => `unknown field ${JSON.stringify(path)}`).join(', ');
   return {
     refusal: strict === '' ? undefined : `strict decoding error: ${strict}`,
     // An error without a field only says that the other errors kept further rules from running.

@@ -16,9 +16,6 @@ export interface Decoded {
   readonly error: string | undefined;
 }
 
-/** Words one of those paths as strict decoding does. */
-export const unknownFieldText = (path: string): string => `unknown field ${JSON.stringify(path)}`;
-
 interface Context {
   readonly unknown: string[];
   error: string | undefined;

@@ -1,6 +1,5 @@
 import { decode } from '../../api/fields/decode.ts';
 import type { Decoded } from '../../api/fields/decodeWithPaths.ts';
-import { unknownFieldText } from '../../api/fields/decodeWithPaths.ts';
 import type { Kind } from '../../api/Kind.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { Body } from './readBody.ts';
@@ -26,7 +25,7 @@ export function strictText(
   body: Pick<Body, 'duplicates' | 'yaml'>,
   unknown: readonly string[],
 ): string {
-  const own = unknown.map(unknownFieldText);
+  const own = unknown.map((f) => `unknown field ${JSON.stringify(f)}`);
   if (!body.yaml || body.duplicates.length === 0) return [...body.duplicates, ...own].join(', ');
   const yaml = `yaml: unmarshal errors:\n${body.duplicates.map((d) => `  ${d}`).join('\n')}`;
   return [yaml, ...own].join(', ');
@@ -38,7 +37,7 @@ export function strictWarnings(
   unknown: readonly string[],
 ): readonly string[] {
   if (duplicates.length === 0 && unknown.length === 0) return NONE;
-  return [...duplicates, ...unknown.map(unknownFieldText)];
+  return [...duplicates, ...unknown.map((f) => `unknown field ${JSON.stringify(f)}`)];
 }
 
 /** Returns the complaints about a typed object; those about JSON are in the order of its text. */
