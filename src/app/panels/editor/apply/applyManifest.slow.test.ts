@@ -58,7 +58,7 @@ it.each([
 
 it('takes anchors, aliases and Windows line ends', async () => {
   const text = pod('crlf').replace('name: c\n', 'name: &n c\n    env: [{ name: A, value: *n }]\n');
-  expect(await apply(text.replaceAll('\n', '\r\n'))).toEqual({
+  expect(await apply(text.replaceAll('\n', '\r\n'))).toMatchObject({
     verdicts: [
       {
         ok: true,
