@@ -142,10 +142,9 @@ test('the tarball has page, run, shell, library, types and licences', async ({ p
 
   const licences = (build: string) =>
     readFileSync(join(project, 'node_modules/kubarium/dist', build, 'licenses.txt'), 'utf8');
-  for (const name of ['react', 'pretendard', 'prettier'])
+  for (const name of ['react', 'pretendard', 'unbash'])
     expect(licences('page')).toContain(`===== ${name} `);
-  for (const included of ['DOMPurify', 'codicon.ttf', 'yaml-language-server'])
-    expect(licences('page')).toContain(included);
+  for (const included of ['DOMPurify', 'codicon.ttf']) expect(licences('page')).toContain(included);
   for (const build of ['page', 'node'])
     expect(licences(build)).toMatch(/===== Credits =====[^]*The etcd Authors \| Apache-2.0/);
   expect(licences('node')).toMatch(/Copyright 2008 Google[^]*===== yaml /);
