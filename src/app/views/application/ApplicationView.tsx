@@ -33,6 +33,8 @@ import { Loading } from '../../base/kit/Loading.tsx';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import { SUBVIEW_NAMES, type SubviewName } from '../../../protocol/subviews.ts';
 import { openTimeTab } from './time/openTimeTab.ts';
+import { useDraftCode } from './draft/useDraftCode.ts';
+import { useDrafting } from './draft/useDrafting.ts';
 import './application.css';
 
 type Tab = 'diagram' | 'time' | 'matrix' | 'access';
@@ -121,7 +123,7 @@ function Body({
   return (
     <>
       <div className="application-side flex-column">
-        {can('request') && <Browser isLow={isLow} />}
+        {can('request') && <Browser isLow={isLow} drafting={props.drafting} />}
         <div className="application-stack flex-column">
           {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}
           {!rollout && <Find />}
@@ -164,6 +166,11 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     const isEmpty = [facts, before].every((state) => ownNamespaces(state).length === 0);
     return subject === '' && !isFramed && isEmpty ? 'nothing' : 'some';
   });
+  const drafting = useDrafting();
+  const isDraft = drafting?.is === 'shown' && shows === 'diagram';
+  const code = useDraftCode(isDraft);
+  const hasDraft = shows === 'diagram' && (isDraft || drafting?.draft.isEmpty === false);
+  const body = hasDraft ? 'some' : content;
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];
   if (!hidden && (content === 'some' || shows === 'time')) tabs.push('time');
@@ -189,6 +196,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     <div
       className={stacked ? 'application in-rows' : 'application'}
       data-alone={alone || undefined}
+      data-draft={isDraft || undefined}
       ref={setElement}
     >
       <div className="application-page flex-column">
@@ -202,11 +210,11 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           id={`panel-${domName(tabs.find((id) => id === shows) ?? 'diagram')}`}
         >
           {isAccess && <AccessRegion />}
-          {!isAccess && content === 'nothing' && <NothingApplied />}
-          {!isAccess && content === 'some' && (
+          {!isAccess && body === 'nothing' && <NothingApplied />}
+          {!isAccess && body === 'some' && (
             <Body
-              {...{ stacked, scrolls, alone }}
-              hasRollouts={!hidden}
+              {...{ stacked, scrolls, alone, drafting }}
+              hasRollouts={!hidden && !isDraft}
               isLow={!scrolls && height < BROWSER_FROM}
             />
           )}
@@ -214,6 +222,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}
       </div>
+      {code && <code.DraftFrame />}
       <SceneCover always />
     </div>
   );

@@ -1,4 +1,4 @@
-import { memo, type MouseEvent, useCallback, useEffect, useMemo, useState } from 'react';
+import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
@@ -10,23 +10,27 @@ import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
-import { useLiveRules } from '../rules/useLiveRules.ts';
+import { useLiveRules, useRuleRoom } from '../rules/useLiveRules.ts';
 import { useOpenRule } from '../rules/useOpenRule.ts';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
 import { SelectionInView, useBesideInspector } from './besideInspector.ts';
 import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
 import { FittedView } from './FittedView.tsx';
-import { FrameView } from './FrameView.tsx';
+import { LiveFrame } from './LiveFrame.tsx';
 import { Layers } from './Layers.tsx';
 import { namespaceInKey } from './layout/keys.ts';
 import { type Placed, placesOf } from './layout/places.ts';
 import { ROOMS } from './layout/text.ts';
 import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
-import { elementAt, goBack, press, pressKey, spotOf } from './presses.ts';
+import { click, elementAt, goBack, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { type Subject, subjectIn } from './subjectIn.ts';
+import { useLiveChanges } from './changes/useLiveChanges.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { useDraftCode } from '../draft/useDraftCode.ts';
+import type { Drafting, NowState } from './states.ts';
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
@@ -107,7 +111,16 @@ function ScrolledIntoView({ rule, subject }: Record<'rule' | 'subject', Subject 
   return <span key={`${id} ${box.y}`} ref={reveal} className="dg-subject" style={rectStyle(box)} />;
 }
 
-const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application } & Panel) {
+type DrawingProps = Panel & { readonly drafting: Drafting | undefined };
+
+const Drawing = memo(function Drawing({
+  now,
+  drafting,
+  ...panel
+}: DrawingProps & { now: NowState }) {
+  const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
+  const { facts, rules } = draft ?? now;
+  const code = useDraftCode(draft !== undefined);
   const { t } = useTranslation('diagram');
   const [root, setRoot] = useState<HTMLElement | null>(null);
   const [hovered, setHovered] = useState<Spot>();
@@ -121,13 +134,12 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   // Small cards could hide the selected thing.
   const staysFull = isNarrowed && wasFull;
   const { frames, room, subject, makeWay, ...fitting } = useFrames(
-    facts,
+    { now, drafting },
     { ...panel, staysFull },
     hovered?.id,
     found,
   );
   const places = useMemo(() => placesOf(frames), [frames]);
-  const rules = useLiveRules();
   const [rule, onOpened] = useOpenRule(makeWay);
   const [bottom, onPlaced] = useBottom(places.height);
   const isEnlarged = useDiagram((s) => s.opened !== '');
@@ -147,10 +159,6 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
     selected,
     found: query === '' ? undefined : found,
   };
-  const click = (e: MouseEvent): void => {
-    const thing = thingAt(frames, spotOf(e.target));
-    if (thing && !(e.target as Element).closest('button, fieldset')) press(thing);
-  };
   const content = (
     <div className="dg-content" style={{ width: places.width, height: bottom }}>
       <div
@@ -158,7 +166,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         role="tree"
         tabIndex={-1}
         aria-label={t('name')}
-        onClick={click}
+        onClick={(e) => click(e, frames)}
         onKeyDown={(e) => pressKey(e, frames)}
         onPointerOver={(e) =>
           setHovered(same(e.pointerType === 'touch' ? undefined : spotOf(e.target)))
@@ -171,7 +179,7 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         onBlur={(e) => setHasFocus(e.currentTarget.contains(e.relatedTarget))}
       >
         {frames.map((frame) => (
-          <FrameView key={frame.sheet.ns.name} frame={frame} attention={attention} />
+          <LiveFrame key={frame.sheet.ns.name} frame={frame} attention={attention} />
         ))}
       </div>
       <Layers frames={frames} places={places} />
@@ -179,7 +187,9 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
         {...{ frames, places, onPlaced, onOpened }}
         facts={rules}
         height={scrolls ? 0 : room.height}
+        isDraft={draft !== undefined}
       />
+      {draft && code && <code.DraftNumbers {...{ draft, places }} />}
       {isOnPhone && <ScrolledIntoView rule={rule} subject={drawnSubject} />}
       {(isNarrowed || (isOnPhone && !rule && selected !== '')) && root && (
         <SelectionInView root={root} />
@@ -199,10 +209,27 @@ const Drawing = memo(function Drawing({ facts, ...panel }: { facts: Application 
   );
 });
 
-type Props = Pick<Panel, 'stacked' | 'alone'> & { readonly scrolls: boolean };
+/** Follows the running cluster. Behind a shown draft, the drawing keeps the moment at which that draft came. */
+function Followed({ facts, ...props }: DrawingProps & { facts: Application }) {
+  const { drafting } = props;
+  const live = useLiveChanges(facts);
+  const findings = useProblems();
+  const rules = useLiveRules();
+  const ruleRoom = useRuleRoom();
+  const now = useMemo(
+    () => ({ ...live, facts, findings, rules, ruleRoom }),
+    [live, facts, findings, rules, ruleRoom],
+  );
+  const [held, hold] = useState({ drafting, now });
+  if (held.drafting !== drafting) hold({ drafting, now });
+  return <Drawing now={drafting?.is === 'shown' ? held.now : now} {...props} />;
+}
+
+type Props = Pick<DrawingProps, 'stacked' | 'alone' | 'drafting'> & { readonly scrolls: boolean };
 
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone, scrolls }: Props) {
+export function Diagram({ stacked, alone, scrolls, drafting }: Props) {
+  const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const facts = useShownFacts();
@@ -216,7 +243,13 @@ export function Diagram({ stacked, alone, scrolls }: Props) {
       data-stacked={stacked || undefined}
       ref={setElement}
     >
-      {facts && width > 0 && panel.height > 0 && <Drawing facts={facts} {...panel} />}
+      {drafting?.is === 'shown' && drafting.draft.isEmpty ? (
+        <p className="draft-empty prose overlay" data-id="draft/empty">
+          {t('draft.empty')}
+        </p>
+      ) : (
+        facts && width > 0 && panel.height > 0 && <Followed {...{ facts, drafting }} {...panel} />
+      )}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { keepUnchanged } from '../keepUnchanged.ts';
 import { Fence, Opening, SignView, WireView } from './figures.tsx';
 import type { Thing } from './layout/Drawing.ts';
 import type { Placed } from './layout/places.ts';
-import { FRAME_TOP } from './layout/Sheet.ts';
+import { FRAME_TOP, type Sheet } from './layout/Sheet.ts';
 import { ThingView } from './ThingView.tsx';
 import './changes/changes.css';
 import './diagram.css';
@@ -31,13 +31,20 @@ function useSame<T extends { readonly id: string }>(items: readonly T[]): readon
 
 const LAYERS = ['off', 'tether', 'dotted', 'solid'];
 
+interface Props {
+  readonly frame: Placed;
+  readonly attention: Attention;
+  /** The sheet's things and signs with the editor's marks. */
+  readonly marked?: Pick<Sheet, 'things' | 'signs'> | undefined;
+}
+
 /** One Namespace: its frame, then wires, things, and the signs on them. */
-export function FrameView({ frame, attention }: { frame: Placed; attention: Attention }) {
+export function FrameView({ frame, attention, marked = frame.sheet }: Props) {
   const { sheet, top } = frame;
   const { hovered, focused, current, selected, found } = attention;
-  const things = useSame(sheet.things);
+  const things = useSame(marked.things);
   const wires = useSame(sheet.wires);
-  const signs = useSame(sheet.signs);
+  const signs = useSame(marked.signs);
   const active = [hovered, focused].map((thing) => thing?.within ?? thing?.id);
   const isDimmed = ({ key, within, level }: Thing): boolean =>
     found !== undefined &&

@@ -24,6 +24,7 @@ function Leads({ frames, places }: Props) {
       {frames.map((frame) => {
         const { door, wires, ns, setting } = frame.sheet;
         const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');
+        const isNew = !works && wires.some((w) => w.id.startsWith('browser>') && w.tone === 'blue');
         const lead = leadOf(frames, frame);
         const start =
           setting.stacked || isPinned
@@ -32,7 +33,8 @@ function Leads({ frames, places }: Props) {
         const wire = {
           id: ns.name,
           points: [...start, ...lead],
-          look: works ? 'solid' : 'off',
+          look: works ? 'solid' : isNew ? 'dotted' : 'off',
+          tone: isNew ? 'blue' : undefined,
         } as const;
         return door && can('request') && <WireView key={ns.name} wire={wire} />;
       })}
@@ -48,11 +50,12 @@ function Leads({ frames, places }: Props) {
 
 /** What lies above the frames, in the live diagram and in a still one. */
 export function Layers({ frames, places }: Props) {
+  const hasTraffic = !frames[0]?.sheet.setting.draft;
   return (
     <>
       <Leads frames={frames} places={places} />
-      <LoadLayer places={places} />
-      {can('request') && <RequestLayer places={places} />}
+      {hasTraffic && <LoadLayer places={places} />}
+      {hasTraffic && can('request') && <RequestLayer places={places} />}
     </>
   );
 }

@@ -7,6 +7,8 @@ import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { fontSizeOf, type Span, type Text } from './layout/text.ts';
+import { partAttributes } from './partAttributes.ts';
+import type { MatchingPart } from '../../../base/stores/matchStore.ts';
 
 /** The styles of names and values. */
 const VERBATIM = new Set<Span['style']>([
@@ -31,8 +33,31 @@ function Age({ service }: { service: string }) {
   return t('ago.hours', { n: Math.floor(seconds / 3600) });
 }
 
-function Run({ text, style, tone, hue = 1, ageOf, copies, change }: Span) {
-  if (change) return <ChangeMark {...change} />;
+/** Marks a value in a text, and underlines where it differs. A piece of a value is marked as a whole. */
+function Matched({ text, match }: { text: string; match: MatchingPart }) {
+  const start = text.indexOf(match.text);
+  if (start < 0) return <mark>{text}</mark>;
+  const [from, to] = match.differs ?? [0, 0];
+  return (
+    <>
+      {text.slice(0, start)}
+      <mark>
+        {match.text.slice(0, from)}
+        {to > from && <u>{match.text.slice(from, to)}</u>}
+        {match.text.slice(to)}
+      </mark>
+      {text.slice(start + match.text.length)}
+    </>
+  );
+}
+
+function Run({ text, style, tone, hue = 1, ageOf, copies, change, part, match }: Span) {
+  const marks = { ...partAttributes(part ?? match), 'data-match': match && true };
+  if (change) {
+    const mark = <ChangeMark {...change} />;
+    return part ? <span {...marks}>{match ? <mark>{mark}</mark> : mark}</span> : mark;
+  }
+  if (style === 'dotted') return <i className="dg-dotted" />;
   if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
   if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
   if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
@@ -43,9 +68,10 @@ function Run({ text, style, tone, hue = 1, ageOf, copies, change }: Span) {
       style={{ fontSize: fontSizeOf(style) }}
       data-tone={tone}
       data-copies={copies}
+      {...marks}
       translate={VERBATIM.has(style) ? 'no' : undefined}
     >
-      {ageOf ? <Age service={ageOf} /> : text}
+      {ageOf ? <Age service={ageOf} /> : match ? <Matched {...{ text, match }} /> : text}
     </span>
   );
 }

@@ -27,7 +27,7 @@ import { PodShare } from '../load/PodShare.tsx';
 import { SendButton } from '../request/SendButton.tsx';
 import { RolloutBar } from '../rollout/RolloutBar.tsx';
 import type { Thing } from './layout/Drawing.ts';
-import { nameInKey } from './layout/keys.ts';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { Lines } from './Lines.tsx';
 
 /** The end of the id of the note above a Service. */
@@ -78,10 +78,11 @@ function lookFor({ shape, condition }: Thing) {
 function treeProps({ thing, isCurrent, isSelected }: Props) {
   if (!thing.label) return { 'aria-hidden': true };
   const isFrame = thing.level === 1;
+  const isUnnamed = thing.draft === 'new' && thing.condition !== undefined;
   return {
     role: 'treeitem',
     tabIndex: isCurrent ? 0 : -1,
-    title: thing.key && !isFrame ? nameInKey(thing.key) : undefined,
+    title: thing.key && !isFrame && !isUnnamed ? parseKey(thing.key).name : undefined,
     'aria-label': thing.label,
     'aria-description': thing.description,
     'aria-level': thing.level ?? 2,
@@ -120,6 +121,10 @@ export const ThingView = memo(function ThingView(props: Props) {
       data-look={look}
       data-tone={thing.tone}
       data-dimmed={props.isDimmed || undefined}
+      data-draft={thing.draft}
+      data-caret={thing.hasCaret}
+      data-match={thing.isMatch}
+      data-leftover={thing.isLeftover}
       {...treeProps(props)}
     >
       {Icon && (
@@ -128,7 +133,7 @@ export const ThingView = memo(function ThingView(props: Props) {
         </span>
       )}
       {chip && !workload && <WorkloadChip letter={chip.letter} hue={chip.hue} />}
-      {id.endsWith(CALLS) ? (
+      {id.endsWith(CALLS) && !thing.draft ? (
         <CallRate service={id.slice(0, -CALLS.length)}>{lines}</CallRate>
       ) : (
         lines
@@ -138,7 +143,7 @@ export const ThingView = memo(function ThingView(props: Props) {
           <i style={{ width: `${thing.fill * 100}%` }} />
         </span>
       )}
-      {shape === 'tile' && <PodShare pod={id} />}
+      {shape === 'tile' && !thing.draft && <PodShare pod={id} />}
       {thing.mark && <Mark name={thing.mark} />}
       {aside && <Lines text={aside} className="dg-aside" />}
       {thing.tag && <Lines text={thing.tag} className="dg-change" />}
@@ -147,7 +152,7 @@ export const ThingView = memo(function ThingView(props: Props) {
           <SendButton target={id} />
         </span>
       )}
-      {workload && (
+      {workload && !thing.draft && (
         <div className="dg-above">
           {props.isActive && <Scaler workload={workload} />}
           <RolloutBar workload={workload} />

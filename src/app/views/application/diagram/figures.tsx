@@ -1,6 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import { lineThrough, type Rect } from '../../../base/kit/geometry.ts';
 import type { Sign, Wire } from './layout/Drawing.ts';
+import { partAttributes } from './partAttributes.ts';
 
 const PLUG = <path d="M0 -6h-4a6 6 0 0 0 0 12h4z" />;
 
@@ -67,6 +68,8 @@ export const SignView = memo(function SignView({ sign }: { sign: Sign }) {
     <g
       className="dg-sign"
       data-sign={shape}
+      data-match={sign.isMatch}
+      {...partAttributes(sign.part)}
       data-tone={tone}
       transform={`translate(${at[0]} ${at[1]}) rotate(${turn})`}
     >

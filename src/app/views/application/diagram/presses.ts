@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react';
+import type { KeyboardEvent, MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { requestBrowser } from '../../../base/stores/browserRequested.ts';
 import { keyIn } from '../../../base/kit/keys.ts';
@@ -14,6 +14,9 @@ import type { Placed } from './layout/places.ts';
 import { isTroubled } from './layout/tiles.ts';
 import { move, type Spot, thingAt } from './moves.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
+import { partAt } from './partAttributes.ts';
+import { revealLine } from './revealLine.ts';
+import type { ObjectPart } from '../../../base/stores/matchStore.ts';
 
 /** Opens the Namespace of a key, and gives the focus to what is drawn for it. */
 export function goTo(key: string): void {
@@ -31,8 +34,10 @@ const ACTIONS: Readonly<Record<Action['do'], (target: string) => void>> = {
   shelf: toggleShelf,
 };
 
-/** Does what a click or Enter does: the thing's own action, or else it is selected. */
-export function press({ action, uid }: Thing): void {
+/** Does what a click or Enter does: the thing's own action, or else it is selected. The editor goes to its line. */
+function press({ action, uid, key, within, condition, level }: Thing, part?: ObjectPart): void {
+  const written = part ?? (condition && within) ?? key;
+  if (written && level !== 1) revealLine(written);
   if (action) ACTIONS[action.do](action.target);
   else if (uid) select(uid);
 }
@@ -79,12 +84,22 @@ function send(root: Element, frames: readonly Placed[], thing: Thing): void {
   else if (thing.action?.do === 'open') press(thing);
 }
 
+/** Handles a click on a thing or on one of its values. */
+export function click(e: MouseEvent, frames: readonly Placed[]): void {
+  const target = e.target as Element;
+  if (target.closest('button, fieldset')) return;
+  const [thing, part] = [thingAt(frames, spotOf(target)), partAt(target)];
+  if (thing) press(thing, part);
+  else if (part) revealLine(part);
+}
+
 /** Handles a key that was pressed on a thing. */
 export function pressKey(e: KeyboardEvent<HTMLElement>, frames: readonly Placed[]): void {
   const meant = keyIn('application', e);
   const spot = (e.target as Element).matches('[data-thing]') ? spotOf(e.target) : undefined;
   const thing = thingAt(frames, spot);
   if (!meant || !spot || !thing) return;
+  if (thing.draft && (meant === 'logs' || meant === 'problem')) return;
   const root = e.currentTarget;
   if (meant === 'open') press(thing);
   else if (meant === 'logs') showLogs(frames, thing);

@@ -1,23 +1,20 @@
 import { useEffect, useMemo, useReducer, useState } from 'react';
-import type { Application, AppNamespace } from '../../../../protocol/application.ts';
+import type { AppNamespace } from '../../../../protocol/application.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
-import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
-import { useRuleRoom } from '../rules/useLiveRules.ts';
-import { type LiveChanges, useLiveChanges } from './changes/useLiveChanges.ts';
 import { withGonePods } from './changes/withGonePods.ts';
 import { useDiagram } from './diagramStore.ts';
 import { openByThemselves } from './folding.ts';
 import type { Setting } from './layout/Drawing.ts';
 import { namespaceInKey } from './layout/keys.ts';
 import { stack } from './layout/places.ts';
-import { largestScaled, type Scaled } from './layout/scales.ts';
+import { largestScaled, roomyScale, type Scaled } from './layout/scales.ts';
 import { sheetsByRoom } from './layout/Sheets.ts';
 import { Slots } from './layout/Slots.ts';
 import { namespacesAmong, unitedCalls } from './layout/united.ts';
@@ -25,6 +22,8 @@ import { type Kept, useKeeping, useKept } from './useKept.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { useTaskNamespace } from './useTaskNamespace.ts';
 import { useWording } from './useWording.ts';
+import { sharedSheets, withRoomFor } from './sharedSheets.ts';
+import type { Drafting, DraftState, NowState } from './states.ts';
 
 /** The diagram's panel. In a scrolling page its height is infinite. `alone`: it is a presentation or a block. */
 export type Panel = Pick<Setting, 'width' | 'height' | 'stacked'> & {
@@ -36,8 +35,7 @@ const GROWTH = { page: 1.4, alone: 2 };
 
 /** Returns the slots of all Pods. Gaps stay open while `held`. */
 function useSlots(
-  { namespaces }: Application,
-  { before, changes }: LiveChanges,
+  { facts: { namespaces }, before, changes }: NowState,
   held: boolean,
 ): Setting['slots'] {
   const [slots] = useState(() => new Slots(() => pageClock.now()));
@@ -57,26 +55,30 @@ function useSlots(
 
 /** Returns the names of the open Namespaces. One that has opened by itself stays open, but only the `essential` ones do where the subject needs their room. */
 function useOpen(
-  { namespaces }: Application,
+  { facts, findings, subject }: NowState,
+  draft: DraftState | undefined,
   found: readonly string[],
-  subject: readonly string[],
 ) {
   const [earlier] = useState(() => new Set<string>());
   const unfolded = useApplication((s) => s.unfolded);
   const needed = useApplication((s) => s.needed);
-  const findings = useProblems();
   const verdicts = useEditor(activeVerdicts);
   return useMemo(() => {
-    const troubled = findings.map((f) => f.at);
+    const namespaces = draft ? namespacesAmong(facts, [facts, draft.facts]) : facts.namespaces;
+    const troubled = [...findings, ...(draft?.findings ?? [])].map((f) => f.at);
     const keys = [...troubled, ...needed, ...verdicts.map((v) => v.object ?? '')];
     for (const name of openByThemselves(namespaces, keys)) earlier.add(name);
-    const wanted = new Set([...troubled, ...found, ...subject].map((key) => namespaceInKey(key)));
+    const wanted = new Set(
+      [...troubled, ...found, ...subject, ...(draft?.subject ?? [])].map((key) =>
+        namespaceInKey(key),
+      ),
+    );
     const openWith = (others: ReadonlySet<string>): ReadonlySet<string> => {
       const isOpen = (name: string) => unfolded[name] ?? (others.has(name) || wanted.has(name));
       return new Set(namespaces.flatMap((ns) => (ns.complete && isOpen(ns.name) ? ns.name : [])));
     };
     return { open: openWith(earlier), essential: openWith(new Set(needed.map(namespaceInKey))) };
-  }, [namespaces, earlier, unfolded, needed, findings, verdicts, found, subject]);
+  }, [facts, draft, earlier, unfolded, needed, findings, verdicts, found, subject]);
 }
 
 /** Returns whether the cards of a frame with a part of the subject end below the room. */
@@ -88,13 +90,12 @@ function hides({ frames, room }: Scaled, subject: readonly string[]): boolean {
 }
 
 /** Returns the part of a setting that is the same in every room. */
-function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: boolean) {
-  const { before, changes } = live;
-  const wording = useWording([facts, before ?? facts].some(hasGatewayApi));
+function useSetting(now: NowState, draft: DraftState | undefined, kept: Kept, isHeld: boolean) {
+  const { facts, before, changes, findings, ruleRoom } = now;
+  const wording = useWording([facts, before ?? facts, draft?.facts ?? facts].some(hasGatewayApi));
   const { calls } = facts;
   const { reserved, cells, headroom } = kept;
   const lagging = useHeld(calls, isHeld);
-  const findings = useProblems();
   const hidden = useCausesHidden();
   const reached = useApplication((s) => (hidden ? s.reached : undefined));
   const opened = useShownChoice(
@@ -102,7 +103,6 @@ function useSetting(facts: Application, live: LiveChanges, kept: Kept, isHeld: b
     useDiagram((s) => s.opened),
   );
   const shelves = useDiagram((s) => s.shelves);
-  const ruleRoom = useRuleRoom();
   return useMemo(
     () => ({
       ...wording,
@@ -150,42 +150,67 @@ interface Frames extends Scaled {
   readonly makeWay: (namespace: string, headroom: number) => void;
 }
 
+/** Returns the Namespaces of the shown state. An empty one is drawn only for its rules, for a task, for a draft, or for the outlines of what it had. */
+function useNamespaces(
+  { facts, before, changes, ruleRoom }: NowState,
+  drafting: Drafting | undefined,
+) {
+  const named = useTaskNamespace();
+  return useMemo(() => {
+    const { draft, is } = drafting ?? {};
+    const states = [facts, draft?.facts ?? facts];
+    const wanted = [
+      ...ruleRoom.framed,
+      ...(draft?.ruleRoom.framed ?? []),
+      ...(named ? [named] : []),
+    ];
+    const marked = new Set([...wanted, ...[...changes.objects.keys()].map(namespaceInKey)]);
+    const [present, drafted] = states.map(
+      ({ namespaces }) => new Set(namespaces.map(({ name }) => name)),
+    );
+    return namespacesAmong(states[Number(is === 'shown')]!, [before ?? facts, ...states], wanted)
+      .filter(({ name }) => [present!, drafted!, marked].some((names) => names.has(name)))
+      .map((ns) => ({ ns, isEmpty: !present!.has(ns.name) }));
+  }, [facts, before, changes, ruleRoom, drafting, named]);
+}
+
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
-  facts: Application,
+  { now, drafting }: { readonly now: NowState; readonly drafting: Drafting | undefined },
   { width, height, stacked, alone, staysFull }: Panel & { readonly staysFull: boolean },
   pointed: string | undefined,
   found: readonly string[],
 ): Frames {
-  const live = useLiveChanges(facts);
-  const { before, subject, changes } = live;
-  const { kept, refit, makeWay } = useKept({ width, height }, live.at);
-  const holding = useApplication((s) => s.holding);
-  const setting = useSetting(facts, live, kept, holding || pointed !== undefined);
-  const slots = useSlots(facts, live, holding || pointed?.startsWith('Pod/') === true);
-  const { open, essential } = useOpen(facts, found, subject);
-  const sheetsIn = useMemo(
-    () => sheetsByRoom({ ...setting, stacked, staysFull }),
-    [setting, stacked, staysFull],
-  );
+  const { facts, findings, ruleRoom } = now;
+  const draft = drafting?.draft;
+  const unapplied = drafting?.is === 'applied' ? undefined : drafting;
+  const { subject } = unapplied?.draft ?? now;
+  const { kept, refit, makeWay } = useKept({ width, height }, now.at, draft);
+  const holding = useApplication((s) => drafting?.is === 'shown' || s.holding);
+  const own = useSetting(now, draft, kept, holding || pointed !== undefined);
+  const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);
+  const { open, essential } = useOpen(now, draft, found);
+  const all = useNamespaces(now, drafting);
+  const setting = useMemo(() => {
+    const whole = { ...own, stacked, staysFull };
+    return draft ? withRoomFor(whole, draft) : whole;
+  }, [own, stacked, staysFull, draft]);
+  const sheetsIn = useMemo(() => sheetsByRoom(setting), [setting]);
   const usual = useTypeScale();
-  const { framed } = setting.ruleRoom;
-  const named = useTaskNamespace();
-  // Callouts and open rules need the room that a larger drawing would take.
-  const most =
-    setting.findings.length + framed.length > 0
-      ? usual
-      : usual * (alone ? GROWTH.alone : GROWTH.page);
+  // Callouts and open rules need the room that a larger drawing would take, and so does what is still to be written.
+  const growth =
+    findings.length + ruleRoom.framed.length > 0 ? 1 : GROWTH[alone ? 'alone' : 'page'];
+  const most = draft?.isFirst ? roomyScale(width, usual) : usual * growth;
   const layout = useMemo(() => {
-    const isEmptyFrame = (ns: AppNamespace) => !facts.namespaces.includes(ns);
-    // An empty Namespace is drawn only for its rules, for a task, or for the outlines of what it had.
-    const wanted = named ? [...framed, named] : framed;
-    const marked = new Set([...wanted, ...[...changes.objects.keys()].map(namespaceInKey)]);
-    const all = namespacesAmong(facts, before ? [before, facts] : [facts], wanted).filter(
-      (ns) => !isEmptyFrame(ns) || marked.has(ns.name),
-    );
+    const sheetOf = unapplied
+      ? sharedSheets(facts, { ...setting, slots }, unapplied)
+      : (ns: AppNamespace, isOpen: boolean, room: Size) => sheetsIn(room).of(ns, isOpen, slots);
     const drawing = (names: ReadonlySet<string>) => (room: Size) =>
-      stack(all.map((ns) => sheetsIn(room).of(ns, names.has(ns.name) || isEmptyFrame(ns), slots)));
+      stack(
+        all.map(({ ns, isEmpty }) =>
+          sheetOf(ns, (ns.complete && names.has(ns.name)) || isEmpty, room),
+        ),
+      );
     const room = { width, height };
     if (height === Infinity) return { frames: drawing(open)(room), room, scale: 1, canGrow: false };
     const fit = (names: ReadonlySet<string>, ceiling: number): Scaled =>
@@ -196,8 +221,9 @@ export function useFrames(
     return { ...scaled, canGrow: kept.scale < most && fit(names, most).scale > scaled.scale };
   }, [
     facts,
-    before,
-    changes,
+    all,
+    unapplied,
+    setting,
     subject,
     width,
     height,
@@ -208,8 +234,6 @@ export function useFrames(
     slots,
     open,
     essential,
-    framed,
-    named,
   ]);
   useKeeping(kept, layout);
   return { ...layout, subject, refit, makeWay };

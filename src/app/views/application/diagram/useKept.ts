@@ -3,6 +3,7 @@ import type { Size } from '../../../base/kit/geometry.ts';
 import type { GridPlace } from './layout/Drawing.ts';
 import { Reserved } from './layout/Reserved.ts';
 import type { Scaled } from './layout/scales.ts';
+import type { DraftState } from './states.ts';
 
 /** What the live diagram keeps of its layout, so that an action moves only what it changes. */
 export interface Kept {
@@ -16,8 +17,16 @@ export interface Kept {
   readonly shown: Map<'layout', Scaled>;
 }
 
-/** Returns what is kept through the action that began `at`. `refit` forgets it, and so does a new size. */
-export function useKept({ width, height }: Size, at: number) {
+/** Returns the cells of a layout. A renamed object has that of its former name. */
+export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState['renamed'] = {}) {
+  const cells = new Map(frames.flatMap(({ sheet }) => [...sheet.cells]));
+  for (const [key, former] of Object.entries(renamed))
+    if (cells.has(former) && !cells.has(key)) cells.set(key, cells.get(former)!);
+  return cells;
+}
+
+/** Returns what is kept through a draft, and through the action that began `at`. `refit` forgets it, and so does a new size. */
+export function useKept({ width, height }: Size, at: number, draft: DraftState | undefined) {
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
   const id = [width, height, refits].join();
   const fresh = () => ({
@@ -29,10 +38,10 @@ export function useKept({ width, height }: Size, at: number) {
   const [memory, setMemory] = useState(fresh);
   if (memory.id !== id) setMemory(fresh());
   const kept = useMemo((): Kept => {
-    const last = at > 0 ? memory.shown.get('layout') : undefined;
-    const cells = last && new Map(last.frames.flatMap(({ sheet }) => [...sheet.cells]));
+    const last = at > 0 || draft ? memory.shown.get('layout') : undefined;
+    const cells = last && cellsOf(last, draft?.renamed);
     return { ...memory, cells, scale: last?.scale ?? Infinity };
-  }, [memory, at]);
+  }, [memory, at, draft]);
   const makeWay = useCallback((namespace: string, px: number) => {
     setMemory((old) => {
       const suffices = px <= (old.headroom.get(namespace) ?? 0);

@@ -2,9 +2,8 @@ import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'reac
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { CloseButton } from '../../../base/kit/Button.tsx';
 import { distance, rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
-import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { Reveal } from '../Reveal.ts';
@@ -16,14 +15,12 @@ import { setSpareCallouts } from './SpareCallouts.tsx';
 import { type Drawn, type Target, targetOf } from './targetOf.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
+import { Octagon } from './Octagon.tsx';
 
 const OPEN_MAX = 4;
 
 /** The forms of a callout, which `problems.css` lays out. */
 const FORMS = ['usual', 'wide', 'slim'];
-
-/** The distance between octagons on one thing, px. */
-const OCTAGON_STEP = 26;
 
 /** The left edge of the frames, px. */
 const FRAME_X = 20;
@@ -60,25 +57,6 @@ function Pointer({ spot: { line }, tone }: { spot: Spot; tone: string }) {
   );
 }
 
-function Octagon({ item, before }: { item: Anchored; before: number }) {
-  const { t } = useTranslation('problems');
-  const { problem, n } = item;
-  const [x, y] = item.octagon;
-  const name = `${t('numbered', { n })} ${plainText(useWorded()(problem.says))}`;
-  return (
-    <Button
-      look="disc"
-      label={name}
-      className="problem-octagon"
-      style={{ left: x - before * OCTAGON_STEP, top: y }}
-      data-id={`problem/${n}`}
-      onClick={() => goToProblem(problem)}
-    >
-      <ProblemNumber n={n} tone={problem.tone} />
-    </Button>
-  );
-}
-
 /** Goes to the faulty thing and to what is drawn below it, such as a selector and the labels it misses. */
 function Evidence({ box }: { box: Rect }) {
   const element = useRef<HTMLSpanElement>(null);
@@ -105,6 +83,7 @@ interface CalloutsProps {
 
 /** Renders the problems over the diagram: the first as callouts in free room, the rest as octagons. */
 export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }: CalloutsProps) {
+  const { t } = useTranslation('problems');
   const worded = useWorded();
   const problems = useProblems();
   const namespaces = useApplication((s) => s.facts?.namespaces);
@@ -162,8 +141,18 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
       {evidence && <Evidence box={evidence} />}
       {closed.map((item, i) => {
         const same = ({ octagon }: Anchored): boolean => distance(octagon, item.octagon) === 0;
+        const { key, n, problem, octagon } = item;
         return (
-          <Octagon key={item.key} item={item} before={closed.slice(i + 1).filter(same).length} />
+          <Octagon
+            key={key}
+            id={`problem/${n}`}
+            label={`${t('numbered', { n })} ${plainText(worded(problem.says))}`}
+            n={n}
+            tone={problem.tone}
+            at={octagon}
+            onPress={() => goToProblem(problem)}
+            before={closed.slice(i + 1).filter(same).length}
+          />
         );
       })}
       {open.map(({ key, n, problem }) => {

@@ -14,6 +14,8 @@ import { showRejection, useRejections } from '../../../base/stores/rejections.ts
 import { podVerdict } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { ProblemList } from './ProblemList.tsx';
+import { shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 
 function ExamineButton({ isBusy }: { isBusy: boolean }) {
   const { t } = useTranslation('problems');
@@ -74,8 +76,7 @@ function RejectedCount({ rejected }: { rejected: readonly Rejection[] }) {
   );
 }
 
-/** Renders the number of problems in the view bar. It opens their list. */
-export function ProblemCount() {
+function Count() {
   const { t } = useTranslation('problems');
   const problems = useProblems();
   const count = problems.length;
@@ -93,5 +94,19 @@ export function ProblemCount() {
       <span className="problem-digits" data-count={count} />
       <ChevronDown size={14} aria-hidden />
     </ProblemList>
+  );
+}
+
+/** Renders the number of problems in the view bar. It opens their list. Beside a draft it only keeps its room. */
+export function ProblemCount() {
+  const hasDraft = useDraft((s) => shownDraft(s) !== undefined);
+  const isInView = useView((s) => s.view === 'application');
+  const isDiagram = useApplication((s) => s.shows === 'diagram');
+  return hasDraft && isInView && isDiagram ? (
+    <div className="problem-count-room">
+      <Count />
+    </div>
+  ) : (
+    <Count />
   );
 }

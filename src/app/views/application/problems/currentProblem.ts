@@ -32,6 +32,11 @@ export function goToProblem(problem: Finding): void {
   showView(problem.component || problem.at.startsWith('Node/') ? 'cluster' : 'application');
   showApplicationTab('diagram');
   useCurrentProblem.setState({ key: problemKey(problem) }, true);
+  lightProblem(problem);
+}
+
+/** Scrolls to a problem's line if an open file has it. */
+export function lightProblem(problem: Finding): void {
   const file = fileWith(problem.object);
   if (file) lightField(file, problem.object, problem.field);
 }

@@ -2,7 +2,7 @@ import type { AppNamespace } from '../../../../protocol/application.ts';
 import { rowKey } from '../../../../protocol/gateways.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
-import { boundsOf, overlaps, type Point } from '../../../base/kit/geometry.ts';
+import { boundsOf, overlaps, type Point, type Rect } from '../../../base/kit/geometry.ts';
 import { gateKey, type Places } from '../Places.ts';
 import type { Wish } from './placeCallouts.ts';
 
@@ -50,6 +50,9 @@ function podTarget(
   };
 }
 
+/** Returns where a box has its octagon. */
+export const cornerOf = ({ x, y, w }: Rect): Point => [x + w - 6, y];
+
 /** Returns what a problem's callout may point at, or undefined if none of it is drawn. */
 export function targetOf(
   problem: Finding,
@@ -71,5 +74,5 @@ export function targetOf(
     at.startsWith('Gateway/') && other.startsWith(`Secret/${name}/`) ? [other, ...keys] : keys;
   const anchors = [...(rule ? [rule] : []), ...all.flatMap((key) => places.box(key) ?? [])];
   const [first] = anchors;
-  return first && { anchors, octagon: [first.x + first.w - 6, first.y] };
+  return first && { anchors, octagon: cornerOf(first) };
 }

@@ -20,6 +20,8 @@ import { SecurityButton, SecurityDetails } from './Security.tsx';
 import { visit } from './sending.ts';
 import { useAddresses } from './useAddresses.ts';
 import { useBrowserNeeded } from './useBrowserNeeded.ts';
+import { showNow } from '../../../base/stores/draftStore.ts';
+import type { Drafting } from '../diagram/states.ts';
 import './browser.css';
 
 const ICON = { className: 'ic', size: 16, strokeWidth: 1.75, 'aria-hidden': true } as const;
@@ -125,7 +127,7 @@ function Status({ visited, waits }: { visited: Visited | undefined; waits: boole
 }
 
 /** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
-export function Browser({ isLow }: { isLow: boolean }) {
+export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Drafting | undefined }) {
   const { t } = useTranslation('request');
   const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
@@ -136,7 +138,7 @@ export function Browser({ isLow }: { isLow: boolean }) {
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
   const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
   // It stays mounted while hidden, because it also follows the requests of Pods.
-  const isNeeded = useBrowserNeeded(isLow);
+  const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
   useAddresses();
   useEffect(() => {
     return player.attach();
@@ -151,6 +153,8 @@ export function Browser({ isLow }: { isLow: boolean }) {
       hidden={!isNeeded}
       data-unused={isUnused || undefined}
       aria-label={t('browser.name')}
+      onClickCapture={showNow}
+      onInputCapture={showNow}
     >
       <header>
         <p>
@@ -171,6 +175,7 @@ export function Browser({ isLow }: { isLow: boolean }) {
         </p>
         <LoadButton address={address} />
       </footer>
+      {drafting?.is === 'shown' && <p className="browser-draft prose">{t('page.draft')}</p>}
     </section>
   );
 }

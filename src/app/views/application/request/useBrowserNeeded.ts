@@ -1,3 +1,4 @@
+import type { Application } from '../../../../protocol/application.ts';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
@@ -9,13 +10,13 @@ import { useRequest } from './requestStore.ts';
  * Returns whether the simulated browser is shown. A lesson or a low view needs the space for its diagram,
  * so it hides the browser until that has something to open or to show, or the user asks for it.
  */
-export function useBrowserNeeded(isLow: boolean): boolean {
+export function useBrowserNeeded(isLow: boolean, draft: Application | undefined): boolean {
   const isInLesson = useLessonOpen();
   // The diagram also draws a wire from the browser to an entrance that has no address yet.
-  const hasEntrance = useApplication(
-    ({ facts }) =>
-      facts !== undefined &&
-      ownNamespaces(facts).some(
+  const hasEntrance = useApplication(({ facts }) =>
+    [facts, draft]
+      .flatMap((state) => (state ? ownNamespaces(state) : []))
+      .some(
         (ns) =>
           ns.entrances.length > 0 ||
           ns.gatewayApi !== undefined ||

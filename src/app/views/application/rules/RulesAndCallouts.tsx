@@ -16,7 +16,13 @@ import { Callouts } from '../problems/Callouts.tsx';
 import { leaveProblem, useCurrentProblem } from '../problems/currentProblem.ts';
 import { ProblemText } from '../problems/ProblemText.tsx';
 import { anchorsOf, groundOf } from './anchors.ts';
-import { type DiagramRule, diagramRules, refusesPods, rulingsOf } from './diagramRules.ts';
+import {
+  type DiagramRule,
+  diagramRules,
+  refusesPods,
+  rulingsOf,
+  withoutRulings,
+} from './diagramRules.ts';
 import './diagramRules.css';
 
 /** A narrower outline has no room for its workload's letter, px. */
@@ -87,6 +93,8 @@ interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replac
   readonly frames: readonly Placed[];
   readonly places: Places;
   readonly facts: RuleFacts;
+  /** A draft has no callouts, buttons or server messages, because the editor's list has those. */
+  readonly isDraft?: boolean;
   /** Gets the open rule whenever the rules have been placed. */
   readonly onOpened?: (rule: OpenRule | undefined) => void;
 }
@@ -98,10 +106,11 @@ export function RulesAndCallouts({
   facts,
   onPlaced,
   onOpened,
+  isDraft = false,
   ...callouts
 }: Props) {
   const { t } = useTranslation('ruleMarks');
-  const problems = useProblems();
+  const problems = useProblems((all) => (isDraft ? useProblems.getInitialState() : all));
   const isPinned = useIsPinned();
   const current = useCurrentProblem((s) => s.key);
   const action = facts.effects?.at;
@@ -114,7 +123,7 @@ export function RulesAndCallouts({
     const visited = problems.find((problem) => problemKey(problem) === current);
     const isDrawn = (key: string): boolean => anchors.of(key) !== undefined;
     const all = diagramRules(
-      facts,
+      isDraft ? withoutRulings(facts, ({ rule }) => rule === 'other') : facts,
       problems,
       { selected, visited, isDrawn, covers: anchors.covers },
       t,
@@ -131,17 +140,17 @@ export function RulesAndCallouts({
         isOpen,
         buttons,
         hasOutline: ruling !== undefined && standsOutside(ruling, facts, anchors),
-        showHow: ruling && !isPinned ? showHow(ruling) : undefined,
+        showHow: ruling && !isPinned && !isDraft ? showHow(ruling) : undefined,
       };
       return { ...laid, problem };
     });
-  }, [facts, problems, current, selected, anchors, isPinned, t]);
+  }, [facts, problems, current, selected, anchors, isPinned, isDraft, t]);
   const { height } = callouts;
   const ground = useMemo(
     () => groundOf(frames, places, { height, isPinned }),
     [frames, places, height, isPinned],
   );
-  const hasRules = rules.length > 0 || facts.blocking.length > 0;
+  const hasRules = isDraft || rules.length > 0 || facts.blocking.length > 0;
   const boxes = useMemo(() => (hasRules ? spots?.map(({ box }) => box) : []), [hasRules, spots]);
   const around = useMemo(
     () => ({ ...places, taken: [...places.taken, ...(boxes ?? [])] }),
@@ -162,6 +171,9 @@ export function RulesAndCallouts({
   useEffect(() => {
     if (!hasRules) onOpened?.(undefined);
   }, [hasRules, onOpened]);
+  useEffect(() => {
+    if (isDraft) report([]);
+  }, [isDraft, report]);
   const replaced = rules.find(({ isOpen }) => isOpen)?.problem;
   return (
     <>
@@ -174,7 +186,7 @@ export function RulesAndCallouts({
           <Refusals {...{ facts, places, anchors }} />
         </RuleLayer>
       )}
-      <Callouts places={around} replaced={replaced} onPlaced={report} {...callouts} />
+      {!isDraft && <Callouts places={around} replaced={replaced} onPlaced={report} {...callouts} />}
     </>
   );
 }

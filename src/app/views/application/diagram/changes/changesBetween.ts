@@ -16,6 +16,8 @@ export interface Comparison {
   readonly deleted?: Effects['deleted'];
   /** Their names. The facts cannot tell, because they also leave out a Namespace that is only empty. */
   readonly deletedNamespaces?: readonly string[] | undefined;
+  /** Objects are new even if the earlier state has none. */
+  readonly marksFirst?: boolean;
 }
 
 interface Drawn {
@@ -133,7 +135,7 @@ export function changesBetween(
   });
   const [before, after] = states as [Map<string, Drawn>, Map<string, Drawn>];
   const changes = new Map<string, ObjectChange>();
-  if (before.size === 0) return changes;
+  if (before.size === 0 && !comparison.marksFirst) return changes;
   const written = new Map(comparison.written.map(({ key, fields }) => [key, fields]));
   const isMoment = comparison.of === 'moments';
   const isOther = (key: string): boolean =>

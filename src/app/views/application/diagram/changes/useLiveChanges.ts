@@ -31,5 +31,6 @@ export function useLiveChanges(facts: Application): LiveChanges {
     return { objects, side: 'both' };
   }, [changed]);
   const subject = useMemo(() => JSON.parse(keys) as string[], [keys]);
-  return { at, before: action?.before, changes, subject };
+  const before = action?.before;
+  return useMemo(() => ({ at, before, changes, subject }), [at, before, changes, subject]);
 }

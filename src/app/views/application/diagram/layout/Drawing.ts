@@ -14,6 +14,7 @@ import type { Workload } from '../../../../base/stores/workloads.ts';
 import type { Changes } from './Changes.ts';
 import type { Reserved } from './Reserved.ts';
 import type { Text, Tone } from './text.ts';
+import type { ObjectPart } from '../../../../base/stores/matchStore.ts';
 
 export type Icon =
   | 'entrance'
@@ -56,6 +57,7 @@ export interface Thing {
     | 'gate'
     | 'item'
     | 'gone'
+    | 'outline'
     | 'note';
   readonly box: Rect;
   /** The column in which the arrow keys find it. */
@@ -90,6 +92,12 @@ export interface Thing {
   readonly workload?: AppWorkload;
   /** How full a gauge is, from 0 to 1. Its target is at the half. */
   readonly fill?: number;
+  /** Set for every thing of a draft. */
+  readonly draft?: 'existing' | 'new' | 'unfinished' | 'refused';
+  /** The editor's marks: the caret is in its object, it has a matching value, or no file has it any more. */
+  readonly hasCaret?: true;
+  readonly isMatch?: true;
+  readonly isLeftover?: true;
 }
 
 export interface Wire {
@@ -125,6 +133,9 @@ export interface Sign {
   /** The width of a gate or of a tip's wire, or the number of failed probes. */
   readonly size?: number;
   readonly tone?: Tone | 'pale' | undefined;
+  /** The port that it shows, and whether that must match the value at the caret. */
+  readonly part?: ObjectPart;
+  readonly isMatch?: true;
 }
 
 /** How a frame is drawn: in full, with small cards, or as one row. */
@@ -141,6 +152,13 @@ export interface GatewayPart<Sheet = unknown> {
   /** Returns its lower edge. */
   draw(sheet: Sheet): number;
   /** Draws what lies outside of the frame. */
+  finish(sheet: Sheet): void;
+}
+
+/** What a draft adds to the drawing of a `Sheet`. */
+export interface DraftPart<Sheet = unknown> {
+  /** The keys of the objects and Pods that Apply would create. */
+  readonly created: ReadonlySet<string>;
   finish(sheet: Sheet): void;
 }
 
@@ -209,6 +227,7 @@ export interface Setting {
   /** The cells that units had before, by the keys of their objects. */
   readonly cells?: ReadonlyMap<string, GridPlace> | undefined;
   readonly changes: Changes;
+  readonly draft?: DraftPart;
   readonly ruleRoom?: RuleRoom | undefined;
   /** The room that open rules need above the edges of frames, by Namespace. */
   readonly headroom?: ReadonlyMap<string, number>;

@@ -58,12 +58,15 @@ function headOf(sheet: Sheet, w: AppWorkload, width: number) {
   const name = span(w.name, widthOf(span(w.name, 'title')) + 30 > width ? 'name' : 'title');
   const count = countOf(w, sheet.setting);
   // The room is that of the widest count, so that no line breaks anew when a Pod turns ready.
-  const longest = widthOf(span(countOf({ ...w, ready: w.wanted }, sheet.setting), 'strong'));
-  const isShort = count !== '' && widthOf(name) + longest + COUNT_GAP > width;
+  const longest = widthOf(
+    span(countOf({ ...w, pods: [], ready: w.wanted }, sheet.setting), 'strong'),
+  );
+  const needed = sheet.setting.draft ? widthOf(span(count, 'strong')) : longest;
+  const isShort = count !== '' && widthOf(name) + needed + COUNT_GAP > width;
   const fitting = widthOf(name, span(count, 'strong')) + COUNT_GAP <= width || w.ready <= w.wanted;
   const long = fitting ? count : sheet.setting.t('count.bare', { ready: w.ready });
   const aside = wrap([[span(isShort ? `${w.ready}/${w.wanted}` : long, 'strong')]], width);
-  const kept = isShort ? widthOf(span(`${w.wanted}/${w.wanted}`, 'strong')) : longest;
+  const kept = isShort ? widthOf(span(`${w.wanted}/${w.wanted}`, 'strong')) : needed;
   const title = wrap([[name]], width - kept - COUNT_GAP);
   const image = w.image.replace(/@.*/, '').replace(/.*\//, '');
   const kind = span(`${w.kind} · `, 'plain');

@@ -36,11 +36,12 @@ const NOTE = { gap: 14, least: 136 };
 const LANES_BETWEEN = 3;
 const LANES_BELOW = { usual: 2, flat: 1 };
 
-function routeLine({ setting }: Sheet, { path, service, port }: AppRoute): Span[] {
-  const backend = nameInKey(service) ? ` → ${nameInKey(service)}:${port}` : '';
+function routeLine({ setting }: Sheet, key: string, { path, service, port }: AppRoute): Span[] {
+  const part = { key, is: 'backend', text: `${nameInKey(service)}:${port}` } as const;
+  const backend = nameInKey(service) ? ` → ${part.text}` : '';
   // A slash alone would read as the end of the host above it.
   const word = span(path === '/' ? `${setting.t('path')} ` : '', 'dim');
-  return [word, span(path || '*', 'id'), span(backend, 'address')];
+  return [word, span(path || '*', 'id'), { ...span(backend, 'address'), part }];
 }
 
 /** A host with TLS has a lock, and the name of its certificate's Secret. */
@@ -61,7 +62,7 @@ function routeLines(sheet: Sheet, e: AppEntrance): Span[][] {
     hostLine(sheet, e, host),
     ...(sheet.setting.reached
       ? []
-      : routes.filter((r) => r.host === host).map((r) => routeLine(sheet, r))),
+      : routes.filter((r) => r.host === host).map((r) => routeLine(sheet, e.key, r))),
   ]);
 }
 

@@ -375,10 +375,11 @@ export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const frame = frameOf(facts, setting);
   const { sheet, isOpened } = arrange(frame);
   drawName(sheet, isOpened);
-  if (!setting.isSlide && sheet.things.length === 1) drawEmptiness(sheet);
   frame.gateways?.finish(sheet);
   sheet.above = sheet.held('above', Math.max(sheet.above, roomForRules(frame)));
   markChanges(sheet);
+  if (!setting.isSlide && sheet.things.length === 1) drawEmptiness(sheet);
   drawLinks(sheet);
+  setting.draft?.finish(sheet);
   return sheet;
 }

@@ -96,7 +96,9 @@ export function fill(
   const taken = new Set(cells.map((cell) => cell.row * columns + cell.column));
   const staying = new Map<Unit, Cell>();
   for (const unit of former ? loose : []) {
-    const [cell] = unitKeys(unit).flatMap((key) => former?.get(key) ?? []);
+    // A Service that begins to select a workload moves to its card.
+    const keys = [...unit.workloads.map(({ key }) => key), ...unitKeys(unit)];
+    const [cell] = keys.flatMap((key) => former?.get(key) ?? []);
     if (!cell || cell.column >= columns || cell.row < from) continue;
     if (!taken.has(cell.row * columns + cell.column)) staying.set(unit, { ...cell, unit });
     taken.add(cell.row * columns + cell.column);

@@ -10,3 +10,6 @@ export function namespaceInKey(key: string): string {
 export const nameInKey = (key: string): string => parseKey(key).name || key;
 
 export const namespaceKey = (name: string): string => `Namespace/${name}`;
+
+/** Returns the keys in the id of a thing, a wire or a sign. */
+export const keysIn = (id: string): string[] => id.split(/[>#]/);

@@ -4,7 +4,7 @@ import { overlaps, rectAt } from '../../../../base/kit/geometry.ts';
 import type { ObjectChange } from './Changes.ts';
 import { existenceSpan, fieldSpans, spokenChanges, valueSpan } from './changeText.ts';
 import type { Thing } from './Drawing.ts';
-import { nameInKey } from './keys.ts';
+import { keysIn, nameInKey } from './keys.ts';
 import type { Sheet } from './Sheet.ts';
 import { kindName } from './shelf.ts';
 import { type Span, span, type Text, widthOf, wrap } from './text.ts';
@@ -16,8 +16,6 @@ const BESIDE_TILE_TEXT = 57;
 const PADDING = 20;
 /** The distance of a tag from an edge that it keeps clear of. */
 const TAG_GAP = 2;
-
-const keysIn = (id: string): string[] => id.split(/[>#]/);
 
 /** Returns the tag on a thing's edge, with what its own text does not show. */
 function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: number): Span[] {

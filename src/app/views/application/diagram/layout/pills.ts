@@ -35,6 +35,8 @@ export interface Trunk {
   readonly y: number;
   /** The right end of the pill. */
   readonly side: Point;
+  /** Where it begins if it does not leave sideways. */
+  readonly foot: Point;
   /** It leaves the pill at `side`, for a card beside the first. */
   readonly isSideways?: boolean;
 }
@@ -69,7 +71,7 @@ function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width:
     seen.length > NAMES_MAX
       ? t('workloads', { count: seen.length })
       : seen.map((c) => nameInKey(c.from)).join(', ');
-
+  if (sheet.setting.draft) return [span(t('calledBy', { names }), 'dim')];
   const age = { ...span(t('ago.minutes', { n: 59 }), 'dim'), ageOf: s.key };
   return [span(`${t('calledBy', { names })}, `, 'dim'), age];
 }
@@ -90,7 +92,8 @@ function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly
   const wrong = sheet.findingsAt(s.key).filter((f) => f.field.includes('targetPort'));
   return s.ports.flatMap(({ nodePort, port, targetPort, protocol }, i) => {
     const fields = {
-      ...(nodePort > 0 && { nodePort }),
+      // Apply may be given another node port than its draft.
+      ...(nodePort > 0 && { nodePort: sheet.setting.draft?.created.has(s.key) ? '…' : nodePort }),
       port: protocol === 'TCP' ? port : `${port}/${protocol}`,
       ...(s.type !== 'ExternalName' && { targetPort }),
     };
@@ -103,9 +106,14 @@ function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly
       if (field) sheet.marked.add(field);
       // A port that was only added needs no "none" before it.
       const isAdded = field?.was === '' && sheet.setting.changes.side === 'both';
-      const number = field
+      const shown = field
         ? valueSpan(isAdded ? { now: field.now } : field, sheet.setting)
         : span(String(value), tone ? 'id' : 'address', tone);
+      const part =
+        name === 'targetPort'
+          ? ({ key: s.key, is: name, text: targetPort } as const)
+          : ({ key: s.key, is: 'port', text: `${port}` } as const);
+      const number = name === 'nodePort' ? shown : { ...shown, part };
       const line = lines.at(-1);
       const joined = [span(` → ${name} `, 'dim'), number];
       if (line && widthOf(...line, ...joined) <= width) line.push(...joined);
@@ -146,9 +154,11 @@ function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
   const tags = s.selector.flatMap((label) => {
     const field = changed.find((one) => `${one.name}=${ownValue(one, sheet.setting)}` === label);
     const mark = field && valueSpan(field, sheet.setting);
-    if (!mark || widthOf(mark) > width) return [span(' ', 'dim'), span(label, 'tag', tone)];
+    const part = { key: s.key, is: 'selector', text: label } as const;
+    if (!mark || widthOf(mark) > width)
+      return [span(' ', 'dim'), { ...span(label, 'tag', tone), part }];
     sheet.marked.add(field);
-    return [span(' ', 'dim'), span(`${field.name}=`, 'code'), mark];
+    return [span(' ', 'dim'), span(`${field.name}=`, 'code'), { ...mark, part }];
   });
   return [span(t('selects'), 'dim'), ...tags];
 }
@@ -208,12 +218,11 @@ export function drawPills(
     end += sheet.note(`${s.key}#selector`, selector, [x + NOTE_X, end]).h;
     const isAlone = services.length === 1;
     const side: Point = [x + box.w, box.y + box.h / 2];
-    return {
-      service: s,
-      x: x + (isAlone ? DISC_X : SHARED_TRUNK.x),
-      y: box.y + box.h - (isAlone ? 0 : SHARED_TRUNK.inset),
-      side,
-    };
+    const foot: Point = [
+      x + (isAlone ? DISC_X : SHARED_TRUNK.x),
+      box.y + box.h - (isAlone ? 0 : SHARED_TRUNK.inset),
+    ];
+    return { service: s, x: foot[0], y: foot[1], side, foot };
   });
   return { trunks, end };
 }

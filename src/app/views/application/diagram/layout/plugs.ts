@@ -57,6 +57,7 @@ export function drawSockets(sheet: Sheet, card: Card, trunks: readonly Trunk[]):
       at,
       turn,
       text,
+      part: { key: card.workload.key, is: 'containerPort', text },
       tone: toneOf(findings),
     });
   }
@@ -104,7 +105,8 @@ function drawBranch(sheet: Sheet, trunk: Trunk, { seat, endpoint }: Branch, card
     const tone = toneOf(sheet.findingsAt(service.key));
     const at: Point = [trunk.x, seat.y + sheet.sized(MISFIT_DROP)];
     sheet.wires.push({ id, points: down(trunk, at).slice(0, -1), look: 'solid', tone });
-    sheet.signs.push({ id: `${id}#misfit`, shape: 'misfit', at, text: String(port), tone });
+    const part = { key: service.key, is: 'targetPort', text: String(port) } as const;
+    sheet.signs.push({ id: `${id}#misfit`, shape: 'misfit', at, text: part.text, part, tone });
     return;
   }
   const points = down(trunk, [edge, seat.y]);
@@ -136,11 +138,14 @@ function drawUntried(sheet: Sheet, trunk: Trunk, cards: readonly Card[], below: 
   sheet.signs.push({ id: `${key}#ask`, shape: 'ask', at });
 }
 
-function drawDangling(sheet: Sheet, { service, x, y, side, isSideways }: Trunk): void {
+function drawDangling(sheet: Sheet, { service, x, y, side, foot, isSideways }: Trunk): void {
   const tone = toneOf(sheet.findingsAt(service.key));
   const id = `${service.key}#dangling`;
-  if (isSideways) sheet.wires.push({ id, points: [side, [x, y]], look: 'solid', tone });
-  sheet.signs.push({ id, shape: 'dangling', at: [x, y], tone });
+  if (sheet.signs.some((sign) => sign.id === id)) return;
+  // Beside the card, the plug would cover the label that the selector misses.
+  const isBeside = isSideways && service.workloads.length > 0;
+  if (isBeside) sheet.wires.push({ id, points: [side, [x, y]], look: 'solid', tone });
+  sheet.signs.push({ id, shape: 'dangling', at: isBeside ? [x, y] : foot, tone });
 }
 
 /** Draws beside a card the label of its Pods that a Service's selector misses, if there is room for it. */
@@ -151,7 +156,8 @@ function drawMissedLabel(sheet: Sheet, trunk: Trunk, card: Card): void {
   const label = labels.find((l) => keys.includes(l.split('=')[0]!)) ?? labels[0];
   const isMissed = sheet.findingsAt(key).some((f) => f.id === 'selector-matches-nothing');
   if (!label || !isMissed || card.workload.kind === 'Pod') return;
-  const text = wrap([[span(label, 'code')]], card.box.x - trunk.x + 18);
+  const part = { key: card.workload.key, is: 'label', text: label } as const;
+  const text = wrap([[{ ...span(label, 'code'), part }]], card.box.x - trunk.x + 18);
   if (text.lines.length > 2) return;
   const box = { x: card.box.x - text.w - 7, y: card.box.y + 6, w: text.w + 4, h: text.h + 2 };
   sheet.put({ id: `${key}#missed`, shape: 'note', look: 'labels', box, text, column: -1 });

@@ -56,6 +56,10 @@ function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Omit<Scal
   return { frames: keepsForms ? lower : frames, room };
 }
 
+/** Returns the scale that leaves a panel room for three columns. */
+export const roomyScale = (width: number, usual: number): number =>
+  Math.min(usual, width / THREE_COLUMNS);
+
 /**
  * Lays the frames out in the smallest room in which they lose nothing; the camera then enlarges that
  * room to the panel. The scale is between `usual` and `most`, or less where cards at full size need that.
@@ -72,7 +76,7 @@ export function largestScaled(
     };
     return { ...laidOut(room, draw), scale };
   };
-  const least = Math.max(LEGIBLE, Math.min(usual, most, panel.width / THREE_COLUMNS));
+  const least = Math.max(LEGIBLE, Math.min(most, roomyScale(panel.width, usual)));
   const first = at(least);
   if (isCramped(first) && !isCramped(at(LEGIBLE))) {
     for (let scale = least / STEP; scale > LEGIBLE; scale /= STEP) {

@@ -44,7 +44,12 @@ function podLine(sheet: Sheet, w: AppWorkload, width: number): Span[] {
   const fit = (beside: Span): number =>
     Math.min(MARKS_MAX, Math.floor((width - widthOf(beside)) / MARK_W));
   const marks = (pods: AppWorkload['pods']): Span[] =>
-    pods.map((pod) => span(podMark(pod), 'mark'));
+    pods.map((pod) =>
+      span(
+        podMark(pod),
+        sheet.setting.draft?.created.has(pod.key) && !isTroubled(pod) ? 'dotted' : 'mark',
+      ),
+    );
   if (w.pods.length === 0)
     return [span(w.kind === 'CronJob' ? w.kind : sheet.setting.t('noPods'), 'dim')];
   const isAssumed = w.kind === 'Job' && w.isPlayed && w.ready > 0;

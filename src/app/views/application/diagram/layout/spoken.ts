@@ -30,8 +30,10 @@ export function dropNote(calls: readonly AppCall[], { t }: Setting): string {
 }
 
 /** Returns `2 of 3 ready`, or what takes its place for a kind. */
-export function countOf(w: AppWorkload, { t }: Setting): string {
+export function countOf(w: AppWorkload, { t, draft }: Setting): string {
   if (w.kind === 'CronJob') return '';
+  if (draft && w.ready === w.wanted && w.pods.some(({ key }) => draft.created.has(key)))
+    return t('count.pods', { count: w.wanted });
   const ready = w.ready > w.wanted ? 'count.surplus' : 'count.ready';
   return t(w.kind === 'Job' ? 'count.done' : ready, { ready: w.ready, wanted: w.wanted });
 }
@@ -48,8 +50,8 @@ export function spokenPod(pod: AppPod, setting: Setting): string {
   const { t } = setting;
   const ports = pod.sockets.map((s) => (s.loopback ? `127.0.0.1:${s.port}` : s.port)).join(' ');
   return list(
-    `Pod ${pod.name}`,
-    podReason(pod, setting) || t('pod.ready'),
+    `Pod ${pod.name}`.trim(),
+    podReason(pod, setting) || t(setting.draft?.created.has(pod.key) ? 'change:new' : 'pod.ready'),
     pod.node && t('say.on', { node: pod.node }),
     pod.version,
     ports && t('say.listens', { ports }),
@@ -79,12 +81,16 @@ export function spokenService(s: AppService, sheet: Sheet): string {
   const names = (seen: boolean): string =>
     calls.flatMap((c) => (c.first > 0 === seen ? [nameInKey(c.from)] : [])).join(', ');
   const ready = s.endpoints.filter((e) => e.ready).length;
+  const all = s.endpoints.length;
   return list(
     `Service ${s.name}`,
     s.type !== 'ClusterIP' && s.type,
     ...s.ports.map((p) => t(p.targetPort ? 'say.ports' : 'say.port', { ...p })),
     s.selector.length > 0 && t('say.selects', { selector: s.selector.join(' ') }),
-    s.selector.length > 0 && t('say.endpoints', { ready, all: s.endpoints.length }),
+    s.selector.length > 0 &&
+      (setting.draft && ready === all
+        ? t('count.pods', { count: all })
+        : t('say.endpoints', { ready, all })),
     ...s.elsewhere,
     isOpenToOutside(s) && (s.outside[0] ?? t('noAddress')),
     reached && !reached.has(s.key) && t('say.untried'),

@@ -1,5 +1,6 @@
 import type { Change } from '../../../../base/draw/change.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
+import type { MatchingPart, ObjectPart } from '../../../../base/stores/matchStore.ts';
 
 /** Font size, line height, padding and font of each style. The padding is the room beside the letters. */
 const STYLES = {
@@ -19,6 +20,7 @@ const STYLES = {
   change: [12, 16, 9, 'mono'],
   chip: [0, 18, 21, 'mono'],
   mark: [0, 18, 15, 'mono'],
+  dotted: [0, 18, 15, 'mono'],
   disk: [0, 16, 15, 'mono'],
   lock: [0, 16, 16, 'mono'],
 } as const;
@@ -48,6 +50,9 @@ export interface Span {
   readonly ageOf?: string;
   /** The blue mark that is shown in place of `text`. */
   readonly change?: Change;
+  /** The value of a manifest that it shows, and the same if that must match the one at the caret. */
+  readonly part?: ObjectPart;
+  readonly match?: MatchingPart;
 }
 
 interface Line {

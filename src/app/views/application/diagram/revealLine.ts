@@ -1,0 +1,15 @@
+import { parseKey } from '../../../../protocol/keys.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
+import type { ObjectPart } from '../../../base/stores/matchStore.ts';
+import { can } from '../../../base/stores/realStore.ts';
+
+/** Reveals the line of a value, or of the object with a key, if a file has it. */
+export function revealLine(of: ObjectPart | string): void {
+  if (!can('change')) return;
+  const part: ObjectPart =
+    typeof of === 'string' ? { key: of, is: 'name', text: parseKey(of).name } : of;
+  import('../../../panels/editor/matches/revealPart.ts').then(
+    ({ revealPart }) => revealPart(part),
+    reportFailure,
+  );
+}

@@ -1,0 +1,56 @@
+import type { Application, AppNamespace } from '../../../../protocol/application.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
+import type { Setting } from './layout/Drawing.ts';
+import { drawFrame } from './layout/frames.ts';
+import type { Sheet } from './layout/Sheet.ts';
+import { sheetsByRoom } from './layout/Sheets.ts';
+import { namespacesAmong, unitedCalls } from './layout/united.ts';
+import type { Drafting } from './states.ts';
+
+type Common = Omit<Setting, 'slots' | keyof Size>;
+
+/** Returns the cluster's setting with places for the objects of a draft. */
+export function withRoomFor(setting: Common, { facts, ruleRoom }: Drafting['draft']): Common {
+  const { framed = [], refused = [] } = setting.ruleRoom ?? {};
+  return {
+    ...setting,
+    later: [facts],
+    settled: unitedCalls(setting.settled, facts.calls),
+    ruleRoom: { framed: [...framed, ...ruleRoom.framed], refused },
+  };
+}
+
+/** Returns a function that draws a Namespace of the cluster or of its draft, with the room that both need. `now` is from `withRoomFor`. */
+export function sharedSheets(
+  facts: Application,
+  now: Omit<Setting, keyof Size>,
+  { draft, is }: Drafting,
+) {
+  const drafted: typeof now = {
+    ...now,
+    earlier: [...now.earlier, facts],
+    later: [],
+    calls: draft.facts.calls,
+    findings: draft.findings,
+    changes: draft.changes,
+    ruleRoom: { ...now.ruleRoom!, refused: draft.ruleRoom.refused },
+    slots: (w) => draft.slotsAfter(w, now.slots(w)),
+    draft: draft.part,
+  };
+  const states = [
+    { facts, setting: now },
+    { facts: draft.facts, setting: drafted },
+  ];
+  const shown = is === 'shown' ? drafted : now;
+  const sheetsIn = sheetsByRoom(shown);
+  return (ns: AppNamespace, isOpen: boolean, room: Size): Sheet => {
+    const sketch = (state: (typeof states)[number]) =>
+      drawFrame(namespacesAmong(state.facts, [], [ns.name])[0]!, {
+        ...state.setting,
+        ...room,
+        isSketch: true,
+      });
+    if (isOpen) now.reserved.settle(() => states.map(sketch));
+    return sheetsIn(room).of(ns, isOpen, shown.slots);
+  };
+}
