@@ -1,5 +1,6 @@
 import { BLOCK_SCALAR, lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { hasContent, indentOf } from '../../../../kubectl/repair/outline.ts';
+import type { FieldPath } from '../../../../protocol/problems.ts';
 
 /** A document, a key or an item of a list. Lines and columns count from 0. */
 export interface YamlEntry {
@@ -156,11 +157,28 @@ export function entriesBelow(entry: YamlEntry, found: YamlEntry[] = []): readonl
   return found;
 }
 
+/** Returns the entry at a path of keys and indexes. */
+export function entryAt(entry: YamlEntry | undefined, ...path: FieldPath): YamlEntry | undefined {
+  return path.reduce(
+    (at, step) => at?.children.find(({ key }, index) => step === (key === ITEM ? index : key)),
+    entry,
+  );
+}
+
 /** Returns the scalar at a path of keys, or ''. */
 export function scalarAt(entry: YamlEntry | undefined, ...keys: readonly string[]): string {
-  return (
-    keys.reduce((at, key) => at?.children.find((child) => child.key === key), entry)?.value ?? ''
-  );
+  return entryAt(entry, ...keys)?.value ?? '';
+}
+
+/** Returns the path to an entry in its document. */
+export function pathOf(entry: YamlEntry): FieldPath {
+  const { parent, key } = entry;
+  return parent ? [...pathOf(parent), key === ITEM ? parent.children.indexOf(entry) : key] : [];
+}
+
+/** Returns the document of an entry. */
+export function rootOf(entry: YamlEntry): YamlEntry {
+  return entry.parent ? rootOf(entry.parent) : entry;
 }
 
 /** Returns an entry as data, in which every scalar is a string. */
