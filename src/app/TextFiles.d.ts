@@ -26,6 +26,7 @@ interface TextFiles {
   gateway: typeof import('./views/application/gateway/gateway.en.json');
   guess: typeof import('./page/curriculum/guess.en.json');
   help: typeof import('./page/frame/help/help.en.json');
+  matches: typeof import('./panels/editor/matches/matches.en.json');
   hints: typeof import('./panels/editor/writing/hints.en.json');
   describe: typeof import('./panels/describe/describe.en.json');
   diagnostics: typeof import('./panels/editor/diagnostics/diagnostics.en.json');

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 
 /** A value of an object that both its manifest and the diagram show. */
 export interface ObjectPart {
@@ -35,3 +36,8 @@ interface Matches {
 }
 
 export const useMatches = create<Matches>(() => ({ object: '', parts: [] }));
+
+/** Replaces the caret's object and the matching values, unless they are the same. */
+export function setMatches(matches: Matches): void {
+  if (!equalJson(matches, useMatches.getState())) useMatches.setState(matches);
+}

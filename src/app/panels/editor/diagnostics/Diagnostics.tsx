@@ -5,6 +5,7 @@ import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
+import { Matches } from '../matches/Matches.tsx';
 import type { Underline } from '../text/underlines.ts';
 import { setUnderlines } from '../text/underlines.ts';
 import type { Diagnostic } from './Diagnostic.ts';
@@ -56,6 +57,7 @@ function OfFile({ checked }: { checked: CheckedText }) {
   const isRejected = diagnostics.some(({ group }) => group === 'syntax' || group === 'rejection');
   return (
     <>
+      {help === 'all' && <Matches />}
       {!isRejected && <StandIns text={examined} notes={images.standIns} />}
       <DiagnosticList diagnostics={diagnostics} />
       {/* Its form must stay open when another row is shown. */}

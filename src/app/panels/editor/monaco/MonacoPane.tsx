@@ -7,6 +7,7 @@ import { useCausesHidden, usePredicting } from '../../../base/stores/lessonStore
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
+import { offerCaret } from '../matches/caretEditor.ts';
 import type { Handover } from '../text/PlainText.tsx';
 import { scrollsToLit } from '../text/scrollsToLit.ts';
 import { useUnderlines } from '../text/underlines.ts';
@@ -105,6 +106,8 @@ function create(host: HTMLElement, label: string): Instance {
     lineDecorationsWidth: 0,
     glyphMargin: false,
     folding: true,
+    // Equal words need not be related, so only values that must match are marked.
+    occurrencesHighlight: 'off',
     insertSpaces: true,
     renderLineHighlight: 'line',
     renderLineHighlightOnlyWhenFocus: true,
@@ -272,6 +275,7 @@ export function MonacoPane({ file, from }: Props) {
     made.onDidChangeModel(() => fitHeight(made));
     takeOver(made, from);
     followCaret(made);
+    offerCaret(made);
     made.onDidLayoutChange(() => keepSpareLines(made));
     made.onDidLayoutChange(() => keepInView(made, revealed.current));
     made.onDidChangeCursorPosition(() => (revealed.current = 0));

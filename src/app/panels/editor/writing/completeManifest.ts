@@ -1,14 +1,13 @@
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
-import { isMap } from '../../../../go/json/jsonValue.ts';
 import { resolvesToText } from '../../../../go/yaml/yamlScalar.ts';
 import { indentOf, isItem, neighbor } from '../../../../kubectl/repair/outline.ts';
 import type { Completion } from '../../../../lessons/completions.ts';
 import { COMMON_FIELDS, COMMON_VALUES, EXCLUSIVE_FIELDS, QUANTITY_KEYS } from './common.ts';
-import { LABEL_REFERENCES, REFERENCES, type Referrer } from './references.ts';
+import { referredText, type Referrer, SUGGESTED_LABELS, SUGGESTED_VALUES } from './references.ts';
 import type { YamlEntry } from './scanYaml.ts';
 import {
+  asEntry,
   entriesBelow,
-  entryData,
   isAligned,
   ITEM,
   scalarAt,
@@ -60,8 +59,7 @@ const NEARBY_LINES = 1000;
 
 const wordsIn = (text = ''): readonly string[] => text.match(/\S+/g) ?? [];
 
-const isFinished = (value: unknown): value is string | number =>
-  typeof value === 'number' || (typeof value === 'string' && /^[\w./][\w./:@-]*$/.test(value));
+const isFinished = (value: string): boolean => /^[\w./][\w./:@-]*$/.test(value);
 
 function inOrder(names: readonly string[], first: readonly string[]): readonly string[] {
   return [...new Set([...first.filter((name) => names.includes(name)), ...names])];
@@ -78,9 +76,9 @@ function referrer({ root, lines, entry }: Caret, sources: ValueSources, map: Yam
     ]
       .filter((each) => kinds.includes(scalarAt(each, 'kind')))
       .filter((each) => namespace === '' || namespaceIn(each) === namespace);
-    return [...written.map(entryData), ...(await sources.stored(kinds, namespace))];
+    return [...written, ...(await sources.stored(kinds, namespace)).map((one) => asEntry(one))];
   };
-  return { root, map, find };
+  return { root, map, find, guesses: true, namespace: sources.namespace };
 }
 
 /** Quotes a string that YAML would read as something else, and every string in JSON. */
@@ -93,13 +91,12 @@ async function labelsFor(
   caret: Caret,
   map: YamlEntry,
 ): Promise<readonly (readonly [string, string])[]> {
-  const gather = rowFor(LABEL_REFERENCES, schemaField(caret.schema, map)!);
+  const gather = rowFor(SUGGESTED_LABELS, schemaField(caret.schema, map)!);
   if (!gather || !caret.sources) return [];
   return (await gather(referrer(caret, caret.sources, map.parent!)))
-    .filter(isMap)
-    .flatMap((labels) => Object.entries(labels))
-    .flatMap(([key, value]) =>
-      isFinished(key) && isFinished(value) ? [[key, String(value)] as const] : [],
+    .flatMap(({ children }) => children)
+    .flatMap(({ key, value }) =>
+      isFinished(key) && isFinished(value) ? [[key, value] as const] : [],
     );
 }
 
@@ -128,11 +125,11 @@ async function values(caret: Caret, field: SchemaField): Promise<readonly Comple
     return items.map((item) => ({ ...item, text: `[${item.text}]` }));
   }
   const map = entry.parent!;
-  const referred = (await rowFor(REFERENCES, field)?.(referrer(caret, sources, map))) ?? [];
+  const referred = (await rowFor(SUGGESTED_VALUES, field)?.(referrer(caret, sources, map))) ?? [];
   const labels = (await labelsFor(caret, map)).filter(([key]) => key === entry.key);
   const all = [
     ...(map === root && ['apiVersion', 'kind'].includes(entry.key) ? kindsOrVersions(caret) : []),
-    ...referred.filter(isFinished),
+    ...referred.map((each) => referredText(entry, each)).filter(isFinished),
     ...labels.map(([, value]) => value),
     ...(allowed ?? wordsIn(type === 'boolean' ? 'true false' : rowFor(COMMON_VALUES, field))),
   ];

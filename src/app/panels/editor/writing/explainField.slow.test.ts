@@ -6,7 +6,7 @@ import { explainField, suggestionNote, type Hints } from './explainField.ts';
 import { withGatewayFields } from './gatewaySchema.ts';
 import en from './hints.en.json';
 import ko from './hints.ko.json';
-import { entriesBelow, entryData, ITEM, scanDocuments } from './scanYaml.ts';
+import { entriesBelow, ITEM, scanDocuments, type YamlEntry } from './scanYaml.ts';
 import { schemaField } from './schemaField.ts';
 import { SKELETONS } from './skeletons.ts';
 
@@ -31,6 +31,12 @@ function explain(text: string, word: string, hints: Hints = en): string | undefi
   const lines = text.split('\n');
   const line = lines.findLastIndex((each) => each.includes(word));
   return explainField(lines, { line, column: lines[line]!.lastIndexOf(word) }, schema, hints);
+}
+
+function entryData({ children, value }: YamlEntry): unknown {
+  if (children.length === 0) return value;
+  if (children[0]!.key === ITEM) return children.map(entryData);
+  return Object.fromEntries(children.map((child) => [child.key, entryData(child)]));
 }
 
 it('has a sentence in both languages for every field of the course, the templates and the skeletons', () => {

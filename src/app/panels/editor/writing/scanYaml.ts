@@ -181,9 +181,23 @@ export function rootOf(entry: YamlEntry): YamlEntry {
   return entry.parent ? rootOf(entry.parent) : entry;
 }
 
-/** Returns an entry as data, in which every scalar is a string. */
-export function entryData({ children, value }: YamlEntry): unknown {
-  if (children.length === 0) return value;
-  if (children[0]!.key === ITEM) return children.map(entryData);
-  return Object.fromEntries(children.map((child) => [child.key, entryData(child)]));
+/** Returns data as entries, which are on no line. */
+export function asEntry(data: unknown, key = '', parent?: YamlEntry): YamlEntry {
+  const value = typeof data === 'string' || typeof data === 'number' ? String(data) : '';
+  const entry: YamlEntry = { key, line: -1, column: -1, parent, children: [], value };
+  for (const [name, inner] of Object.entries((typeof data === 'object' && data) || {}))
+    entry.children.push(asEntry(inner, Array.isArray(data) ? ITEM : name, entry));
+  return entry;
+}
+
+/** Returns the entries at some paths, through any lists. A text being written can have any shape. */
+export function pick(
+  entries: readonly YamlEntry[],
+  ...paths: readonly string[]
+): readonly YamlEntry[] {
+  const step = (all: readonly YamlEntry[], key: string) =>
+    all
+      .flatMap((at) => entryAt(at, key) ?? [])
+      .flatMap((found) => (found.children[0]?.key === ITEM ? found.children : found));
+  return paths.flatMap((path) => path.split('.').reduce(step, entries));
 }
