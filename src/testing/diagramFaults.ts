@@ -3,6 +3,8 @@ import EN from '../app/views/application/diagram/diagram.en.json' with { type: '
 import KO from '../app/views/application/diagram/diagram.ko.json' with { type: 'json' };
 import CHANGE_EN from '../app/base/draw/change.en.json' with { type: 'json' };
 import CHANGE_KO from '../app/base/draw/change.ko.json' with { type: 'json' };
+import RULES_EN from '../app/base/draw/rules/ruleMarks.en.json' with { type: 'json' };
+import RULES_KO from '../app/base/draw/rules/ruleMarks.ko.json' with { type: 'json' };
 import GATEWAY_EN from '../app/views/application/gateway/gateway.en.json' with { type: 'json' };
 import GATEWAY_KO from '../app/views/application/gateway/gateway.ko.json' with { type: 'json' };
 import { gatewayPicture } from '../app/views/application/gateway/gatewayPicture.ts';
@@ -31,8 +33,8 @@ export const ROOMS = {
 const texts = createInstance();
 void texts.init({
   resources: {
-    en: { translation: EN, gateway: GATEWAY_EN, change: CHANGE_EN },
-    ko: { translation: KO, gateway: GATEWAY_KO, change: CHANGE_KO },
+    en: { translation: EN, gateway: GATEWAY_EN, change: CHANGE_EN, ruleMarks: RULES_EN },
+    ko: { translation: KO, gateway: GATEWAY_KO, change: CHANGE_KO, ruleMarks: RULES_KO },
   },
   initAsync: false,
   keySeparator: false,

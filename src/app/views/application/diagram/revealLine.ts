@@ -1,5 +1,5 @@
 import { parseKey } from '../../../../protocol/keys.ts';
-import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { fetchLate, reportUnloaded } from '../../../base/kit/fetchLate.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 
@@ -8,8 +8,8 @@ export function revealLine(of: ObjectPart | string): void {
   if (!can('change')) return;
   const part: ObjectPart =
     typeof of === 'string' ? { key: of, is: 'name', text: parseKey(of).name } : of;
-  import('../../../panels/editor/matches/revealPart.ts').then(
+  fetchLate(() => import('../../../panels/editor/matches/revealPart.ts')).then(
     ({ revealPart }) => revealPart(part),
-    reportFailure,
+    reportUnloaded,
   );
 }

@@ -26,20 +26,20 @@ export function sharedSheets(
   now: Omit<Setting, keyof Size>,
   { draft, is }: Drafting,
 ) {
-  const drafted: typeof now = {
+  const applied: typeof now = {
     ...now,
     earlier: [...now.earlier, facts],
-    later: [],
     calls: draft.facts.calls,
     findings: draft.findings,
     changes: draft.changes,
     ruleRoom: { ...now.ruleRoom!, refused: draft.ruleRoom.refused },
     slots: (w) => draft.slotsAfter(w, now.slots(w)),
-    draft: draft.part,
   };
+  const drafted = { ...applied, later: [], draft: draft.part };
   const states = [
     { facts, setting: now },
     { facts: draft.facts, setting: drafted },
+    { facts: draft.outcome, setting: applied },
   ];
   const shown = is === 'shown' ? drafted : now;
   const sheetsIn = sheetsByRoom(shown);

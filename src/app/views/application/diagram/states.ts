@@ -16,6 +16,8 @@ export type NowState = State & LiveChanges;
 
 /** What Apply would make of it. */
 export interface DraftState extends State, Pick<Draft, 'renamed'> {
+  /** Its facts with generated names and addresses, which will need room after Apply. */
+  readonly outcome: Application;
   readonly part: DraftPart;
   /** Returns the slots of a workload's Pods, given those that it has now. */
   readonly slotsAfter: (workload: AppWorkload, former: readonly string[]) => readonly string[];

@@ -49,6 +49,7 @@ export function drawnDraft(draft: Draft): DraftState {
   const ruleRoom = ruleRoomOf(draft.rules);
   return {
     facts: withOutlines(facts, [...outlines.keys()]),
+    outcome: draft.facts,
     findings,
     changes: { objects, side: 'both' },
     rules: { ...draft.rules, effects },

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { fetchLate, reportUnloaded } from '../../../base/kit/fetchLate.ts';
 import type { draftCode } from './draftCode.ts';
 
 const useLoaded = create<{ readonly draftCode?: typeof draftCode }>(() => ({}));
@@ -9,9 +9,9 @@ const useLoaded = create<{ readonly draftCode?: typeof draftCode }>(() => ({}));
 export function useDraftCode(isNeeded: boolean): typeof draftCode | undefined {
   useEffect(() => {
     if (isNeeded)
-      import('./draftCode.ts').then(
+      fetchLate(() => import('./draftCode.ts')).then(
         ({ draftCode }) => useLoaded.setState({ draftCode }),
-        reportFailure,
+        reportUnloaded,
       );
   }, [isNeeded]);
   return useLoaded((s) => (isNeeded ? s.draftCode : undefined));

@@ -1,0 +1,181 @@
+import { describe, expect, it } from 'vitest';
+import type { Application } from '../../../../protocol/application.ts';
+import type { Effects } from '../../../../protocol/effects.ts';
+import { diagramFaults, drawAll, ROOMS } from '../../../../testing/diagramFaults.ts';
+import { randomApplication } from '../../../../testing/randomApplication.ts';
+import { shop, workload } from '../../../../testing/shopApplication.ts';
+import type { Draft } from '../../../base/stores/draftStore.ts';
+import { NO_RULES } from '../../../base/stores/ruleStore.ts';
+import { workloadsOf } from '../diagram/changes/withGonePods.ts';
+import type { Setting, Thing } from '../diagram/layout/Drawing.ts';
+import { stack } from '../diagram/layout/places.ts';
+import { Reserved } from '../diagram/layout/Reserved.ts';
+import type { Sheet } from '../diagram/layout/Sheet.ts';
+import { namespacesAmong } from '../diagram/layout/united.ts';
+import { sharedSheets, withRoomFor } from '../diagram/sharedSheets.ts';
+import { cellsOf } from '../diagram/useKept.ts';
+import { drawnDraft } from './drawnDraft.ts';
+import { withEditorMarks } from './withEditorMarks.ts';
+
+const EMPTY: Application = { namespaces: [], calls: [] };
+const WEB = 'Deployment/shop/web';
+const web = (...ends: string[]) => shop([workload('web', ends)], []);
+const app = (...names: string[]) =>
+  shop(
+    names.map((name) => workload(name)),
+    [],
+  );
+
+/** Draws a draft, the cluster beside it, and the cluster after Apply. */
+function draw(
+  before: Application,
+  facts: Application,
+  more: Partial<Draft> = {},
+  chosen: Partial<Setting> = {},
+) {
+  const nothing = {
+    effects: undefined,
+    rules: NO_RULES,
+    problems: [],
+    unfinished: [],
+    renamed: {},
+  };
+  const draft = drawnDraft({ before, facts, ...nothing, ...more });
+  const { setting: usual, ns } = drawAll(draft.facts, chosen)[0]!;
+  const reserved = new Reserved();
+  const setting = withRoomFor(
+    { ...usual, calls: before.calls, settled: before.calls, reserved },
+    draft,
+  );
+  const slots: Setting['slots'] = ({ key }) =>
+    workloadsOf(before)
+      .find((w) => w.key === key)
+      ?.pods.map((pod) => pod.key) ?? [];
+  const sheetOf = (is: 'shown' | 'hidden', state: Application) =>
+    sharedSheets(before, { ...setting, slots }, { draft, is })(
+      namespacesAmong(state, [], [ns.name])[0]!,
+      true,
+      { width: usual.width, height: usual.height },
+    );
+  return {
+    draft: sheetOf('shown', draft.facts),
+    now: sheetOf('hidden', before),
+    applied: drawAll(facts, { ...setting, calls: facts.calls, earlier: [before] })[0]!,
+  };
+}
+
+const corners = ({ things }: Sheet) =>
+  Object.fromEntries(
+    things
+      .filter(({ key, within, level }) => key && !within && level !== 1)
+      .map(({ id, box }) => [id, [box.x, box.y]]),
+  );
+const spansOf = ({ text, aside, tag }: Thing) =>
+  [text, aside, tag].flatMap((one) => one?.lines.flatMap(({ spans }) => spans) ?? []);
+const tilesOf = ({ things }: Sheet) => things.filter(({ shape }) => shape === 'tile');
+
+it('dots a first application, without names, nodes or ticks, and leads to no live object', () => {
+  const { draft } = draw(EMPTY, web('x1', 'x2'));
+  const objects = draft.things.slice(1).filter(({ key }) => key);
+  expect(new Set(objects.map((thing) => thing.draft))).toEqual(new Set(['new']));
+  expect(objects.filter(({ uid, action, sends, mark }) => uid ?? action ?? sends ?? mark)).toEqual(
+    [],
+  );
+  expect(JSON.stringify(objects.map((thing) => [thing.label, spansOf(thing)]))).not.toMatch(
+    /x1|worker|ready/,
+  );
+  expect(objects.find(({ key }) => key === WEB)?.label).toContain('2 Pods');
+  expect(new Set(draft.wires.map(({ tone }) => tone))).toEqual(new Set(['blue']));
+});
+
+it('keeps existing Pods solid, and shows that a new one would fail', () => {
+  const { pods, ...rest } = workload('web');
+  const failing = { ...pods[1]!, class: 'failed', status: 'CrashLoopBackOff' } as const;
+  const { draft } = draw(web('a'), shop([{ ...rest, ready: 1, pods: [pods[0]!, failing] }], []));
+  expect(tilesOf(draft)).toMatchObject([
+    { draft: 'existing', mark: 'ready' },
+    { draft: 'new', mark: 'crashloop' },
+  ]);
+});
+
+it('has the same elements whatever names the copy has generated', () => {
+  const ids = ({ things, wires, signs }: Sheet) =>
+    [...things, ...wires, ...signs].map(({ id }) => id);
+  expect(ids(draw(web('a'), web('b', 'c')).draft)).toEqual(
+    ids(draw(web('a'), web('y', 'x')).draft),
+  );
+});
+
+it('outlines what is unfinished or refused', () => {
+  const unfinished = [
+    { key: 'Pod/shop/a', needs: 'containers' },
+    { key: 'Service/shop/', needs: 'name' },
+  ];
+  const rulings = [{ outcome: 'refused', subject: { key: WEB, attempt: 'create' } }];
+  const effects = { subject: [], written: [], deleted: [], rulings } as unknown as Effects;
+  const { draft, now } = draw(EMPTY, EMPTY, { unfinished, effects });
+  expect(draft.things.slice(1).map(({ label }) => label)).toEqual([
+    'Service, needs name',
+    'Deployment web, not created',
+    'Pod a, needs containers',
+  ]);
+  expect(corners(now)).toEqual({});
+});
+
+it('keeps the place of a renamed object, and gives a new one a free place', () => {
+  const { draft: first } = draw(EMPTY, app('web', 'api'));
+  const cells = cellsOf(
+    { frames: stack([first]) },
+    { 'Deployment/shop/db': 'Deployment/shop/api' },
+  );
+  const next = (...names: string[]) => draw(EMPTY, app(...names), {}, { cells }).draft;
+  expect(Object.values(corners(next('web', 'db')))).toEqual(Object.values(corners(first)));
+  const grown = next('web', 'mail', 'db').cells;
+  expect(['web', 'db', 'mail'].map((name) => grown.get(`Deployment/shop/${name}`)?.column)).toEqual(
+    [0, 1, 2],
+  );
+});
+
+describe('Now, the draft and the applied objects have the same places', () => {
+  it.each(Object.entries(ROOMS))('%s', (_, room) => {
+    for (let seed = 1; seed <= 8; seed++) {
+      const facts = randomApplication(seed, [1 + (seed % 8)]);
+      const [ns] = facts.namespaces;
+      const workloads = ns!.workloads.map((w) => ({ ...w, pods: w.pods.slice(0, 1), wanted: 1 }));
+      const smaller = { ...ns!, workloads, entrances: [], services: ns!.services.slice(1) };
+      for (const before of [EMPTY, { namespaces: [smaller], calls: [] }]) {
+        const { draft, now, applied } = draw(before, facts, {}, room);
+        expect(corners(draft)).toMatchObject(corners(now));
+        expect(corners(applied)).toEqual(corners(draft));
+        expect([seed, now.height, ...diagramFaults(draft)]).toEqual([seed, draft.height]);
+      }
+    }
+  });
+});
+
+it('marks matching values, the caret and a leftover without moving a box', () => {
+  const sheet = drawAll(web('a', 'b'))[0]!;
+  const service = 'Service/shop/web';
+  const parts = [
+    { key: 'Ingress/shop/shop', is: 'backend', text: 'web:80' },
+    { key: service, is: 'name', text: 'web' },
+    { key: service, is: 'targetPort', text: '80' },
+    { key: service, is: 'selector', text: 'app=web' },
+    { key: WEB, is: 'label', text: 'app=web' },
+    { key: WEB, is: 'containerPort', text: '80' },
+    { key: 'Secret/shop/keys', is: 'key', text: 'TOKEN' },
+  ] as const;
+  const { things, signs } = withEditorMarks(sheet, { object: service, parts, leftovers: [WEB] });
+  expect(
+    things
+      .flatMap(spansOf)
+      .flatMap(({ match }) => match?.is ?? [])
+      .join(' '),
+  ).toBe('backend name targetPort selector label label key');
+  expect(signs.filter(({ isMatch }) => isMatch)).toHaveLength(2);
+  expect(things.find(({ hasCaret }) => hasCaret)?.key).toBe(service);
+  expect(things.find(({ isLeftover }) => isLeftover)?.label).toMatch(
+    /^Deployment web.*no longer in a file$/,
+  );
+  expect(things.map(({ box }) => box)).toEqual(sheet.things.map(({ box }) => box));
+});
