@@ -63,7 +63,6 @@ interface TextFiles {
   origin: typeof import('./views/application/image/origin.en.json');
   pod: typeof import('./views/application/pod/pod.en.json');
   compareButton: typeof import('./panels/editor/change/compareButton.en.json');
-  preview: typeof import('./panels/editor/preview/preview.en.json');
   problems: typeof import('./views/application/problems/problems.en.json');
   profiles: typeof import('./panels/profiles/profiles.en.json');
   race: typeof import('./views/traffic/race/race.en.json');

@@ -39,11 +39,11 @@ import { requestPaths } from './answers/path/requestPaths.ts';
 import {
   beginFork,
   endFork,
-  forkOutlook,
   forkReach,
   forkRequest,
+  forkResult,
   forkRun,
-} from './answers/preview/forks.ts';
+} from './answers/fork/forks.ts';
 import { reachCases, reachMatrix } from './answers/reach/reachAnswers.ts';
 import { podInside } from './answers/pod/podInside.ts';
 import {
@@ -272,8 +272,8 @@ const READERS = {
   forkRequest,
   /** Runs the copy for a slice towards a response or a virtual time. */
   forkRun,
-  /** Returns the outcome for applied objects in the copy. */
-  forkOutlook,
+  /** The application and the problems of a draft's copy. */
+  forkResult,
   /** The cells of "Who may talk" that differ in the copy. */
   forkReach,
   endFork,

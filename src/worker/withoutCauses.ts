@@ -56,6 +56,8 @@ export const WITHOUT_CAUSES = {
   reachCases: none,
   rules: nothing,
   rulesExplained: none,
+  forkResult: nothing,
+  forkReach: none,
 
   // Answers of which a part remains. The last action may have set the fault, so only its time does.
   effects(read: () => Effects | undefined) {
@@ -88,8 +90,6 @@ export const WITHOUT_CAUSES = {
   rollout: whole,
   rollouts: whole,
   overTime: whole,
-  forkOutlook: whole,
-  forkReach: whole,
   puzzle: whole,
 
   // What the learner could also find with a command.

@@ -42,7 +42,7 @@ export interface AppliedObject {
   readonly warnings: readonly string[];
   /** What the failure has kept out of the cluster, including the documents that kubectl no longer reads. */
   readonly rejected?: readonly RejectedObject[];
-  /** For a preview: the object before and after. */
+  /** The object before and after. */
   readonly before?: KubeObject;
   readonly after?: KubeObject;
 }

@@ -19,6 +19,12 @@ export function forgetKinds(): void {
   learned = [];
 }
 
+/** Returns a function that drops what is learned from now on, such as the kinds of a copy of the cluster. */
+export function rememberKinds(): () => void {
+  const known = learned;
+  return () => void (learned = known);
+}
+
 /** The cache of the user's own cluster, while others borrow its place. */
 let lent: { readonly kinds: readonly Kind[]; borrowers: number } | undefined;
 

@@ -5,7 +5,7 @@ import { newestMember } from '../simulated/newestMember.ts';
 import { Refusal } from './Refusal.ts';
 
 /** The largest presets, in Pods, for operations that process the whole state at once. */
-const PODS_MAX = { snapshot: 2000, preview: 15_000, hash: 2000 };
+const PODS_MAX = { snapshot: 2000, copy: 15_000, hash: 2000 };
 
 /** Pods of the presets of all profiles together. A browser ends a tab whose heap reaches 4 GB. */
 const ALL_PODS_MAX = 180_000;
@@ -19,7 +19,7 @@ export function exceeds({ config }: Cluster, operation: keyof typeof PODS_MAX): 
 }
 
 /** Throws the refusal `TooLarge` when a preset exceeds the limit of an operation. */
-export function checkSize(cluster: Cluster, operation: 'snapshot' | 'preview'): void {
+export function checkSize(cluster: Cluster, operation: 'snapshot' | 'copy'): void {
   if (!exceeds(cluster, operation)) return;
   const instead = operation === 'snapshot' ? 'use a share link' : 'apply and undo';
   throw new Refusal(

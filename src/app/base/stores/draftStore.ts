@@ -1,5 +1,8 @@
 import { create } from 'zustand';
 import type { ForkResult } from '../../../protocol/draft.ts';
+import { useApplication } from './applicationStore.ts';
+import { lastEdit, useEditor } from './editorStore.ts';
+import { useView } from './viewStore.ts';
 
 /** A new object that lacks a required field. Its name in the key is '' if it has none yet. */
 export interface UnfinishedObject {
@@ -15,7 +18,20 @@ export interface Draft extends ForkResult {
   readonly renamed: Readonly<Record<string, string>>;
 }
 
+/** Why the cluster is shown although a draft is wanted. */
+export interface NoDraft {
+  readonly why: 'costly' | 'tooLarge' | 'noServer' | 'failed';
+  readonly message?: string;
+}
+
 interface DraftState {
+  /** The open file would change the cluster, and may have a draft. */
+  readonly isOffered: boolean;
+  /** What has asked for a draft. After an edit, one is shown only if it changes something. */
+  readonly wanted: 'edit' | 'button' | undefined;
+  readonly noDraft: NoDraft | undefined;
+  /** The next draft has taken more than a second so far. */
+  readonly isUpdating: boolean;
   /** The newest draft of the open file. It stays while Now is shown, so that both share a layout. */
   readonly draft: Draft | undefined;
   readonly shows: 'now' | 'draft';
@@ -24,6 +40,10 @@ interface DraftState {
 }
 
 export const useDraft = create<DraftState>(() => ({
+  isOffered: false,
+  wanted: undefined,
+  noDraft: undefined,
+  isUpdating: false,
   draft: undefined,
   shows: 'now',
   rejectionNumbers: {},
@@ -33,7 +53,53 @@ export const useDraft = create<DraftState>(() => ({
 export const shownDraft = ({ draft, shows }: DraftState): Draft | undefined =>
   shows === 'draft' ? draft : undefined;
 
+/** Returns whether the caption is about a draft. */
+export const hasDraftCaption = ({ shows, noDraft, isUpdating }: DraftState): boolean =>
+  shows === 'draft' || noDraft !== undefined || isUpdating;
+
+const NOW = { wanted: undefined, noDraft: undefined, isUpdating: false, shows: 'now' } as const;
+
 /** Shows the cluster until the next edit. */
 export function showNow(): void {
-  useDraft.setState({ shows: 'now' });
+  useDraft.setState(NOW);
 }
+
+/** Shows the cluster, and frees the places that the draft has kept. */
+export function endDraft(): void {
+  useDraft.setState({ ...NOW, draft: undefined });
+}
+
+/** Asks for the draft of the open file, whatever its size. */
+export function wantDraft(): void {
+  useDraft.setState({ wanted: 'button', noDraft: undefined });
+}
+
+/** Records whether the switch between the cluster and the draft is offered. */
+export function offerDraft(isOffered: boolean): void {
+  useDraft.setState({ isOffered });
+}
+
+/** Records how far the wanted draft has come. */
+export function updateDraft(news: Partial<Omit<DraftState, 'isOffered'>>): void {
+  useDraft.setState(news);
+}
+
+function showsDiagram(): boolean {
+  const { view, inPlace, presenting } = useView.getState();
+  const isInFront = view === 'application' && !inPlace && !presenting;
+  return isInFront && useApplication.getState().shows === 'diagram';
+}
+
+/** Whether the Application diagram is in front. Nothing runs ahead elsewhere. */
+export const useDiagramOpen = create<boolean>(showsDiagram);
+
+for (const store of [useView, useApplication])
+  store.subscribe(() => useDiagramOpen.setState(showsDiagram(), true));
+useDiagramOpen.subscribe((isOpen) => isOpen || endDraft());
+useEditor.subscribe(({ active }, was) => active === was.active || endDraft());
+
+// The code of drafts loads only after the first edit, which must not be missed.
+lastEdit.subscribe(({ file }) => {
+  const isInSight = useDiagramOpen.getState() && file === useEditor.getState().active;
+  if (isInSight && !useDraft.getState().wanted) useDraft.setState({ wanted: 'edit' });
+});

@@ -211,13 +211,18 @@ export function activeVerdicts(s: EditorState): readonly Verdict[] {
   return s.verdicts[activeFile(s).id] ?? NONE;
 }
 
+/** The last edit in the editor. Opening a file or writing it from the terminal is none. */
+export const lastEdit = create<{ readonly file: number }>(() => ({ file: 0 }));
+
 /** Stores a file's edited text. */
 export function setText(id: number, text: string): void {
-  useEditor.setState((s) => ({
-    files: s.files.map((f) =>
-      f.id === id && f.text !== text ? { ...f, text, content: undefined } : f,
-    ),
-  }));
+  const { files } = useEditor.getState();
+  const old = files.find((f) => f.id === id && f.text !== text);
+  if (!old) return;
+  useEditor.setState({
+    files: files.map((f) => (f === old ? { ...f, text, content: undefined } : f)),
+  });
+  lastEdit.setState({ file: id });
 }
 
 /** Returns `web.yaml`, or `web-2.yaml` and so on when a file has that name. */

@@ -27,9 +27,6 @@ const Gallery = late(
 const FilesNotes = late(
   withTexts(['files'], async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles),
 );
-const Preview = late(
-  withTexts(['preview'], async () => (await import('./preview/Preview.tsx')).Preview),
-);
 
 /** Applies on Ctrl+Enter wherever the focus is, before Monaco or the terminal can take the key. */
 function applyOnKey(e: KeyboardEvent): void {
@@ -55,9 +52,7 @@ export function Editor() {
   );
   const hasNotes = useFilesNotes((notes) => Object.values(notes).some(Boolean));
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
-  const [dialog, setDialog] = useState<'gallery' | 'preview' | undefined>();
-  const previewed = useEditor((s) => (dialog === 'preview' ? activeFile(s).text : ''));
-  const close = (): void => setDialog(undefined);
+  const [isGalleryOpen, setGalleryOpen] = useState(false);
   useEffect(() => {
     window.addEventListener('keydown', applyOnKey, true);
     return () => window.removeEventListener('keydown', applyOnKey, true);
@@ -70,7 +65,7 @@ export function Editor() {
       onKeyDownCapture={saveOnKey}
     >
       <Headline />
-      <FileTabs onDialog={setDialog} />
+      <FileTabs onTemplates={() => setGalleryOpen(true)} />
       {broken !== '' && (
         <p role="alert" className="editor-broken error-text">
           {t('broken')} <code>{broken}</code>
@@ -79,10 +74,7 @@ export function Editor() {
       {hasNotes && <FilesNotes />}
       <Text />
       {applies ? <Outcome /> : converts ? <LateConvertRow /> : <SaveRow />}
-      {dialog === 'gallery' && <Gallery onClose={close} />}
-      {dialog === 'preview' && (
-        <Preview text={previewed} onApply={() => void applyActive()} onClose={close} />
-      )}
+      {isGalleryOpen && <Gallery onClose={() => setGalleryOpen(false)} />}
     </section>
   );
 }

@@ -17,6 +17,7 @@ import { leaveReplay } from '../../base/stores/replay.ts';
 import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
 import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
+import { endDraft } from '../../base/stores/draftStore.ts';
 import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminalLines.ts';
 import { EDITOR_FILES } from './editorFiles.ts';
 import { keepBuffers } from './keepBuffers.ts';
@@ -51,6 +52,7 @@ function read(name: string) {
 
 /** A line that was typed ahead follows at once, but has its own story and its own Undo. */
 const beginLine: typeof noteScript = (...line) => {
+  endDraft();
   leaveReplay();
   connection.separate('terminal');
   return noteScript(...line);

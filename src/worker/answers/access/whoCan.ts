@@ -1,8 +1,9 @@
 import type { PolicyRule, RoleRef, Subject } from '../../../engine/api/rbac/policyRule.ts';
 import type { Access } from '../../../engine/api/rbac/Access.ts';
 import { ruleAllows } from '../../../engine/apiserver/rbac/RbacAuthorizer.ts';
-import type { Typed } from '../preview/stored.ts';
-import { readStored } from '../preview/stored.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
+import { objectKey } from '../../read/StoredObjects.ts';
+import { storedObjects } from '../../simulated/EtcdSource.ts';
 import type { Run } from '../../run/Run.ts';
 
 /** One way in which RBAC allows an action: subject, binding, role, rule. */
@@ -16,7 +17,7 @@ export interface Grant {
   readonly index: number;
 }
 
-type RbacObject = Typed & {
+type RbacObject = KubeObject & {
   readonly subjects?: readonly Subject[];
   readonly roleRef?: RoleRef;
   readonly rules?: readonly PolicyRule[];
@@ -27,21 +28,20 @@ export function whoCan(
   { cluster }: Run,
   { access }: { readonly access: Access },
 ): readonly Grant[] {
-  const stored: ReadonlyMap<string, RbacObject> = readStored(cluster, {
-    at: 0,
-    revision: Infinity,
-  }).byKey;
-  return [...stored].flatMap(([binding, { kind, metadata, roleRef, subjects = [] }]) => {
+  const stored = storedObjects(cluster);
+  const bindings = ['clusterrolebindings', 'rolebindings'].flatMap((all) => stored.list(all));
+  return bindings.flatMap((object: RbacObject) => {
+    const { kind, metadata, roleRef, subjects = [] } = object;
     const namespace = metadata?.namespace ?? '';
     const local = kind === 'RoleBinding' && namespace === access.namespace;
     if (!roleRef || !(local || kind === 'ClusterRoleBinding')) return [];
     const role = `${roleRef.kind === 'Role' ? `Role/${namespace}` : 'ClusterRole'}/${roleRef.name}`;
-    const rules = stored.get(role)?.rules ?? [];
+    const rules = (stored.get(role) as RbacObject | undefined)?.rules ?? [];
     const index = rules.findIndex((r) => ruleAllows(r, access));
     if (index < 0) return [];
     return subjects.map((s) => {
       const subject = s.kind === 'ServiceAccount' && !s.namespace ? { ...s, namespace } : s;
-      return { subject, binding, role, rule: rules[index]!, index };
+      return { subject, binding: objectKey(object), role, rule: rules[index]!, index };
     });
   });
 }

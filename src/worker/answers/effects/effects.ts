@@ -1,6 +1,5 @@
 import { isWorkload } from '../../../engine/api/helpers/podTemplate.ts';
 import type { Effects, EffectsQuestion, Ruling } from '../../../protocol/effects.ts';
-import type { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { Diagnosis } from '../diagnosis/Diagnosis.ts';
 import type { WorkloadObject } from '../diagnosis/WorkloadSubject.ts';
@@ -10,6 +9,7 @@ import { blockingRulings } from './blocking.ts';
 import { changedRelease, isHelmRecord } from './helmReleases.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import { joinChanges } from './ObjectChange.ts';
+import type { Recorded } from './recordOf.ts';
 import { recordOf } from './recordOf.ts';
 import { Snapshot } from './Snapshot.ts';
 import { subjectOf } from './subjectOf.ts';
@@ -35,7 +35,7 @@ function rankOf({ rule, outcome }: Ruling): number {
 }
 
 /** Reads the records of some actions, and joins them. */
-function readActions(run: Run, objects: Snapshot, question: EffectsQuestion) {
+function readActions(run: Recorded, objects: Snapshot, question: EffectsQuestion) {
   const actions = selectedActions(run.commands, question);
   const changes = new Map<string, ObjectChange>();
   const targets = new Set<string>();
@@ -68,7 +68,7 @@ function readActions(run: Run, objects: Snapshot, question: EffectsQuestion) {
 }
 
 /** Handles `effects`. */
-export function effects(run: Run, question: EffectsQuestion): Effects | undefined {
+export function effects(run: Recorded, question: EffectsQuestion): Effects | undefined {
   const objects = new Snapshot(run.cluster);
   const { times, isPending, changes, targets, refusals, decided } = readActions(
     run,

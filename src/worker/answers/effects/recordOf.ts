@@ -5,6 +5,9 @@ import { ActionRecord } from './ActionRecord.ts';
 import type { Action } from './actions.ts';
 import { Snapshot } from './Snapshot.ts';
 
+/** A cluster with its commands. A fork has no past to copy. */
+export type Recorded = Pick<Run, 'cluster' | 'commands'> & Partial<Pick<Run, 'copy'>>;
+
 /** A record, and the moment up to which it was read. */
 interface Kept {
   readonly record: ActionRecord;
@@ -18,17 +21,17 @@ const RECORDS_MAX = 128;
 const REPLAYED_US = 2 * MINUTE;
 const STEPS_MAX = 200_000;
 
-const known = new WeakMap<Run, Map<RecordedCommand, Kept>>();
+const known = new WeakMap<Recorded, Map<RecordedCommand, Kept>>();
 
 /** Returns whether a run has passed through the moment of a record. After Undo or a seek it may not have. */
-function isPast(kept: Kept, run: Run, commands: readonly RecordedCommand[]): boolean {
+function isPast(kept: Kept, run: Recorded, commands: readonly RecordedCommand[]): boolean {
   const next = commands[kept.commands]?.step ?? run.cluster.sim.steps;
   return commands[kept.commands - 1] === kept.lastCommand && next >= kept.step;
 }
 
 /** Reads the beginning of an action from a copy, as after a reload, which loses the trace. */
-function replay(run: Run, action: Action, record: ActionRecord): void {
-  const copy = run.copy(action[0]!.at);
+function replay(run: Recorded, action: Action, record: ActionRecord): void {
+  const copy = run.copy?.(action[0]!.at);
   if (!copy) return;
   const { now, steps } = run.cluster.sim;
   const until = Math.min(now, action.at(-1)!.at + REPLAYED_US);
@@ -39,7 +42,7 @@ function replay(run: Run, action: Action, record: ActionRecord): void {
 
 /** Returns the record of an action, read up to now. With `mayReplay`, the first call repeats what was lost. */
 export function recordOf(
-  run: Run,
+  run: Recorded,
   present: Snapshot,
   action: Action,
   mayReplay: boolean,

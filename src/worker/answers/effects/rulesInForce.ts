@@ -19,7 +19,10 @@ const READERS = [standingQuotas, standingRanges, standingLevel, standingBudgets,
 const WORKLOADS_MAX = 500;
 
 /** Handles `rulesInForce`. A large cluster has no refusals until it was first asked for its problems. */
-export function rulesInForce({ cluster }: Run, question: RulesQuestion): RulesInForce {
+export function rulesInForce(
+  { cluster }: Pick<Run, 'cluster'>,
+  question: RulesQuestion,
+): RulesInForce {
   const source = sourceOf(cluster);
   const objects = new Snapshot(cluster);
   const namespaces =

@@ -4,7 +4,7 @@ import { NETWORK_PATH } from '../../../engine/api/networkPath.ts';
 import type { TerminalTask } from '../../../engine/network/client/TerminalTask.ts';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
-import type { Typed } from '../preview/stored.ts';
+import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
 import type { Run } from '../../run/Run.ts';
 import type { LoadErrors } from '../load/loadErrors.ts';
@@ -16,7 +16,7 @@ export interface Inventory {
   /** Virtual time, µs. */
   readonly now: number;
   /** The stored objects of the requested kinds. */
-  readonly objects: readonly Typed[];
+  readonly objects: readonly KubeObject[];
   readonly components: readonly ComponentRow[];
   /** Names of the machines without power. */
   readonly off: readonly string[];
@@ -45,9 +45,9 @@ function lineOf(c: ClusterCommand): string {
 /** Handles `inventory`. Reads the store directly, so it also works without an API server. */
 export function inventoryAnswer(run: Run, q: { readonly kinds: readonly string[] }): Inventory {
   const { cluster } = run;
-  const objects: Typed[] = [];
+  const objects: KubeObject[] = [];
   newestMember(cluster).state.kvs.range('/registry/', '/registry0', (kv) => {
-    const object = kv.value as Typed;
+    const object = kv.value as KubeObject;
     if (q.kinds.includes(object.kind ?? '')) objects.push(object);
   });
   const controlPlane = controlPlaneRows(cluster);

@@ -3,7 +3,7 @@ import { MINUTE } from '../../../engine/sim/time.ts';
 import type { TimeAction } from '../../../protocol/overTime.ts';
 import { Run } from '../../run/Run.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
-import { beginSlice } from '../preview/beginSlice.ts';
+import { beginSlice } from '../fork/beginSlice.ts';
 import type { DrawnView, Follower } from './Follower.ts';
 import type { KeptView } from './kept.ts';
 import { dropReplay, keepReplay, keepView, keptReplays, keptView } from './kept.ts';

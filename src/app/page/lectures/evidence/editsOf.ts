@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import type { ObjectCall } from '../../../../lessons/lecture/timed/ObjectCall.ts';
-import { readableYaml } from '../../../panels/editor/preview/diffOf.ts';
+import { readableYaml } from '../../../panels/editor/draft/diffOf.ts';
 import type { Edit } from './Evidence.ts';
 
 /** An add-on writes dozens of objects, of which a slide could show only the first. */

@@ -3,6 +3,7 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { whileSending } from '../../../base/session/fileReads.ts';
 import { session } from '../../../base/session/session.ts';
 import { director } from '../../../base/stores/Director.ts';
+import { showNow } from '../../../base/stores/draftStore.ts';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import {
   activeFile,
@@ -117,6 +118,7 @@ export function finishApplying(): Promise<void> {
 function begin(last: EditorFile): AbortSignal {
   running?.abort();
   running = new AbortController();
+  showNow();
   leaveReplay();
   session.separate();
   useApplying.setState({ pending: true, progress: undefined, last });

@@ -1,8 +1,10 @@
 import { memo, useEffect, useState } from 'react';
 import { plainText } from '../../../../protocol/markup.ts';
+import { late } from '../../../base/kit/late.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { useMayDraft } from '../draft/useMayDraft.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
 import type { Underline } from '../text/underlines.ts';
@@ -14,6 +16,8 @@ import type { CheckedText } from './followText.ts';
 import { followText } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
 import { useDiagnostics } from './useDiagnostics.ts';
+
+const Drafting = late(async () => (await import('../draft/Drafting.tsx')).Drafting);
 
 function useHelp(): Help {
   const isWithheld = [useCausesHidden(), usePredicting()].includes(true);
@@ -45,6 +49,7 @@ function underlinesOf(diagnostics: readonly Diagnostic[], text: string): readonl
 function OfFile({ checked }: { checked: CheckedText }) {
   const { file, settled } = checked;
   const help = useHelp();
+  const mayDraft = useMayDraft();
   const examined = help === 'all' && !isExample(file) ? settled : '';
   const images = useImageNotes(examined);
   const diagnostics = useDiagnostics(checked, images.diagnostics, help);
@@ -57,6 +62,7 @@ function OfFile({ checked }: { checked: CheckedText }) {
   return (
     <>
       {!isRejected && <StandIns text={examined} notes={images.standIns} />}
+      {mayDraft && <Drafting checked={checked} />}
       <DiagnosticList diagnostics={diagnostics} />
       {/* Its form must stay open when another row is shown. */}
       {!isRejected && images.unknown && <DescribeLink images={[images.unknown]} />}

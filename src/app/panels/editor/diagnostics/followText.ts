@@ -22,7 +22,11 @@ export interface CheckedText {
   /** The text in which the line `typed`, if that is not 0, is as it was before. */
   readonly settled: string;
   readonly typed: number;
+  /** The mistakes to show. Typing may already have ended some of the `finished` ones. */
   readonly mistakes: readonly Mistake[];
+  /** The mistakes of the settled text, divided by whether further typing may end them. */
+  readonly finished: readonly Mistake[];
+  readonly unfinished: readonly Mistake[];
 }
 
 interface Search {
@@ -61,6 +65,7 @@ function isSame(a: CheckedText | undefined, b: CheckedText): boolean {
   const isAtSameLine = a.settled === b.settled && a.typed === b.typed;
   return (
     isAtSameLine &&
+    a.unfinished.length === b.unfinished.length &&
     a.mistakes.length === b.mistakes.length &&
     a.mistakes.every((one, i) => one === b.mistakes[i])
   );
@@ -102,7 +107,8 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
       );
     const due = withoutUnfinished(all, text, caret.written, caret.line);
     const mistakes = typed === 0 ? due : stillOpen(due, file.text, typed, customKinds);
-    const checked = { file, settled, typed, mistakes };
+    const unfinished = all.filter((one) => !due.includes(one));
+    const checked = { file, settled, typed, mistakes, finished: due, unfinished };
     if (!isSame(shown, checked)) onChecked((shown = checked));
   }
   const stops = [

@@ -1,4 +1,4 @@
-import { FileDiff, Folder, Plus } from 'lucide-react';
+import { Folder, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -9,17 +9,9 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import {
-  activateFile,
-  activeFile,
-  closeFile,
-  isExample,
-  useEditor,
-} from '../../../base/stores/editorStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
+import { activateFile, closeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { setFileListOpen, useFileListOpen } from './fileListOpen.ts';
 import { noteClosed } from './filesNotes.ts';
-import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import { visibleTabs } from './visibleTabs.ts';
 
 const FileList = late(withTexts(['files'], async () => (await import('./FileList.tsx')).FileList));
@@ -27,8 +19,8 @@ const FileList = late(withTexts(['files'], async () => (await import('./FileList
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;
 
-/** The tabs of the open files, and the buttons for the file list, the preview and the templates. */
-export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview') => void }) {
+/** The tabs of the open files, and the buttons for the file list and the templates. */
+export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
   const { t } = useTranslation('editor');
   // Subscribes to the names only: the texts change with every keystroke.
   const ids = useEditor(useShallow((s) => s.files.filter((f) => !f.isClosed).map((f) => f.id)));
@@ -37,9 +29,6 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
   const count = useEditor((s) => s.files.length);
   const active = useEditor((s) => s.active);
   const untouched = useEditor((s) => s.untouched);
-  const edited = useEditor((s) => !s.files.every(isExample));
-  const applies = useEditor((s) => isManifest(activeFile(s)));
-  const details = useView((s) => s.details);
   const isListOpen = useFileListOpen();
   const [row, setRow] = useState<HTMLElement | null>(null);
   const width = useSize(row).width || USUAL_WIDTH;
@@ -80,22 +69,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           </span>
         ))}
       </fieldset>
-      {applies && (edited || details) && (
-        <Button
-          look="bare"
-          icon={FileDiff}
-          data-id="button/preview"
-          onClick={() => onDialog('preview')}
-        >
-          {t('preview')}
-        </Button>
-      )}
-      <Button
-        look="bare"
-        icon={Plus}
-        data-id="button/templates"
-        onClick={() => onDialog('gallery')}
-      >
+      <Button look="bare" icon={Plus} data-id="button/templates" onClick={onTemplates}>
         {t('templates')}
       </Button>
       {(!handedIn().isBlock || count > end - start) && (
@@ -110,9 +84,7 @@ export function FileTabs({ onDialog }: { onDialog: (dialog: 'gallery' | 'preview
           {hidden > 0 && <sup aria-hidden>+{hidden}</sup>}
         </Button>
       )}
-      {isListOpen && (
-        <FileList onTemplates={() => onDialog('gallery')} onClose={() => setFileListOpen(false)} />
-      )}
+      {isListOpen && <FileList onTemplates={onTemplates} onClose={() => setFileListOpen(false)} />}
     </div>
   );
 }

@@ -1,16 +1,11 @@
-import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { ClusterCommand, RecordedCommand } from '../../../engine/api/ClusterCommand.ts';
 import type { ApiResponse } from '../../../engine/api/Request.ts';
 import { Cluster } from '../../../engine/Cluster.ts';
 import { stoppingFault } from '../../../engine/sim/StepFault.ts';
 import type { TrafficAnswer } from '../../../protocol/networkAnswers.ts';
-import type { ReachChanges } from '../../../protocol/reach.ts';
-import { reachChanges } from '../reach/reachChanges.ts';
-import { newestMember } from '../../simulated/newestMember.ts';
 import { Refusal } from '../../run/Refusal.ts';
 import { trafficAnswer } from '../traffic/trafficAnswer.ts';
 import { beginSlice } from './beginSlice.ts';
-import type { Outlook } from './outlook.ts';
-import { outlook } from './outlook.ts';
 
 /** The result of one slice. */
 export interface ForkAnswer {
@@ -45,41 +40,41 @@ function textOf(error: unknown): string {
  * more.
  */
 export class Fork {
-  readonly #cluster: Cluster;
-  readonly #began: number;
-  /** Revision of the store at the beginning. */
-  readonly #revision: number;
+  readonly cluster: Cluster;
+  /** Its requests, as one action. */
+  readonly commands: RecordedCommand[] = [];
   readonly #answers = new Map<number, ApiResponse>();
 
   constructor(of: Cluster) {
-    this.#cluster = new Cluster(of.config);
-    this.#cluster.load(of.save());
-    this.#cluster.sim.trace.level = 'off';
-    this.#cluster.kubectl.listener = {
+    this.cluster = new Cluster(of.config);
+    this.cluster.load(of.save());
+    this.cluster.sim.trace.level = 'off';
+    this.cluster.kubectl.listener = {
       answered: (ticket, response) => void this.#answers.set(ticket, response),
       streamed: () => undefined,
     };
-    this.#began = of.sim.now;
-    this.#revision = newestMember(of).state.revision;
   }
 
   get now(): number {
-    return this.#cluster.sim.now;
+    return this.cluster.sim.now;
   }
 
   /** Sends a request and runs a slice towards its response. */
   request(request: ForkRequest): ForkAnswer {
-    const refusal = request.do === 'traffic' ? this.#cluster.refusal(request) : undefined;
+    const refusal = request.do === 'traffic' ? this.cluster.refusal(request) : undefined;
     if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
-    return this.run({ ticket: this.#cluster.command(request) });
+    const { now: at, seq, steps: step } = this.cluster.sim;
+    const continues = this.commands.length > 0;
+    this.commands.push({ command: request, at, seq, step, ...(continues && { continues }) });
+    return this.run({ ticket: this.cluster.command(request) });
   }
 
   /** Runs until the goal is reached, but at most one slice. */
   run({ ticket = 0, until = Infinity }: ForkGoal): ForkAnswer {
-    const { sim } = this.#cluster;
+    const { sim } = this.cluster;
     const isOver = beginSlice();
     const answered = (): boolean =>
-      this.#answers.has(ticket) || this.#cluster.traffic.result(ticket) !== undefined;
+      this.#answers.has(ticket) || this.cluster.traffic.result(ticket) !== undefined;
     while (!answered() && !stoppingFault(sim.faults)) {
       if (!sim.step(until)) {
         if (until !== Infinity) sim.idleUntil(until);
@@ -89,7 +84,7 @@ export class Fork {
     }
     const response = this.#answers.get(ticket);
     this.#answers.delete(ticket);
-    const traffic = trafficAnswer(this.#cluster, ticket);
+    const traffic = trafficAnswer(this.cluster, ticket);
     const fault = stoppingFault(sim.faults);
     return {
       now: sim.now,
@@ -98,15 +93,5 @@ export class Fork {
       ...(traffic ? { traffic } : {}),
       ...(fault ? { fault: textOf(fault.error) } : {}),
     };
-  }
-
-  /** Returns the cells of "Who may talk" in which the fork differs from a cluster. */
-  reachChanges(from: Cluster): readonly ReachChanges[] {
-    return reachChanges(from, this.#cluster);
-  }
-
-  /** Returns the outcome for the given object keys since the fork began. */
-  outlook(keys: readonly string[]): Outlook {
-    return outlook(this.#cluster, keys, { at: this.#began, revision: this.#revision });
   }
 }

@@ -1,13 +1,21 @@
+import type { ForkResult } from '../../../protocol/draft.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
 import type { Run } from '../../run/Run.ts';
 import type { ForkAnswer, ForkGoal, ForkRequest } from './Fork.ts';
 import { Fork } from './Fork.ts';
-import type { Outlook } from './outlook.ts';
+import { DraftFork } from './DraftFork.ts';
+import { reachChanges } from '../reach/reachChanges.ts';
 import { checkSize } from '../../run/presetLimits.ts';
 
 /** Names the fork that a question is about. */
 interface OfFork {
   readonly fork: number;
+}
+
+interface ForkQuestion {
+  readonly purpose?: 'apply' | 'check' | 'draft';
+  /** The Namespaces that must be complete in a draft. */
+  readonly open?: readonly string[];
 }
 
 /** The forks of each run, by number: one at a time for each purpose. */
@@ -24,10 +32,10 @@ function forkOf(run: Run, { fork: id }: OfFork): Fork {
 /** Handles `fork`. */
 export function beginFork(
   run: Run,
-  { purpose = 'preview' }: { readonly purpose?: 'preview' | 'check' },
+  { purpose = 'apply', open = [] }: ForkQuestion,
 ): { readonly fork: number; readonly now: number } {
-  checkSize(run.cluster, 'preview');
-  const fork = new Fork(run.cluster);
+  checkSize(run.cluster, 'copy');
+  const fork = purpose === 'draft' ? new DraftFork(run.cluster, open) : new Fork(run.cluster);
   const others = [...(forks.get(run) ?? [])].filter(([, f]) => f.purpose !== purpose);
   forks.set(run, new Map(others).set(++ids, { purpose, fork }));
   return { fork: ids, now: fork.now };
@@ -43,14 +51,15 @@ export function forkRun(run: Run, q: OfFork & ForkGoal): ForkAnswer {
   return forkOf(run, q).run(q);
 }
 
-/** Handles `forkOutlook`. */
-export function forkOutlook(run: Run, q: OfFork & { readonly keys: readonly string[] }): Outlook {
-  return forkOf(run, q).outlook(q.keys);
+/** Handles `forkResult`. */
+export function forkResult(run: Run, q: OfFork): ForkResult | undefined {
+  const fork = forkOf(run, q);
+  return fork instanceof DraftFork ? fork.result() : undefined;
 }
 
 /** Handles `forkReach`. */
 export function forkReach(run: Run, q: OfFork): readonly ReachChanges[] {
-  return forkOf(run, q).reachChanges(run.cluster);
+  return reachChanges(run.cluster, forkOf(run, q).cluster);
 }
 
 /** Handles `endFork`: releases the fork's memory. */

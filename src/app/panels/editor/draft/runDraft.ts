@@ -1,0 +1,121 @@
+import { templateOf } from '../../../../engine/api/helpers/podTemplate.ts';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import { applyText } from '../../../../kubectl/apply/applyText.ts';
+import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
+import { forkTransport, runFork } from '../../../../kubectl/client/forkTransport.ts';
+import type { Transport } from '../../../../kubectl/client/Transport.ts';
+import { rememberKinds } from '../../../../kubectl/resources/customKinds.ts';
+import type { ForkResult } from '../../../../protocol/draft.ts';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import type { ReachChanges } from '../../../../protocol/reach.ts';
+import type { NoDraft } from '../../../base/stores/draftStore.ts';
+import { outcomeOf } from './diffOf.ts';
+
+/** How long the copy runs after the Apply. */
+export const AHEAD_SECONDS = 60;
+
+const NEW_PODS_MAX = 100;
+
+/** Two seconds of the worker's time. The page's own clock would also count its typing. */
+const SLICES_MAX = 250;
+
+/** What to try. */
+interface DraftRequest {
+  readonly text: string;
+  readonly namespace: string;
+  /** The Namespaces that must be complete. */
+  readonly open: readonly string[];
+  readonly nodes: number;
+  /** The user has pressed Draft, so it may take long. */
+  readonly isAsked: boolean;
+}
+
+/** An Apply on a copy of the cluster, and the minute after it. */
+export interface DraftRun {
+  readonly text: string;
+  /** When the copy was made, µs. */
+  readonly at: number;
+  readonly applied: readonly AppliedObject[];
+  readonly result: ForkResult;
+  readonly reach: readonly ReachChanges[];
+  readonly isSlow: boolean;
+}
+
+function podCount(object: AppliedObject['after'], nodes: number): number {
+  if (!object || !templateOf(object)) return 0;
+  if (object.kind === 'DaemonSet') return nodes;
+  const spec = valueAt(object, ['spec', 'jobTemplate', 'spec']) ?? valueAt(object, ['spec']);
+  return Number(valueAt(spec, ['replicas']) ?? valueAt(spec, ['parallelism']) ?? 1);
+}
+
+function newPods({ before, after }: AppliedObject, nodes: number): number {
+  const stay = before && after && equalJson(templateOf(before), templateOf(after));
+  return Math.max(0, podCount(after, nodes) - (stay ? podCount(before, nodes) : 0));
+}
+
+/** Resolves to undefined if no API server responds. */
+async function applyToCopy(
+  { text, namespace }: DraftRequest,
+  copy: Transport,
+  signal: AbortSignal,
+) {
+  const silence = new AbortController();
+  const either = AbortSignal.any([signal, silence.signal]);
+  const request: Transport['request'] = async (sent) => {
+    const response = await copy.request(sent);
+    // Only a write can fail because of the manifest.
+    if (response.code === 0 || (sent.method === 'GET' && response.code >= 500)) silence.abort();
+    either.throwIfAborted();
+    return response;
+  };
+  // With the kinds of the copy, the real Apply would send other requests.
+  const forgetNewKinds = rememberKinds();
+  signal.addEventListener('abort', forgetNewKinds);
+  try {
+    return await applyText(text, { ...copy, request }, { namespace, signal: either });
+  } catch (error) {
+    if (signal.aborted || !silence.signal.aborted) throw error;
+    return undefined;
+  } finally {
+    signal.removeEventListener('abort', forgetNewKinds);
+    if (!signal.aborted) forgetNewKinds();
+  }
+}
+
+/** Applies a text to a copy of the cluster and lets that run on. It rejects if the signal stops it or the copy fails. */
+export async function runDraft(
+  request: DraftRequest,
+  send: SendOrder,
+  signal: AbortSignal,
+): Promise<DraftRun | NoDraft> {
+  // The next draft ends this copy, and the worker reports a question about it as a fault.
+  const order: SendOrder = async (question) => {
+    signal.throwIfAborted();
+    return send(question);
+  };
+  const { fork, now: at } = await order({ ask: 'fork', purpose: 'draft', open: request.open });
+  try {
+    signal.throwIfAborted();
+    const handle = { fork, now: at, order };
+    const copy = forkTransport(handle, signal);
+    const applied = await applyToCopy(request, copy, signal);
+    if (!applied) return { why: 'noServer' };
+    const pods = applied.reduce((sum, one) => sum + newPods(one, request.nodes), 0);
+    if (pods > NEW_PODS_MAX && !request.isAsked) return { why: 'costly' };
+    let slices = 0;
+    if (applied.some((one) => outcomeOf(one) !== 'unchanged'))
+      await runFork(handle, { until: copy.now() + AHEAD_SECONDS * SECOND }, signal, () => slices++);
+    const [result, reach] = await Promise.all([
+      order({ ask: 'forkResult', fork }),
+      order({ ask: 'forkReach', fork }),
+    ]);
+    signal.throwIfAborted();
+    if (!result) return { why: 'failed' };
+    return { text: request.text, at, applied, result, reach, isSlow: slices > SLICES_MAX };
+  } finally {
+    // If the cluster has been left, its copies are gone too.
+    send({ ask: 'endFork', fork }).catch(() => undefined);
+  }
+}
