@@ -14,6 +14,7 @@ interface TextFiles {
   coursePage: typeof import('./page/course/layout/coursePage.en.json');
   diagram: typeof import('./views/application/diagram/diagram.en.json');
   download: typeof import('./base/download/download.en.json');
+  draft: typeof import('./panels/editor/draft/draft.en.json');
   editor: typeof import('./panels/editor/editor.en.json');
   experiments: typeof import('./views/inspector/experiments/experiments.en.json');
   experiment: typeof import('./page/experiments/experiment.en.json');

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { useViewBarSlots } from './viewBarSlots.ts';
+import { type Slot, useViewBarSlots } from './viewBarSlots.ts';
 
 /** Renders its children in the row above the map, or in place where the layout has no such row. */
-export function InViewBar({ slot, children }: { slot: 'start' | 'end'; children: ReactNode }) {
+export function InViewBar({ slot, children }: { slot: Slot; children: ReactNode }) {
   const element = useViewBarSlots((s) => s[slot]);
   return element ? createPortal(children, element) : children;
 }

@@ -10,6 +10,15 @@ export function typeInTerminal(line: string): void {
   openTab('terminal');
 }
 
+/** A line that waits to be put at the prompt, or ''. */
+export const useProposedLine = create<string>(() => '');
+
+/** Opens the terminal with a line at the prompt, and leaves Enter to the user. '' records that it is there. */
+export function proposeLine(line: string): void {
+  useProposedLine.setState(line, true);
+  if (line !== '') openTab('terminal');
+}
+
 /** Records that the terminal has taken the lines that waited. */
 export function clearTerminalLines(): void {
   useTerminalLines.setState([], true);

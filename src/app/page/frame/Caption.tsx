@@ -7,6 +7,7 @@ import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
+import { hasDraftCaption, useDraft } from '../../base/stores/draftStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { replayStory } from '../../base/stores/replay.ts';
@@ -28,6 +29,7 @@ import { StopLoad } from './StopLoad.tsx';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 import { Way } from './Way.tsx';
 import { finishApplying, useApplying } from '../../panels/editor/apply/applying.ts';
+import { LateDraftCaption } from '../../panels/editor/draft/lateDraft.ts';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
 /** Opens the hops that share the caption, and pauses so that they stay. */
@@ -103,7 +105,7 @@ function AgainLink() {
 }
 
 /** What just happened, in one sentence, with its steps and its cause. */
-export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
+function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
   const { t } = useTranslation('story');
   const details = useView((s) => s.details);
   const isOnMap = useView((s) => s.view === 'cluster');
@@ -123,7 +125,7 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
   const back = useLookingBack();
   const playing = usePlayback((p) => p.playing);
   return (
-    <footer className="caption flex-row">
+    <>
       <CaptionText hop={about} idle={<IdleText />} />
       {hasMap && !undone && <HowLink hop={about === 'now' ? undefined : about} />}
       <Way />
@@ -160,6 +162,16 @@ export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
       <StopLoad />
       {troubled && inApplication && !scene && <LateNextProblem />}
       <BeatDashes />
+    </>
+  );
+}
+
+/** The bar below the picture: about the cluster, or about the draft that is shown in its place. */
+export function Caption({ hasMap = true }: { readonly hasMap?: boolean }) {
+  const isDraft = useDraft(hasDraftCaption);
+  return (
+    <footer className="caption flex-row">
+      {isDraft ? <LateDraftCaption /> : <StoryCaption hasMap={hasMap} />}
     </footer>
   );
 }

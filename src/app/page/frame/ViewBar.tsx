@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
 import { can } from '../../base/stores/realStore.ts';
-import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
+import { setEndSlot, setPictureSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { domName, VIEWS } from '../../base/stores/views.ts';
@@ -45,6 +45,7 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen }: Props) {
         label={(id) => t(`tab.${id}`)}
       />
       <div className="view-bar-end" data-words={hidden ? undefined : view}>
+        {hasSlots && <div className="picture-slot" ref={setPictureSlot} />}
         {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />
         {hidden && <HiddenNote about="bar" />}

@@ -8,7 +8,7 @@ import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { useEditor } from '../../base/stores/editorStore.ts';
+import { lastEdit, useEditor } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -60,27 +60,34 @@ interface Before extends Pick<ClusterView, 'objects'> {
   readonly root: number | undefined;
 }
 
-/** Returns whether a text adds a Service and a workload to the cluster. */
-function addsApplication(text: string, { objects }: Before): boolean {
+/** Returns whether a text adds a Service to the cluster, and whether it adds a workload. */
+function additions(text: string, { objects }: Before): readonly boolean[] {
   const known = new Set(Object.values(objects).map((o) => keyOfRow(o.kind, o)));
   const rule = { namespace: namespaceOf(useContextOf.getState()), enforce: false };
   const kinds = manifestObjects(text, '', rule)
     .infos.filter((info) => !known.has(keyOfRow(info.kind.kind, info)))
     .map((info) => info.kind.kind);
-  return kinds.includes('Service') && kinds.some((kind) => WORKLOAD_RESOURCES.has(kind));
+  return [kinds.includes('Service'), kinds.some((kind) => WORKLOAD_RESOURCES.has(kind))];
 }
 
 /**
- * Lets a pasted application start on its diagram, with one caption in place of its story. Returns
- * false for other files, at other paces, and where the user has asked for the steps.
+ * Lets a pasted application, or a part that was written beside the diagram, start there with one caption
+ * in place of its story. Returns false for other files, at other paces, and where the user has asked for the steps.
  */
 export function openPasted(file: EditorFile, before: Before): boolean {
   const { pace, view, inPlace } = useView.getState();
   const isInSight = view === 'application' && !inPlace && !useLessonOpen.getState();
   const plays = pace === 'story' && usePlayback.getState().playing;
-  if (!wasPasted(file.id) || !plays || !(isInSight || mayOpen()) || isOffered(file.text))
+  const isWrittenHere = isInSight && lastEdit.getState().file === file.id;
+  if (
+    !(wasPasted(file.id) || isWrittenHere) ||
+    !plays ||
+    !(isInSight || mayOpen()) ||
+    isOffered(file.text)
+  )
     return false;
-  if (!addsApplication(file.text, before)) return false;
+  const adds = additions(file.text, before);
+  if (isWrittenHere ? !adds.includes(true) : adds.includes(false)) return false;
   showView('application');
   summarizeStart('application:status.starting');
   offerStory(before.root);

@@ -134,6 +134,7 @@ export class ScreenView {
 
   #show(change: Change): void {
     if (change === 'clear') this.#print(CLEAR);
+    if (change === 'proposal' && this.line === '') this.#editor.insert(this.#session.draft);
     if (typeof change === 'string') return;
     const colour = COLOURS[toneOf(change)];
     const text = inPageLanguage(change);

@@ -86,6 +86,8 @@ export function Terminal() {
     // People also click the tab of a terminal that is open, and begin to type.
     const focus = (): void => shell.current?.querySelector('textarea')?.focus();
     document.getElementById('tab-terminal')?.addEventListener('click', focus, { signal });
+    const unsubscribe = session.subscribe((change) => change === 'proposal' && focus());
+    signal.addEventListener('abort', unsubscribe);
     return () => shown.abort();
   }, [session]);
   const choose = (value: boolean): void => {

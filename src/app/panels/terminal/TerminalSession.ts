@@ -17,8 +17,8 @@ export interface Entry {
   readonly prompt: string;
 }
 
-/** A change of a session: a new entry, an emptied transcript, or only another prompt or draft. */
-export type Change = Entry | 'clear' | 'prompt';
+/** A change of a session: a new entry, an emptied transcript, another prompt or draft, or a draft from the page. */
+export type Change = Entry | 'clear' | 'prompt' | 'proposal';
 
 /** A running command waits for a line. */
 interface Question {
@@ -129,6 +129,12 @@ export class TerminalSession {
     if (line === this.#draft) return;
     this.#draft = line;
     this.#changed('prompt');
+  }
+
+  /** Puts a line at the empty prompt without running it. */
+  propose(line: string): void {
+    this.#draft = line;
+    this.#changed('proposal');
   }
 
   /** The line is for a shell on a node, and no command runs there. */

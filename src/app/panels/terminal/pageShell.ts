@@ -18,7 +18,12 @@ import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
 import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
 import { endDraft } from '../../base/stores/draftStore.ts';
-import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminalLines.ts';
+import {
+  clearTerminalLines,
+  proposeLine,
+  useProposedLine,
+  useTerminalLines,
+} from '../../base/stores/terminalLines.ts';
 import { EDITOR_FILES } from './editorFiles.ts';
 import { keepBuffers } from './keepBuffers.ts';
 import { resetTerminalsWith } from './resetTerminals.ts';
@@ -175,6 +180,19 @@ usePlayback.subscribe(({ undoneAction }, was) => {
     );
 });
 
+/** What the user has begun to type is kept, so the line may need another shell. */
+function putAtPrompt(line: string): void {
+  if (line === '') return;
+  proposeLine('');
+  const { all, shown } = useTerminals.getState();
+  const isFree = (s: TerminalSession): boolean => !s.isRunning && ['', line].includes(s.draft);
+  const free = [shown, ...all].find(isFree) ?? addTerminal();
+  showTerminal(free);
+  free.propose(line);
+}
+
+useProposedLine.subscribe(putAtPrompt);
+putAtPrompt(useProposedLine.getState());
 useTerminalLines.subscribe(typeWaitingLines);
 typeWaitingLines(useTerminalLines.getState());
 

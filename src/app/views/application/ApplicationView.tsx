@@ -2,6 +2,7 @@ import { type ComponentProps, type ComponentType, useEffect, useState } from 're
 import { useTranslation } from 'react-i18next';
 import { can } from '../../base/stores/realStore.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
+import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -195,6 +196,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         <div className="application-head flex-row">
           <InViewBar slot="start">{isTab && <Tabs tabs={tabs} />}</InViewBar>
           <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
+          <InViewBar slot="picture">
+            <DraftSwitch />
+          </InViewBar>
           {alone && !hidden && content === 'some' && <ProblemCount />}
         </div>
         <div

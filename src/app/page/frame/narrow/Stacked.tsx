@@ -18,6 +18,7 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { editorShown } from '../../../base/stores/editorStore.ts';
 import { useLessonOpen, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
+import { hasDraftCaption, useDraft } from '../../../base/stores/draftStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
 import { frontPanel, select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
@@ -213,6 +214,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const panel = useView(frontPanel);
   const selected = useView((s) => s.selected);
   const begun = useBegun();
+  const isDraft = useDraft(hasDraftCaption);
   const overview = useOverviewClosed();
   useEffect(() => {
     return followRequests();
@@ -251,7 +253,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
         </div>
         <ResultPlace />
       </div>
-      {(begun || view === 'traffic') && <Caption />}
+      {(begun || isDraft || view === 'traffic') && <Caption />}
       {view === 'application' && (
         <EditorFold editing={editing} isCovered={!!panel || selected !== ''} />
       )}

@@ -13,6 +13,7 @@ import {
   activeFile,
   activeVerdicts,
   FIRST_FILE,
+  lastEdit,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { useFirstScreen } from '../../../base/stores/firstScreen.ts';
@@ -151,7 +152,9 @@ export function Outcome() {
   );
   // A lesson opens sooner without the checks, which its own files rarely need.
   const isUntouched = [useLessonOpen(), useCaret(({ line }) => line === 0)].every(Boolean);
-  const isChecked = (noted && !isUntouched) || troubled || isRejected || verdicts.length > 0;
+  const hasEdited = lastEdit(({ file }) => file !== 0);
+  const isChecked =
+    ((noted || hasEdited) && !isUntouched) || troubled || isRejected || verdicts.length > 0;
   // A difference could give a hidden cause away, and an error has said more already.
   const compares = noted && !hidden && !pending && !isRejected;
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;

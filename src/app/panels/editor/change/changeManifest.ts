@@ -29,6 +29,12 @@ export function changeText(file: EditorFile, text: string): EditorFile {
   return changed;
 }
 
+/** Appends a document to a YAML file, and highlights it. */
+export function addDocument(file: EditorFile, document: string): EditorFile {
+  const added = `\n---\n${document}`.replaceAll('\n', file.text.includes('\r\n') ? '\r\n' : '\n');
+  return changeText(file, file.text.trimEnd().replace(/\r?\n---$/, '') + added);
+}
+
 /**
  * Changes objects in a file, keeps all other text and highlights the changed lines. Returns
  * undefined, and changes nothing, if the file lacks an object or a list item that an edit needs.

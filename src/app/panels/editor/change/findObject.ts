@@ -50,7 +50,7 @@ export function appliedNamespace(file: EditorFile): string {
 }
 
 /** Returns whether an object was last applied exactly as it is written. */
-export function isAppliedAs({ info }: WrittenObject, stored: KubeObject): boolean {
+export function isAppliedAs({ info }: Pick<WrittenObject, 'info'>, stored: KubeObject): boolean {
   return equalJson(asApplied(info.object), readableLastApplied(stored));
 }
 

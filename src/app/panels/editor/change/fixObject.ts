@@ -12,7 +12,7 @@ import { openObject, storedObject } from '../text/showField.ts';
 import type { FixTarget } from './applyChange.ts';
 import { applyChange } from './applyChange.ts';
 import { caughtUp, differsElsewhere, isCopy, noteCaughtUp } from './catchUp.ts';
-import { changeManifest, changeText } from './changeManifest.ts';
+import { addDocument, changeManifest, changeText } from './changeManifest.ts';
 import { fileWith, namespaceFlag, namespaceFor, objectIn } from './findObject.ts';
 import { buildKustomizations, kustomizationOf, noteKustomization } from './kustomizations.ts';
 
@@ -96,9 +96,7 @@ export async function addObject(manifest: KubeObject, beside: string): Promise<b
   const stored = await storedObject(beside);
   const file = fileWith(beside, stored);
   if (file && /\.ya?ml$/.test(file.name) && !kustomizationOf(built, file, beside, stored)) {
-    const added = `\n---\n${document}`.replaceAll('\n', file.text.includes('\r\n') ? '\r\n' : '\n');
-    const text = file.text.trimEnd().replace(/\r?\n---$/, '') + added;
-    return applyChange(file, changeText(file, text).text, { object });
+    return applyChange(file, addDocument(file, document).text, { object });
   }
   const name = freeName(useEditor.getState().files, `${manifest.metadata?.name}.yaml`);
   const created = changeText({ id: writeFile(name, ''), name, text: '' }, document);

@@ -6,6 +6,8 @@ import type { ObjectChange } from '../change/changeManifest.ts';
 export type Repair =
   /** `edited` takes the text as it is at the click, which may have a line that was typed since. */
   | { readonly do: 'edit'; readonly label: string; readonly edited: (text: string) => string }
+  /** Does what its label says, and no Apply follows. */
+  | { readonly do: 'act'; readonly label: string; readonly act: () => void }
   | { readonly do: 'keepRunning'; readonly change: ObjectChange }
   | ({ readonly do: 'recreate' } & NonNullable<Verdict['recreate']>)
   | { readonly do: 'enableGateway' }
@@ -17,8 +19,9 @@ export interface Diagnostic {
   readonly code: string;
   readonly group: 'syntax' | 'rejection' | 'problem' | 'note';
   readonly tone: 'red' | 'amber';
+  /** 0 if no file has what it is about. */
   readonly line: number;
-  /** The file that has the line, if the active one is a kustomization that reads it. */
+  /** The file that has the line, if that is not the active one. */
   readonly file?: string | undefined;
   /** The part of the line to underline, if it is not all of it, and its column if that is known. */
   readonly word?: string | undefined;

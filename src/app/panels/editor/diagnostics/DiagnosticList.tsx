@@ -18,6 +18,7 @@ import { RepairButton } from './RepairButton.tsx';
 const LISTED_MAX = 100;
 
 function goTo({ file, line }: Diagnostic): void {
+  if (line === 0) return;
   if (file !== undefined) activateFileNamed(file);
   revealLine(line, useUnderlines.getState().find((one) => one.line === line)?.column);
 }
@@ -52,9 +53,11 @@ function Row({ diagnostic, children }: { diagnostic: Diagnostic; children: React
     <li className={`diagnostic ${tone}`} data-group={diagnostic.group}>
       {number ? <ProblemNumber n={number} tone={tone} /> : <Lightbulb size={18} aria-hidden />}
       <p>
-        <Button look="link" onClick={() => goTo(diagnostic)}>
-          {t(file ? 'fileLine' : 'line', { ns: 'editor', file, line })}
-        </Button>{' '}
+        {line > 0 && (
+          <Button look="link" onClick={() => goTo(diagnostic)}>
+            {t(file ? 'fileLine' : 'line', { ns: 'editor', file, line })}
+          </Button>
+        )}{' '}
         {sentence ? <RichText text={sentence} /> : <Verbatim message={message ?? ''} />}
       </p>
       <div className="diagnostic-buttons flex-wrap">
@@ -87,7 +90,12 @@ function News({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
     const first = diagnostics.find((one) => !told.current.has(keyOf(one)));
     told.current = new Set(diagnostics.map(keyOf));
     if (first)
-      region.current!.textContent = `${t('line', { line: first.line })}: ${plainText(first.sentence) || first.message}`;
+      region.current!.textContent = [
+        first.line && t('line', { line: first.line }),
+        plainText(first.sentence) || first.message,
+      ]
+        .filter(Boolean)
+        .join(': ');
     else if (diagnostics.length === 0) region.current!.textContent = '';
   }, [diagnostics, t]);
   return <p className="sr" aria-live="polite" ref={region} />;
@@ -99,11 +107,12 @@ export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnost
   const [isOpen, setOpen] = useState(false);
   if (isOpen && diagnostics.length < 2) setOpen(false);
   // A line can have several.
-  const [stepped, setStepped] = useState(0);
+  const [stepped, setStepped] = useState({ index: 0, from: -1 });
   const atCaret = useCaret(({ line }) =>
-    diagnostics[stepped]?.line === line
-      ? stepped
-      : diagnostics.findIndex((one) => one.line === line && !one.file),
+    // One that has no line is shown until the caret moves.
+    diagnostics[stepped.index] && (diagnostics[stepped.index]!.line || stepped.from) === line
+      ? stepped.index
+      : diagnostics.findIndex((one) => line > 0 && one.line === line && !one.file),
   );
   const step = useEffectEvent((event: KeyboardEvent): void => {
     if (keyIn('page', event) !== 'diagnostic' || diagnostics.length === 0) return;
@@ -111,7 +120,7 @@ export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnost
     event.preventDefault();
     event.stopPropagation();
     const next = event.shiftKey ? Math.max(atCaret, 0) - 1 + diagnostics.length : atCaret + 1;
-    setStepped(next % diagnostics.length);
+    setStepped({ index: next % diagnostics.length, from: useCaret.getState().line });
     showEditor();
     goTo(diagnostics[next % diagnostics.length]!);
   });

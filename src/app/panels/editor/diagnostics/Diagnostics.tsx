@@ -1,9 +1,9 @@
 import { memo, useEffect, useState } from 'react';
 import { plainText } from '../../../../protocol/markup.ts';
-import { late } from '../../../base/kit/late.tsx';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { LateDrafting } from '../draft/lateDraft.ts';
 import { useMayDraft } from '../draft/useMayDraft.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
@@ -16,8 +16,6 @@ import type { CheckedText } from './followText.ts';
 import { followText } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
 import { useDiagnostics } from './useDiagnostics.ts';
-
-const Drafting = late(async () => (await import('../draft/Drafting.tsx')).Drafting);
 
 function useHelp(): Help {
   const isWithheld = [useCausesHidden(), usePredicting()].includes(true);
@@ -49,7 +47,6 @@ function underlinesOf(diagnostics: readonly Diagnostic[], text: string): readonl
 function OfFile({ checked }: { checked: CheckedText }) {
   const { file, settled } = checked;
   const help = useHelp();
-  const mayDraft = useMayDraft();
   const examined = help === 'all' && !isExample(file) ? settled : '';
   const images = useImageNotes(examined);
   const diagnostics = useDiagnostics(checked, images.diagnostics, help);
@@ -62,7 +59,6 @@ function OfFile({ checked }: { checked: CheckedText }) {
   return (
     <>
       {!isRejected && <StandIns text={examined} notes={images.standIns} />}
-      {mayDraft && <Drafting checked={checked} />}
       <DiagnosticList diagnostics={diagnostics} />
       {/* Its form must stay open when another row is shown. */}
       {!isRejected && images.unknown && <DescribeLink images={[images.unknown]} />}
@@ -77,5 +73,11 @@ export const Diagnostics = memo(function Diagnostics() {
     return followText(pageClock, setChecked);
   }, []);
   const active = useEditor((state) => state.active);
-  return checked?.file.id === active && <OfFile key={active} checked={checked} />;
+  const mayDraft = useMayDraft();
+  return (
+    <>
+      {mayDraft && <LateDrafting checked={checked} />}
+      {checked?.file.id === active && <OfFile key={active} checked={checked} />}
+    </>
+  );
 });

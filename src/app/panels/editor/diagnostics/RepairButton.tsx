@@ -3,6 +3,7 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
+import { useDraft } from '../../../base/stores/draftStore.ts';
 import {
   activeFile,
   activeVerdicts,
@@ -19,6 +20,7 @@ const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).Ena
 const RemedyButton = late(() => handedIn().loadRemedyButton());
 
 const isApplied = (state: ReturnType<typeof useEditor.getState>): boolean =>
+  useDraft.getState().shows === 'now' &&
   activeVerdicts(state).some(({ text }) => text === activeFile(state).text);
 
 /** A repair completes the Apply of the same text. A text that is still being written is only edited. */
@@ -53,6 +55,8 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
           {button(plainText(repair.label), () => edit(line, repair.edited))}
         </>
       );
+    case 'act':
+      return button(plainText(repair.label), repair.act);
     case 'keepRunning':
       return button(t('fix.shell'), () => void fixObject(repair.change, repair.change.edits));
     case 'recreate':

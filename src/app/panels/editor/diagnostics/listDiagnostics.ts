@@ -66,9 +66,9 @@ export function listDiagnostics(
   return [
     ...advised,
     ...rejected,
-    ...others.filter((one) => one.group !== 'note' || !troubled.has(one.line)),
+    ...others.filter((one) => one.group !== 'note' || one.line === 0 || !troubled.has(one.line)),
   ]
-    .filter(({ line, file }) => line !== typed || file !== undefined)
+    .filter(({ line, file }) => typed === 0 || line !== typed || file !== undefined)
     .sort(
       (a, b) =>
         ORDER.indexOf(a.group) - ORDER.indexOf(b.group) ||

@@ -16,6 +16,16 @@ interface Place {
   readonly stored: Readonly<Record<string, KubeObject | undefined>>;
 }
 
+/** Words a problem, without its place and its repair. */
+export function unplacedProblem(
+  { id, tone, says, caveat }: Finding,
+  index: number,
+  language: keyof Worded,
+): Diagnostic {
+  const sentence = caveat ? `${says[language]} ${caveat[language]}` : says[language];
+  return { code: id, group: 'problem', tone, line: 0, sentence, number: index + 1 };
+}
+
 /** Returns the cluster's problems whose fields are in a text, and have not been edited since their Apply. */
 export function problemDiagnostics(
   problems: readonly Finding[],
@@ -25,7 +35,7 @@ export function problemDiagnostics(
   if (text.length > PARSED_MAX) return [];
   const lines = text.split('\n');
   return problems.flatMap((problem, index): readonly Diagnostic[] => {
-    const { id, object, field, value, tone, says, caveat, storage, remedy } = problem;
+    const { object, field, value, storage, remedy } = problem;
     // A disk on a failed node is no mistake in the file.
     if (storage && field.length === 0) return [];
     const written = writtenObjects(text, namespace).get(object);
@@ -38,20 +48,8 @@ export function problemDiagnostics(
     const [then, now] = [applied, asApplied(written.info.object)].map((one) => valueAt(one, field));
     if ('kind' in applied && field.length > 0 && !equalJson(then, now)) return [];
     const word = lines[place.line - 1]?.slice(place.column - 1, place.endColumn - 1) ?? '';
-    const sentence = caveat ? `${says[language]} ${caveat[language]}` : says[language];
     const repair = remedy.do === 'line' ? undefined : ({ do: 'remedy', problem } as const);
-    return [
-      {
-        code: id,
-        group: 'problem',
-        tone,
-        line: place.line,
-        column: place.column,
-        word,
-        sentence,
-        repair,
-        number: index + 1,
-      },
-    ];
+    const { line, column } = place;
+    return [{ ...unplacedProblem(problem, index, language), line, column, word, repair }];
   });
 }

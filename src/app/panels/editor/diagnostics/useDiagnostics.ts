@@ -18,6 +18,7 @@ import { useScene } from '../../../base/stores/sceneStore.ts';
 import type { Advice } from './advice.ts';
 import { adviceFor, shellAdvice } from './advice.ts';
 import type { Diagnostic } from './Diagnostic.ts';
+import { useDraftFindings } from './draftFindings.ts';
 import type { CheckedText } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
 import { listDiagnostics } from './listDiagnostics.ts';
@@ -95,6 +96,7 @@ export function useDiagnostics(
   const rejections = useCurrentRejections(file);
   const problems = useProblems();
   const found = useProblemsIn(text, language);
+  const { draft, notes: fileNotes } = useDraftFindings();
   return useMemo(() => {
     // The problem says only that the container exits. The advice knows why, and takes its place.
     const number =
@@ -115,13 +117,13 @@ export function useDiagnostics(
         ]
       : [];
     const fromCluster = [
-      ...restarts,
-      ...found.filter((one) => one.number !== number),
+      ...(draft?.problems ?? [...restarts, ...found.filter((one) => one.number !== number)]),
+      ...fileNotes,
       ...imageNotes,
     ];
     const advice = [...mistakes, ...notes];
     const sources = { name: file.name, text, typed, advice, rejections, fromCluster };
-    return listDiagnostics({ ...sources, problemCount: problems.length }, help, language);
+    return listDiagnostics({ ...sources, problemCount: problems.length, ...draft }, help, language);
   }, [
     file,
     text,
@@ -132,6 +134,8 @@ export function useDiagnostics(
     rejections,
     problems,
     found,
+    draft,
+    fileNotes,
     imageNotes,
     help,
     language,

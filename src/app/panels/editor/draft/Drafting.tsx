@@ -1,19 +1,57 @@
 import { useEffect, useRef } from 'react';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { useDiagramOpen } from '../../../base/stores/draftStore.ts';
+import { offerDraft, useDiagramOpen } from '../../../base/stores/draftStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { isPlainManifest } from '../change/findObject.ts';
+import { useDifferences } from '../change/useDifferences.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
+import { useUnapplied } from '../text/unapplied.ts';
+import { Changes } from './Changes.tsx';
+import './draft.css';
 import { DraftFollower } from './DraftFollower.ts';
+import { TEXT_MAX } from './fileDocuments.ts';
+import { followFiles } from './followFiles.ts';
+import { settleAfterPause } from './settleAfterPause.ts';
+import { useFindings, useRejectionNumbers } from './useFindings.ts';
 
-/** Follows the active file with its draft, while the diagram is open. */
-export function Drafting({ checked }: { checked: CheckedText }) {
-  const isOpen = useDiagramOpen();
+export { DraftCaption } from './DraftCaption.tsx';
+
+function BesideDiagram({ checked }: { checked: CheckedText }) {
   const follower = useRef<DraftFollower>(undefined);
   useEffect(() => {
-    const made = (follower.current = isOpen ? new DraftFollower(pageClock) : undefined);
-    return () => made?.stop();
-  }, [isOpen]);
+    const made = (follower.current = new DraftFollower(pageClock));
+    return () => made.stop();
+  }, []);
   useEffect(() => {
-    follower.current?.take(checked);
-  }, [checked, isOpen]);
-  return null;
+    follower.current!.take(checked);
+  }, [checked]);
+  useEffect(() => {
+    return settleAfterPause();
+  }, []);
+  useFindings(checked);
+  useRejectionNumbers();
+  return <Changes />;
+}
+
+function OfManifest({ checked }: { checked: CheckedText }) {
+  const { file } = checked;
+  const isUnapplied = useUnapplied(({ files }) => files.includes(file.id));
+  const differs = useDifferences().length > 0;
+  const isOffered = isUnapplied || differs || file.text.length > TEXT_MAX;
+  useEffect(() => {
+    offerDraft(isOffered);
+    return () => offerDraft(false);
+  }, [isOffered]);
+  return useDiagramOpen() && <BesideDiagram checked={checked} />;
+}
+
+/** Compares the files with the cluster and, beside the diagram, follows the active one with its draft. */
+export function Drafting({ checked }: { checked: CheckedText | undefined }) {
+  useEffect(() => {
+    return followFiles();
+  }, []);
+  const hasDraft = useEditor(
+    ({ active }) => checked?.file.id === active && isPlainManifest(checked.file),
+  );
+  return hasDraft && <OfManifest key={checked!.file.id} checked={checked!} />;
 }

@@ -1,5 +1,5 @@
-import { Folder, Plus } from 'lucide-react';
-import { useState } from 'react';
+import { Folder, PencilLine, Plus } from 'lucide-react';
+import { type MouseEvent, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
@@ -9,7 +9,11 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { activateFile, closeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activateFile, closeFile, lastEdit, useEditor } from '../../../base/stores/editorStore.ts';
+import { useDiagramOpen, useDraft } from '../../../base/stores/draftStore.ts';
+import { wantPicture } from '../apply/besideApply.ts';
+import { openDraft } from '../draft/openDraft.ts';
+import { useUnapplied } from '../text/unapplied.ts';
 import { setFileListOpen, useFileListOpen } from './fileListOpen.ts';
 import { noteClosed } from './filesNotes.ts';
 import { visibleTabs } from './visibleTabs.ts';
@@ -18,6 +22,31 @@ const FileList = late(withTexts(['files'], async () => (await import('./FileList
 
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;
+
+/** Leads from an edited file to its draft, in the views that show none. */
+function DraftLink({ file }: { file: number }) {
+  const { t } = useTranslation('editor');
+  const isEdited = lastEdit((edit) => edit.file === file);
+  const isOffered = useDraft((state) => state.isOffered);
+  if (useDiagramOpen() || !isEdited || !isOffered) return null;
+  const open = ({ currentTarget }: MouseEvent): void => {
+    // The link goes away, and the focus stays in its row.
+    currentTarget.parentElement!.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
+    openDraft();
+    wantPicture();
+  };
+  return (
+    <Button
+      look="bare"
+      icon={PencilLine}
+      className="draft-link"
+      data-id="button/draft"
+      onClick={open}
+    >
+      {t('seeDraft')}
+    </Button>
+  );
+}
 
 /** The tabs of the open files, and the buttons for the file list and the templates. */
 export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
@@ -29,6 +58,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
   const count = useEditor((s) => s.files.length);
   const active = useEditor((s) => s.active);
   const untouched = useEditor((s) => s.untouched);
+  const unapplied = useUnapplied(useShallow(({ files }) => files));
   const isListOpen = useFileListOpen();
   const [row, setRow] = useState<HTMLElement | null>(null);
   const width = useSize(row).width || USUAL_WIDTH;
@@ -47,11 +77,15 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
     <div className="file-tabs">
       <fieldset aria-label={t('files')} ref={setRow}>
         {tabs.slice(start, end).map(({ id, name }) => (
-          <span key={id} className={id === active ? 'file-tab chosen' : 'file-tab'}>
+          <span
+            key={id}
+            className={`file-tab ${id === active ? 'chosen' : ''} ${unapplied.includes(id) ? 'unapplied' : ''}`}
+          >
             <Button
               look="plain"
               translate="no"
               label={name}
+              aria-description={unapplied.includes(id) ? t('unapplied') : undefined}
               aria-pressed={id === active}
               onClick={() => activateFile(id)}
             >
@@ -69,6 +103,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
           </span>
         ))}
       </fieldset>
+      <DraftLink file={active} />
       <Button look="bare" icon={Plus} data-id="button/templates" onClick={onTemplates}>
         {t('templates')}
       </Button>

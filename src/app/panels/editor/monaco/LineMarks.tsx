@@ -2,6 +2,7 @@ import * as monaco from 'monaco-editor/editor';
 import { type RefObject, useEffect, useState } from 'react';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { useNoteMarks } from '../text/noteMarks.ts';
+import { useUnapplied } from '../text/unapplied.ts';
 import type { Underline } from '../text/underlines.ts';
 import { useUnderlines } from '../text/underlines.ts';
 
@@ -39,10 +40,33 @@ interface Props {
   readonly editor: RefObject<monaco.editor.IStandaloneCodeEditor | undefined>;
 }
 
+/** Draws a bar beside the lines that are not applied. */
+function useUnappliedBars(editor: Props['editor']): void {
+  const ranges = useUnapplied(({ lines }) => lines);
+  useEffect(() => {
+    const options = { isWholeLine: true, linesDecorationsClassName: 'unapplied-line' };
+    const bars = editor.current?.createDecorationsCollection();
+    const draw = (): void =>
+      void bars?.set(
+        ranges.map(([from, to]) => ({ range: new monaco.Range(from, 1, to, 1), options })),
+      );
+    draw();
+    // A repair replaces the whole text, which would stretch the bars over it.
+    const edits = editor.current?.onDidChangeModelContent(
+      ({ changes }) => changes[0]?.rangeOffset === 0 && draw(),
+    );
+    return () => {
+      edits?.dispose();
+      bars?.clear();
+    };
+  }, [editor, ranges]);
+}
+
 /** Marks the lines of diagnostics and of a picture's notes in Monaco, with their numbers over its gutter. */
 export function LineMarks({ editor }: Props) {
   const underlines = useUnderlines();
   const notes = useNoteMarks();
+  useUnappliedBars(editor);
   const [tops, setTops] = useState<Readonly<Record<number, number>>>({});
   useEffect(() => {
     const made = editor.current;

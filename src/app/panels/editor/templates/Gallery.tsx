@@ -5,17 +5,23 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Template } from '../../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../../scenarios/templates.ts';
-import { openFile, revealLine } from '../../../base/stores/editorStore.ts';
+import { openFile, revealLine, showEditor } from '../../../base/stores/editorStore.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../../scenarios/scenarios.ts';
+import { openDraft } from '../draft/openDraft.ts';
+import { useMayDraft } from '../draft/useMayDraft.ts';
 
-/** A manifest, or a whole cluster. */
-type Entry = Template | { readonly id: string; readonly group: 'large' };
+const OWN = { id: 'own', group: 'own' } as const;
 
-const ENTRIES: readonly Entry[] = [
+/** A blank file, a manifest, or a whole cluster. */
+type Entry = typeof OWN | Template | { readonly id: string; readonly group: 'large' };
+
+const hasText = (x: Entry): x is Template => x.group !== 'own' && x.group !== 'large';
+
+const ENTRIES = [
   ...TEMPLATES,
   ...PRESETS.toReversed().map(({ id }) => ({ id, group: 'large' as const })),
 ];
@@ -24,10 +30,10 @@ const GROUPS = [...new Set(ENTRIES.map((x) => x.group))];
 /** All templates: groups on the left, the chosen one's manifest on the right. */
 export function Gallery({ onClose }: { onClose: () => void }) {
   const { t, i18n } = useTranslation('templates');
-  const [chosen, choose] = useState<Entry>(TEMPLATES[0]!);
+  const [chosen, choose] = useState<Entry>(OWN);
   const [text, setPreview] = useState('');
   useEffect(() => {
-    if (chosen.group === 'large') return undefined;
+    if (!hasText(chosen)) return undefined;
     let current = true;
     void templateText(chosen.id).then((x) => {
       if (current) setPreview(x);
@@ -36,53 +42,58 @@ export function Gallery({ onClose }: { onClose: () => void }) {
       current = false;
     };
   }, [chosen]);
+  const mayDraft = useMayDraft();
+  const openEmpty = (): void => {
+    openFile('new', '');
+    if (mayDraft) openDraft();
+    showEditor();
+    // The dialog keeps the focus for as long as it is open.
+    flushSync(onClose);
+    revealLine(1);
+  };
   const open = (x: Entry): void => {
+    if (x.group === 'own') return openEmpty();
     if (x.group === 'large')
       window.open(`?scenario=${x.id}&lang=${i18n.language}`, '_blank', 'noopener');
     else void templateText(x.id).then((content) => openFile(x.id, content));
     onClose();
   };
-  const openEmpty = (): void => {
-    openFile('new', '');
-    // The dialog keeps the focus for as long as it is open.
-    flushSync(onClose);
-    revealLine(1);
-  };
+  const row = (x: Entry) => (
+    <Button
+      look="row"
+      {...(x === OWN && { icon: FilePlus })}
+      className={x === chosen ? 'chosen' : ''}
+      onFocus={() => choose(x)}
+      onMouseEnter={() => choose(x)}
+      onClick={() => open(x)}
+      data-id={`template/${x.id}`}
+    >
+      {t(computedKey(`templates:${x.id}.title`))}
+    </Button>
+  );
+  const about = chosen === OWN && !mayDraft ? 'aboutPlain' : 'about';
   return (
     <Dialog className="gallery" title={t('title')} onClose={onClose}>
       <div className="dialog-corner flex-row">
-        <Button icon={FilePlus} data-id="button/new-file" onClick={openEmpty}>
-          {t('newFile')}
-        </Button>
         <CloseButton onClick={onClose} />
       </div>
       <div className="gallery-body">
         <div className="gallery-list">
+          {row(OWN)}
           {GROUPS.map((g) => (
             <section key={g} aria-label={t(`group.${g}`)}>
               <h3 className="subheading">{t(`group.${g}`)}</h3>
               <ul>
                 {ENTRIES.filter((x) => x.group === g).map((x) => (
-                  <li key={x.id}>
-                    <Button
-                      look="row"
-                      className={x === chosen ? 'chosen' : ''}
-                      onFocus={() => choose(x)}
-                      onMouseEnter={() => choose(x)}
-                      onClick={() => open(x)}
-                      data-id={`template/${x.id}`}
-                    >
-                      {t(computedKey(`templates:${x.id}.title`))}
-                    </Button>
-                  </li>
+                  <li key={x.id}>{row(x)}</li>
                 ))}
               </ul>
             </section>
           ))}
         </div>
         <div className="gallery-preview flex-column">
-          <p className="prose">{t(computedKey(`templates:${chosen.id}.about`))}</p>
-          {chosen.group !== 'large' && <Verbatim className="code-block">{text}</Verbatim>}
+          <p className="prose">{t(computedKey(`templates:${chosen.id}.${about}`))}</p>
+          {hasText(chosen) && <Verbatim className="code-block">{text}</Verbatim>}
           <Button look="primary" onClick={() => open(chosen)}>
             {t(chosen.group === 'large' ? 'openCluster' : 'open')}
           </Button>

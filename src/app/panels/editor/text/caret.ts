@@ -29,6 +29,11 @@ export function typeInLine(line: number, text: string, isWithinLine: boolean): v
   });
 }
 
+/** Finishes the line although the caret stays in it. */
+export function settleLine(): void {
+  useCaret.setState({ settled: undefined });
+}
+
 /** Lets the whole text be judged: after a paste or an Apply, or when the user turns elsewhere. */
 export function finishTyping(): void {
   useCaret.setState({ written: 0, settled: undefined });

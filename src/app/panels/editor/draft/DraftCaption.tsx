@@ -1,0 +1,43 @@
+import { flushSync } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { literal } from '../../../../protocol/markup.ts';
+import { Button } from '../../../base/kit/Button.tsx';
+import { RichText } from '../../../base/kit/RichText.tsx';
+import { useDraft } from '../../../base/stores/draftStore.ts';
+import { showEditor } from '../../../base/stores/editorStore.ts';
+import { setChangesOpen, useChangesOpen } from '../change/changesOpen.ts';
+import { useDraftDetails } from './draftDetails.ts';
+import { draftSentence } from './draftSentence.ts';
+
+function toggleChanges(): void {
+  flushSync(() => {
+    showEditor();
+    setChangesOpen(!useChangesOpen.getState());
+  });
+  document.querySelector<HTMLElement>('[data-id="editor/changes"] button')?.focus();
+}
+
+/** The caption of a draft, or the reason why there is none. */
+export function DraftCaption() {
+  const { t } = useTranslation('draft');
+  const { draft, noDraft, isUpdating } = useDraft();
+  const details = useDraftDetails();
+  const isOpen = useChangesOpen();
+  const sentence = (): string => {
+    if (isUpdating) return t('updating');
+    if (noDraft) return t(`none.${noDraft.why}`, { message: literal(noDraft.message ?? '') });
+    return details && draft ? draftSentence(details, draft, t) : '';
+  };
+  return (
+    <>
+      <output data-id="caption" data-owner="draft">
+        <RichText text={sentence()} />
+      </output>
+      {details?.run.applied.some(({ after }) => after) && (
+        <Button look="link" data-id="button/changes" aria-expanded={isOpen} onClick={toggleChanges}>
+          {t('changes')}
+        </Button>
+      )}
+    </>
+  );
+}

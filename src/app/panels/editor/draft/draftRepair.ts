@@ -1,0 +1,47 @@
+import { editManifest, inOwnOrder } from '../../../../kubectl/apply/editManifest.ts';
+import { newDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
+import type { Finding, Remedy, Worded } from '../../../../protocol/problems.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { proposeLine } from '../../../base/stores/terminalLines.ts';
+import { addDocument } from '../change/changeManifest.ts';
+import type { Repair } from '../diagnostics/Diagnostic.ts';
+import type { DraftDetails } from './draftDetails.ts';
+import { documentWith, fileDocuments } from './fileDocuments.ts';
+
+type Edit = Extract<Remedy, { do: 'edit' }>;
+
+/** Edits one document alone, because another may be unreadable. */
+function edited(text: string, { object, edits }: Edit, { input, run }: DraftDetails) {
+  const document = documentWith(fileDocuments(text, input.namespace), object);
+  const written = document?.objects.find(({ key }) => key === object)?.info?.object;
+  const stored = run.applied.find(({ key }) => key === object)?.after ?? written;
+  const own = written && inOwnOrder(edits, stored, written);
+  const changed = document && own && editManifest(document.text, object, own, input.namespace);
+  if (!changed) return undefined;
+  const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
+  const [was, now] = [document.text, changed].map((one) => one.trimEnd().replaceAll('\n', lineEnd));
+  return text.replace(was!, () => now!);
+}
+
+/**
+ * Returns the repair of a draft's problem: an edit of the open file, or a command that the user still has to run.
+ * The other remedies look into Pods that do not exist, or would change another file and so end this draft.
+ */
+export function draftRepair(
+  { remedy, button }: Finding,
+  details: DraftDetails,
+  language: keyof Worded,
+): Repair | undefined {
+  const file = (): EditorFile => activeFile(useEditor.getState());
+  const repair = (act: () => unknown): Repair => ({ do: 'act', label: button[language], act });
+  if (remedy.do === 'install')
+    return repair(() => proposeLine(`minikube addons enable ${remedy.addon}`));
+  if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))
+    return repair(() => addDocument(file(), newDocument(remedy.manifest)));
+  const documents = details.input.versions.map(({ document }) => document);
+  if (remedy.do !== 'edit' || documentWith(documents, remedy.object)?.brokenAt !== 0)
+    return undefined;
+  const edit = (text: string): string => edited(text, remedy, details) ?? text;
+  return { do: 'edit', label: button[language], edited: edit };
+}

@@ -1,0 +1,106 @@
+import { create } from 'zustand';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { endedLine } from '../../../base/session/scriptJournal.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
+import { setLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { appliedKeys, isPlainManifest } from '../change/findObject.ts';
+import { useCaret } from '../text/caret.ts';
+import { ALL_APPLIED, setUnapplied, useUnapplied } from '../text/unapplied.ts';
+import { fileDocuments, TEXT_MAX } from './fileDocuments.ts';
+import { isStillThere, keysInNoFile, noteOrigins } from './leftovers.ts';
+import { storedNow } from './storedNow.ts';
+import { isUnapplied, unappliedLines } from './unappliedLines.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
+
+/** The key, and then the diagnostics, are painted first. */
+const DELAY_MS = 120;
+
+const restMs = (tookMs: number): number => Math.min(Math.max(300, 10 * tookMs), 5000);
+
+/** The keys that the editor's manifests have and the cluster lacks. */
+export const useAbsentKeys = create<readonly string[]>(() => []);
+
+/** Returns the files, with the line that is being typed as it was before. */
+export function settledFiles(): readonly EditorFile[] {
+  const { files, active } = useEditor.getState();
+  const { settled: text } = useCaret.getState();
+  return files.map((file) => (file.id === active && text !== undefined ? { ...file, text } : file));
+}
+
+/** Reads as many manifests as is cheap: the active one, then those that have a tab. */
+export function readManifests(files: readonly EditorFile[], namespace: string) {
+  const { active } = useEditor.getState();
+  const rank = ({ id, isClosed }: EditorFile): number => (id === active ? 0 : isClosed ? 2 : 1);
+  let room = TEXT_MAX;
+  return files
+    .toSorted((one, other) => rank(one) - rank(other))
+    .filter(
+      (file) =>
+        file.text.length <= room && isPlainManifest(file) && (room -= file.text.length) >= 0,
+    )
+    .map((file) => ({ file, documents: fileDocuments(file.text, namespace) }));
+}
+
+async function compare() {
+  const { active } = useEditor.getState();
+  const namespace = namespaceOf(useContextOf.getState());
+  const files = settledFiles();
+  const manifests = readManifests(files, namespace);
+  const written = manifests.flatMap(({ documents }) =>
+    documents.flatMap(({ objects }) => objects.map(({ key }) => key)),
+  );
+  const applied = manifests.flatMap(({ file }) => appliedKeys(file));
+  const keys = new Set([...written, ...applied, ...keysInNoFile(files, namespace)]);
+  return { active, namespace, files, manifests, written, stored: await storedNow([...keys]) };
+}
+
+function show(found: Awaited<ReturnType<typeof compare>>): void {
+  const { active, namespace, files, manifests, written, stored } = found;
+  for (const { file, documents } of manifests) noteOrigins(file, documents, stored);
+  if (active !== useEditor.getState().active) return;
+  setLeftovers(keysInNoFile(files, namespace).filter((key) => isStillThere(key, stored)));
+  const absent = written.filter((key) => !stored[key]);
+  if (!equalJson(absent, useAbsentKeys.getState())) useAbsentKeys.setState(absent, true);
+  const unapplied = manifests.filter(
+    ({ file, documents }) => !isExample(file) && documents.some((one) => isUnapplied(one, stored)),
+  );
+  const shown = unapplied.find(({ file }) => file.id === active)?.documents ?? [];
+  setUnapplied({
+    files: unapplied.map(({ file }) => file.id),
+    lines: shown.flatMap((document) => unappliedLines(document, stored)),
+  });
+}
+
+/** Compares the files with the cluster: what is not applied yet, and what has left its file. Returns how to stop. */
+export function followFiles(): () => void {
+  const asking = repeatAsking(compare, show, { restMs });
+  const timer = new Timer(pageClock);
+  const refresh = (): void => void (timer.running || timer.set(asking.refreshSoon, DELAY_MS));
+  const stops = [
+    asking.stop,
+    () => timer.clear(),
+    useCaret.subscribe(({ settled }, was) => settled === was.settled || refresh()),
+    useEditor.subscribe(({ files, active, verdicts }, was) => {
+      if (active !== was.active) setUnapplied({ ...useUnapplied.getState(), lines: [] });
+      const isEdited = files !== was.files && useCaret.getState().settled === undefined;
+      if (isEdited || active !== was.active || verdicts !== was.verdicts) refresh();
+    }),
+    useCluster.subscribe(({ epoch, objects, pods }, was) => {
+      if (epoch !== was.epoch || objects !== was.objects || pods !== was.pods) refresh();
+    }),
+    useApplication.subscribe(({ action }, was) => action === was.action || refresh()),
+    endedLine.subscribe(refresh),
+    useContextOf.subscribe(refresh),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+    setUnapplied(ALL_APPLIED);
+    setLeftovers([]);
+  };
+}

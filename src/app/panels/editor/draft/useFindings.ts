@@ -1,0 +1,68 @@
+import { useEffect, useLayoutEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
+import { shownDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
+import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { useProblems } from '../../../base/stores/problemStore.ts';
+import { NO_FINDINGS, setDraftFindings } from '../diagnostics/draftFindings.ts';
+import type { CheckedText } from '../diagnostics/followText.ts';
+import { useUnderlines } from '../text/underlines.ts';
+import { useDraftDetails } from './draftDetails.ts';
+import { draftDiagnostics, leftoverNote } from './draftDiagnostics.ts';
+import { hasLine } from './fileDocuments.ts';
+import { readManifests, settledFiles, useAbsentKeys } from './followFiles.ts';
+import { originOf } from './leftovers.ts';
+
+/** An object is noted below the file that it has left, or below every file if that one is gone. */
+function isNotedIn(file: number, key: string): boolean {
+  const origin = originOf(key);
+  return origin === file || !useEditor.getState().files.some(({ id }) => id === origin);
+}
+
+/** Adds the draft's problems and rejections, and the objects that have left the file, to the diagnostics. */
+export function useFindings(checked: CheckedText): void {
+  const { t, i18n } = useTranslation('draft');
+  const language = i18n.language === 'ko' ? 'ko' : 'en';
+  const details = useDraftDetails();
+  const problems = useDraft((state) => shownDraft(state)?.problems);
+  const leftovers = useLeftovers();
+  const absent = useAbsentKeys();
+  const context = useContextOf(namespaceOf);
+  // The list must change in the same frame as the picture.
+  useLayoutEffect(() => {
+    const { id } = checked.file;
+    const left = leftovers.flatMap((key) =>
+      isNotedIn(id, key) ? leftoverNote(key, context, t) : [],
+    );
+    if (!details || !problems) return setDraftFindings(left[0] ? { notes: left } : NO_FINDINGS);
+    const others = readManifests(settledFiles(), context).filter(
+      ({ file }) => file.id !== id && !isExample(file),
+    );
+    const present = useProblems.getState();
+    const sources = { checked, details, problems, present, others, absent, t, language } as const;
+    const found = draftDiagnostics(sources);
+    setDraftFindings({ ...found, notes: [...found.notes, ...left] });
+  }, [checked, details, problems, leftovers, absent, context, t, language]);
+  useLayoutEffect(() => {
+    return () => setDraftFindings(NO_FINDINGS);
+  }, []);
+}
+
+/** Tells the diagram the numbers that the list has given to rejections. They follow those of the problems. */
+export function useRejectionNumbers(): void {
+  const details = useDraftDetails();
+  const underlines = useUnderlines();
+  useEffect(() => {
+    const { draft, rejectionNumbers: old } = useDraft.getState();
+    const errors = underlines.filter(({ number = 0 }) => number > (draft?.problems.length ?? 0));
+    const rejectionNumbers = Object.fromEntries(
+      (details?.input.versions ?? []).flatMap(({ document }) => {
+        const number = errors.find(({ line }) => hasLine(document, line))?.number;
+        return number ? document.objects.map(({ key }) => [key, number] as const) : [];
+      }),
+    );
+    if (!equalJson(rejectionNumbers, old)) updateDraft({ rejectionNumbers });
+  }, [details, underlines]);
+}
