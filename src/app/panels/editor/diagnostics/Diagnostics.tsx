@@ -7,6 +7,7 @@ import { LateDrafting } from '../draft/lateDraft.ts';
 import { useMayDraft } from '../draft/useMayDraft.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
+import { Matches } from '../matches/Matches.tsx';
 import type { Underline } from '../text/underlines.ts';
 import { setUnderlines } from '../text/underlines.ts';
 import type { Diagnostic } from './Diagnostic.ts';
@@ -58,6 +59,7 @@ function OfFile({ checked }: { checked: CheckedText }) {
   const isRejected = diagnostics.some(({ group }) => group === 'syntax' || group === 'rejection');
   return (
     <>
+      {help === 'all' && <Matches />}
       {!isRejected && <StandIns text={examined} notes={images.standIns} />}
       <DiagnosticList diagnostics={diagnostics} />
       {/* Its form must stay open when another row is shown. */}

@@ -1,5 +1,6 @@
 import { BLOCK_SCALAR, lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { hasContent, indentOf } from '../../../../kubectl/repair/outline.ts';
+import type { FieldPath } from '../../../../protocol/problems.ts';
 
 /** A document, a key or an item of a list. Lines and columns count from 0. */
 export interface YamlEntry {
@@ -156,16 +157,47 @@ export function entriesBelow(entry: YamlEntry, found: YamlEntry[] = []): readonl
   return found;
 }
 
-/** Returns the scalar at a path of keys, or ''. */
-export function scalarAt(entry: YamlEntry | undefined, ...keys: readonly string[]): string {
-  return (
-    keys.reduce((at, key) => at?.children.find((child) => child.key === key), entry)?.value ?? ''
+/** Returns the entry at a path of keys and indexes. */
+export function entryAt(entry: YamlEntry | undefined, ...path: FieldPath): YamlEntry | undefined {
+  return path.reduce(
+    (at, step) => at?.children.find(({ key }, index) => step === (key === ITEM ? index : key)),
+    entry,
   );
 }
 
-/** Returns an entry as data, in which every scalar is a string. */
-export function entryData({ children, value }: YamlEntry): unknown {
-  if (children.length === 0) return value;
-  if (children[0]!.key === ITEM) return children.map(entryData);
-  return Object.fromEntries(children.map((child) => [child.key, entryData(child)]));
+/** Returns the scalar at a path of keys, or ''. */
+export function scalarAt(entry: YamlEntry | undefined, ...keys: readonly string[]): string {
+  return entryAt(entry, ...keys)?.value ?? '';
+}
+
+/** Returns the path to an entry in its document. */
+export function pathOf(entry: YamlEntry): FieldPath {
+  const { parent, key } = entry;
+  return parent ? [...pathOf(parent), key === ITEM ? parent.children.indexOf(entry) : key] : [];
+}
+
+/** Returns the document of an entry. */
+export function rootOf(entry: YamlEntry): YamlEntry {
+  return entry.parent ? rootOf(entry.parent) : entry;
+}
+
+/** Returns data as entries, which are on no line. */
+export function asEntry(data: unknown, key = '', parent?: YamlEntry): YamlEntry {
+  const value = typeof data === 'string' || typeof data === 'number' ? String(data) : '';
+  const entry: YamlEntry = { key, line: -1, column: -1, parent, children: [], value };
+  for (const [name, inner] of Object.entries((typeof data === 'object' && data) || {}))
+    entry.children.push(asEntry(inner, Array.isArray(data) ? ITEM : name, entry));
+  return entry;
+}
+
+/** Returns the entries at some paths, through any lists. A text being written can have any shape. */
+export function pick(
+  entries: readonly YamlEntry[],
+  ...paths: readonly string[]
+): readonly YamlEntry[] {
+  const step = (all: readonly YamlEntry[], key: string) =>
+    all
+      .flatMap((at) => entryAt(at, key) ?? [])
+      .flatMap((found) => (found.children[0]?.key === ITEM ? found.children : found));
+  return paths.flatMap((path) => path.split('.').reduce(step, entries));
 }
