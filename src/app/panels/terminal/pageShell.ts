@@ -17,7 +17,13 @@ import { leaveReplay } from '../../base/stores/replay.ts';
 import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
 import { keepInVisit } from '../../base/stores/terminalFiles.ts';
 import { lineAdded, terminalHistory } from '../../base/stores/terminalHistory.ts';
-import { clearTerminalLines, useTerminalLines } from '../../base/stores/terminalLines.ts';
+import { endDraft } from '../../base/stores/draftStore.ts';
+import {
+  clearTerminalLines,
+  proposeLine,
+  useProposedLine,
+  useTerminalLines,
+} from '../../base/stores/terminalLines.ts';
 import { EDITOR_FILES } from './editorFiles.ts';
 import { keepBuffers } from './keepBuffers.ts';
 import { resetTerminalsWith } from './resetTerminals.ts';
@@ -51,6 +57,7 @@ function read(name: string) {
 
 /** A line that was typed ahead follows at once, but has its own story and its own Undo. */
 const beginLine: typeof noteScript = (...line) => {
+  endDraft();
   leaveReplay();
   connection.separate('terminal');
   return noteScript(...line);
@@ -173,6 +180,19 @@ usePlayback.subscribe(({ undoneAction }, was) => {
     );
 });
 
+/** What the user has begun to type is kept, so the line may need another shell. */
+function putAtPrompt(line: string): void {
+  if (line === '') return;
+  proposeLine('');
+  const { all, shown } = useTerminals.getState();
+  const isFree = (s: TerminalSession): boolean => !s.isRunning && ['', line].includes(s.draft);
+  const free = [shown, ...all].find(isFree) ?? addTerminal();
+  showTerminal(free);
+  free.propose(line);
+}
+
+useProposedLine.subscribe(putAtPrompt);
+putAtPrompt(useProposedLine.getState());
 useTerminalLines.subscribe(typeWaitingLines);
 typeWaitingLines(useTerminalLines.getState());
 

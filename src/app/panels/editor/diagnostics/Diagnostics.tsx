@@ -3,6 +3,8 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { LateDrafting } from '../draft/lateDraft.ts';
+import { useMayDraft } from '../draft/useMayDraft.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
 import { Matches } from '../matches/Matches.tsx';
@@ -73,5 +75,11 @@ export const Diagnostics = memo(function Diagnostics() {
     return followText(pageClock, setChecked);
   }, []);
   const active = useEditor((state) => state.active);
-  return checked?.file.id === active && <OfFile key={active} checked={checked} />;
+  const mayDraft = useMayDraft();
+  return (
+    <>
+      {mayDraft && <LateDrafting checked={checked} />}
+      {checked?.file.id === active && <OfFile key={active} checked={checked} />}
+    </>
+  );
 });
