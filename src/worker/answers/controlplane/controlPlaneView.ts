@@ -148,7 +148,7 @@ export function controlPlaneView(c: Cluster): ControlPlaneView {
     ...etcdMajority(c),
     before: voters === undefined ? undefined : { voters, quorum: majorityOf(voters) },
     members: memberViews(c),
-    replayable: !exceeds(c, 'preview'),
+    replayable: !exceeds(c, 'copy'),
     waiting: waitingWrites(c),
     leaders: leasesIn(c, 'kube-system').filter((l) => LEADERS.includes(l.name)),
     nodes: leasesIn(c, 'kube-node-lease').toSorted((a, b) => ends(a) - ends(b)),

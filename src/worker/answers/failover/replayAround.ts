@@ -6,7 +6,7 @@ import type { Run } from '../../run/Run.ts';
  * the run up to the first fault after `at`, and continue without that fault.
  */
 export function replayAround(run: Run, from: number, at: number): Run {
-  checkSize(run.cluster, 'preview');
+  checkSize(run.cluster, 'copy');
   const copy = run.copyUntil(from, (c) => c.at > at && c.command.do === 'fault');
   copy.cluster.sim.trace.level = 'off';
   while (copy.step(from));

@@ -21,7 +21,7 @@ import { Timer } from '../../../base/kit/Timer.ts';
 /** The key, and then the diagnostics, are painted first. */
 const DELAY_MS = 120;
 
-const restMs = (tookMs: number): number => Math.min(Math.max(300, 10 * tookMs), 5000);
+const APART_MS = 300;
 
 /** The keys that the editor's manifests have and the cluster lacks. */
 export const useAbsentKeys = create<readonly string[]>(() => []);
@@ -79,7 +79,7 @@ function show(found: Awaited<ReturnType<typeof compare>>): void {
 
 /** Compares the files with the cluster: what is not applied yet, and what has left its file. Returns how to stop. */
 export function followFiles(): () => void {
-  const asking = repeatAsking(compare, show, { restMs });
+  const asking = repeatAsking(compare, show, { restMs: APART_MS });
   const timer = new Timer(pageClock);
   const refresh = (): void => void (timer.running || timer.set(asking.refreshSoon, DELAY_MS));
   const stops = [

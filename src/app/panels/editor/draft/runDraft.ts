@@ -61,22 +61,21 @@ async function applyToCopy(
   copy: Transport,
   signal: AbortSignal,
 ) {
-  const silence = new AbortController();
-  const either = AbortSignal.any([signal, silence.signal]);
+  const applying = new AbortController();
   const request: Transport['request'] = async (sent) => {
-    const response = await copy.request(sent);
+    const response = await copy.request(sent).finally(() => signal.aborted && applying.abort());
     // Only a write can fail because of the manifest.
-    if (response.code === 0 || (sent.method === 'GET' && response.code >= 500)) silence.abort();
-    either.throwIfAborted();
+    if (response.code === 0 || (sent.method === 'GET' && response.code >= 500)) applying.abort();
+    applying.signal.throwIfAborted();
     return response;
   };
   // With the kinds of the copy, the real Apply would send other requests.
   const forgetNewKinds = rememberKinds();
   signal.addEventListener('abort', forgetNewKinds);
   try {
-    return await applyText(text, { ...copy, request }, { namespace, signal: either });
+    return await applyText(text, { ...copy, request }, { namespace, signal: applying.signal });
   } catch (error) {
-    if (signal.aborted || !silence.signal.aborted) throw error;
+    if (signal.aborted || !applying.signal.aborted) throw error;
     return undefined;
   } finally {
     signal.removeEventListener('abort', forgetNewKinds);

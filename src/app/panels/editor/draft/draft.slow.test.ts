@@ -1,0 +1,382 @@
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { stringify } from 'yaml';
+import { forgetKinds } from '../../../../kubectl/resources/customKinds.ts';
+import type { ToPage } from '../../../../protocol/messages.ts';
+import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { HandClock } from '../../../../testing/HandClock.ts';
+import {
+  changedObjects,
+  changeText,
+  drawChanges,
+} from '../../../../testing/randomChanges/changes.ts';
+import { sweep } from '../../../../testing/sweep.ts';
+import { Host } from '../../../../worker/Host.ts';
+import { QUESTIONS } from '../../../../worker/questions.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import type { Translate } from '../../../base/kit/translate.ts';
+import type { CheckedText } from '../diagnostics/followText.ts';
+
+vi.stubGlobal('window', {});
+// A slice then never ends early, so that no draft counts as slow on a busy machine.
+const workerTime = vi.spyOn(performance, 'now').mockReturnValue(0);
+const clock = new HandClock();
+pageClock.inject(clock);
+const { automation } = await import('../../../base/session/automation.ts');
+const { session } = await import('../../../base/session/session.ts');
+const { endDraft, shownDraft, showNow, useDraft, wantDraft } =
+  await import('../../../base/stores/draftStore.ts');
+const { activeFile, setText, useEditor, writeFile } =
+  await import('../../../base/stores/editorStore.ts');
+const { useLeftovers } = await import('../../../base/stores/leftoverStore.ts');
+const { showView } = await import('../../../base/stores/viewStore.ts');
+const { applyActive } = await import('../apply/applying.ts');
+const { followText } = await import('../diagnostics/followText.ts');
+const { finishTyping, typeInLine } = await import('../text/caret.ts');
+const { useUnapplied } = await import('../text/unapplied.ts');
+const { useDraftDetails } = await import('./draftDetails.ts');
+const { draftDiagnostics } = await import('./draftDiagnostics.ts');
+const { DraftFollower } = await import('./DraftFollower.ts');
+const { draftSentence } = await import('./draftSentence.ts');
+const { followFiles, readManifests, useAbsentKeys } = await import('./followFiles.ts');
+const { hasWholeValue } = await import('./settleAfterPause.ts');
+await import('../../../../kubectl/addons/addons.ts');
+
+let ms = 0;
+let copies = 0;
+const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
+const host = new Host(answer, () => ms++, QUESTIONS);
+const receive = session.connect({
+  postMessage(m) {
+    if (m.type === 'order' && m.order.ask === 'fork') copies++;
+    host.receive(m.type === 'call' ? { ...m, run: true } : m);
+    while (host.busy) host.slice();
+  },
+});
+
+const t = ((key: string, params = {}) =>
+  [key, ...Object.values(params)].filter(Boolean).join(' | ')) as Translate<'draft'>;
+
+let empty: Uint8Array;
+let checked: CheckedText;
+let stops: readonly (() => void)[];
+
+beforeAll(async () => {
+  await session.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
+  empty = await automation.snapshot();
+}, 60_000);
+beforeEach(async () => {
+  await automation.restore(empty);
+  useEditor.setState({ files: [{ id: 1, name: 'web.yaml', text: '' }], active: 1, verdicts: {} });
+  finishTyping();
+  showView('application');
+  const follower = new DraftFollower(clock);
+  const stopChecks = followText(clock, (next) => follower.take((checked = next)));
+  stops = [stopChecks, followFiles(), () => follower.stop(), endDraft];
+});
+afterEach(() => stops.forEach((stop) => stop()));
+
+/** The worker answers at once, so only timers and imports are left to wait for. */
+async function settle(): Promise<void> {
+  await vi.dynamicImportSettled();
+  clock.pass(900);
+  await vi.dynamicImportSettled();
+}
+
+const text = (): string => activeFile(useEditor.getState()).text;
+const draft = () => shownDraft(useDraft.getState());
+const caption = () => draft() && draftSentence(useDraftDetails.getState()!, draft()!, t);
+
+async function paste(...documents: readonly string[]): Promise<void> {
+  finishTyping();
+  setText(1, documents.join('---\n'));
+  await settle();
+}
+
+async function apply(...documents: readonly string[]): Promise<void> {
+  writeFile('web.yaml', documents.join('---\n'));
+  await applyActive();
+  await session.order({ ask: 'advance', us: 60e6 });
+  await settle();
+}
+
+/** Types at the end of the file. Returns the captions on the way. */
+async function type(lines: string): Promise<readonly unknown[]> {
+  const captions: unknown[] = [];
+  for (const keys of lines.match(/\n|.{1,6}/g)!) {
+    const [before, after] = [text(), text() + keys];
+    typeInLine(after.split('\n').length, keys === '\n' ? after : before, keys !== '\n');
+    setText(1, after);
+    await settle();
+    if (captions.at(-1) !== caption()) captions.push(caption());
+  }
+  return captions;
+}
+
+function findings() {
+  const others = readManifests(useEditor.getState().files, 'default').slice(1);
+  const [details, absent] = [useDraftDetails.getState()!, useAbsentKeys.getState()];
+  const sources = { checked, details, problems: draft()!.problems, present: [], others, absent };
+  const found = draftDiagnostics({ ...sources, t, language: 'en' });
+  return { ...found.draft!, notes: found.notes };
+}
+
+const head = (kind: string, group = ''): string =>
+  `apiVersion: ${group}v1\nkind: ${kind}\nmetadata:\n  name: web\n`;
+const DEPLOYMENT = `${head('Deployment', 'apps/')}spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: web
+  template:
+    metadata:
+      labels:
+        app: web
+    spec:
+      containers:
+      - name: web
+        image: nginx:1.27
+`;
+const SERVICE = `${head('Service')}spec:\n  selector:\n    app: web\n  ports:\n  - port: 80\n`;
+const SECRET = `${head('Secret')}stringData:\n  password: tulip\n`;
+const USES_SECRET = `${DEPLOYMENT}        envFrom:\n        - secretRef:\n            name: web\n`;
+
+describe('beside a real Apply', { timeout: 60_000 }, () => {
+  async function compare(documents: readonly string[]): Promise<void> {
+    const start = await automation.snapshot();
+    const outcomes = [];
+    for (const drafts of [true, false]) {
+      forgetKinds();
+      if (!drafts) await automation.restore(start);
+      writeFile('web.yaml', documents.join('---\n'));
+      await settle();
+      const before = await session.order({ ask: 'sharedMoment' });
+      if (drafts) wantDraft();
+      await settle();
+      const { run } = useDraftDetails.getState() ?? {};
+      const isChanged = caption() !== 'would.nothing';
+      expect(run !== undefined).toBe(drafts);
+      expect(await session.order({ ask: 'sharedMoment' })).toEqual(before);
+      await apply(...documents);
+      outcomes.push(await session.order({ ask: 'hash' }));
+      if (!run || !isChanged) continue;
+      expect(run.result.facts).toEqual((await session.order({ ask: 'application' })).facts);
+      expect(run.result.problems).toEqual(await session.order({ ask: 'problems' }));
+      expect(run.result.rules).toEqual(await session.order({ ask: 'rulesInForce' }));
+    }
+    expect(outcomes[0]).toBe(outcomes[1]);
+  }
+
+  const changes = drawChanges(7, sweep(120, 8)).map((change, index) => ({
+    change,
+    isNew: index % 2 === 0,
+  }));
+  it.each(changes.map((one) => [changeText(one.change), one] as const))(
+    'has the same objects and problems, and leaves no trace: %s',
+    async (_, { change, isNew }) => {
+      const { addon, objects } = change.application;
+      const first = `${head('ServiceAccount')}  annotations: { kubarium/enable-addon: ${addon ?? 'none'} }\n`;
+      const written = (all: typeof objects) => [first, ...all.map((object) => stringify(object))];
+      if (!isNew) await apply(...written(objects));
+      await compare(written(changedObjects(change)));
+    },
+  );
+
+  it('does not keep the kinds that only its copy has', async () => {
+    const gateway = head('Gateway', 'gateway.networking.k8s.io/');
+    await apply(`${head('ServiceAccount')}  annotations: { kubarium/enable-addon: gateway }\n`);
+    await compare([
+      `${gateway}spec: { gatewayClassName: a, listeners: [{ name: a, port: 80, protocol: HTTP }] }\n`,
+    ]);
+  });
+});
+
+describe('while a file is written', { timeout: 60_000 }, () => {
+  it('grows from an outline, and never goes back or blames a half-typed line', async () => {
+    expect(await type(`${USES_SECRET}---\n${SECRET}---\n${SERVICE}`)).toMatchInlineSnapshot(`
+      [
+        "needs | Deployment | name",
+        "needs | Deployment web | selector",
+        "needs | Deployment web | containers",
+        "needs | Deployment web | labels",
+        "needs | Deployment web | containers",
+        "needs | Deployment web | image",
+        "would.create | Deployment web",
+        "waiting.lastValid | 18",
+        "would.create | Deployment web would.problems | 1",
+        "would.create | Deployment web needs | Secret | name",
+        "would.create | two | Deployment web | Secret web",
+        "would.create | two | Deployment web | Secret web needs | Service | name",
+        "would.create | two | Deployment web | Secret web needs | Service web | ports",
+        "would.create | objects | 3",
+      ]
+    `);
+  });
+
+  it('calls an unfinished object rejected once the caret has left it', async () => {
+    await type(head('Pod'));
+    expect(draft()!.unfinished).toEqual([{ key: 'Pod/default/web', needs: 'containers' }]);
+    await type('---\n');
+    expect(caption()).toBe('would.reject | Pod web');
+    expect(draft()!.effects!.rulings).toMatchObject([{ outcome: 'refused', code: 422 }]);
+  });
+
+  it('keeps the last valid version of an unreadable document, and updates the others', async () => {
+    await paste(DEPLOYMENT, SERVICE);
+    await paste(DEPLOYMENT.replace('image', '  image'), SERVICE.replace('app: web', 'app: wbe'));
+    expect(caption()).toBe('waiting.lastValid | 17');
+    const [{ line, repair }] = findings().problems as [never];
+    expect(line).toBe(25);
+    const { edited } = repair as { edited: (text: string) => string };
+    expect(edited(text())).toBe(text().replace('wbe', 'web'));
+  });
+
+  it('knows a renamed object', async () => {
+    await paste(DEPLOYMENT, SERVICE);
+    await paste(DEPLOYMENT, SERVICE.replace('name: web', 'name: shop'));
+    expect(draft()!.renamed).toEqual({ 'Service/default/shop': 'Service/default/web' });
+  });
+
+  it('begins with a change, and ends when that is undone or applied', async () => {
+    await apply(SECRET);
+    await paste(`# A comment\n${SECRET}`);
+    expect(draft()).toBeUndefined();
+    await paste(SECRET.replace('tulip', 'rose'));
+    expect(caption()).toBe('would.change | Secret web');
+    await paste(SECRET);
+    expect(useDraft.getState().draft).toBeUndefined();
+    await paste(SERVICE);
+    await applyActive();
+    await settle();
+    expect(useDraft.getState().draft).toBeUndefined();
+  });
+
+  it('runs for an edit beside the diagram and on request, and for nothing else', async () => {
+    copies = 0;
+    writeFile('web.yaml', SECRET);
+    await settle();
+    showView('cluster');
+    await paste(SERVICE);
+    expect(copies).toBe(0);
+    showView('application');
+    await paste(DEPLOYMENT);
+    await session.order({ ask: 'advance', us: 60e6 });
+    await type('\n  minReadySec');
+    showNow();
+    await settle();
+    expect([copies, draft()]).toEqual([1, undefined]);
+    wantDraft();
+    await settle();
+    expect([copies, caption()]).toEqual([2, 'would.create | Deployment web']);
+  });
+
+  it('drops a run that another edit or Apply overtakes', async () => {
+    setText(1, DEPLOYMENT);
+    clock.pass(100);
+    setText(1, SECRET);
+    clock.pass(100);
+    await settle();
+    expect(caption()).toBe('would.create | Secret web');
+    setText(1, DEPLOYMENT);
+    clock.pass(100);
+    await applyActive();
+    await settle();
+    expect(useDraft.getState()).toMatchObject({ draft: undefined, noDraft: undefined });
+  });
+
+  const secrets = (count: number): string =>
+    Array.from({ length: count }, (_, i) => SECRET.replace('web', `s${i}`)).join('---\n');
+  it.each([
+    ['objects', 50, secrets],
+    ['new Pods', 100, (count: number) => DEPLOYMENT.replace('s: 1', `s: ${count}`)],
+    ['characters', 100_000, (length: number) => SECRET.padEnd(length, '#')],
+  ])('waits for the button above its limit of %s', async (_, limit, manifest) => {
+    await paste(manifest(limit));
+    expect(draft()).toBeDefined();
+    await paste(manifest(limit + 1));
+    expect(useDraft.getState()).toMatchObject({ shows: 'now', noDraft: { why: 'costly' } });
+    wantDraft();
+    await settle();
+    expect(draft()).toBeDefined();
+  });
+
+  it('waits for the button after a slow run, until one is fast again', async () => {
+    workerTime.mockImplementation(() => (ms += 10));
+    await paste(DEPLOYMENT.replace('s: 1', 's: 30'));
+    workerTime.mockReturnValue(0);
+    await paste(SECRET);
+    expect(useDraft.getState().noDraft).toEqual({ why: 'costly' });
+    wantDraft();
+    await settle();
+    await paste(DEPLOYMENT);
+    expect(caption()).toBe('would.create | Deployment web');
+  });
+
+  it('says that no API server responds', async () => {
+    await session.order({
+      ask: 'command',
+      command: { do: 'fault', fault: { kind: 'stop', target: 'cp-1' } },
+    });
+    await paste(SECRET);
+    expect(useDraft.getState()).toMatchObject({ shows: 'now', noDraft: { why: 'noServer' } });
+  });
+
+  it('offers to recreate an object for an immutable field', async () => {
+    await apply(DEPLOYMENT);
+    await paste(`---\n${DEPLOYMENT.replaceAll('app: web', 'app: shop')}`);
+    const recreate = { object: 'Deployment/default/web', text: text() };
+    expect(findings().rejections).toMatchObject([{ line: 8, recreate }]);
+  });
+
+  it('names the other file of a missing object, of a duplicate, and of a problem', async () => {
+    await apply(SERVICE.replace('80', '81'));
+    writeFile('other.yaml', `${SECRET}---\n${text()}`);
+    await paste(USES_SECRET);
+    expect(findings().problems).toMatchObject([
+      { sentence: 'inOtherFile | Secret web | other.yaml', repair: { label: 'applyAll' } },
+    ]);
+    await paste(USES_SECRET, SECRET);
+    expect(findings()).toMatchObject({
+      notes: [{ line: 25, sentence: 'duplicate | Secret web | other.yaml | 4' }],
+      problems: [{ code: 'target-port-closed', file: 'other.yaml', line: 16 }],
+    });
+  });
+
+  it('marks the lines that are not applied', async () => {
+    await apply(DEPLOYMENT, SECRET);
+    expect(useUnapplied.getState()).toEqual({ files: [], lines: [] });
+    await paste(USES_SECRET.replace('s: 1', 's: 2'), SECRET, SERVICE);
+    expect(useUnapplied.getState().lines.join(' ')).toBe('6,6 18,20 29,37');
+  });
+
+  it('points out an object that has left its file, but not one that is moved or unreadable', async () => {
+    await apply(SECRET, SERVICE);
+    await paste(SECRET.replace('kind', '  kind'), SERVICE);
+    expect(useLeftovers.getState()).toEqual([]);
+    await paste(SECRET.replace('web', 'login'));
+    expect(useLeftovers.getState().toSorted()).toEqual([
+      'Secret/default/web',
+      'Service/default/web',
+    ]);
+    writeFile('service.yaml', SERVICE);
+    await apply(text());
+    expect(useLeftovers.getState()).toEqual(['Secret/default/web']);
+    await automation.kubectl('delete secret web');
+    await automation.kubectl('create secret generic web');
+    await apply(text());
+    expect(useLeftovers.getState()).toEqual([]);
+  });
+});
+
+it.each([
+  ['  app: wbe', ['web'], true],
+  ['  app: we', ['web'], false],
+  ['  app: web', ['web', 'web-2'], true],
+  ['  - ReadWriteOnce', [], true],
+  ['  replic', [], false],
+  ['  replicas:', [], false],
+  ['  image: nginx:', [], false],
+  ['  value: "Corner', [], false],
+  ['  args: [a, b]', [], true],
+])('knows after a pause whether %j is finished', (line, suggestions, isWhole) => {
+  expect(hasWholeValue(line, suggestions)).toBe(isWhole);
+});
