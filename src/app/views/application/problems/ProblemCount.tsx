@@ -15,7 +15,6 @@ import { podVerdict } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { ProblemList } from './ProblemList.tsx';
 import { shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
 
 function ExamineButton({ isBusy }: { isBusy: boolean }) {
   const { t } = useTranslation('problems');
@@ -100,9 +99,7 @@ function Count() {
 /** Renders the number of problems in the view bar. It opens their list. Beside a draft it only keeps its room. */
 export function ProblemCount() {
   const hasDraft = useDraft((s) => shownDraft(s) !== undefined);
-  const isInView = useView((s) => s.view === 'application');
-  const isDiagram = useApplication((s) => s.shows === 'diagram');
-  return hasDraft && isInView && isDiagram ? (
+  return hasDraft ? (
     <div className="problem-count-room">
       <Count />
     </div>
