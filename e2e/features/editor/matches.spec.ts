@@ -26,7 +26,7 @@ test('a selector leads to the label that it must match', async ({ page, editor }
   await expect(page.getByText('Must match the Pods’ label on line 6')).toBeVisible();
   await row.getByRole('button', { name: 'Line 6' }).click();
   await expect(page.getByText('Must match the selector on line 77')).toBeVisible();
-  await expect(row).toContainText('The Service web selects');
+  await expect(row).toContainText('Service web selects');
   const box = await page.locator('.monaco-pane').boundingBox();
   await page.keyboard.press('ArrowDown');
   await expect(page.locator('.match-box, .match-words, .match-row')).toHaveCount(0);

@@ -14,6 +14,12 @@ import './matches.css';
 
 const ROW_HEIGHT = 30;
 
+/** A lower text has no line to spare for the row, px. */
+const TEXT_HEIGHT_MIN = 100;
+
+/** Leaving the text would finish its line, and a new diagnostic could move the button that is being clicked. */
+const keepFocus = (event: React.MouseEvent): void => event.preventDefault();
+
 const isInOpenFile = ({ place }: Mark): boolean => place?.file.id === useEditor.getState().active;
 
 /** The row lies over the lower edge of the text, so that nothing moves. If the caret is there, it takes the upper one. */
@@ -30,14 +36,14 @@ function rowOf(editor: CodeEditor, marks: readonly Mark[]) {
       .some((range) => range.startLineNumber - 1 <= line && line <= range.endLineNumber + 1);
     return line === caret || (isUnfolded && middle > 0 && middle < height);
   };
-  const [first, ...others] = marks.filter(
-    (mark) => mark.place && !(isInOpenFile(mark) && isInSight(mark.place.line)),
-  );
+  const unseen = marks.flatMap((mark) => {
+    const { is, kind, name, text, place } = mark;
+    if (!place || (isInOpenFile(mark) && isInSight(place.line))) return [];
+    return { ...place, file: isInOpenFile(mark) ? '' : place.file.name, is, kind, name, text };
+  });
   const isAbove = bottomOf(caret) > height - ROW_HEIGHT && topOf(caret) < height;
-  if (!first || (isAbove && topOf(caret) < ROW_HEIGHT)) return undefined;
-  const { is, kind, name, text, place } = first;
-  const file = isInOpenFile(first) ? '' : place!.file.name;
-  return { ...place!, file, is, kind, name, text, isAbove, others: others.length };
+  const hasRoom = height >= TEXT_HEIGHT_MIN && !(isAbove && topOf(caret) < ROW_HEIGHT);
+  return unseen.length > 0 && hasRoom ? { unseen, isAbove, index: 0 } : undefined;
 }
 
 /** Keeps the marks in the text up to date, and returns the row. A key renders nothing unless it changes that row. */
@@ -64,15 +70,17 @@ function useMarks(editor: CodeEditor) {
       for (const listener of listeners) listener.dispose();
     };
   }, [editor]);
-  return row;
+  return [row, setRow] as const;
 }
 
-/** Marks the matching values in the text, and links to the first one that is out of sight. */
+/** Marks the matching values in the text, and links to those that are out of sight. */
 export function MatchRow({ editor }: { editor: CodeEditor }) {
   const { t } = useTranslation('matches');
-  const row = useMarks(editor);
+  const [row, setRow] = useMarks(editor);
   if (!row) return null;
-  const { file, line, column, is, kind, name, text, isAbove, others } = row;
+  const { unseen, isAbove, index } = row;
+  const { file, line, column, is, kind, name, text } = unseen[index]!;
+  const next = (): void => setRow({ ...row, index: (index + 1) % unseen.length });
   const go = (): void => {
     activateFileNamed(file);
     revealLine(line, column);
@@ -82,15 +90,18 @@ export function MatchRow({ editor }: { editor: CodeEditor }) {
       className="match-row flex-row"
       style={{ height: ROW_HEIGHT, [isAbove ? 'top' : 'bottom']: 0 }}
     >
-      {/* Leaving the text would finish its line, and a new diagnostic could move this link. */}
-      <Button look="link" onMouseDown={(event) => event.preventDefault()} onClick={go}>
+      <Button look="link" onMouseDown={keepFocus} onClick={go}>
         <span>{t(file ? 'fileLine' : 'line', { file, line })}</span>
       </Button>
       <span>
         <RichText text={t(`row.${is}`, literals({ kind, name }))} />
       </span>
       <code className="match-box match-fill">{text}</code>
-      {others > 0 && <small>{t('more', { others })}</small>}
+      {unseen.length > 1 && (
+        <Button look="link" title={t('next')} onMouseDown={keepFocus} onClick={next}>
+          {index + 1}/{unseen.length}
+        </Button>
+      )}
     </p>,
     editor.getContainerDomNode().parentElement!,
   );

@@ -27,8 +27,9 @@ function wordsAfter(
   const node = document.createElement('div');
   node.className = 'match-words';
   node.ariaHidden = 'true';
+  const sentence = node.appendChild(document.createElement('span'));
   for (const { isBold, spans } of parseMarkup(wordsFor(mark))) {
-    const phrase = node.appendChild(document.createElement(isBold ? 'b' : 'span'));
+    const phrase = sentence.appendChild(document.createElement(isBold ? 'b' : 'span'));
     phrase.append(...spans.map(({ text }) => text));
   }
   const position = { lineNumber, column: editor.getModel()!.getLineMaxColumn(lineNumber) };

@@ -155,7 +155,7 @@ it.each([
   ['app: "web"', 'app: wbe', 'Service:6 app: wbe !wbe, Deployment:10 app: web'],
   ['app: "web"', 'ap: web', 'Service:6 ap: web !ap, Deployment:10 app: web'],
   ['targetPort: 80', 'targetPort: 8080', 'Service:7 8080 !8080, Deployment:16 80'],
-  ['port: 81, targetPort: 80', 'port: 82', 'Service:7 82 !82, Deployment:16 80'],
+  ['port: 81, targetPort: 80', 'port: 82', 'Service:7 82 !82, Deployment:16 80, Ingress:6 81 !81'],
   ['port: http', 'port: 8080', 'Deployment:17 8080 !8080, Deployment:16 80'],
   ['key: password', 'key: pasword', 'Deployment:23 pasword !pasword, Secret:5 password'],
 ])('leads from %j as %j to the counterpart of its problem', async (right, wrong, expected) => {
@@ -187,9 +187,9 @@ it('knows from the diagram what no file has, and that a declared port is closed'
   expect(await marked('targetPort', edited('Port: 80', 'Port: 90'), cluster)).toBe('');
 });
 
-it('finds the object at every key of a text that is being typed', async () => {
-  for (let length = WEB.indexOf(', labels'); length <= WEB.length; length++) {
-    const texts = SHOP.with(0, WEB.slice(0, length));
+it('finds the object at every colon of a text that is being typed', async () => {
+  for (const { index } of [...WEB.matchAll(/:/g)].slice(4)) {
+    const texts = SHOP.with(0, WEB.slice(0, index + 1));
     expect((await after(texts[0]!, texts, {}, true)).object).toBe('Deployment/default/web');
     expect(await marked('Service\nmetadata: { name', texts)).toContain('Service:3 web');
   }

@@ -14,7 +14,7 @@ import { findMatches } from './findMatches.ts';
 import type { Mark } from './Mark.ts';
 
 /** The key is painted first. */
-const DELAY_MS = 30;
+const DELAY_MS = 16;
 
 /** A running cluster changes with every frame, and a long text is read again only in a pause. */
 const CALM_MS = 300;
