@@ -1,6 +1,6 @@
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { ITEM, pathOf, rootOf, type YamlEntry } from '../writing/scanYaml.ts';
+import { ITEM, entryPath, rootOf, type YamlEntry } from '../writing/scanYaml.ts';
 import { hostOffset } from './hostLinks.ts';
 import type { Link } from './Link.ts';
 import type { ScannedObject } from './scanObjects.ts';
@@ -53,7 +53,7 @@ function spanIn(line: string, entry: YamlEntry, link: Link): readonly [number, n
 /** Returns the mark of an end of a link, which is in `object`. */
 export function markOf(entry: YamlEntry, link: Link, { key, file, root }: ScannedObject): Mark {
   const { kind, name } = parseKey(key);
-  const isOwn = rootOf(link.to) === root && pathOf(entry).includes('selector');
+  const isOwn = rootOf(link.to) === root && entryPath(entry).includes('selector');
   const selector = isOwn ? 'ownSelector' : 'selector';
   const is = entry === link.to ? link.is : isLabel(link) ? selector : 'reference';
   if (!file || entry.line < 0) return { kind, name, is, text: entry.value, place: undefined };

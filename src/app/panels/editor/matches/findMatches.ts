@@ -1,5 +1,5 @@
 import type { MatchingPart } from '../../../base/stores/matchStore.ts';
-import { entriesBelow, entryAt, pathOf, rootOf, type YamlEntry } from '../writing/scanYaml.ts';
+import { entriesBelow, entryAt, entryPath, rootOf, type YamlEntry } from '../writing/scanYaml.ts';
 import { concernsHosts, hostLinks } from './hostLinks.ts';
 import type { Link } from './Link.ts';
 import { linksFrom } from './linksFrom.ts';
@@ -43,7 +43,7 @@ function valuesAt(root: YamlEntry, { line, column }: Caret): readonly YamlEntry[
   if (HEADINGS.test(nearest.key) && !isLeaf(nearest))
     return entriesBelow(nearest).filter(isLeaf).slice(0, LINKS_MAX);
   const entry = inLine.slice(inLine.indexOf(nearest)).find(isLeaf);
-  const path = pathOf(entry ?? nearest);
+  const path = entryPath(entry ?? nearest);
   const list = path.indexOf('matchExpressions');
   const own = list < 0 ? entry : entryAt(root, ...path.slice(0, list + 2), 'key');
   return [...new Set([...(own ? [own] : []), ...backendAround(nearest)])];
@@ -63,7 +63,7 @@ async function linksTo(all: Manifests, targets: readonly YamlEntry[], own: YamlE
       if (entry.value === '') return false;
       if (words.has(entry.value) || (root === own && entry.parent!.key === 'matchLabels'))
         return true;
-      return troubled.has(root) && all.problemAt(entry, pathOf(entry));
+      return troubled.has(root) && all.problemAt(entry, entryPath(entry));
     }),
   );
   return (await linksFromAll(all, possible)).filter(({ to }) => targets.includes(to));

@@ -8,7 +8,7 @@ import {
   selectedPods,
   templates,
 } from '../writing/references.ts';
-import { asEntry, entryAt, pathOf, rootOf, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
+import { asEntry, entryAt, entryPath, rootOf, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
 import { fieldBelow, rowFor, schemaField } from '../writing/schemaField.ts';
 import { selectsLabels } from '../writing/selectsLabels.ts';
 import type { Link } from './Link.ts';
@@ -70,7 +70,7 @@ async function labelLinks(
   }
   // A workload that does not select its own Pods is rejected, so it never has a problem.
   const meant =
-    all.get(all.problemAt(from, pathOf(from))?.other ?? '') ??
+    all.get(all.problemAt(from, entryPath(from))?.other ?? '') ??
     (selector.key === 'selector' && rootOf(from));
   const labels = maps.find((map) => rootOf(map) === meant);
   const unused = (labels?.children ?? []).filter((label) => !entryAt(from.parent, label.key));
@@ -136,7 +136,7 @@ export async function linksFrom(
   const matching = where('matches', (text) => text === from.value);
   if (matching.length > 0) return matching;
   if (isTyped) return isDefault ? [] : sole(where('begun', (text) => text.startsWith(from.value)));
-  const problem = all.problemAt(from, [...pathOf(map), key]);
+  const problem = all.problemAt(from, [...entryPath(map), key]);
   if (!problem) return [];
   const meant = repairedValues(problem).map(({ value }) => value);
   const repaired = where('differs', (text) => meant.includes(text));

@@ -1,6 +1,6 @@
 import { templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';
-import { entryAt, pathOf, rootOf, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
+import { entryAt, entryPath, rootOf, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
 
 /** Returns the name and the port of the route's backend that an entry belongs to. */
 export function backendAround(entry: YamlEntry): readonly YamlEntry[] {
@@ -17,7 +17,7 @@ export function backendAround(entry: YamlEntry): readonly YamlEntry[] {
 export function partsOf(entry: YamlEntry): readonly Omit<ObjectPart, 'key'>[] {
   const { key, value: text, parent } = entry;
   if (!parent || entry.children.length > 0) return [];
-  const within = pathOf(parent).join('.');
+  const within = entryPath(parent).join('.');
   const template = templatePath(scalarAt(rootOf(entry), 'kind'));
   if (within === 'metadata' && key === 'name') return [{ is: 'name', text }];
   if (/^(?:data|stringData|binaryData)$/.test(within)) return [{ is: 'key', text: key }];

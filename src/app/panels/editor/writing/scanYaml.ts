@@ -171,9 +171,9 @@ export function scalarAt(entry: YamlEntry | undefined, ...keys: readonly string[
 }
 
 /** Returns the path to an entry in its document. */
-export function pathOf(entry: YamlEntry): FieldPath {
+export function entryPath(entry: YamlEntry): FieldPath {
   const { parent, key } = entry;
-  return parent ? [...pathOf(parent), key === ITEM ? parent.children.indexOf(entry) : key] : [];
+  return parent ? [...entryPath(parent), key === ITEM ? parent.children.indexOf(entry) : key] : [];
 }
 
 /** Returns the document of an entry. */
