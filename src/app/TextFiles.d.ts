@@ -14,6 +14,7 @@ interface TextFiles {
   coursePage: typeof import('./page/course/layout/coursePage.en.json');
   diagram: typeof import('./views/application/diagram/diagram.en.json');
   download: typeof import('./base/download/download.en.json');
+  draft: typeof import('./panels/editor/draft/draft.en.json');
   editor: typeof import('./panels/editor/editor.en.json');
   experiments: typeof import('./views/inspector/experiments/experiments.en.json');
   experiment: typeof import('./page/experiments/experiment.en.json');
@@ -64,7 +65,6 @@ interface TextFiles {
   origin: typeof import('./views/application/image/origin.en.json');
   pod: typeof import('./views/application/pod/pod.en.json');
   compareButton: typeof import('./panels/editor/change/compareButton.en.json');
-  preview: typeof import('./panels/editor/preview/preview.en.json');
   problems: typeof import('./views/application/problems/problems.en.json');
   profiles: typeof import('./panels/profiles/profiles.en.json');
   race: typeof import('./views/traffic/race/race.en.json');
