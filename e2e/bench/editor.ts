@@ -6,10 +6,9 @@ import { EditorPanel } from '../fixtures/EditorPanel.ts';
 import { reportBesideOther } from './besideOther.ts';
 import { untilIdle, typical } from './busy.ts';
 import { report, wait } from './shared.ts';
+import { APART_MS, timeKeys } from './timeKeys.ts';
 
 const THROTTLING = 4;
-/** From one key to the next, ms: 80 words a minute. */
-const APART_MS = 150;
 
 const MARK = '.editor .problem-line';
 const ROW = '[data-id="editor/diagnostics"] li';
@@ -65,37 +64,10 @@ const deployments = (count: number): string =>
 const USUAL_FILE = deployments(300 / 20);
 const LARGE_FILE = deployments(Math.ceil(200_000 / deployment(100).length));
 
-/** Runs in the page: measures from each key to the end of the first frame that matches all selectors. */
-function measureKeys(selectors: readonly string[]): void {
-  performance.clearMeasures('key');
-  const measure = async ({ timeStamp: start }: Event): Promise<void> => {
-    do await new Promise(requestAnimationFrame);
-    while (!selectors.every((selector) => document.querySelector(selector)));
-    // This task runs after the frame's paint, and before the timers that the key has set.
-    await scheduler.postTask(() => performance.measure('key', { start }), {
-      priority: 'user-blocking',
-    });
-  };
-  const options = { capture: true, once: selectors.length > 0 };
-  window.addEventListener('keydown', (event) => void measure(event), options);
-}
-
-/** Types at a steady pace. Returns the time of each key, ms. */
-async function timeKeys(page: Page, keys: string, ...selectors: string[]): Promise<number[]> {
-  await page.evaluate(measureKeys, selectors);
-  // Each key waits for the one before it, or a slow machine would measure its growing queue.
-  for (const key of keys)
-    await Promise.all([page.keyboard.press(key === '\b' ? 'Backspace' : key), wait(APART_MS)]);
-  const times = () =>
-    page.evaluate(() => performance.getEntriesByName('key').map(({ duration }) => duration));
-  await expect.poll(times, { intervals: [500] }).toHaveLength(keys.length);
-  return times();
-}
-
 /** Opens a text in a new browser profile, with the caret at its end. */
-async function open(browser: Browser, url: string, text: string) {
+async function open(browser: Browser, url: string, text: string, query = '') {
   const page = await browser.newPage({ viewport: { width: 1366, height: 641 } });
-  await page.goto(`${url}?lang=en&seed=1`);
+  await page.goto(`${url}?lang=en&seed=1${query}`);
   await page.evaluate(() => window.kubarium.ready);
   const editor = new EditorPanel(page);
   await editor.paste(text);
@@ -151,6 +123,17 @@ test('editor keys', async ({ browser, baseURL }) => {
     report(figure(`${id}-median`, `${what}: median`, median(all), { unit: 'ms' }));
     report(figure(id, `${what}: p95`, typical([all], 0.95), { unit: 'ms', target }));
   }
+});
+
+test('editor keys beside the diagram', async ({ browser }) => {
+  const what = `from a key to its paint beside the diagram of five objects, CPU throttled ${THROTTLING} times: median`;
+  await reportBesideOther({ id: 'editor-key-draft', what, target: '' }, async (url) => {
+    const { page } = await open(browser, url, deployments(5), '&view=application');
+    await untilIdle(page);
+    const times = await throttledKeys(page);
+    await page.close();
+    return median(times);
+  });
 });
 
 test('editor marks', async ({ browser, baseURL }) => {

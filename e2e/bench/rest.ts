@@ -2,15 +2,9 @@
 import type { Browser, Page } from '@playwright/test';
 import { chromium, test } from '@playwright/test';
 import { figure } from '../../src/bench/Figure.ts';
+import { cpuShare, SETTLE_MS, UNIT } from './cpuShare.ts';
 import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';
-
-const SAMPLE_MS = 20_000;
-
-/** The time in which the browser finishes compiling and collecting garbage, ms. */
-const SETTLE_MS = 10_000;
-
-const UNIT = '% of a core';
 
 const rounded = (value: number): number => Number(value.toFixed(3));
 
@@ -32,17 +26,6 @@ async function loaded({ page }: Tab): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   const options = { polling: 1000, timeout: 180_000 };
   await page.waitForFunction(() => document.querySelector('.monaco-editor'), undefined, options);
-}
-
-/** Returns the share of one core that all processes of a browser use, in percent. */
-async function sample({ browser }: Tab): Promise<number> {
-  const session = await browser.newBrowserCDPSession();
-  const read = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;
-  await wait(SETTLE_MS);
-  const before = new Map((await read()).map(({ id, cpuTime }) => [id, cpuTime]));
-  await wait(SAMPLE_MS);
-  const used = (await read()).map(({ id, cpuTime }) => cpuTime - (before.get(id) ?? 0));
-  return (100 * used.reduce((sum, seconds) => sum + seconds)) / (SAMPLE_MS / 1000);
 }
 
 /** Clicks the button, because a call of `kubarium.pause` would replace the home page's cluster. */
@@ -69,7 +52,7 @@ test('rest in a lesson', async () => {
     const tab = await openLesson(url);
     // A page that is never idle puts its downloads off for minutes, so their end is not awaited.
     await wait(2 * SETTLE_MS);
-    shares.push(await sample(tab));
+    shares.push(await cpuShare(tab));
     await tab.browser.close();
   }
   const [own = 0, other] = shares;
@@ -83,9 +66,9 @@ test('rest', async () => {
   const blank = await open('about:blank');
   const tabs = await Promise.all(BUILDS.map(({ url }) => open(url)));
   await Promise.all(tabs.map(loaded));
-  const [home = 0, otherHome] = await Promise.all(tabs.map(sample));
+  const [home = 0, otherHome] = await Promise.all(tabs.map(cpuShare));
   await Promise.all(tabs.map(pause));
-  const [base = 0, paused = 0, otherPaused] = await Promise.all([blank, ...tabs].map(sample));
+  const [base = 0, paused = 0, otherPaused] = await Promise.all([blank, ...tabs].map(cpuShare));
   await Promise.all([blank, ...tabs].map(({ browser }) => browser.close()));
   report({
     ...figure('rest-home', 'the untouched home page', home, { unit: UNIT }),

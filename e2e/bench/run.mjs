@@ -18,6 +18,7 @@ const SHORT = [
   'classroom',
   'class-links',
   'course',
+  'draft',
   'editor',
   'plain-url',
   'rest',

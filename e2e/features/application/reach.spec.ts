@@ -8,7 +8,7 @@ const SHOP = readFileSync(
   'utf8',
 );
 
-test('who may talk: a cell shows its deciding line, gets a rule, and the preview draws the change back', async ({
+test('who may talk: a cell shows its deciding line, gets a rule, and a draft draws the change back', async ({
   page,
   editor,
 }) => {
@@ -44,7 +44,8 @@ test('who may talk: a cell shows its deciding line, gets a rule, and the preview
   await expect(grid.getByRole('button', { name: 'stock to catalog: allowed' })).toBeFocused();
 
   await editor.paste(SHOP);
-  await editor.region.getByRole('button', { name: 'Preview' }).click();
+  await editor.region.getByRole('button', { name: 'See draft' }).click();
+  await page.getByRole('button', { name: 'Changes' }).click();
   const changes = page.getByRole('region', {
     name: 'Connectivity in bookshop: 1 cell would change',
   });

@@ -9,7 +9,7 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `;
 
-test('a nodeSelector that no node matches: read why, take the offered change, watch it bind, preview another Pod', async ({
+test('a nodeSelector that no node matches: read why, take the offered change, watch it bind, draft another Pod', async ({
   page,
   cluster,
   editor,
@@ -31,7 +31,9 @@ test('a nodeSelector that no node matches: read why, take the offered change, wa
   await expect(cluster.pod('default/fast', 'Running')).toBeVisible({ timeout: 30_000 });
 
   await editor.paste(SSD.replace('fast', 'next').replace('{ disk: ssd }', '{}'));
-  await editor.region.getByRole('button', { name: 'Preview' }).click();
+  await editor.region.getByRole('button', { name: 'See draft' }).click();
+  await page.getByRole('button', { name: 'Changes' }).click();
+  await page.getByText('Pod next would be created').click();
   await page.getByRole('button', { name: 'Where would it go?' }).click();
   await expect(
     why.getByRole('button', { name: /^NodeResourcesFit, worker-1: \d+$/ }),

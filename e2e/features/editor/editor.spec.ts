@@ -142,14 +142,14 @@ test('Monaco loads with the first touch, in the same place, and keeps caret and 
   const held: Route[] = [];
   await page.route('**/MonacoPane-*.js', (route) => void held.push(route));
   await page.goto('/?lang=en&paused=1&details=0');
-  await expect(editor.region.getByRole('button', { name: 'Preview' })).toBeHidden();
+  await expect(editor.region.getByRole('button', { name: 'See draft' })).toBeHidden();
   await page.evaluate(() => window.kubarium.ready);
   expect(held).toEqual([]);
   await editor.text.press('ControlOrMeta+Home');
   await expect.poll(() => held.length).toBe(1);
   await page.keyboard.type('# ab\n');
   await page.keyboard.press('ArrowLeft');
-  await expect(editor.region.getByRole('button', { name: 'Preview' })).toBeVisible();
+  await expect(editor.region.getByRole('button', { name: 'See draft' })).toBeVisible();
   const before = await editor.apply.boundingBox();
   await held[0]!.continue();
   await editor.region.locator('.view-line').first().waitFor();

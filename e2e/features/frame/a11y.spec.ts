@@ -18,15 +18,7 @@ const PANELS = [
   'lessons',
   'timeline',
 ] as const;
-const DIALOGS = [
-  'newCluster',
-  'profile',
-  'share',
-  'keys',
-  'files',
-  'templates',
-  'preview',
-] as const;
+const DIALOGS = ['newCluster', 'profile', 'share', 'keys', 'files', 'templates'] as const;
 const MENUS = ['cluster', 'pace', 'language', 'namespaces'];
 
 const WEB = `apiVersion: v1

@@ -184,9 +184,7 @@ test('Details adds and moves no control, and the views stay in place @release', 
   const after = await all();
   expect(before.join()).toMatch(/button\/apply.*tab\/terminal.*button\/undo.*caption/);
   expect(before.filter((control) => !after.includes(control))).toEqual([]);
-  expect(
-    after.filter((control) => !before.includes(control) && !control.startsWith('button/preview')),
-  ).toEqual([]);
+  expect(after.filter((control) => !before.includes(control))).toEqual([]);
 
   await tab(page, 'Application').click();
   await expect(byId(page, 'problems/starting')).toBeVisible();

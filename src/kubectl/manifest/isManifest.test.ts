@@ -17,7 +17,8 @@ it.each([
   ['shop/templates/pod.yaml', `${POD}metadata: {{ .Values.m }}\n`, false],
   ['kustomization.yaml', 'resources: []\n', false],
   ['config.yaml', 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n', false],
-  ['admin.yaml', 'apiVersion: v1\nkind: Config\n', false],
+  ['admin.yaml', 'apiVersion: v1\nkind: Config\nclusters: []\n', false],
+  ['half-typed.yaml', 'apiVersion: v1\nkind: Config', true],
   ['setup.sh', `kubectl apply -f - <<E\n${POD}E\n`, false],
   ['Dockerfile', 'FROM nginx\n', false],
 ])('%s with %j is a manifest: %s', (name, text, expected) => {

@@ -6,9 +6,19 @@ export interface NamedText {
   readonly text: string;
 }
 
-/** The groups of files that configure a program and that no API server takes. */
-export const CONFIGURATION =
-  /^(?:apiVersion: *["']?(?:[a-z]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io)\/|kind: *["']?Config["']?\s*$)/m;
+const CONFIGURATION_GROUP =
+  /^apiVersion: *["']?(?:[a-z]+\.config\.k8s\.io|(?:kubeadm|audit)\.k8s\.io|kind\.x-k8s\.io)\//m;
+
+/** Its kind alone could be a half-typed `ConfigMap`. */
+const KUBECONFIG = [
+  /^kind: *["']?Config["']?\s*$/m,
+  /^(?:clusters|contexts|users|current-context):/m,
+];
+
+/** Returns whether a text configures a program, so that no API server takes it. */
+export function isConfiguration(text: string): boolean {
+  return CONFIGURATION_GROUP.test(text) || KUBECONFIG.every((part) => part.test(text));
+}
 
 const YAML_NAME = /\.(?:ya?ml|json)$/i;
 const TOOL_NAME = /(?:^|\/)(?:Chart|kustomization|(?:[^/]*[-_.])?values(?:[-_.][^/]*)?)\.\w+$/;
@@ -50,7 +60,7 @@ export function isComposeFile({ name, text }: NamedText): boolean {
 export function isManifest({ name, text }: NamedText): boolean {
   const head = text.slice(0, READ_MAX);
   const isTemplate = /(?:^|\/)templates\//.test(name) && head.includes('{{');
-  if (isTemplate || /\.(?:sh|md|bak)$/.test(name) || CONFIGURATION.test(head)) return false;
+  if (isTemplate || /\.(?:sh|md|bak)$/.test(name) || isConfiguration(head)) return false;
   if (isKustomization(name) || isComposeFile({ name, text })) return false;
   return isManifestName(name) || (/^apiVersion:/m.test(head) && /^kind:/m.test(head));
 }

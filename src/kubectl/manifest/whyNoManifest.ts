@@ -1,7 +1,7 @@
 import { isMap } from '../../go/json/jsonValue.ts';
 import type { NamedText } from './isManifest.ts';
 import {
-  CONFIGURATION,
+  isConfiguration,
   folderPrefix,
   isComposeFile,
   isKustomization,
@@ -35,7 +35,7 @@ function objectKeys(value: unknown): readonly string[] {
 function isMeantAsObject({ text, value, mistake }: ManifestDocument, name: string): boolean {
   if (OTHER_TOOL.test(text)) return false;
   // With `data`, the kind Config is a mistyped ConfigMap and no kubeconfig.
-  if (CONFIGURATION.test(text)) return /^data:/m.test(text);
+  if (isConfiguration(text)) return /^data:/m.test(text);
   // The JSON files of other tools often have comments.
   if (mistake) return TYPE_KEY.test(text) || (isManifestName(name) && !name.endsWith('.json'));
   // Helm's values can have one of these keys, and Grafana's files have `apiVersion: 1`.

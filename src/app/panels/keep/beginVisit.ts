@@ -8,6 +8,7 @@ import { forNewCluster } from '../../base/link/readSettings.ts';
 import { readSelection, writeSelection } from '../../base/link/selection.ts';
 import { leaveIfFrozen } from '../../base/session/frozenPage.ts';
 import { claimFree, heldVisits } from '../../base/kit/claim.ts';
+import { forgetOrigins } from '../../base/session/origins.ts';
 import { keepScripts } from '../../base/session/scriptJournal.ts';
 import { session } from '../../base/session/session.ts';
 import { restoreNamespaces, setOpenProfile } from '../../base/stores/contextStore.ts';
@@ -215,7 +216,9 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     restoreWork(row, from !== id, hasSwitched);
   }
   writeTab({ visit: id, link, unread, trail });
-  keepScripts(row !== undefined && row.id === tab?.visit && !hasSwitched);
+  const continues = row !== undefined && row.id === tab?.visit && !hasSwitched;
+  keepScripts(continues);
+  if (!continues) forgetOrigins();
   const isLinked = row ? row.isLinked === true : shared || link !== '';
   const visit = new OpenVisit(store, id, isLinked, writeFailed);
   // Until the worker names the open profile, a kubeconfig would be brought in line with another.

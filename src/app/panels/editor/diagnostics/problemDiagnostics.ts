@@ -16,6 +16,14 @@ interface Place {
   readonly stored: Readonly<Record<string, KubeObject | undefined>>;
 }
 
+/** Narrows a selector to its first label that is wrong. */
+function fieldToChange({ field, selector, remedy }: Finding): Finding['field'] {
+  const keys = Object.keys(selector ?? {});
+  const right = remedy.do === 'edit' ? valueAt(remedy.edits, [0, 'value']) : undefined;
+  const wrong = keys.find((key) => selector![key] !== valueAt(right, [key]));
+  return wrong && (right ?? keys.length === 1) ? [...field, wrong] : field;
+}
+
 /** Words a problem, without its place and its repair. */
 export function unplacedProblem(
   { id, tone, says, caveat }: Finding,
@@ -42,7 +50,7 @@ export function problemDiagnostics(
     const inFile = written?.doc.tree?.getIn([...written.prefix, ...field]);
     // After `kubectl set image`, the mistake is in the cluster and not in the file.
     if (value && typeof inFile === 'string' && inFile !== value) return [];
-    const place = fieldPlace(text, object, field, namespace);
+    const place = fieldPlace(text, object, fieldToChange(problem), namespace);
     if (!written || !place) return [];
     const applied = readableLastApplied(stored[object] ?? {});
     const [then, now] = [applied, asApplied(written.info.object)].map((one) => valueAt(one, field));

@@ -14,8 +14,6 @@ import { followFiles } from './followFiles.ts';
 import { settleAfterPause } from './settleAfterPause.ts';
 import { useFindings, useRejectionNumbers } from './useFindings.ts';
 
-export { DraftCaption } from './DraftCaption.tsx';
-
 function BesideDiagram({ checked }: { checked: CheckedText }) {
   const follower = useRef<DraftFollower>(undefined);
   useEffect(() => {

@@ -196,7 +196,6 @@ describe('while a file is written', { timeout: 60_000 }, () => {
       [
         "needs | Deployment | name",
         "needs | Deployment web | selector",
-        "needs | Deployment web | containers",
         "needs | Deployment web | labels",
         "needs | Deployment web | containers",
         "needs | Deployment web | image",

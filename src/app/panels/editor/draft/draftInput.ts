@@ -47,8 +47,9 @@ function earlierVersions(documents: readonly FileDocument[], earlier: readonly V
 }
 
 function neededField(lacks: readonly Mistake[]): string {
+  // While a field is missing, invalid values wait too. An empty selector counts as one.
   const { code, params } =
-    lacks.find((one) => one.code === 'required' || one.code === 'empty') ?? lacks[0]!;
+    lacks.find((one) => one.code !== 'rejected' || one.params['key'] === 'selector') ?? lacks[0]!;
   if (code === 'noKind') return 'apiVersion';
   return code === 'unmatched' ? 'labels' : (params['key'] ?? 'spec').split('.').at(-1)!;
 }

@@ -1,29 +1,10 @@
 import { parseKey } from '../../../../protocol/keys.ts';
+import { origins, storeOrigins } from '../../../base/session/origins.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { appliedKeys, isAppliedAs } from '../change/findObject.ts';
 import type { FileDocument } from './fileDocuments.ts';
 import { fileDocuments, TEXT_MAX } from './fileDocuments.ts';
 import type { StoredByKey } from './storedNow.ts';
-
-const KEY = 'kubarium.origins.1';
-const KEPT_MAX = 200;
-
-/** The file that an object was applied from. A later object with the same key has another uid. */
-interface Origin {
-  readonly uid: string | undefined;
-  readonly file: number;
-}
-
-function readStored(): Map<string, Origin | undefined> {
-  try {
-    return new Map(JSON.parse(window.sessionStorage.getItem(KEY) ?? '[]') as [string, Origin][]);
-  } catch {
-    return new Map();
-  }
-}
-
-/** By key, with the newest last. Those of deleted objects stay, because Undo can bring them back. */
-const origins = readStored();
 
 /** Records which objects of the cluster come from a file. */
 export function noteOrigins(
@@ -43,12 +24,7 @@ export function noteOrigins(
     );
   if (news.length === 0) return;
   for (const [key, origin] of news) origins.set(key, origin);
-  for (const key of [...origins.keys()].slice(0, -KEPT_MAX)) origins.delete(key);
-  try {
-    window.sessionStorage.setItem(KEY, JSON.stringify([...origins]));
-  } catch {
-    // They are then known until the next reload.
-  }
+  storeOrigins();
 }
 
 /** Returns the id of the file that an object was in. */

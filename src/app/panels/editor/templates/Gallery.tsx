@@ -1,4 +1,3 @@
-import { FilePlus } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -61,7 +60,6 @@ export function Gallery({ onClose }: { onClose: () => void }) {
   const row = (x: Entry) => (
     <Button
       look="row"
-      {...(x === OWN && { icon: FilePlus })}
       className={x === chosen ? 'chosen' : ''}
       onFocus={() => choose(x)}
       onMouseEnter={() => choose(x)}
