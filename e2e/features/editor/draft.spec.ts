@@ -59,7 +59,7 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
   await expect(byId(page, 'picture/draft')).toBeHidden();
   await editor.paste(POD);
   await expect(service).toHaveAttribute('data-leftover');
-  await editor.diagnostics.getByRole('button', { name: 'Type this command' }).click();
+  await editor.diagnostics.getByRole('button', { name: 'Put it in the terminal' }).click();
   await expect(byId(page, 'region/terminal')).toContainText('kubectl delete service web');
   await expect(service).toHaveAttribute('data-leftover');
   await page.keyboard.press('Enter');

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import type { ForkResult } from '../../../protocol/draft.ts';
 import { useApplication } from './applicationStore.ts';
 import { lastEdit, useEditor } from './editorStore.ts';
+import { useCausesHidden, useLessonOpen } from './lessonStore.ts';
 import { useView } from './viewStore.ts';
 
 /** A new object that lacks a required field. Its name in the key is '' if it has none yet. */
@@ -76,7 +77,7 @@ export function wantDraft(): void {
 
 /** Records whether the switch between the cluster and the draft is offered. */
 export function offerDraft(isOffered: boolean): void {
-  useDraft.setState({ isOffered });
+  useDraft.setState({ isOffered, ...(!isOffered && { noDraft: undefined }) });
 }
 
 /** Records how far the wanted draft has come. */
@@ -97,6 +98,9 @@ for (const store of [useView, useApplication])
   store.subscribe(() => useDiagramOpen.setState(showsDiagram(), true));
 useDiagramOpen.subscribe((isOpen) => isOpen || endDraft());
 useEditor.subscribe(({ active }, was) => active === was.active || endDraft());
+
+// An edit in a lesson or a puzzle must not bring up a draft when that ends.
+for (const store of [useLessonOpen, useCausesHidden]) store.subscribe(endDraft);
 
 // The code of drafts loads only after the first edit, which must not be missed.
 lastEdit.subscribe(({ file }) => {

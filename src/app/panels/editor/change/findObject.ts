@@ -61,12 +61,20 @@ export function isAppliedFrom(text: string, key: string, stored: KubeObject | un
   return written !== undefined && isAppliedAs(written, stored);
 }
 
+/** Returns whether a kustomization names a file. This builds nothing, so it can run after each line. */
+export function isNamedByKustomization({ name }: EditorFile): boolean {
+  const ownName = name.slice(folderPrefix(name).length);
+  return useEditor
+    .getState()
+    .files.some(
+      (other) =>
+        isKustomization(other.name) && other.text.split(/[\s/,:'"[\]{}]+/).includes(ownName),
+    );
+}
+
 /** Returns whether a file reaches the cluster as it is, and is not the input of a kustomization. */
 export function isPlainManifest(file: EditorFile): boolean {
-  const isBuilt = useEditor
-    .getState()
-    .files.some(({ name }) => isKustomization(name) && file.name.startsWith(folderPrefix(name)));
-  return isManifest(file) && (!isBuilt || appliedKeys(file).length > 0);
+  return isManifest(file) && (!isNamedByKustomization(file) || appliedKeys(file).length > 0);
 }
 
 /** Returns whether a file describes the object `key`, and not one of that name in another namespace. */

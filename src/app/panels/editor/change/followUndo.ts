@@ -24,6 +24,8 @@ const fixes: Fix[] = [];
 function swap(id: number, from: string, to: string, verdicts: readonly Verdict[]): void {
   if (!useEditor.getState().files.some((f) => f.id === id && f.text === from)) return;
   setText(id, to);
+  // The user has asked for the cluster of that moment.
+  endDraft();
   setVerdicts(id, verdicts);
   markApplied(id, to);
 }

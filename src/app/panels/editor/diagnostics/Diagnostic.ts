@@ -6,7 +6,7 @@ import type { ObjectChange } from '../change/changeManifest.ts';
 export type Repair =
   /** `edited` takes the text as it is at the click, which may have a line that was typed since. */
   | { readonly do: 'edit'; readonly label: string; readonly edited: (text: string) => string }
-  /** Does what its label says, and no Apply follows. */
+  /** Does what its label says, and no more. */
   | { readonly do: 'act'; readonly label: string; readonly act: () => void }
   | { readonly do: 'keepRunning'; readonly change: ObjectChange }
   | ({ readonly do: 'recreate' } & NonNullable<Verdict['recreate']>)

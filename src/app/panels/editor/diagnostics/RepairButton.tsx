@@ -10,6 +10,7 @@ import {
   revealLine,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
+import { proposeLine } from '../../../base/stores/terminalLines.ts';
 import { repairText } from '../change/applyChange.ts';
 import { changeText } from '../change/changeManifest.ts';
 import { fixObject } from '../change/fixObject.ts';
@@ -38,6 +39,7 @@ function edit(line: number, edited: (text: string) => string): void {
 /** Renders the button of a diagnostic, if it has a repair. */
 export function RepairButton({ diagnostic: { code, line, repair } }: { diagnostic: Diagnostic }) {
   const { t } = useTranslation('editor');
+  const isDraft = useDraft(({ shows }) => shows === 'draft');
   const applies = useEditor(isApplied);
   const note = <small className="repair-note">{t('applies', { ns: 'diagnostics' })}</small>;
   const button = (label: string, onClick: () => void) => (
@@ -62,7 +64,10 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'recreate':
       return <Recreate object={repair.object} text={repair.text} />;
     case 'enableGateway':
-      return <EnableGateway />;
+      if (!isDraft) return <EnableGateway />;
+      return button(t('enableGateway.draft', { ns: 'diagnostics' }), () =>
+        proposeLine('minikube addons enable gateway'),
+      );
     case 'remedy':
       return (
         <>

@@ -1,11 +1,7 @@
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import type { Kind } from '../../../../engine/api/Kind.ts';
 import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
-import {
-  folderPrefix,
-  isKustomization,
-  isManifest,
-} from '../../../../kubectl/manifest/isManifest.ts';
+import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import { searchSteps } from '../../../../kubectl/repair/findMistakes.ts';
 import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
 import { stillOpen, withoutUnfinished } from '../../../../kubectl/repair/whileTyping.ts';
@@ -14,6 +10,7 @@ import type { Clock } from '../../../base/kit/Timer.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { isNamedByKustomization } from '../change/findObject.ts';
 import { finishTyping, useCaret } from '../text/caret.ts';
 
 /** The active file with its mistakes. It does not change with further keys in the same line. */
@@ -47,11 +44,10 @@ const DELAY_MS = 40;
 let customKinds: readonly Kind[] = [];
 
 /** An object need not be whole if a kustomization completes it, or if the server has merged it into a stored one. */
-function mayBePartial({ id, name, text }: EditorFile, line: number): boolean {
-  const { files, verdicts } = useEditor.getState();
-  const ownName = name.slice(folderPrefix(name).length);
-  if (files.some((other) => isKustomization(other.name) && other.text.includes(ownName)))
-    return true;
+function mayBePartial(file: EditorFile, line: number): boolean {
+  if (isNamedByKustomization(file)) return true;
+  const { id, text } = file;
+  const { verdicts } = useEditor.getState();
   const accepted = (verdicts[id] ?? []).filter((one) => one.object && one.text === text);
   const part = accepted.length > 0 ? documentAt(text, line) : undefined;
   return (

@@ -9,7 +9,7 @@ import { handedIn } from '../../../base/session/handedIn.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { ownWarning } from '../apply/ownWarning.ts';
 import { setChangesOpen, useChangesOpen } from '../change/changesOpen.ts';
-import { diffOf, outcomeOf, podOf } from './diffOf.ts';
+import { diffOf, isWritten, podOf } from './diffOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { AHEAD_SECONDS } from './runDraft.ts';
 
@@ -77,7 +77,7 @@ export function Changes() {
   const { t } = useTranslation('draft');
   const run = useDraftDetails((details) => details?.run);
   if (!useChangesOpen() || !run) return null;
-  const changed = run.applied.filter((one) => ['created', 'configured'].includes(outcomeOf(one)));
+  const changed = run.applied.filter(isWritten);
   const preempted = run.result.effects?.deleted.filter(({ why }) => why === 'preempted') ?? [];
   const names = preempted.slice(0, NAMED_MAX).map(({ key }) => parseKey(key).name);
   return (

@@ -6,6 +6,7 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { useDraft } from '../../../base/stores/draftStore.ts';
 import { showEditor } from '../../../base/stores/editorStore.ts';
 import { setChangesOpen, useChangesOpen } from '../change/changesOpen.ts';
+import { isWritten } from './diffOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { draftSentence } from './draftSentence.ts';
 
@@ -33,7 +34,7 @@ export function DraftCaption() {
       <output data-id="caption" data-owner="draft">
         <RichText text={sentence()} />
       </output>
-      {details?.run.applied.some(({ after }) => after) && (
+      {details?.run.applied.some(isWritten) && (
         <Button look="link" data-id="button/changes" aria-expanded={isOpen} onClick={toggleChanges}>
           {t('changes')}
         </Button>

@@ -63,6 +63,8 @@ export class DraftFollower {
   /** The input whose draft is under way or done, and how to stop that. */
   #current: { readonly input: DraftInput; readonly controller: AbortController } | undefined;
   #last: DraftDetails | undefined;
+  /** Actions before this time are part of the copy, even if the page hears of them later, µs. */
+  #since = session.now;
   #wasSlow = false;
   /** The user has asked for a draft that has had nothing to show yet. */
   #showsEmpty = false;
@@ -78,14 +80,17 @@ export class DraftFollower {
         else if (wanted === 'button') this.#update();
       }),
       useApplying.subscribe(({ pending }, was) => {
-        if (was.pending && !pending && !useDraft.getState().wanted) endDraft();
+        if (!was.pending || pending) return;
+        // An edit during the Apply has copied a cluster that had only some of its objects.
+        if (useDraft.getState().wanted) this.#restart();
+        else endDraft();
       }),
       useCluster.subscribe(({ epoch }, was) => epoch === was.epoch || this.#outdate()),
       useContextOf.subscribe((now, was) => namespaceOf(now) === namespaceOf(was) || endDraft()),
       useApplication.subscribe(({ action }, was) => {
         const at = action?.effects.at ?? -1;
         const isNew = was.facts && at !== was.action?.effects.at;
-        if (isNew && this.#last && at >= this.#last.run.at) this.#outdate();
+        if (isNew && at >= this.#since && !useApplying.getState().pending) this.#outdate();
       }),
     ];
   }
@@ -106,7 +111,11 @@ export class DraftFollower {
 
   /** The cluster has changed. If only the first draft is still on its way, it begins again. */
   #outdate(): void {
-    if (this.#last) return endDraft();
+    if (this.#current && !this.#last) this.#restart();
+    else endDraft();
+  }
+
+  #restart(): void {
     this.#forget();
     this.#update();
   }
@@ -120,6 +129,7 @@ export class DraftFollower {
     this.#cancel();
     this.#updating.clear();
     this.#last = undefined;
+    this.#since = session.now;
     this.#showsEmpty = false;
   }
 

@@ -13,6 +13,18 @@ import { TEXT_MAX } from './fileDocuments.ts';
 import { followFiles } from './followFiles.ts';
 import { settleAfterPause } from './settleAfterPause.ts';
 import { useFindings, useRejectionNumbers } from './useFindings.ts';
+import { mayDraft, onMayDraft } from './useMayDraft.ts';
+
+let stopFiles: (() => void) | undefined;
+
+/** The marks on the diagram and the tabs must outlast the editor, which a phone's panels replace. */
+function followFilesIfAllowed(): void {
+  if (mayDraft()) return void (stopFiles ??= followFiles());
+  stopFiles?.();
+  stopFiles = undefined;
+}
+
+onMayDraft(followFilesIfAllowed);
 
 function BesideDiagram({ checked }: { checked: CheckedText }) {
   const follower = useRef<DraftFollower>(undefined);
@@ -37,7 +49,8 @@ function OfManifest({ checked }: { checked: CheckedText }) {
   const differs = useDifferences().length > 0;
   const isOffered = isUnapplied || differs || file.text.length > TEXT_MAX;
   useEffect(() => {
-    offerDraft(isOffered);
+    if (!isOffered) return undefined;
+    offerDraft(true);
     return () => offerDraft(false);
   }, [isOffered]);
   return useDiagramOpen() && <BesideDiagram checked={checked} />;
@@ -46,7 +59,7 @@ function OfManifest({ checked }: { checked: CheckedText }) {
 /** Compares the files with the cluster and, beside the diagram, follows the active one with its draft. */
 export function Drafting({ checked }: { checked: CheckedText | undefined }) {
   useEffect(() => {
-    return followFiles();
+    followFilesIfAllowed();
   }, []);
   const hasDraft = useEditor(
     ({ active }) => checked?.file.id === active && isPlainManifest(checked.file),

@@ -48,6 +48,11 @@ export function outcomeOf({ verb, before, after }: AppliedObject): AppliedObject
   return before && after && equalJson(essence(before), essence(after)) ? 'unchanged' : verb;
 }
 
+/** Returns whether an Apply has created or changed an object. */
+export function isWritten(applied: AppliedObject): boolean {
+  return ['created', 'configured'].includes(outcomeOf(applied));
+}
+
 /** Returns the lines of the stored object that an Apply has changed, with those around them. */
 export function diffOf({ before, after }: AppliedObject): readonly DiffLine[] {
   return folded(lineDiff(readableYaml(before), readableYaml(after)));

@@ -29,7 +29,8 @@ const { activeFile, setText, useEditor, writeFile } =
   await import('../../../base/stores/editorStore.ts');
 const { useLeftovers } = await import('../../../base/stores/leftoverStore.ts');
 const { showView } = await import('../../../base/stores/viewStore.ts');
-const { applyActive } = await import('../apply/applying.ts');
+const { useCluster } = await import('../../../base/stores/clusterStore.ts');
+const { applyActive, useApplying } = await import('../apply/applying.ts');
 const { followText } = await import('../diagnostics/followText.ts');
 const { finishTyping, typeInLine } = await import('../text/caret.ts');
 const { useUnapplied } = await import('../text/unapplied.ts');
@@ -282,6 +283,23 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     expect(useDraft.getState()).toMatchObject({ draft: undefined, noDraft: undefined });
   });
 
+  it('computes again when an Apply ends during which the file was edited', async () => {
+    await paste(SECRET);
+    useApplying.setState({ pending: true });
+    await paste(SECRET, SERVICE);
+    await automation.apply(SECRET);
+    useApplying.setState({ pending: false });
+    await settle();
+    expect(caption()).toMatch(/^would.create \| Service web/);
+  });
+
+  it('ends with Undo or a seek, also while Now is shown', async () => {
+    await paste(SECRET);
+    showNow();
+    useCluster.setState(({ epoch }) => ({ epoch: epoch + 1 }));
+    expect(useDraft.getState().draft).toBeUndefined();
+  });
+
   const secrets = (count: number): string =>
     Array.from({ length: count }, (_, i) => SECRET.replace('web', `s${i}`)).join('---\n');
   it.each([
@@ -349,7 +367,7 @@ describe('while a file is written', { timeout: 60_000 }, () => {
 
   it('points out an object that has left its file, but not one that is moved or unreadable', async () => {
     await apply(SECRET, SERVICE);
-    await paste(SECRET.replace('kind', '  kind'), SERVICE);
+    await paste(SECRET.replace('kind', '  kind'), SERVICE.replace('Service', 'Se'));
     expect(useLeftovers.getState()).toEqual([]);
     await paste(SECRET.replace('web', 'login'));
     expect(useLeftovers.getState().toSorted()).toEqual([

@@ -7,7 +7,6 @@ import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { Finding, Worded } from '../../../../protocol/problems.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
-import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
 import { proposeLine } from '../../../base/stores/terminalLines.ts';
@@ -20,13 +19,8 @@ import { problemDiagnostics, unplacedProblem } from '../diagnostics/problemDiagn
 import { currentRejection } from '../diagnostics/textDiagnostics.ts';
 import type { DraftDetails } from './draftDetails.ts';
 import { draftRepair } from './draftRepair.ts';
-import type { FileDocument } from './fileDocuments.ts';
+import type { FileDocument, Manifest } from './fileDocuments.ts';
 import { documentWith, fileDocuments, hasLine, readablePart } from './fileDocuments.ts';
-
-interface Manifest {
-  readonly file: EditorFile;
-  readonly documents: readonly FileDocument[];
-}
 
 /** A draft with the files around it. The open file may have been edited since. */
 interface Sources {

@@ -19,9 +19,19 @@ function edited(text: string, { object, edits }: Edit, { input, run }: DraftDeta
   const own = written && inOwnOrder(edits, stored, written);
   const changed = document && own && editManifest(document.text, object, own, input.namespace);
   if (!changed) return undefined;
-  const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
-  const [was, now] = [document.text, changed].map((one) => one.trimEnd().replaceAll('\n', lineEnd));
-  return text.replace(was!, () => now!);
+  const { startLine, endLine } = document;
+  const lines = text.split(/\r?\n/);
+  const part = lines.slice(startLine - 1, endLine).join('\n');
+  // A JSON object can share a line with its neighbor.
+  const replaced = part.replace(document.text.trimEnd(), () => changed.trimEnd());
+  return [...lines.slice(0, startLine - 1), ...replaced.split('\n'), ...lines.slice(endLine)].join(
+    text.includes('\r\n') ? '\r\n' : '\n',
+  );
+}
+
+/** The button stays until the next draft, so it may be pressed twice. */
+function addOnce(file: EditorFile, document: string): void {
+  if (!file.text.replaceAll('\r', '').includes(document.trim())) addDocument(file, document);
 }
 
 /**
@@ -38,7 +48,7 @@ export function draftRepair(
   if (remedy.do === 'install')
     return repair(() => proposeLine(`minikube addons enable ${remedy.addon}`));
   if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))
-    return repair(() => addDocument(file(), newDocument(remedy.manifest)));
+    return repair(() => addOnce(file(), newDocument(remedy.manifest)));
   const documents = details.input.versions.map(({ document }) => document);
   if (remedy.do !== 'edit' || documentWith(documents, remedy.object)?.brokenAt !== 0)
     return undefined;

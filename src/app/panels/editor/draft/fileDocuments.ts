@@ -6,6 +6,7 @@ import { rejectedIn } from '../../../../kubectl/apply/RejectedObject.ts';
 import type { DocumentText } from '../../../../kubectl/manifest/splitDocuments.ts';
 import { splitDocuments } from '../../../../kubectl/manifest/splitDocuments.ts';
 import { everyKind } from '../../../../kubectl/resources/customKinds.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
 
 /** An object that a document has, or is meant to have. Its `namespace` is '' unless it names one. */
 export interface FileObject extends RejectedObject {
@@ -25,13 +26,21 @@ export interface FileDocument extends DocumentText, Content {
   readonly endLine: number;
 }
 
+/** A file that has been read. */
+export interface Manifest {
+  readonly file: EditorFile;
+  readonly documents: readonly FileDocument[];
+}
+
 /** A longer file is read only when the user asks for its draft. */
 export const TEXT_MAX = 100_000;
 
-const KEPT_MAX = 200;
+/** In characters. It must hold all files that are read together, or each reading would push out the next. */
+const KEPT_MAX = 1.5 * TEXT_MAX;
 
 /** By text, with the most recently used last: an edit changes only one document. */
 const kept = new Map<string, Content>();
+let keptLength = 0;
 
 function read(text: string, namespace: string): Content {
   const { infos, unusable } = manifestObjects(text, 'STDIN', { namespace, enforce: false });
@@ -51,9 +60,13 @@ function read(text: string, namespace: string): Content {
 function contentOf(text: string, namespace: string): Content {
   const id = `${everyKind().length} ${namespace} ${text.trimEnd()}`;
   const content = kept.get(id) ?? read(text, namespace);
-  kept.delete(id);
+  if (!kept.delete(id)) keptLength += id.length;
   kept.set(id, content);
-  if (kept.size > KEPT_MAX) kept.delete(kept.keys().next().value!);
+  for (const oldest of kept.keys()) {
+    if (keptLength <= KEPT_MAX) break;
+    kept.delete(oldest);
+    keptLength -= oldest.length;
+  }
   return content;
 }
 

@@ -56,15 +56,15 @@ async function compare() {
     documents.flatMap(({ objects }) => objects.map(({ key }) => key)),
   );
   const applied = manifests.flatMap(({ file }) => appliedKeys(file));
-  const keys = new Set([...written, ...applied, ...keysInNoFile(files, namespace)]);
-  return { active, namespace, files, manifests, written, stored: await storedNow([...keys]) };
+  const keys = new Set([...written, ...applied, ...keysInNoFile(files, manifests)]);
+  return { active, files, manifests, written, stored: await storedNow([...keys]) };
 }
 
 function show(found: Awaited<ReturnType<typeof compare>>): void {
-  const { active, namespace, files, manifests, written, stored } = found;
+  const { active, files, manifests, written, stored } = found;
   for (const { file, documents } of manifests) noteOrigins(file, documents, stored);
   if (active !== useEditor.getState().active) return;
-  setLeftovers(keysInNoFile(files, namespace).filter((key) => isStillThere(key, stored)));
+  setLeftovers(keysInNoFile(files, manifests).filter((key) => isStillThere(key, stored)));
   const absent = written.filter((key) => !stored[key]);
   if (!equalJson(absent, useAbsentKeys.getState())) useAbsentKeys.setState(absent, true);
   const unapplied = manifests.filter(

@@ -1,9 +1,8 @@
-import { parseKey } from '../../../../protocol/keys.ts';
+import { type KeyParts, parseKey } from '../../../../protocol/keys.ts';
 import { origins, storeOrigins } from '../../../base/session/origins.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { appliedKeys, isAppliedAs } from '../change/findObject.ts';
-import type { FileDocument } from './fileDocuments.ts';
-import { fileDocuments, TEXT_MAX } from './fileDocuments.ts';
+import type { FileDocument, Manifest } from './fileDocuments.ts';
 import type { StoredByKey } from './storedNow.ts';
 
 /** Records which objects of the cluster come from a file. */
@@ -32,26 +31,32 @@ export function originOf(key: string): number | undefined {
   return origins.get(key)?.file;
 }
 
-/** Returns whether a file has an object, or may have it in a part that cannot be read. */
-function mayHave({ id, text }: EditorFile, key: string, context: string): boolean {
-  const { kind, namespace, name } = parseKey(key);
-  if (text.length > TEXT_MAX) return text.includes(name);
-  if (id !== originOf(key) && !(text.includes(name) && text.includes(kind))) return false;
-  return fileDocuments(text, context).some((document) =>
-    document.brokenAt > 0
-      ? document.text.includes(name)
-      : document.objects.some(
-          (object) =>
-            object.kind === kind &&
-            [name, ''].includes(object.name) &&
-            (namespace === '' || [namespace, ''].includes(object.namespace)),
-        ),
+/** Returns whether a document has an object, or may have it behind a mistake. */
+function mayHave({ text, brokenAt, objects }: FileDocument, wanted: KeyParts): boolean {
+  const { kind, namespace, name } = wanted;
+  if (brokenAt > 0) return text.includes(name);
+  return objects.some(
+    (object) =>
+      (object.kind === kind || !object.info) &&
+      (object.name === name || (object.name === '' && object.kind === kind)) &&
+      (namespace === '' || [namespace, ''].includes(object.namespace)),
   );
 }
 
-/** Returns the keys that were applied from a file and are now in none, whether or not they still exist. */
-export function keysInNoFile(files: readonly EditorFile[], context: string): readonly string[] {
-  return [...origins.keys()].filter((key) => !files.some((file) => mayHave(file, key, context)));
+/**
+ * Returns the keys that were applied from a file and are now in none, whether or not they still exist.
+ * A file that is not among the `manifests` that were read counts if it has the kind and the name.
+ */
+export function keysInNoFile(files: readonly EditorFile[], manifests: readonly Manifest[]) {
+  const documents = manifests.flatMap((manifest) => manifest.documents);
+  const unread = files.filter((file) => !manifests.some((manifest) => manifest.file === file));
+  return [...origins.keys()].filter((key) => {
+    const parts = parseKey(key);
+    return (
+      !documents.some((document) => mayHave(document, parts)) &&
+      !unread.some(({ text }) => text.includes(parts.name) && text.includes(parts.kind))
+    );
+  });
 }
 
 /** Returns whether the cluster still has the very object that was applied. */

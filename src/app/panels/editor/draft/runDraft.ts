@@ -35,8 +35,6 @@ interface DraftRequest {
 /** An Apply on a copy of the cluster, and the minute after it. */
 export interface DraftRun {
   readonly text: string;
-  /** When the copy was made, µs. */
-  readonly at: number;
   readonly applied: readonly AppliedObject[];
   readonly result: ForkResult;
   readonly reach: readonly ReachChanges[];
@@ -94,10 +92,10 @@ export async function runDraft(
     signal.throwIfAborted();
     return send(question);
   };
-  const { fork, now: at } = await order({ ask: 'fork', purpose: 'draft', open: request.open });
+  const { fork, now } = await order({ ask: 'fork', purpose: 'draft', open: request.open });
   try {
     signal.throwIfAborted();
-    const handle = { fork, now: at, order };
+    const handle = { fork, now, order };
     const copy = forkTransport(handle, signal);
     const applied = await applyToCopy(request, copy, signal);
     if (!applied) return { why: 'noServer' };
@@ -112,7 +110,7 @@ export async function runDraft(
     ]);
     signal.throwIfAborted();
     if (!result) return { why: 'failed' };
-    return { text: request.text, at, applied, result, reach, isSlow: slices > SLICES_MAX };
+    return { text: request.text, applied, result, reach, isSlow: slices > SLICES_MAX };
   } finally {
     // If the cluster has been left, its copies are gone too.
     send({ ask: 'endFork', fork }).catch(() => undefined);

@@ -1,10 +1,25 @@
+import { useSyncExternalStore } from 'react';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 
 /** Returns whether this is the user's own simulated cluster. Elsewhere, a draft would give away what is meant to happen. */
-export function useMayDraft(): boolean {
-  const isStaged = [useLessonOpen(), useCausesHidden(), useLectureMode() !== 'off'].includes(true);
+export function mayDraft(): boolean {
+  const isStaged =
+    useLessonOpen.getState() || useCausesHidden.getState() || useLectureMode.getState() !== 'off';
   return !isStaged && !handedIn().isBlock && can('change');
+}
+
+/** Calls back whenever that may have changed. Returns a function that unsubscribes. */
+export function onMayDraft(listener: () => void): () => void {
+  const stops = [useLessonOpen, useCausesHidden, useLectureMode].map((store) =>
+    store.subscribe(listener),
+  );
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Returns the same to a component. */
+export function useMayDraft(): boolean {
+  return useSyncExternalStore(onMayDraft, mayDraft);
 }
