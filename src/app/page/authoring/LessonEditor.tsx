@@ -32,7 +32,7 @@ import { DraftLink, draftLink } from './DraftLink.tsx';
 import { DRAFT_LECTURE } from '../lectures/NamedLecture.ts';
 import { openLesson } from '../lessons/player.ts';
 import { Problems } from '../curriculum/Problems.tsx';
-import { editLesson, setDraft, useDraft } from '../curriculum/draft/draft.ts';
+import { editLesson, setDraft, useLessonDraft } from '../curriculum/draft/draft.ts';
 import { useDraftTarget } from './draftTarget.ts';
 import { LecturePreview } from './LecturePreview.tsx';
 import { LessonPreview } from './LessonPreview.tsx';
@@ -135,7 +135,7 @@ function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string
 /** Saves the draft in the course for which it is written, if there is one. */
 function CourseButton({ isValid, onClose }: { isValid: boolean; onClose: () => void }) {
   const target = useDraftTarget();
-  const { key, text } = useDraft();
+  const { key, text } = useLessonDraft();
   if (target?.key !== key) return null;
   const save = (): void => {
     onClose();
@@ -151,7 +151,7 @@ function CourseButton({ isValid, onClose }: { isValid: boolean; onClose: () => v
 /** The text of a lesson, lecture or experiment beside its preview or its mistakes, with the ways to share it. */
 export function LessonEditor({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('lessons');
-  const { key, text, replaced } = useDraft();
+  const { key, text, replaced } = useLessonDraft();
   const kind = fileKindOf(text);
   const read = useMemo(
     () => (isCourse(text) ? refusal('courseInEditor') : READERS[kind](text)),

@@ -11,7 +11,7 @@ import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
 import { useCourseQuestions } from '../curriculum/coursePage.ts';
 import { chooseCourse, useCoursesLoaded, useCurrentCourse } from '../curriculum/courses.ts';
-import { closeLessonEditor, useDraft } from '../curriculum/draft/draft.ts';
+import { closeLessonEditor, useLessonDraft } from '../curriculum/draft/draft.ts';
 import { useProgress } from '../curriculum/progress.ts';
 import { ChapterPage } from './ChapterPage.tsx';
 import { IndexPage } from './IndexPage.tsx';
@@ -97,7 +97,7 @@ function LearnerPage() {
 /** The course page. It needs neither the engine nor the content of any item. */
 export function Lessons() {
   const teaches = useView(({ section }) => isTeaching(section));
-  const isEditing = useDraft((draft) => draft.open);
+  const isEditing = useLessonDraft((draft) => draft.open);
   const isLoaded = useCoursesLoaded();
   const isAsking = useCourseQuestions((questions) => questions.length > 0);
   const inExam = useInExam();

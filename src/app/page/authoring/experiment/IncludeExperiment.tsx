@@ -5,7 +5,7 @@ import type { Problem } from '../../../../lessons/readDocument.ts';
 import { findDocument, useDocuments } from '../../../base/documents/documents.ts';
 import { contentOf } from '../../../base/documents/kinds.ts';
 import { Button } from '../../../base/kit/Button.tsx';
-import { setDraft, useDraft } from '../../curriculum/draft/draft.ts';
+import { setDraft, useLessonDraft } from '../../curriculum/draft/draft.ts';
 
 /** Offers to copy one of the user's experiments into the lecture draft that names it. */
 export function IncludeExperiment({ problems }: { problems: readonly Problem[] }) {
@@ -18,7 +18,7 @@ export function IncludeExperiment({ problems }: { problems: readonly Problem[] }
       <Button
         icon={FlaskConical}
         data-id="editor/include"
-        onClick={() => setDraft(withFile(useDraft.getState().text, id, source))}
+        onClick={() => setDraft(withFile(useLessonDraft.getState().text, id, source))}
       >
         {t('includeExperiment', { id })}
       </Button>

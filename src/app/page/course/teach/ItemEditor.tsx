@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { LessonEditor } from '../../authoring/LessonEditor.tsx';
-import { useDraft } from '../../curriculum/draft/draft.ts';
+import { useLessonDraft } from '../../curriculum/draft/draft.ts';
 import { recognizeDraft } from './ownItems.ts';
 
 /** The lesson editor, which can save a correction in the course however the item was opened. */
 export function ItemEditor({ onClose }: { onClose: () => void }) {
-  const key = useDraft((draft) => draft.key);
+  const key = useLessonDraft((draft) => draft.key);
   useEffect(() => {
     recognizeDraft(key);
   }, [key]);

@@ -13,7 +13,7 @@ import { translate } from '../../../base/kit/translate.ts';
 import { setDraftTarget, useDraftTarget } from '../../authoring/draftTarget.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
 import { chooseCourse, currentCourse } from '../../curriculum/courses.ts';
-import { editLesson, useDraft } from '../../curriculum/draft/draft.ts';
+import { editLesson, useLessonDraft } from '../../curriculum/draft/draft.ts';
 import { readSavedCourse } from '../../curriculum/readSavedCourse.ts';
 import { findSavedCourse } from '../../curriculum/savedCourses.ts';
 import { editCourse } from './editCourse.ts';
@@ -51,7 +51,7 @@ export function putOwnItems(list: ItemList, items: readonly OwnItem[], edited?: 
 function offerToSave(list: ItemList, edited: string | undefined): void {
   const { id } = currentCourse();
   setDraftTarget({
-    key: useDraft.getState().key,
+    key: useLessonDraft.getState().key,
     label: translate('teach:saveIn', { title: plainTitle(list.chapter.title) }),
     take(text) {
       const read = readOwnItem(text);
@@ -84,7 +84,7 @@ export function withUnusedId(example: string): string {
 export function recognizeDraft(key: string): void {
   if (useDraftTarget.getState()?.key === key) return;
   const course = currentCourse();
-  const read = findSavedCourse(course.id) && readOwnItem(useDraft.getState().text);
+  const read = findSavedCourse(course.id) && readOwnItem(useLessonDraft.getState().text);
   if (!read || 'problems' in read) return;
   const { kind, id } = read.value;
   for (const chapter of course.chapters)

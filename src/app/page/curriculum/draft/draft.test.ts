@@ -22,7 +22,7 @@ it('keeps every draft that was edited, and no text that was only opened', async 
   tab.editLesson('copy');
   tab.setDraft('first');
   tab.editLesson('copy');
-  expect(tab.useDraft.getState()).toMatchObject({ text: 'copy', replaced: 'first' });
+  expect(tab.useLessonDraft.getState()).toMatchObject({ text: 'copy', replaced: 'first' });
   expect(tab.drafts()).toEqual(['first']);
   tab.setDraft('second');
   tab.editLesson('first');
@@ -31,7 +31,10 @@ it('keeps every draft that was edited, and no text that was only opened', async 
   const next = await openTab();
   expect(next.drafts()).toEqual(['second', 'first, revised']);
   next.editLesson();
-  expect(next.useDraft.getState()).toMatchObject({ text: 'first, revised', replaced: undefined });
+  expect(next.useLessonDraft.getState()).toMatchObject({
+    text: 'first, revised',
+    replaced: undefined,
+  });
 });
 
 it('follows the edits of another tab, and forgets a deleted draft', async () => {
@@ -44,11 +47,11 @@ it('follows the edits of another tab, and forgets a deleted draft', async () => 
   second.setDraft('two');
   await second.storeDocuments();
   await first.readDocuments();
-  expect(first.useDraft.getState().text).toBe('two');
+  expect(first.useLessonDraft.getState().text).toBe('two');
   first.closeLessonEditor();
-  first.deleteDocument('draft', first.useDraft.getState().key);
+  first.deleteDocument('draft', first.useLessonDraft.getState().key);
   first.editLesson();
-  expect(first.useDraft.getState().text).toContain('tasks:');
+  expect(first.useLessonDraft.getState().text).toContain('tasks:');
 });
 
 it.each([

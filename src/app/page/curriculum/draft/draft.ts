@@ -24,33 +24,33 @@ export const TYPING_PAUSE_MS = 700;
 const NO_DRAFT: Draft = { open: false, key: '', text: EXAMPLE, replaced: undefined };
 
 /** The lesson, lecture or experiment in the lesson editor. */
-export const useDraft = create<Draft>(() => NO_DRAFT);
+export const useLessonDraft = create<Draft>(() => NO_DRAFT);
 
 let savedKeys: readonly string[] = [];
 
 // The open draft can be edited in another tab, and deleted in Saved work.
 followDocuments('draft', (drafts) => {
-  const { key, open } = useDraft.getState();
+  const { key, open } = useLessonDraft.getState();
   const text = contentOf(findDocument('draft', key));
-  if (text !== undefined) useDraft.setState({ text });
-  else if (!open && savedKeys.includes(key)) useDraft.setState(NO_DRAFT);
+  if (text !== undefined) useLessonDraft.setState({ text });
+  else if (!open && savedKeys.includes(key)) useLessonDraft.setState(NO_DRAFT);
   savedKeys = drafts.map((draft) => draft.key);
 });
 
 /** Saves what was typed. */
 export function setDraft(text: string): void {
-  saveDocument(draftDocument(useDraft.getState().key, text));
+  saveDocument(draftDocument(useLessonDraft.getState().key, text));
 }
 
 /** Opens the lesson editor with a text, or else where it was. Editing a new text starts a new draft. */
 export function editLesson(given?: string): void {
-  if (given !== undefined || useDraft.getState().key === '') {
+  if (given !== undefined || useLessonDraft.getState().key === '') {
     const last = storedDraft();
     const text = given ?? last ?? EXAMPLE;
     const key = documentsOf('draft').findLast((draft) => contentOf(draft) === text)?.key ?? newId();
-    useDraft.setState({ key, text, replaced: last === text ? undefined : last });
+    useLessonDraft.setState({ key, text, replaced: last === text ? undefined : last });
   }
-  useDraft.setState({ open: true });
+  useLessonDraft.setState({ open: true });
   setPresenting(false);
   showIndex();
 }
@@ -65,5 +65,5 @@ export async function editGenerated(text: string): Promise<void> {
 
 /** Closes the lesson editor; its text stays. */
 export function closeLessonEditor(): void {
-  useDraft.setState({ open: false });
+  useLessonDraft.setState({ open: false });
 }

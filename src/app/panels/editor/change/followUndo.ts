@@ -1,5 +1,6 @@
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { endDraft } from '../../../base/stores/draftStore.ts';
 import type { EditorFile, Verdict } from '../../../base/stores/editorStore.ts';
 import { setText, setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';

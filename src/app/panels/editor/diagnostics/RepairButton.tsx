@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { ENABLE_GATEWAY } from '../../../../engine/api/gateway/unmodelled.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
@@ -66,7 +67,7 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'enableGateway':
       if (!isDraft) return <EnableGateway />;
       return button(t('enableGateway.draft', { ns: 'diagnostics' }), () =>
-        proposeLine('minikube addons enable gateway'),
+        proposeLine(ENABLE_GATEWAY),
       );
     case 'remedy':
       return (
