@@ -213,6 +213,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           className="application-body fills"
           id={`panel-${domName(tabs.find((id) => id === shows) ?? 'diagram')}`}
         >
+          {code && <code.DraftFrame />}
           {isAccess && <AccessRegion />}
           {!isAccess && body === 'nothing' && <NothingApplied />}
           {!isAccess && body === 'some' && (
@@ -226,7 +227,6 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
         {strip === 'row' && <Strip width={width} />}
         {strip === 'button' && <StripButton worded />}
       </div>
-      {code && <code.DraftFrame />}
       <SceneCover always />
     </div>
   );

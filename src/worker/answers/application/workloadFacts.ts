@@ -36,6 +36,8 @@ function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
       (c) => c.type === 'Ready' && c.status !== 'True',
     );
     const isCutOff = state.class === 'good' && (isUnready === true || !index.isServing(stored));
+    const isDeclared = (port: number): number =>
+      Number(pod.spec?.containers?.some((c) => c.ports?.some((p) => p.containerPort === port)));
     return {
       ...named(stored),
       node: pod.spec?.nodeName ?? '',
@@ -50,7 +52,9 @@ function podsOf(index: ClusterIndex, workload: Workload): readonly AppPod[] {
       sockets: index
         .socketsOf(stored)
         .filter((socket) => socket.isOpen)
-        .map(({ port, loopback }) => ({ port, loopback })),
+        .map(({ port, loopback }) => ({ port, loopback }))
+        // A tile shows the first, which should be one that the manifest names.
+        .sort((a, b) => isDeclared(b.port) - isDeclared(a.port)),
       ...versions[i]!,
       claims: claimsOf(workload, pod),
     };

@@ -41,7 +41,8 @@ export function sharedSheets(
     { facts: draft.facts, setting: drafted },
     { facts: draft.outcome, setting: applied },
   ];
-  const shown = is === 'shown' ? drafted : now;
+  const shown =
+    is === 'shown' ? drafted : is === 'applying' ? { ...now, awaited: draft.part.created } : now;
   const sheetsIn = sheetsByRoom(shown);
   return (ns: AppNamespace, isOpen: boolean, room: Size): Sheet => {
     const sketch = (state: (typeof states)[number]) =>

@@ -30,5 +30,5 @@ export interface DraftState extends State, Pick<Draft, 'renamed'> {
 /** A draft that shares the layout of the cluster. One that was `applied` only keeps the places of its objects. */
 export interface Drafting {
   readonly draft: DraftState;
-  readonly is: 'shown' | 'hidden' | 'applied';
+  readonly is: 'shown' | 'hidden' | 'applying' | 'applied';
 }

@@ -185,7 +185,7 @@ export function useFrames(
   const draft = drafting?.draft;
   const unapplied = drafting?.is === 'applied' ? undefined : drafting;
   const { subject } = unapplied?.draft ?? now;
-  const { kept, refit, makeWay } = useKept({ width, height }, now.at, draft);
+  const { kept, refit, makeWay } = useKept({ width, height }, now.at, drafting);
   const holding = useApplication((s) => drafting?.is === 'shown' || s.holding);
   const own = useSetting(now, draft, kept, holding || pointed !== undefined);
   const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);

@@ -3,7 +3,7 @@ import type { Size } from '../../../base/kit/geometry.ts';
 import type { GridPlace } from './layout/Drawing.ts';
 import { Reserved } from './layout/Reserved.ts';
 import type { Scaled } from './layout/scales.ts';
-import type { DraftState } from './states.ts';
+import type { Drafting, DraftState } from './states.ts';
 
 /** What the live diagram keeps of its layout, so that an action moves only what it changes. */
 export interface Kept {
@@ -26,7 +26,8 @@ export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState[
 }
 
 /** Returns what is kept through a draft, and through the action that began `at`. `refit` forgets it, and so does a new size. */
-export function useKept({ width, height }: Size, at: number, draft: DraftState | undefined) {
+export function useKept({ width, height }: Size, at: number, drafting: Drafting | undefined) {
+  const { draft, is } = drafting ?? {};
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
   const id = [width, height, refits].join();
   const fresh = () => ({
@@ -37,6 +38,12 @@ export function useKept({ width, height }: Size, at: number, draft: DraftState |
   });
   const [memory, setMemory] = useState(fresh);
   if (memory.id !== id) setMemory(fresh());
+  const [was, setWas] = useState(is);
+  if (was !== is) {
+    setWas(is);
+    // A draft that ends without Apply leaves no gaps.
+    if (!is && was !== 'applied') setMemory((old) => ({ ...old, reserved: new Reserved() }));
+  }
   const kept = useMemo((): Kept => {
     const last = at > 0 || draft ? memory.shown.get('layout') : undefined;
     const cells = last && cellsOf(last, draft?.renamed);

@@ -51,7 +51,7 @@ function draw(
     workloadsOf(before)
       .find((w) => w.key === key)
       ?.pods.map((pod) => pod.key) ?? [];
-  const sheetOf = (is: 'shown' | 'hidden', state: Application) =>
+  const sheetOf = (is: 'shown' | 'hidden' | 'applying', state: Application) =>
     sharedSheets(before, { ...setting, slots }, { draft, is })(
       namespacesAmong(state, [], [ns.name])[0]!,
       true,
@@ -60,6 +60,7 @@ function draw(
   return {
     draft: sheetOf('shown', draft.facts),
     now: sheetOf('hidden', before),
+    applying: sheetOf('applying', before),
     applied: drawAll(facts, { ...setting, calls: facts.calls, earlier: [before] })[0]!,
   };
 }
@@ -134,6 +135,22 @@ it('keeps the place of a renamed object, and gives a new one a free place', () =
   expect(['web', 'db', 'mail'].map((name) => grown.get(`Deployment/shop/${name}`)?.column)).toEqual(
     [0, 1, 2],
   );
+});
+
+it('moves no card for a mistyped selector, and keeps the outlines during Apply', () => {
+  const ns = { ...web('a').namespaces[0]!, entrances: [] };
+  const services = ns.services.map((s) => ({
+    ...s,
+    selector: ['app=wbe'],
+    workloads: [],
+    endpoints: [],
+  }));
+  const [right, wrong] = [ns, { ...ns, services }].map((one) =>
+    draw(EMPTY, { namespaces: [one], calls: [] }, {}, ROOMS.low),
+  );
+  expect(corners(wrong!.draft)).toEqual(corners(right!.draft));
+  const outlines = right!.applying.things.slice(1).map(({ id, box }) => [id, [box.x, box.y]]);
+  expect(Object.fromEntries(outlines)).toEqual(corners(right!.draft));
 });
 
 describe('Now, the draft and the applied objects have the same places', () => {

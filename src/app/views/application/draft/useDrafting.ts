@@ -14,8 +14,7 @@ interface Applied {
 }
 
 /** Returns the draft that was applied, until the next action. Its Pods and calls come long after the responses. */
-function useApplied(draft: Draft | undefined): Draft | undefined {
-  const isApplying = useApplying((s) => s.pending);
+function useApplied(draft: Draft | undefined, isApplying: boolean): Draft | undefined {
   const at = useApplication((s) => s.action?.effects.at ?? 0);
   const epoch = useCluster((s) => s.epoch);
   const [applied, setApplied] = useState<Applied>();
@@ -34,8 +33,10 @@ function useApplied(draft: Draft | undefined): Draft | undefined {
 /** Returns the draft that shares the layout of the live diagram. */
 export function useDrafting(): Drafting | undefined {
   const open = useDraft((s) => s.draft);
-  const is = useDraft((s) => (s.draft ? (s.shows === 'draft' ? 'shown' : 'hidden') : 'applied'));
-  const applied = useApplied(open);
+  const isApplying = useApplying((s) => s.pending);
+  const unshown = isApplying ? 'applying' : 'hidden';
+  const is = useDraft((s) => (s.draft ? (s.shows === 'draft' ? 'shown' : unshown) : 'applied'));
+  const applied = useApplied(open, isApplying);
   const source = open ?? applied;
   const code = useDraftCode(source !== undefined);
   const draft = useMemo(() => source && code?.drawnDraft(source), [source, code]);

@@ -228,6 +228,8 @@ export interface Setting {
   readonly cells?: ReadonlyMap<string, GridPlace> | undefined;
   readonly changes: Changes;
   readonly draft?: DraftPart;
+  /** The keys of what Apply is creating. Each keeps its outline from the draft until it exists. */
+  readonly awaited?: ReadonlySet<string>;
   readonly ruleRoom?: RuleRoom | undefined;
   /** The room that open rules need above the edges of frames, by Namespace. */
   readonly headroom?: ReadonlyMap<string, number>;

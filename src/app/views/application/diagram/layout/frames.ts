@@ -146,10 +146,12 @@ type Grid = Pick<FullPlan, 'cells' | 'columns' | 'isFlat' | 'pair'>;
 function pairIn({ units, setting }: Frame, count: 1 | 2): Unit | undefined {
   const isPlain = (w: Unit['workloads'][number]): boolean =>
     !w.ingress && !w.egress && !setting.settled.some((call) => call.from === w.key);
+  // In a draft, the card must not move when a selector is mistyped or corrected.
+  const isDrafted = !setting.isSlide && (setting.draft ?? setting.later[0]) !== undefined;
   const isPair = ({ services, workloads }: Unit): boolean =>
     services.length === 1 &&
     workloads.length === count &&
-    services[0]!.workloads.length === count &&
+    (isDrafted || services[0]!.workloads.length === count) &&
     workloads.every(isPlain);
   return setting.reached ? undefined : units.find(isPair);
 }

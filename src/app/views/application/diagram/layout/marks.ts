@@ -104,6 +104,11 @@ function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   return { ...outline, text, tag, look: text.w + tag.w < width ? 'tag-inside' : '' };
 }
 
+function awaitedOutline({ id, key, shape, box, column }: Thing): Thing {
+  const text = wrap([[span(nameInKey(key!), 'label')]], box.w - PADDING);
+  return { id, box, column, text, shape: 'outline', look: shape === 'pill' ? 'round' : '' };
+}
+
 /** Drops the note about a Service's callers if a tag would cover it. */
 function withoutCoveredNotes(things: readonly Thing[]): Thing[] {
   const tagStarts = new Map<string, number>(
@@ -127,6 +132,7 @@ export function markChanges(sheet: Sheet): void {
   const shown = things.flatMap((thing): Thing | [] => {
     const change = setting.changes.objects.get(thing.key ?? '');
     if (!isVacant(thing)) return change ? marked(sheet, thing, change) : thing;
+    if (setting.awaited?.has(thing.key ?? '') && !thing.within) return awaitedOutline(thing);
     if (!change?.is || change.is === 'new') return [];
     sheet.boxes.set(thing.key!, thing.box);
     return outlineOf(sheet, thing, change);

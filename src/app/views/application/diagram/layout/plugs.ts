@@ -161,7 +161,7 @@ function drawMissedLabel(sheet: Sheet, trunk: Trunk, card: Card): void {
   if (text.lines.length > 2) return;
   const box = { x: card.box.x - text.w - 7, y: card.box.y + 6, w: text.w + 4, h: text.h + 2 };
   sheet.put({ id: `${key}#missed`, shape: 'note', look: 'labels', box, text, column: -1 });
-  const start = { ...trunk, y: box.y + box.h, x: Math.max(trunk.x, box.x + 4) };
+  const start = { ...trunk, isSideways: false, y: box.y + box.h, x: Math.max(trunk.x, box.x + 4) };
   for (const seat of card.seats.filter((s) => s.isTile)) {
     const points = down(start, [edgeOf(seat, trunk, card), seat.y]);
     sheet.wires.push({ id: `${key}#missed${seat.pod.key}`, points, look: 'off' });

@@ -32,7 +32,12 @@ export function dropNote(calls: readonly AppCall[], { t }: Setting): string {
 /** Returns `2 of 3 ready`, or what takes its place for a kind. */
 export function countOf(w: AppWorkload, { t, draft }: Setting): string {
   if (w.kind === 'CronJob') return '';
-  if (draft && w.ready === w.wanted && w.pods.some(({ key }) => draft.created.has(key)))
+  if (
+    draft &&
+    w.ready === w.wanted &&
+    w.pods.length === w.wanted &&
+    w.pods.some(({ key }) => draft.created.has(key))
+  )
     return t('count.pods', { count: w.wanted });
   const ready = w.ready > w.wanted ? 'count.surplus' : 'count.ready';
   return t(w.kind === 'Job' ? 'count.done' : ready, { ready: w.ready, wanted: w.wanted });
