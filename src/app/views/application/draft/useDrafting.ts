@@ -1,10 +1,14 @@
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { type Draft, useDraft } from '../../../base/stores/draftStore.ts';
+import { type Draft, shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
 import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import type { Drafting } from '../diagram/states.ts';
 import { useDraftCode } from './useDraftCode.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+
+/** The diagram's facts can be this much later than the last response to Apply, ms. */
+const FACTS_LAG_MS = 1_000;
 
 interface Applied {
   readonly draft: Draft;
@@ -30,12 +34,24 @@ function useApplied(draft: Draft | undefined, isApplying: boolean): Draft | unde
   return applied?.draft;
 }
 
+/** Returns whether objects of an Apply may still be missing from the facts. */
+function useAwaiting(isApplying: boolean): boolean {
+  const [isAwaiting, setAwaiting] = useState(false);
+  if (isApplying && !isAwaiting) setAwaiting(true);
+  useEffect(() => {
+    return isAwaiting && !isApplying
+      ? pageClock.after(FACTS_LAG_MS, () => setAwaiting(false))
+      : undefined;
+  }, [isAwaiting, isApplying]);
+  return isAwaiting;
+}
+
 /** Returns the draft that shares the layout of the live diagram. */
 export function useDrafting(): Drafting | undefined {
   const open = useDraft((s) => s.draft);
   const isApplying = useApplying((s) => s.pending);
-  const unshown = isApplying ? 'applying' : 'hidden';
-  const is = useDraft((s) => (s.draft ? (s.shows === 'draft' ? 'shown' : unshown) : 'applied'));
+  const unshown = useAwaiting(isApplying) ? 'applying' : open ? 'hidden' : 'applied';
+  const is = useDraft((s) => (shownDraft(s) ? 'shown' : unshown));
   const applied = useApplied(open, isApplying);
   const source = open ?? applied;
   const code = useDraftCode(source !== undefined);
