@@ -167,6 +167,7 @@ it.each([
 });
 
 it('compares a workload with its own template, and helps with a line that is begun', async () => {
+  expect(await marked('*name', edited('        app: web', '        app: *name'))).toBe('');
   expect(await marked('app: api', edited('        app: web', '        app: api'))).toBe(
     'Deployment:6 app: web !web, Deployment:10 app: api',
   );

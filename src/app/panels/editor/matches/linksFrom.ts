@@ -8,7 +8,14 @@ import {
   selectedPods,
   templates,
 } from '../writing/references.ts';
-import { asEntry, entryAt, entryPath, rootOf, scalarAt, type YamlEntry } from '../writing/scanYaml.ts';
+import {
+  asEntry,
+  entryAt,
+  entryPath,
+  rootOf,
+  scalarAt,
+  type YamlEntry,
+} from '../writing/scanYaml.ts';
 import { fieldBelow, rowFor, schemaField } from '../writing/schemaField.ts';
 import { selectsLabels } from '../writing/selectsLabels.ts';
 import type { Link } from './Link.ts';
@@ -76,7 +83,9 @@ async function labelLinks(
   const unused = (labels?.children ?? []).filter((label) => !entryAt(from.parent, label.key));
   const to =
     entryAt(labels, key) ?? unused.find(({ value }) => value === from.value) ?? sole(unused)[0];
-  return to ? [link(to, to.key === key && to.value === from.value ? 'matches' : 'differs')] : [];
+  // An alias or a template's placeholder may stand for the right value.
+  if (!to || [from, to].some(({ value }) => !/^\w/.test(value))) return [];
+  return [link(to, to.key === key && to.value === from.value ? 'matches' : 'differs')];
 }
 
 function meaningOf(from: YamlEntry, to: YamlEntry): Link['is'] {
