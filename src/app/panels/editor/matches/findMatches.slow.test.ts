@@ -188,6 +188,15 @@ it('knows from the diagram what no file has, and that a declared port is closed'
   expect(await marked('targetPort', edited('Port: 80', 'Port: 90'), cluster)).toBe('');
 });
 
+it('names all open ports beside a closed one', async () => {
+  const texts = SHOP.with(
+    0,
+    WEB.replace('nginx', 'stefanprodan/podinfo:6.14.1').replace('80', '9898'),
+  );
+  const { marks } = await after('targetPort', texts, await applied(texts));
+  expect(marks[0]!.other!.text).toContain('9898');
+});
+
 it('finds the object at every colon of a text that is being typed', async () => {
   for (const { index } of [...WEB.matchAll(/:/g)].slice(4)) {
     const texts = SHOP.with(0, WEB.slice(0, index + 1));

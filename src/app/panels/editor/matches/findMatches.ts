@@ -101,10 +101,17 @@ export async function findMatches(
   const values = object ? valuesAt(object.root, caret) : [];
   const marks = new Map<YamlEntry, Mark>();
   const parts = new Map<string, MatchingPart>();
+  const links = await linksAround(all, values, caret.isTyping);
+  // Naming only the first of several open ports would recommend it.
+  const sockets = new Set(links.filter(({ is }) => is === 'socket').map(({ to }) => to.value));
+  const otherEnd = (entry: YamlEntry, link: Link): Mark => {
+    const mark = markOf(entry, link, all.objectOf(entry));
+    return mark.is === 'socket' ? { ...mark, text: [...sockets].join(', ') } : mark;
+  };
   const add = (entry: YamlEntry, opposite: YamlEntry, link: Link): void => {
     const owner = all.objectOf(entry);
     const isAtCaret = values.includes(entry) && entry.line === caret.line;
-    const other = isAtCaret ? markOf(opposite, link, all.objectOf(opposite)) : undefined;
+    const other = isAtCaret ? otherEnd(opposite, link) : undefined;
     if (!marks.has(entry)) marks.set(entry, { ...markOf(entry, link, owner), other });
     for (const part of entry === link.from && link.host ? [] : partsOf(entry)) {
       const differs = entry === link.from && differenceIn(part.text, link);
@@ -112,7 +119,7 @@ export async function findMatches(
       parts.set(id, { ...parts.get(id), key: owner.key, ...part, ...(differs && { differs }) });
     }
   };
-  for (const link of await linksAround(all, values, caret.isTyping)) {
+  for (const link of links) {
     if (link.state !== 'begun') add(link.from, link.to, link);
     add(link.to, link.from, link);
   }
