@@ -1,13 +1,13 @@
 // What a draft costs: `npm run bench -- draft`.
 import type { Page } from '@playwright/test';
-import { test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { figure, median } from '../../src/bench/Figure.ts';
 import { EditorPanel } from '../fixtures/EditorPanel.ts';
 import { untilIdle } from './busy.ts';
 import { cpuShare, UNIT } from './cpuShare.ts';
 import { heaps } from './heaps.ts';
 import { report, wait } from './shared.ts';
-import { APART_MS, timeKeys } from './timeKeys.ts';
+import { timeKeys } from './timeKeys.ts';
 
 /** Five objects. The text ends with the name of the last one. */
 const SHOP = `apiVersion: v1
@@ -76,7 +76,8 @@ test('draft delay', async ({ page }) => {
   for (let number = 101; number <= 120; number++) {
     await page.keyboard.press('ArrowUp');
     await rename(page, number);
-    await wait(APART_MS);
+    await wait(500);
+    expect(await page.locator(drawn(number)).count(), 'drawn before Enter').toBe(0);
     times.push(...(await timeKeys(page, '\n', drawn(number))));
   }
   const what = 'from Enter to the painted draft of five objects';

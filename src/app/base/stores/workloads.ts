@@ -75,3 +75,14 @@ export function takeHuesBack(): void {
 export function workloadNamed(namespace: string, name: string): Workload {
   return { name, letter: letterOf(name), hue: hueOf(`${namespace}/${name}`) };
 }
+
+/** Returns the chips that there would be with more workloads (`default/web`), whose hues stay free and unsaved. */
+export function foreseenChips(keys: readonly string[]): typeof workloadNamed {
+  const saved = savedHues();
+  const foreseen = new Map(keys.map((key) => [key, hueOf(key)]));
+  restoreHues(saved);
+  return (namespace, name) => {
+    const key = `${namespace}/${name}`;
+    return { name, letter: letterOf(name), hue: foreseen.get(key) ?? hueOf(key) };
+  };
+}

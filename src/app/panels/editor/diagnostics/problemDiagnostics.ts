@@ -16,8 +16,9 @@ interface Place {
   readonly stored: Readonly<Record<string, KubeObject | undefined>>;
 }
 
-/** Narrows a selector to its first label that is wrong. */
-function fieldToChange({ field, selector, remedy }: Finding): Finding['field'] {
+/** Narrows a selector to its first label that is wrong, and a backend's port to its number. */
+function fieldToChange({ id, field, selector, remedy }: Finding): Finding['field'] {
+  if (id === 'ingress-port-missing') return [...field, 'number'];
   const keys = Object.keys(selector ?? {});
   const right = remedy.do === 'edit' ? valueAt(remedy.edits, [0, 'value']) : undefined;
   const wrong = keys.find((key) => selector![key] !== valueAt(right, [key]));

@@ -9,7 +9,9 @@ const PICTURES = ['now', 'draft'] as const;
 export function DraftSwitch() {
   const { t } = useTranslation('editor');
   const isOffered = useDraft((state) => state.isOffered || state.draft !== undefined);
-  const chosen = useDraft(({ wanted, shows }) => (wanted === 'button' ? 'draft' : shows));
+  const chosen = useDraft(({ wanted, shows, isUpdating }) =>
+    wanted === 'button' || isUpdating ? 'draft' : shows,
+  );
   if (!useDiagramOpen() || !isOffered) return null;
   return (
     <Segmented

@@ -15,7 +15,7 @@ interface State extends Pick<Setting, 'findings'>, Pick<LiveChanges, 'changes' |
 export type NowState = State & LiveChanges;
 
 /** What Apply would make of it. */
-export interface DraftState extends State, Pick<Draft, 'renamed'> {
+export interface DraftState extends State, Pick<Draft, 'renamed'>, Pick<Setting, 'chip'> {
   /** Its facts with generated names and addresses, which will need room after Apply. */
   readonly outcome: Application;
   readonly part: DraftPart;

@@ -191,10 +191,17 @@ export function useFrames(
   const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);
   const { open, essential } = useOpen(now, draft, found);
   const all = useNamespaces(now, drafting);
+  const chip = unapplied?.draft.chip;
   const setting = useMemo(() => {
-    const whole = { ...own, stacked, staysFull };
+    const whole = {
+      ...own,
+      stacked,
+      staysFull,
+      leavesRoom: kept.leavesRoom,
+      ...(chip && { chip }),
+    };
     return draft ? withRoomFor(whole, draft) : whole;
-  }, [own, stacked, staysFull, draft]);
+  }, [own, stacked, staysFull, draft, kept, chip]);
   const sheetsIn = useMemo(() => sheetsByRoom(setting), [setting]);
   const usual = useTypeScale();
   // Callouts and open rules need the room that a larger drawing would take, and so does what is still to be written.

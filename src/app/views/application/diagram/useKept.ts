@@ -7,6 +7,8 @@ import type { Drafting, DraftState } from './states.ts';
 
 /** What the live diagram keeps of its layout, so that an action moves only what it changes. */
 export interface Kept {
+  /** The layout began with a draft on an empty cluster. */
+  readonly leavesRoom: boolean;
   readonly reserved: Reserved;
   /** The cells and the scale from before the last action. */
   readonly cells: ReadonlyMap<string, GridPlace> | undefined;
@@ -47,7 +49,9 @@ export function useKept({ width, height }: Size, at: number, drafting: Drafting 
   const kept = useMemo((): Kept => {
     const last = at > 0 || draft ? memory.shown.get('layout') : undefined;
     const cells = last && cellsOf(last, draft?.renamed);
-    return { ...memory, cells, scale: last?.scale ?? Infinity };
+    const leavesRoom =
+      draft?.isFirst === true || last?.frames[0]?.sheet.setting.leavesRoom === true;
+    return { ...memory, cells, leavesRoom, scale: last?.scale ?? Infinity };
   }, [memory, at, draft]);
   const makeWay = useCallback((namespace: string, px: number) => {
     setMemory((old) => {

@@ -49,7 +49,8 @@ export function DraftNumbers({ draft, places }: { draft: DraftState; places: Pla
           key={own.id}
           {...own}
           label={`${t('numbered', { n: own.n })} ${kindAndName(object)}`}
-          before={all.slice(i + 1).filter(({ at }) => distance(at, own.at) === 0).length}
+          // They continue outwards, because the tag of a new object is beside the corner.
+          before={-all.slice(0, i).filter(({ at }) => distance(at, own.at) === 0).length}
         />
       ))}
     </div>

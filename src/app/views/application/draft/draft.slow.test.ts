@@ -6,6 +6,7 @@ import { randomApplication } from '../../../../testing/randomApplication.ts';
 import { shop, workload } from '../../../../testing/shopApplication.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
 import { NO_RULES } from '../../../base/stores/ruleStore.ts';
+import { foreseenChips, savedHues } from '../../../base/stores/workloads.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { Setting, Thing } from '../diagram/layout/Drawing.ts';
 import { stack } from '../diagram/layout/places.ts';
@@ -151,6 +152,46 @@ it('moves no card for a mistyped selector, and keeps the outlines during Apply',
   expect(corners(wrong!.draft)).toEqual(corners(right!.draft));
   const outlines = right!.applying.things.slice(1).map(({ id, box }) => [id, [box.x, box.y]]);
   expect(Object.fromEntries(outlines)).toEqual(corners(right!.draft));
+});
+
+it.each(['desktop', 'low', 'small'] as const)(
+  'moves nothing while a workload gets its Service and Ingress: %s',
+  (room) => {
+    const whole = web('a', 'b', 'c').namespaces[0]!;
+    const { key } = whole.services[0]!;
+    const steps = [
+      [{ entrances: [], services: [] }, []],
+      [{ entrances: [], services: [] }, ['Service/shop/front']],
+      [{ entrances: [], services: [] }, [key]],
+      [{ entrances: [] }, []],
+      [{ entrances: [] }, [whole.entrances[0]!.key]],
+      [{}, []],
+      [
+        {
+          entrances: whole.entrances.map((e) => ({
+            ...e,
+            routes: [{ ...e.routes[0]!, service: `${key}b` }],
+          })),
+        },
+        [],
+      ],
+    ] as const;
+    const places: ReturnType<typeof corners> = {};
+    for (const [step, keys] of steps) {
+      const facts = { namespaces: [{ ...whole, ...step }], calls: [] };
+      const unfinished = keys.map((one) => ({ key: one, needs: 'name' }));
+      const { draft } = draw(EMPTY, facts, { unfinished }, { ...ROOMS[room], leavesRoom: true });
+      expect.soft({ ...corners(draft), ...places }).toMatchObject(corners(draft));
+      expect.soft(diagramFaults(draft)).toEqual([]);
+      Object.assign(places, corners(draft));
+    }
+  },
+);
+
+it('uses up no hue', () => {
+  const saved = savedHues();
+  const chipOf = (name: string) => foreseenChips([`new/${name}`])('new', name);
+  expect([chipOf('xa').hue, savedHues()]).toEqual([chipOf('xb').hue, saved]);
 });
 
 describe('Now, the draft and the applied objects have the same places', () => {

@@ -1,6 +1,7 @@
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
+import { foreseenChips } from '../../../base/stores/workloads.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { changesBetween, writableKeys } from '../diagram/changes/changesBetween.ts';
 import { subjectOf } from '../diagram/changes/lastAction.ts';
@@ -47,8 +48,11 @@ export function drawnDraft(draft: Draft): DraftState {
   const outlines = outlinesOf(draft);
   const subject = [...(effects ? subjectOf(effects) : []), ...outlines.keys()];
   const ruleRoom = ruleRoomOf(draft.rules);
+  const whole = withOutlines(facts, [...outlines.keys()]);
+  const names = whole.namespaces.flatMap((ns) => ns.workloads.map((w) => `${ns.name}/${w.name}`));
   return {
-    facts: withOutlines(facts, [...outlines.keys()]),
+    facts: whole,
+    chip: foreseenChips(names),
     outcome: draft.facts,
     findings,
     changes: { objects, side: 'both' },

@@ -228,6 +228,8 @@ export interface Setting {
   readonly cells?: ReadonlyMap<string, GridPlace> | undefined;
   readonly changes: Changes;
   readonly draft?: DraftPart;
+  /** The application began as a draft, so its first workload leaves room for a Service and an Ingress. */
+  readonly leavesRoom?: boolean;
   /** The keys of what Apply is creating. Each keeps its outline from the draft until it exists. */
   readonly awaited?: ReadonlySet<string>;
   readonly ruleRoom?: RuleRoom | undefined;

@@ -134,8 +134,13 @@ function drawController(sheet: Sheet, e: AppEntrance, box: Rect): void {
   sheet.blocks.push(sheet.note(`${e.key}#by`, note, [x, y]));
 }
 
-/** Draws the entrances from `top`, in a flat frame side by side, and returns their lower edge. */
-export function drawEntrances(sheet: Sheet, columns: readonly Column[], top: number): number {
+/** Draws the entrances from `top`, in a flat frame side by side, and returns their lower edge. With a `width`, a card is beside them. */
+export function drawEntrances(
+  sheet: Sheet,
+  columns: readonly Column[],
+  top: number,
+  width?: number,
+): number {
   const { entrances } = sheet.ns;
   const fitsRow = entrances.every((_, i) => (columns[i]?.w ?? 0) >= IN_ROW_W);
   if (sheet.isFlat && entrances.length > 1 && fitsRow) {
@@ -144,11 +149,11 @@ export function drawEntrances(sheet: Sheet, columns: readonly Column[], top: num
     );
     return sheet.gap(top + Math.max(...boxes.map((box) => box.h)), LANES_BELOW.flat);
   }
-  const w = Math.min(sheet.width - columns[0]!.x - RIGHT_MARGIN, WIDTH_MAX);
+  const w = width ?? Math.min(sheet.width - columns[0]!.x - RIGHT_MARGIN, WIDTH_MAX);
   let y = top;
   for (const e of entrances) {
     const box = drawEntrance(sheet, e, columns[0]!, { y, w });
-    drawController(sheet, e, box);
+    if (!width) drawController(sheet, e, box);
     const isLast = e === entrances.at(-1);
     y = sheet.gap(box.y + box.h, isLast ? sheet.sized(LANES_BELOW) : LANES_BETWEEN);
   }

@@ -140,19 +140,20 @@ function withStacks(cells: readonly Cell[]): Cell[] {
   });
 }
 
-type Grid = Pick<FullPlan, 'cells' | 'columns' | 'isFlat' | 'pair'>;
+type Grid = Pick<FullPlan, 'cells' | 'columns' | 'isFlat' | 'pair' | 'leavesRoom'>;
+
+const isPlain = (w: Unit['workloads'][number], { settled }: Setting): boolean =>
+  !w.ingress && !w.egress && !settled.some((call) => call.from === w.key);
 
 /** Returns a Service with so many workloads, if it can be drawn sideways in two columns. */
 function pairIn({ units, setting }: Frame, count: 1 | 2): Unit | undefined {
-  const isPlain = (w: Unit['workloads'][number]): boolean =>
-    !w.ingress && !w.egress && !setting.settled.some((call) => call.from === w.key);
   // In a draft, the card must not move when a selector is mistyped or corrected.
   const isDrafted = !setting.isSlide && (setting.draft ?? setting.later[0]) !== undefined;
   const isPair = ({ services, workloads }: Unit): boolean =>
     services.length === 1 &&
     workloads.length === count &&
     (isDrafted || services[0]!.workloads.length === count) &&
-    workloads.every(isPlain);
+    workloads.every((w) => isPlain(w, setting));
   return setting.reached ? undefined : units.find(isPair);
 }
 
@@ -350,6 +351,25 @@ function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
   return grid?.cells.every(({ row }) => row === 0) ? fitted(rest, grid, true) : undefined;
 }
 
+/** Returns a sideways pair in which one workload, its Service and its Ingress have their places before they are written. */
+function withRoomLeft(frame: Frame): Grid | undefined {
+  const { units, setting, united, gateways, room, x } = frame;
+  const [services, workloads] = [units.flatMap((u) => u.services), united.workloads];
+  const w = Math.min(FULL.most, Math.floor(room / 2) - FULL.gutter);
+  // A second Service is one that the Ingress names by mistake.
+  const isFew = [workloads, united.entrances, united.services].every((all) => all.length <= 1);
+  const isSimple =
+    workloads.every((one) => isPlain(one, setting)) &&
+    services.every(({ elsewhere }) => elsewhere.length === 0) &&
+    units.every((unit) => unit.standIns.length === 0);
+  if (!isFew || !isSimple || gateways || units.length === 0 || w < FULL.usual) return undefined;
+  const pair = { services, workloads, standIns: [] };
+  const columns = columnsAt(x, [2 * w + FULL.gutter], FULL.gutter);
+  const cells = [{ unit: pair, column: 0, row: 0 }];
+  const grid = { cells, columns, pair, isFlat: false, leavesRoom: true };
+  return isLowEnough(frame, grid, 1) ? grid : undefined;
+}
+
 function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
   const { ns, setting, units } = frame;
   const whole = (sheet: Sheet) => ({ sheet, isOpened: false });
@@ -359,7 +379,8 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
     if (setting.width < SINGLE_BELOW) return whole(single(frame, ranking, true));
     const wide = besideEntrances(frame, ranking);
     if (wide) return whole(wide);
-    const grid = largestGrid(frame, ranking);
+    const roomy = setting.leavesRoom && !setting.reached ? withRoomLeft(frame) : undefined;
+    const grid = roomy ?? largestGrid(frame, ranking);
     if (grid) return whole(fitted(frame, grid, true));
     const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));
     if (narrow && isLowEnough(frame, narrow, 1)) return whole(fitted(frame, narrow, true));

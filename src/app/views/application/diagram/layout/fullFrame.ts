@@ -27,6 +27,8 @@ const LINE_UP_MAX = 110;
 const TETHER_PITCH = 12;
 /** The room below a Service without cards: before what it leads to outside, or for its loose end. */
 const BELOW_PILL = { outside: 14, dangling: 32 };
+/** The height of an entrance with one path, and of the wires below it. */
+const ENTRANCE_ROOM = 88;
 const STAND_IN_GAP = 12;
 const LANES_BETWEEN_ROWS = 3;
 
@@ -43,6 +45,8 @@ export interface FullPlan {
   readonly isFlat: boolean;
   /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
+  /** The pair's card is at the top, and its Service below the place of an entrance. */
+  readonly leavesRoom?: boolean;
 }
 
 interface Started {
@@ -193,12 +197,13 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   const tops = started.map((cell) => {
     const [first] = cell.unit.workloads;
     const isBeside = cell.unit === plan.pair && cell.unit.workloads.length === 1;
-    return first ? (isBeside ? top : cell.end) + headroom(sheet, cell, first) : 0;
+    const level = plan.leavesRoom ? TOP : top;
+    return first ? (isBeside ? level : cell.end) + headroom(sheet, cell, first) : 0;
   });
   const drawn = started.map((cell, i) => {
     // Cards line up unless that takes much room, as beside a unit with several Services.
     const level = Math.max(...tops.filter((other) => other - tops[i]! <= LINE_UP_MAX));
-    const draw = cell.unit === plan.pair ? drawPair : drawCards;
+    const draw = cell.unit === plan.pair && cell.unit.workloads[0] ? drawPair : drawCards;
     const at = cell.isClient ? y + sheet.sized(RADIUS) - LONE_POD_WIRE : level;
     const { end, users } = draw(sheet, cell, at, plan);
     const last = cell.unit.standIns.reduce(
@@ -216,7 +221,9 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   const { columns, isSingle } = plan;
   sheet.streets.push(TOP - LANE);
   const first = Math.max(TOP, sheet.drop);
-  let y = entrances ? first : drawEntrances(sheet, columns, first);
+  const half = plan.leavesRoom ? halfOf(columns[0]!, 0).w : undefined;
+  let y = entrances ? first : drawEntrances(sheet, columns, first, half);
+  if (half) y = Math.max(y, TOP + ENTRANCE_ROOM);
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
     y = sheet.held(`row ${i}`, y);
