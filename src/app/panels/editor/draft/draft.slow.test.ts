@@ -54,8 +54,8 @@ const receive = session.connect({
   },
 });
 
-const t = ((key: string, params = {}) =>
-  [key, ...Object.values(params)].filter(Boolean).join(' | ')) as Translate<'draft'>;
+const t = ((key: string, params?: object) =>
+  [key, ...Object.values({ ...params })].filter(Boolean).join(' | ')) as Translate<'draft'>;
 
 let empty: Uint8Array;
 let checked: CheckedText;

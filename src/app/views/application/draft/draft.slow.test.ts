@@ -184,6 +184,8 @@ it.each(['desktop', 'low', 'small'] as const)(
       expect.soft({ ...corners(draft), ...places }).toMatchObject(corners(draft));
       expect.soft(diagramFaults(draft)).toEqual([]);
       Object.assign(places, corners(draft));
+      // The shelf is below everything, so it makes way for a missing Service.
+      if (Object.keys(step).length === 0) delete places['Secret/shop/keys'];
     }
   },
 );

@@ -210,7 +210,10 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
       (at, key) => drawStandIn(sheet, key, cell.column, sheet.held(key, at)) + STAND_IN_GAP,
       end,
     );
-    sheet.blocks.push({ x: cell.column.x, y: top, w: cell.column.w, h: last - top });
+    // A card at the top may end above its Service, and its tethers must still drop straight.
+    const { x, w } = plan.leavesRoom ? halfOf(cell.column, 0) : cell.column;
+    sheet.blocks.push({ x, y: top, w, h: last - top });
+    if (plan.leavesRoom) sheet.blocks.push(...users.map(({ box }) => box));
     return { end: last, users };
   });
   return { end: Math.max(...drawn.map((d) => d.end)), users: drawn.flatMap((d) => d.users) };
