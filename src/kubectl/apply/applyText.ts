@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import { Client } from '../client/Client.ts';
 import { errorText, StatusError, UnknownTypeError } from '../client/errors.ts';
 import type { Transport } from '../client/Transport.ts';
@@ -189,7 +190,13 @@ function problemsOf(info: Info, e: unknown, message: string): readonly Problem[]
   const doc: ManifestDocument = info.doc!;
   const fields = e instanceof StatusError ? refusedFields(e.status, info.object['kind']) : [];
   if (fields.length === 0) {
-    return [{ ...positionOf(doc, `${info.prefix}metadata.name`), message }];
+    const namespace = `${info.prefix}metadata.namespace`;
+    const isMisplaced =
+      message.endsWith(`namespaces "${info.namespace}" not found`) &&
+      doc.tree?.hasIn(fieldPathSteps(namespace));
+    return [
+      { ...positionOf(doc, isMisplaced ? namespace : `${info.prefix}metadata.name`), message },
+    ];
   }
   return fields.map((f) => ({
     ...positionOf(doc, `${info.prefix}${f.path}`, f.wrong),

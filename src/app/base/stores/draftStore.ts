@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import type { ForkResult } from '../../../protocol/draft.ts';
 import { useApplication } from './applicationStore.ts';
-import { lastEdit, useEditor } from './editorStore.ts';
+import { lastEdit, showEditor, useEditor } from './editorStore.ts';
 import { useCausesHidden, useLessonOpen } from './lessonStore.ts';
 import { useView } from './viewStore.ts';
 
@@ -70,6 +70,22 @@ export function endDraft(): void {
   useDraft.setState({ ...NOW, draft: undefined });
 }
 
+/** Shows the cluster while the diagram or the editor is away. A draft that was shown returns with them. */
+export function suspendDraft(): void {
+  const { shows, wanted } = useDraft.getState();
+  const returns = shows === 'draft' || wanted === 'button';
+  useDraft.setState({ ...NOW, draft: undefined, wanted: returns ? 'edit' : undefined });
+}
+
+/** The number that was pressed last in a draft. */
+export const pressedNumber = create(() => ({ number: 0 }));
+
+/** Lets the editor's list show the diagnostic with a number. */
+export function pressNumber(number: number): void {
+  showEditor();
+  pressedNumber.setState({ number });
+}
+
 /** Asks for the draft of the open file, whatever its size. */
 export function wantDraft(): void {
   useDraft.setState({ wanted: 'button', noDraft: undefined });
@@ -96,7 +112,6 @@ export const useDiagramOpen = create<boolean>(showsDiagram);
 
 for (const store of [useView, useApplication])
   store.subscribe(() => useDiagramOpen.setState(showsDiagram(), true));
-useDiagramOpen.subscribe((isOpen) => isOpen || endDraft());
 useEditor.subscribe(({ active }, was) => active === was.active || endDraft());
 
 // An edit in a lesson or a puzzle must not bring up a draft when that ends.

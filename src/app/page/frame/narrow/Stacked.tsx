@@ -224,6 +224,10 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const onTouch = ({ target }: SyntheticEvent): void => {
     if ((target as Element).closest('.editor-text')) setTouched(true);
   };
+  // Monaco handles a tap itself, so no click follows.
+  const onTap = ({ target }: SyntheticEvent): void => {
+    if ((target as Element).closest('.monaco-editor')) setTouched(true);
+  };
   const isEnlarged = useTerminalEnlarged();
   const covered = panel !== undefined && (isEnlarged || !SHORT.has(panel));
   // A scene that covers the map needs the editor's room too.
@@ -233,7 +237,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   const isLow = mayFold && view === 'cluster' && (panel ? panel === 'terminal' : selected === '');
   const state = covered ? 'covered' : folded ? 'folded' : editing ? 'editing' : '';
   return (
-    <div className={`stacked ${state} ${isLow ? 'low-map' : ''}`}>
+    <div className={`stacked ${state} ${isLow ? 'low-map' : ''} ${isDraft ? 'drafting' : ''}`}>
       {editing && (
         <button
           type="button"
@@ -257,7 +261,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
       {view === 'application' && (
         <EditorFold editing={editing} isCovered={!!panel || selected !== ''} />
       )}
-      <div className="panel stacked-work" onClickCapture={onTouch}>
+      <div className="panel stacked-work" onClickCapture={onTouch} onTouchEndCapture={onTap}>
         <Guard what="panel" about={panel ?? selected}>
           {panel ? (
             <OpenPanel panel={panel} />

@@ -8,6 +8,7 @@ import type { TextKey } from '../../../base/kit/translate.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { useDraft } from '../../../base/stores/draftStore.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import {
   activeFile,
@@ -145,6 +146,7 @@ export function Outcome() {
   const note = useCommandNote((n) => (n?.file === active ? n : undefined));
   // The first file has no notes before its Apply, so the first screen needs no YAML parser.
   const noted = useEditor((s) => activeFile(s).text !== FIRST_FILE.text) || verdicts.length > 0;
+  const isDraft = useDraft(({ shows }) => shows === 'draft');
   const hidden = useCausesHidden();
   const troubled = useProblems((all) => all.length > 0);
   const isRejected = useEditor((s) =>
@@ -160,17 +162,17 @@ export function Outcome() {
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
   const result = (): ReactNode => {
     if (progress) return <ProgressText {...progress} />;
-    if (verdicts.length === 0) return !note?.command && <Prompt first={first} />;
+    if (verdicts.length === 0 || isDraft) return !note?.command && <Prompt first={first} />;
     if (single) return <Verdicts verdicts={verdicts} open />;
     const toggle = (): void => setUnfolded(open ? undefined : verdicts);
     return <Summary verdicts={verdicts} open={open} onToggle={toggle} />;
   };
   return (
     <>
-      <div className="apply-row flex-row">
+      <div className={isDraft ? 'apply-row flex-row drafting' : 'apply-row flex-row'}>
         <div className="grow">
           <div aria-live={verdicts.length > 0 || pending ? 'polite' : 'off'}>{result()}</div>
-          {compares && <DiffersNote key={active} />}
+          {compares && !isDraft && <DiffersNote key={active} />}
         </div>
         <div className="beside-apply" ref={setBesideApply}>
           {noted && !hidden && <CompareButton />}

@@ -1,21 +1,15 @@
 import { ChevronDown, EqualNot } from 'lucide-react';
-import { useEffect } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useDraft } from '../../../base/stores/draftStore.ts';
 import { activeFile, lightLines, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
-import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
 import { useDifferences } from './useDifferences.ts';
 
 /** Says that the active file differs from the cluster, and on request where. */
 export function DiffersNote() {
   const { t } = useTranslation('editor');
   const differences = useDifferences();
-  const isOpen = useChangesOpen();
-  const hasDraft = useDraft(({ shows }) => shows === 'draft');
-  useEffect(() => {
-    return () => setChangesOpen(false);
-  }, []);
+  const [isOpen, setOpen] = useState(false);
   if (differences.length === 0) return null;
   const toggle = (): void => {
     if (!isOpen)
@@ -24,7 +18,7 @@ export function DiffersNote() {
         differences.map(({ line }) => line),
         false,
       );
-    setChangesOpen(!isOpen);
+    setOpen(!isOpen);
   };
   return (
     <div className="differs-note" data-id="editor/differs">
@@ -38,7 +32,7 @@ export function DiffersNote() {
         {t('differs')}
         <ChevronDown size={14} aria-hidden />
       </Button>
-      {isOpen && !hasDraft && (
+      {isOpen && (
         <ul>
           {differences.map(({ sort, line, name, value }, index) => (
             <li key={index}>

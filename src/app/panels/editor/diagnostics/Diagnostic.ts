@@ -11,6 +11,7 @@ export type Repair =
   | { readonly do: 'keepRunning'; readonly change: ObjectChange }
   | ({ readonly do: 'recreate' } & NonNullable<Verdict['recreate']>)
   | { readonly do: 'enableGateway' }
+  | { readonly do: 'proposeAddon'; readonly addon: string }
   | { readonly do: 'remedy'; readonly problem: Finding };
 
 /** Something to fix or to know in a manifest: a place, one sentence, and at most one repair. */

@@ -9,6 +9,7 @@ import { POPUPS } from '../../../base/kit/followFocus.ts';
 import { hasOwnKeys, keyIn } from '../../../base/kit/keys.ts';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { pressedNumber } from '../../../base/stores/draftStore.ts';
 import { activateFileNamed, revealLine, showEditor } from '../../../base/stores/editorStore.ts';
 import { useCaret } from '../text/caret.ts';
 import { useUnderlines } from '../text/underlines.ts';
@@ -101,16 +102,17 @@ function News({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
   return <p className="sr" aria-live="polite" ref={region} />;
 }
 
-/** Shows the diagnostic at the caret, or else the first, and on request all of them. */
+/** Shows the diagnostic at the caret, or else the first error, and on request all of them. */
 export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
   const { t } = useTranslation('diagnostics');
   const [isOpen, setOpen] = useState(false);
   if (isOpen && diagnostics.length < 2) setOpen(false);
   // A line can have several.
-  const [stepped, setStepped] = useState({ index: 0, from: -1 });
+  const [stepped, setStepped] = useState<{ index: number; from?: number }>({ index: 0 });
   const atCaret = useCaret(({ line }) =>
-    // One that has no line is shown until the caret moves.
-    diagnostics[stepped.index] && (diagnostics[stepped.index]!.line || stepped.from) === line
+    // One to which the caret has not gone is shown until the caret moves.
+    diagnostics[stepped.index] &&
+    (stepped.from ?? (diagnostics[stepped.index]!.line || -1)) === line
       ? stepped.index
       : diagnostics.findIndex((one) => line > 0 && one.line === line && !one.file),
   );
@@ -120,15 +122,34 @@ export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnost
     event.preventDefault();
     event.stopPropagation();
     const next = event.shiftKey ? Math.max(atCaret, 0) - 1 + diagnostics.length : atCaret + 1;
-    setStepped({ index: next % diagnostics.length, from: useCaret.getState().line });
+    const index = next % diagnostics.length;
+    setStepped({
+      index,
+      ...(diagnostics[index]!.line === 0 && { from: useCaret.getState().line }),
+    });
     showEditor();
-    goTo(diagnostics[next % diagnostics.length]!);
+    goTo(diagnostics[index]!);
   });
   useEffect(() => {
     window.addEventListener('keydown', step, true);
     return () => window.removeEventListener('keydown', step, true);
   }, []);
-  const first = isOpen ? 0 : Math.max(atCaret, 0);
+  const showNumbered = useEffectEvent(({ number }: { number: number }): void => {
+    const index = diagnostics.findIndex((one) => one.number === number);
+    const { line, file } = diagnostics[index] ?? {};
+    setOpen(false);
+    setStepped({ index, from: useCaret.getState().line });
+    // Another file in front would end the draft.
+    if (line && !file) revealLine(line, 1, false);
+  });
+  useEffect(() => {
+    return pressedNumber.subscribe((pressed) => showNumbered(pressed));
+  }, []);
+  const worst = Math.max(
+    diagnostics.findIndex(({ tone }) => tone === 'red'),
+    0,
+  );
+  const first = isOpen ? 0 : atCaret < 0 ? worst : atCaret;
   const shown = diagnostics.slice(first, first + (isOpen ? LISTED_MAX : 1));
   return (
     <>

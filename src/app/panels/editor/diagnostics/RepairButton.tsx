@@ -1,5 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { ENABLE_GATEWAY } from '../../../../engine/api/gateway/unmodelled.ts';
 import { plainText } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
@@ -11,10 +10,10 @@ import {
   revealLine,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
-import { proposeLine } from '../../../base/stores/terminalLines.ts';
 import { repairText } from '../change/applyChange.ts';
 import { changeText } from '../change/changeManifest.ts';
 import { fixObject } from '../change/fixObject.ts';
+import { proposeAddon } from '../draft/proposeAddon.ts';
 import type { Diagnostic } from './Diagnostic.ts';
 import { Recreate } from './Recreate.tsx';
 
@@ -48,6 +47,8 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
       {label}
     </Button>
   );
+  const install = (addon: string) =>
+    button(t('install', { ns: 'diagnostics' }), () => proposeAddon(addon));
   switch (repair?.do) {
     case undefined:
       return null;
@@ -65,10 +66,9 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'recreate':
       return <Recreate object={repair.object} text={repair.text} />;
     case 'enableGateway':
-      if (!isDraft) return <EnableGateway />;
-      return button(t('enableGateway.draft', { ns: 'diagnostics' }), () =>
-        proposeLine(ENABLE_GATEWAY),
-      );
+      return isDraft ? install('gateway') : <EnableGateway />;
+    case 'proposeAddon':
+      return install(repair.addon);
     case 'remedy':
       return (
         <>

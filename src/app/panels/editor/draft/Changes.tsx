@@ -8,7 +8,7 @@ import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { ownWarning } from '../apply/ownWarning.ts';
-import { setChangesOpen, useChangesOpen } from '../change/changesOpen.ts';
+import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
 import { diffOf, isWritten, podOf } from './diffOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { AHEAD_SECONDS } from './runDraft.ts';

@@ -4,8 +4,9 @@ import { literal } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useDraft } from '../../../base/stores/draftStore.ts';
-import { showEditor } from '../../../base/stores/editorStore.ts';
-import { setChangesOpen, useChangesOpen } from '../change/changesOpen.ts';
+import { showEditor, useEditor } from '../../../base/stores/editorStore.ts';
+import { useUnapplied } from '../text/unapplied.ts';
+import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
 import { isWritten } from './diffOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { draftSentence } from './draftSentence.ts';
@@ -24,6 +25,8 @@ export function DraftCaption() {
   const { draft, noDraft, isUpdating } = useDraft();
   const details = useDraftDetails();
   const isOpen = useChangesOpen();
+  const active = useEditor((state) => state.active);
+  const hasOthers = useUnapplied(({ files }) => files.some((id) => id !== active));
   const sentence = (): string => {
     if (isUpdating) return t('updating');
     if (noDraft) return t(`none.${noDraft.why}`, { message: literal(noDraft.message ?? '') });
@@ -33,6 +36,7 @@ export function DraftCaption() {
     <>
       <output data-id="caption" data-owner="draft">
         <RichText text={sentence()} />
+        {details && hasOthers && ` ${t('onlyThisFile')}`}
       </output>
       {details?.run.applied.some(isWritten) && (
         <Button look="link" data-id="button/changes" aria-expanded={isOpen} onClick={toggleChanges}>

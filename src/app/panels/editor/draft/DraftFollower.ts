@@ -9,7 +9,7 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { Draft, NoDraft } from '../../../base/stores/draftStore.ts';
-import { endDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import { endDraft, suspendDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
@@ -106,7 +106,7 @@ export class DraftFollower {
     this.#forget();
     setDraftDetails(undefined);
     // Another file may have asked for its own draft by now.
-    if (this.#checked?.file.id === useEditor.getState().active) endDraft();
+    if (this.#checked?.file.id === useEditor.getState().active) suspendDraft();
   }
 
   /** The cluster has changed. If only the first draft is still on its way, it begins again. */

@@ -23,7 +23,7 @@ const clock = new HandClock();
 pageClock.inject(clock);
 const { automation } = await import('../../../base/session/automation.ts');
 const { session } = await import('../../../base/session/session.ts');
-const { endDraft, shownDraft, showNow, useDraft, wantDraft } =
+const { endDraft, shownDraft, showNow, suspendDraft, useDraft, wantDraft } =
   await import('../../../base/stores/draftStore.ts');
 const { activeFile, setText, useEditor, writeFile } =
   await import('../../../base/stores/editorStore.ts');
@@ -291,6 +291,22 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     useApplying.setState({ pending: false });
     await settle();
     expect(caption()).toMatch(/^would.create \| Service web/);
+  });
+
+  it('returns with the diagram, unless the file was applied meanwhile', async () => {
+    await paste(SECRET);
+    suspendDraft();
+    expect(useDraft.getState()).toMatchObject({ draft: undefined, wanted: 'edit' });
+    await applyActive();
+    expect(useDraft.getState().wanted).toBeUndefined();
+  });
+
+  it('explains an object in the wrong Namespace', async () => {
+    const within = (name: string) => SECRET.replace('web\n', `web\n  namespace: ${name}\n`);
+    await paste(within('kube-public'), USES_SECRET);
+    expect(findings().problems[0]!.sentence).toContain('There is one in kube-public');
+    await paste(within('shop'), USES_SECRET);
+    expect(findings()).toMatchObject({ rejections: [{ line: 5 }], problems: [] });
   });
 
   it('ends with Undo or a seek, also while Now is shown', async () => {

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { setChangesOpen } from './changesOpen.ts';
 import type { DraftInput } from './draftInput.ts';
 import type { DraftRun } from './runDraft.ts';
 
@@ -14,4 +15,5 @@ export const useDraftDetails = create<DraftDetails | undefined>(() => undefined)
 /** Takes the details of the draft that is shown next; undefined for the cluster. */
 export function setDraftDetails(details: DraftDetails | undefined): void {
   useDraftDetails.setState(details, true);
+  if (!details) setChangesOpen(false);
 }

@@ -1,4 +1,3 @@
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
@@ -9,7 +8,6 @@ import type { Finding, Worded } from '../../../../protocol/problems.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
-import { proposeLine } from '../../../base/stores/terminalLines.ts';
 import { applyAllFiles } from '../apply/applying.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import type { Diagnostic } from '../diagnostics/Diagnostic.ts';
@@ -143,19 +141,4 @@ export function draftDiagnostics(sources: Sources): DraftFindings {
   const problems = problemsOf(sources, documents);
   const draft = { rejections, problems, problemCount: sources.problems.length };
   return { notes: duplicatesOf(sources, documents), draft };
-}
-
-/** Returns the note on an object that has left its file. */
-export function leftoverNote(key: string, context: string, t: Sources['t']): Diagnostic {
-  const { kind, namespace, name } = parseKey(key);
-  const flag = ['', context].includes(namespace) ? [] : ['-n', namespace];
-  const command = ['kubectl', 'delete', kind.toLowerCase(), name, ...flag].map(shellWord).join(' ');
-  return {
-    code: 'leftover',
-    group: 'note',
-    tone: 'amber',
-    line: 0,
-    sentence: t('leftover', literals({ object: kindAndName(key), command })),
-    repair: { do: 'act', label: t('leftover.delete'), act: () => proposeLine(command) },
-  };
 }

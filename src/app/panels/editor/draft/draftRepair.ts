@@ -3,7 +3,6 @@ import { newDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
 import type { Finding, Remedy, Worded } from '../../../../protocol/problems.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { proposeLine } from '../../../base/stores/terminalLines.ts';
 import { addDocument } from '../change/changeManifest.ts';
 import type { Repair } from '../diagnostics/Diagnostic.ts';
 import type { DraftDetails } from './draftDetails.ts';
@@ -44,11 +43,13 @@ export function draftRepair(
   language: keyof Worded,
 ): Repair | undefined {
   const file = (): EditorFile => activeFile(useEditor.getState());
-  const repair = (act: () => unknown): Repair => ({ do: 'act', label: button[language], act });
-  if (remedy.do === 'install')
-    return repair(() => proposeLine(`minikube addons enable ${remedy.addon}`));
+  if (remedy.do === 'install') return { do: 'proposeAddon', addon: remedy.addon };
   if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))
-    return repair(() => addOnce(file(), newDocument(remedy.manifest)));
+    return {
+      do: 'act',
+      label: button[language],
+      act: () => addOnce(file(), newDocument(remedy.manifest)),
+    };
   const documents = details.input.versions.map(({ document }) => document);
   if (remedy.do !== 'edit' || documentWith(documents, remedy.object)?.brokenAt !== 0)
     return undefined;

@@ -39,5 +39,8 @@ export function draftSentence(
       t('needs', literals({ object: kindAndName(outline.key).trim(), field: outline.needs })),
   ].filter(Boolean);
   if (sentences.length === 0) return t(run.applied.length > 0 ? 'would.nothing' : 'empty');
-  return [...sentences, ...(count > 0 ? [t('would.problems', { count })] : [])].join(' ');
+  return [
+    ...sentences,
+    ...(count > 0 ? [t(rejected ? 'would.moreProblems' : 'would.problems', { count })] : []),
+  ].join(' ');
 }

@@ -1,6 +1,8 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { shownDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
@@ -10,9 +12,10 @@ import { NO_FINDINGS, setDraftFindings } from '../diagnostics/draftFindings.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
 import { useUnderlines } from '../text/underlines.ts';
 import { useDraftDetails } from './draftDetails.ts';
-import { draftDiagnostics, leftoverNote } from './draftDiagnostics.ts';
+import { draftDiagnostics } from './draftDiagnostics.ts';
 import { hasLine } from './fileDocuments.ts';
 import { readManifests, settledFiles, useAbsentKeys } from './followFiles.ts';
+import { leftoverNote, userOf } from './leftoverNote.ts';
 import { originOf } from './leftovers.ts';
 
 /** An object is noted below the file that it has left, or below every file if that one is gone. */
@@ -28,13 +31,16 @@ export function useFindings(checked: CheckedText): void {
   const details = useDraftDetails();
   const problems = useDraft((state) => shownDraft(state)?.problems);
   const leftovers = useLeftovers();
+  const users = useApplication(
+    useShallow(({ facts }) => leftovers.map((key) => facts && userOf(key, facts))),
+  );
   const absent = useAbsentKeys();
   const context = useContextOf(namespaceOf);
   // The list must change in the same frame as the picture.
   useLayoutEffect(() => {
     const { id } = checked.file;
-    const left = leftovers.flatMap((key) =>
-      isNotedIn(id, key) ? leftoverNote(key, context, t) : [],
+    const left = leftovers.flatMap((key, index) =>
+      isNotedIn(id, key) ? leftoverNote(key, users[index], context, t) : [],
     );
     if (!details || !problems) return setDraftFindings(left[0] ? { notes: left } : NO_FINDINGS);
     const others = readManifests(settledFiles(), context).filter(
@@ -44,7 +50,7 @@ export function useFindings(checked: CheckedText): void {
     const sources = { checked, details, problems, present, others, absent, t, language } as const;
     const found = draftDiagnostics(sources);
     setDraftFindings({ ...found, notes: [...found.notes, ...left] });
-  }, [checked, details, problems, leftovers, absent, context, t, language]);
+  }, [checked, details, problems, leftovers, users, absent, context, t, language]);
   useLayoutEffect(() => {
     return () => setDraftFindings(NO_FINDINGS);
   }, []);

@@ -2,11 +2,9 @@ import { useTranslation } from 'react-i18next';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
 import { distance, type Point } from '../../../base/kit/geometry.ts';
-import { useDraft } from '../../../base/stores/draftStore.ts';
-import { revealLine } from '../diagram/revealLine.ts';
+import { pressNumber, useDraft } from '../../../base/stores/draftStore.ts';
 import type { DraftState } from '../diagram/states.ts';
 import type { Places } from '../Places.ts';
-import { lightProblem } from '../problems/currentProblem.ts';
 import { Octagon } from '../problems/Octagon.tsx';
 import { cornerOf, targetOf } from '../problems/targetOf.ts';
 
@@ -14,7 +12,6 @@ interface Numbered extends Pick<Finding, 'tone' | 'object'> {
   readonly id: string;
   readonly n: number;
   readonly at: Point;
-  readonly onPress: () => void;
 }
 
 /** The numbers of a draft's problems and rejections. The editor's list has their sentences. */
@@ -24,9 +21,7 @@ export function DraftNumbers({ draft, places }: { draft: DraftState; places: Pla
   const problems = draft.findings.flatMap((problem, i): Numbered | [] => {
     const at = targetOf(problem, places, draft.facts.namespaces)?.octagon;
     const { tone, object } = problem;
-    return at
-      ? { id: `problem/${i + 1}`, n: i + 1, at, tone, object, onPress: () => lightProblem(problem) }
-      : [];
+    return at ? { id: `problem/${i + 1}`, n: i + 1, at, tone, object } : [];
   });
   const rejected = Object.entries(rejections).flatMap(([object, n]): Numbered | [] => {
     const box = places.box(object);
@@ -37,7 +32,6 @@ export function DraftNumbers({ draft, places }: { draft: DraftState; places: Pla
           at: cornerOf(box),
           tone: 'red',
           object,
-          onPress: () => revealLine(object),
         }
       : [];
   });
@@ -48,6 +42,7 @@ export function DraftNumbers({ draft, places }: { draft: DraftState; places: Pla
         <Octagon
           key={own.id}
           {...own}
+          onPress={() => pressNumber(own.n)}
           label={`${t('numbered', { n: own.n })} ${kindAndName(object)}`}
           // They continue outwards, because the tag of a new object is beside the corner.
           before={-all.slice(0, i).filter(({ at }) => distance(at, own.at) === 0).length}

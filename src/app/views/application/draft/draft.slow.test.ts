@@ -175,6 +175,10 @@ it.each(['desktop', 'low', 'small'] as const)(
         },
         [],
       ],
+      [
+        { services: [...whole.services, { ...whole.services[0]!, key: `${key}c`, name: 'webc' }] },
+        [],
+      ],
     ] as const;
     const places: ReturnType<typeof corners> = {};
     for (const [step, keys] of steps) {
@@ -184,8 +188,8 @@ it.each(['desktop', 'low', 'small'] as const)(
       expect.soft({ ...corners(draft), ...places }).toMatchObject(corners(draft));
       expect.soft(diagramFaults(draft)).toEqual([]);
       Object.assign(places, corners(draft));
-      // The shelf is below everything, so it makes way for a missing Service.
-      if (Object.keys(step).length === 0) delete places['Secret/shop/keys'];
+      // The shelf is below everything, so it makes way for a second Service.
+      if (!('entrances' in step) || step.entrances.length > 0) delete places['Secret/shop/keys'];
     }
   },
 );
@@ -222,6 +226,8 @@ it('marks matching values, the caret and a leftover without moving a box', () =>
     { key: service, is: 'targetPort', text: '80' },
     { key: service, is: 'selector', text: 'app=web' },
     { key: WEB, is: 'label', text: 'app=web' },
+    { key: WEB, is: 'label', text: 'never=applied' },
+    { key: 'Secret/shop/keys', is: 'key', text: 'NEW' },
     { key: WEB, is: 'containerPort', text: '80' },
     { key: 'Secret/shop/keys', is: 'key', text: 'TOKEN' },
   ] as const;

@@ -45,11 +45,21 @@ function valuesIn(parts: readonly MatchingPart[], width: number): Span[] {
     : [spanOf(parts.find(({ differs }) => differs) ?? parts[0]!)];
 }
 
+/** Returns whether a drawn Pod has a label, or an item a key. The file may have values that were never applied. */
+function has({ ns }: Sheet, { key }: Thing, part: MatchingPart): boolean {
+  if (part.is === 'key')
+    return ns.shelf.some((one) => one.key === key && one.keys.includes(part.text));
+  const workload = ns.workloads.find((w) => w.key === part.key && w.labels.includes(part.text));
+  return workload?.pods.some((pod) => pod.key === key && pod.updated) ?? false;
+}
+
 /** Returns a tile with its labels, or an item with its keys. They take the place of other text, so the box keeps its size. */
-function withValues(thing: Thing, parts: readonly MatchingPart[]): Thing {
+function withValues(sheet: Sheet, thing: Thing, parts: readonly MatchingPart[]): Thing {
   const { shape, key, within, box, text, chip, tag, look, condition } = thing;
   const wanted = shape === 'tile' ? 'label' : shape === 'item' && 'key';
-  const own = parts.filter((part) => part.is === wanted && part.key === (within ?? key));
+  const own = parts.filter(
+    (part) => part.is === wanted && part.key === (within ?? key) && has(sheet, thing, part),
+  );
   if (!text || own.length === 0) return thing;
   const width =
     box.w - BESIDE_TEXT - (chip ? CHIP_W : 0) - (look?.includes('tag-inside') ? tag!.w : 0);
@@ -96,7 +106,7 @@ export function withEditorMarks(
     matchOf(parts, sign.part) ? { ...sign, isMatch: true } : sign,
   );
   const worded = sheet.things.map((thing): Thing => {
-    const { key = '', text } = withValues(thing, parts);
+    const { key = '', text } = withValues(sheet, thing, parts);
     return text && parts.length > 0 ? { ...thing, text: withMatches(text, key, parts) } : thing;
   });
   const spans = worded.flatMap(({ text }) => text?.lines.flatMap((line) => line.spans) ?? []);

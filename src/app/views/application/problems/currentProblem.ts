@@ -6,6 +6,7 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
+import { showNow } from '../../../base/stores/draftStore.ts';
 
 /** The key of the problem that the user went to, or ''. Each visit makes a new state. One that `isUnasked` takes no focus. */
 export const useCurrentProblem = create<{ readonly key: string; readonly isUnasked?: boolean }>(
@@ -30,13 +31,9 @@ usePlayback.subscribe((now, was) => {
 /** Goes to a problem in the diagram or on the Cluster map, and scrolls to its line if an open file has it. */
 export function goToProblem(problem: Finding): void {
   showView(problem.component || problem.at.startsWith('Node/') ? 'cluster' : 'application');
+  showNow();
   showApplicationTab('diagram');
   useCurrentProblem.setState({ key: problemKey(problem) }, true);
-  lightProblem(problem);
-}
-
-/** Scrolls to a problem's line if an open file has it. */
-export function lightProblem(problem: Finding): void {
   const file = fileWith(problem.object);
   if (file) lightField(file, problem.object, problem.field);
 }

@@ -4,6 +4,7 @@ import type { Journey } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { session, SessionError } from '../../../base/session/session.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
+import { showNow } from '../../../base/stores/draftStore.ts';
 import type { Address, AddressProblem } from './address.ts';
 import { addressText, parseAddress, redirected, urlOf } from './address.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
@@ -93,6 +94,7 @@ async function whileSending(
   request: () => Promise<void>,
 ): Promise<void> {
   if (useRequest.getState().sending) return;
+  showNow();
   setSending(client);
   try {
     await request();

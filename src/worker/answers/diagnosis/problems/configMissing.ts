@@ -3,7 +3,7 @@ import { useValue } from '../actions.ts';
 import { isAssumedDone } from '../calls.ts';
 import { requiredReferences, waitingMessages } from '../references.ts';
 import type { Rule } from '../Rule.ts';
-import { similarName } from '../similarName.ts';
+import { only, similarName } from '../similarName.ts';
 import { butThereIs, code } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
@@ -38,6 +38,25 @@ function unmadeBy({ evidence, namespace, key }: WorkloadSubject): Worded | undef
   );
 }
 
+/** Names the one other Namespace that has the object. */
+function foundElsewhere(
+  { evidence }: WorkloadSubject,
+  kind: string,
+  name: string,
+): Worded | undefined {
+  const namespaces = evidence.hides(kind) ? [] : evidence.list('Namespace');
+  const homes = namespaces
+    .map((ns) => ns.metadata?.name)
+    .filter((ns) => evidence.get(`${kind}/${ns}/${name}`));
+  const home = only(homes);
+  return home === undefined
+    ? undefined
+    : {
+        en: ` There is one in ${home}, but a Pod can use only those in its own namespace.`,
+        ko: ` ${home}에는 있지만 Pod는 자기 Namespace에 있는 것만 쓸 수 있습니다.`,
+      };
+}
+
 export const configMissing: Rule<'workload'> = {
   id: 'config-missing',
   of: 'workload',
@@ -57,15 +76,15 @@ export const configMissing: Rule<'workload'> = {
       };
       const meant = isHidden ? undefined : similarName(name, w.namesOf(kind).filter(hasKeys));
       const { en, ko } = butThereIs(meant);
-      const job = meant === undefined ? unmadeBy(w) : undefined;
+      const hint = meant === undefined ? (foundElsewhere(w, kind, name) ?? unmadeBy(w)) : undefined;
       return {
         field,
         other,
         identity: meant === undefined ? other : `${w.key} ${other}`,
         pods: w.pods,
         says: {
-          en: `**There is no ${kind} ${code(name)}${en}${job?.en ?? ''}`,
-          ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}${job?.ko ?? ''}`,
+          en: `**There is no ${kind} ${code(name)}${en}${hint?.en ?? ''}`,
+          ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}${hint?.ko ?? ''}`,
         },
         action: w.takesEdits
           ? useValue(

@@ -356,8 +356,8 @@ function withRoomLeft(frame: Frame): Grid | undefined {
   const { units, setting, united, gateways, room, x } = frame;
   const [services, workloads] = [units.flatMap((u) => u.services), united.workloads];
   const w = Math.min(FULL.most, Math.floor(room / 2) - FULL.gutter);
-  // A second Service is one that the Ingress names by mistake.
-  const isFew = [workloads, united.entrances, united.services].every((all) => all.length <= 1);
+  // A second Service is often one that was renamed, or that the Ingress names by mistake.
+  const isFew = workloads.length <= 1 && united.entrances.length <= 1 && services.length <= 2;
   const isSimple =
     workloads.every((one) => isPlain(one, setting)) &&
     services.every(({ elsewhere }) => elsewhere.length === 0) &&

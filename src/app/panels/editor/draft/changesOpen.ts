@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 
-/** Whether "Differs from the cluster" is unfolded. With a draft, it then lists all that Apply would change. */
+/** Whether the list of a draft's changes is unfolded. It takes the place of "Differs from the cluster". */
 export const useChangesOpen = create<boolean>(() => false);
 
 /** Unfolds or folds it. */
