@@ -45,7 +45,7 @@ test('who may talk: a cell shows its deciding line, gets a rule, and a draft dra
 
   await editor.paste(SHOP);
   await editor.region.getByRole('button', { name: 'See draft' }).click();
-  await page.getByRole('button', { name: 'Changes' }).click();
+  await page.getByRole('button', { name: 'Changes', exact: true }).click();
   const changes = page.getByRole('region', {
     name: 'Connectivity in bookshop: 1 cell would change',
   });

@@ -32,7 +32,7 @@ test('a nodeSelector that no node matches: read why, take the offered change, wa
 
   await editor.paste(SSD.replace('fast', 'next').replace('{ disk: ssd }', '{}'));
   await editor.region.getByRole('button', { name: 'See draft' }).click();
-  await page.getByRole('button', { name: 'Changes' }).click();
+  await page.getByRole('button', { name: 'Changes', exact: true }).click();
   await page.getByText('Pod next would be created').click();
   await page.getByRole('button', { name: 'Where would it go?' }).click();
   await expect(

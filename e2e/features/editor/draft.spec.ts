@@ -42,7 +42,7 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
   await expect(service).toHaveAttribute('data-draft', 'new');
   await byId(page, 'button/changes').click();
   await expect(byId(page, 'editor/changes')).toContainText('Service web would be created');
-  const axe = await axeFor(page, '.map-area, .editor-notes, .caption');
+  const axe = await axeFor(page, ':is(.map-area, .editor-notes, .caption)');
   expect((await axe.analyze()).violations).toEqual([]);
   await page.keyboard.press('Enter');
   await byId(page, 'fix/selector-matches-nothing').click();
