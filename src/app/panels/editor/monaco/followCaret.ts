@@ -17,8 +17,8 @@ export function followCaret(editor: monaco.editor.IStandaloneCodeEditor): void {
     const isInserted = changes.some(
       ({ rangeOffset, text }) => rangeOffset === 0 && text.includes('\n'),
     );
-    // Tab and Ctrl+/ change each line of a selection.
-    const isBlock = changes.length > 1 && editor.getSelections()?.length === 1;
+    // Tab and Ctrl+/ change each line of a selection. Without one, Monaco has only trimmed an unused indentation.
+    const isBlock = changes.length > 1 && editor.getSelection()?.isEmpty() === false;
     if (isInserted || isBlock || isUndoing || isRedoing || !editor.hasTextFocus())
       return finishTyping();
     const isWithinLine = changes.every(
