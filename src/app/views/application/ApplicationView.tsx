@@ -220,7 +220,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
             <Body
               {...{ stacked, scrolls, alone, drafting }}
               hasRollouts={!hidden && !isDraft}
-              isLow={!scrolls && height < BROWSER_FROM}
+              isLow={scrolls ? isDraft || drafting?.is === 'hidden' : height < BROWSER_FROM}
             />
           )}
         </div>

@@ -10,12 +10,12 @@ import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { ControlPlaneFolded } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
-import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
+import { pictureWanted, wantPicture } from '../../../panels/editor/apply/besideApply.ts';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { editorShown } from '../../../base/stores/editorStore.ts';
+import { editorShown, lastEdit } from '../../../base/stores/editorStore.ts';
 import { useLessonOpen, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { hasDraftCaption, useDraft } from '../../../base/stores/draftStore.ts';
@@ -193,6 +193,12 @@ function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boole
   useEffect(() => {
     return pictureWanted.subscribe(() => setOpen(false));
   }, []);
+  useEffect(() => {
+    // A first draft brings the diagram, which must not fold away the text that is being typed.
+    return lastEdit.subscribe(
+      () => document.activeElement?.closest('.editor-text') && setOpen(true),
+    );
+  }, []);
   if (isCovered) return null;
   return (
     <button
@@ -243,7 +249,7 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
           type="button"
           className="show-map"
           data-id="button/show-map"
-          onClick={() => setTouched(false)}
+          onClick={() => (isDraft ? wantPicture() : setTouched(false))}
         >
           <ChevronDown size={16} aria-hidden /> {t('showMap')}
         </button>

@@ -45,9 +45,9 @@ export function Gallery({ onClose }: { onClose: () => void }) {
   const openEmpty = (): void => {
     openFile('new', '');
     if (mayDraft) openDraft();
-    showEditor();
     // The dialog keeps the focus for as long as it is open.
     flushSync(onClose);
+    flushSync(showEditor);
     revealLine(1);
   };
   const open = (x: Entry): void => {
