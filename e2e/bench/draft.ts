@@ -98,7 +98,7 @@ test('draft beside a command', async ({ page }) => {
   const alone: number[] = [];
   while (alone.length < 5) alone.push(await timeCommand());
   await editor.paste(SHOP.replace('replicas: 3', 'replicas: 2000'));
-  await page.getByText('too large to update').waitFor();
+  await page.getByText('too long to update').waitFor();
   await page.locator('[data-id="picture/draft"]').click();
   await page.getByText('Updating').waitFor();
   const beside = await timeCommand();

@@ -51,6 +51,9 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
   await expect(mark).toBeHidden();
   await byId(page, 'picture/draft').click();
   await expect(mark).toBeVisible();
+  await byId(page, 'tab/cluster').click();
+  await byId(page, 'tab/application').click();
+  await expect(mark).toBeVisible();
   expect(await hash(page)).toBe(before);
 
   await editor.apply.click();
@@ -68,12 +71,13 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
 
 test('nothing runs ahead on the home page or in a lesson', async ({ page, editor }) => {
   await page.addInitScript(() => {
-    // oxlint-disable-next-line typescript/unbound-method -- it is called with its worker below
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message: { order?: { purpose?: string } }) {
-      if (message.order?.purpose === 'draft') performance.mark('draft');
-      postMessage.call(this, message);
-    };
+    // oxlint-disable-next-line typescript/unbound-method -- the proxy passes the worker on
+    Worker.prototype.postMessage = new Proxy(Worker.prototype.postMessage, {
+      apply(post, worker, given: [{ order?: { purpose?: string } }]) {
+        if (given[0].order?.purpose === 'draft') performance.mark('draft');
+        Reflect.apply(post, worker, given);
+      },
+    });
   });
   const drafts = () => page.evaluate(() => performance.getEntriesByName('draft').length);
   const text = POD.replace('image', 'imgae') + SERVICE;

@@ -25,6 +25,20 @@ export function rememberKinds(): () => void {
   return () => void (learned = known);
 }
 
+/** Returns a function that later reads something with the kinds that are known now. */
+export function presentKinds(): <Result>(read: () => Result) => Result {
+  const known = learned;
+  return (read) => {
+    const restore = rememberKinds();
+    learned = known;
+    try {
+      return read();
+    } finally {
+      restore();
+    }
+  };
+}
+
 /** The cache of the user's own cluster, while others borrow its place. */
 let lent: { readonly kinds: readonly Kind[]; borrowers: number } | undefined;
 

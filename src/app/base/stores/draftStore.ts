@@ -60,21 +60,29 @@ export const hasDraftCaption = ({ shows, noDraft, isUpdating }: DraftState): boo
 
 const NOW = { wanted: undefined, noDraft: undefined, isUpdating: false, shows: 'now' } as const;
 
+/** The files whose draft was shown last, and not the cluster. */
+const drafted = new Set<number>();
+
 /** Shows the cluster until the next edit. */
 export function showNow(): void {
+  drafted.delete(useEditor.getState().active);
   useDraft.setState(NOW);
 }
 
-/** Shows the cluster, and frees the places that the draft has kept. */
-export function endDraft(): void {
+/** Shows the cluster while the file, the editor or the diagram is away. */
+export function suspendDraft(): void {
   useDraft.setState({ ...NOW, draft: undefined });
 }
 
-/** Shows the cluster while the diagram or the editor is away. A draft that was shown returns with them. */
-export function suspendDraft(): void {
-  const { shows, wanted } = useDraft.getState();
-  const returns = shows === 'draft' || wanted === 'button';
-  useDraft.setState({ ...NOW, draft: undefined, wanted: returns ? 'edit' : undefined });
+/** Asks again for the draft of a file that has come back. */
+export function resumeDraft(file: number): void {
+  if (drafted.has(file) && !useDraft.getState().wanted) useDraft.setState({ wanted: 'edit' });
+}
+
+/** Shows the cluster until the next edit, and frees the places that the draft has kept. */
+export function endDraft(): void {
+  showNow();
+  suspendDraft();
 }
 
 /** The number that was pressed last in a draft. */
@@ -98,6 +106,7 @@ export function offerDraft(isOffered: boolean): void {
 
 /** Records how far the wanted draft has come. */
 export function updateDraft(news: Partial<Omit<DraftState, 'isOffered'>>): void {
+  if (news.shows) drafted[news.shows === 'draft' ? 'add' : 'delete'](useEditor.getState().active);
   useDraft.setState(news);
 }
 
@@ -112,7 +121,7 @@ export const useDiagramOpen = create<boolean>(showsDiagram);
 
 for (const store of [useView, useApplication])
   store.subscribe(() => useDiagramOpen.setState(showsDiagram(), true));
-useEditor.subscribe(({ active }, was) => active === was.active || endDraft());
+useEditor.subscribe(({ active }, was) => active === was.active || suspendDraft());
 
 // An edit in a lesson or a puzzle must not bring up a draft when that ends.
 for (const store of [useLessonOpen, useCausesHidden]) store.subscribe(endDraft);

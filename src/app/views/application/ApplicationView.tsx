@@ -8,6 +8,7 @@ import { TabList } from '../../base/kit/TabList.tsx';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { ownNamespaces } from './applicationStatus.ts';
 import { showApplicationTab, useApplication } from '../../base/stores/applicationStore.ts';
+import { useDraft } from '../../base/stores/draftStore.ts';
 import { Diagram } from './diagram/Diagram.tsx';
 import { Find } from './diagram/Find.tsx';
 import { COLUMNS_MAX } from './diagram/layout/frames.ts';
@@ -170,8 +171,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const drafting = useDrafting();
   const isDraft = drafting?.is === 'shown' && shows === 'diagram';
   const code = useDraftCode(isDraft);
+  const isAwaited = useDraft((s) => s.wanted === 'button' || s.shows === 'draft');
   const hasDraft = shows === 'diagram' && (isDraft || drafting?.draft.isEmpty === false);
-  const body = hasDraft ? 'some' : content;
+  const body = hasDraft ? 'some' : isAwaited && content === 'nothing' ? 'unknown' : content;
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];
   if (!hidden && (content === 'some' || shows === 'time')) tabs.push('time');

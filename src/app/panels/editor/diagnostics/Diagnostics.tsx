@@ -78,8 +78,8 @@ export const Diagnostics = memo(function Diagnostics() {
   const mayDraft = useMayDraft();
   return (
     <>
-      {mayDraft && <LateDrafting checked={checked} />}
       {checked?.file.id === active && <OfFile key={active} checked={checked} />}
+      {mayDraft && <LateDrafting checked={checked} />}
     </>
   );
 });

@@ -64,7 +64,12 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'keepRunning':
       return button(t('fix.shell'), () => void fixObject(repair.change, repair.change.edits));
     case 'recreate':
-      return <Recreate object={repair.object} text={repair.text} />;
+      return (
+        <>
+          {isDraft && note}
+          <Recreate object={repair.object} text={repair.text} />
+        </>
+      );
     case 'enableGateway':
       return isDraft ? install('gateway') : <EnableGateway />;
     case 'proposeAddon':

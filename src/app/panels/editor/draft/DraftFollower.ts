@@ -9,7 +9,13 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { readCluster, useCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { Draft, NoDraft } from '../../../base/stores/draftStore.ts';
-import { endDraft, suspendDraft, updateDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import {
+  endDraft,
+  resumeDraft,
+  suspendDraft,
+  updateDraft,
+  useDraft,
+} from '../../../base/stores/draftStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
@@ -29,6 +35,9 @@ const objectsIn = ({ versions }: DraftInput) =>
   versions.flatMap(({ document, applied = document }) => applied.objects);
 
 const outlinesIn = ({ versions }: DraftInput) => versions.flatMap(({ outline }) => outline ?? []);
+
+const isBig = (input: DraftInput): boolean =>
+  readCluster().large || objectsIn(input).length > OBJECTS_MAX;
 
 /** Both pictures must have the same Namespaces unfolded. */
 function openNamespaces(input: DraftInput): readonly string[] {
@@ -97,6 +106,7 @@ export class DraftFollower {
 
   /** Takes the file after an edit. */
   take(checked: CheckedText): void {
+    if (!this.#checked) resumeDraft(checked.file.id);
     this.#checked = checked;
     this.#update();
   }
@@ -151,7 +161,7 @@ export class DraftFollower {
         setDraftDetails({ ...this.#last, input });
       return;
     }
-    const isCostly = this.#wasSlow || readCluster().large || objectsIn(input).length > OBJECTS_MAX;
+    const isCostly = this.#wasSlow || isBig(input);
     if (isCostly && !isAsked) return this.#showCluster({ why: 'costly' });
     this.#cancel();
     const controller = new AbortController();
@@ -177,7 +187,8 @@ export class DraftFollower {
     if ('why' in run) return this.#showCluster(run);
     const draft = await draftOf({ input, run }, last?.input);
     signal.throwIfAborted();
-    this.#wasSlow = run.isSlow;
+    // What was slow only because of a limit follows the typing again as soon as it is within that.
+    this.#wasSlow = run.isSlow && !isBig(input);
     this.#last = { input: this.#input!, run };
     const changes =
       draft.unfinished.length > 0 || run.applied.some((one) => outcomeOf(one) !== 'unchanged');

@@ -3,6 +3,7 @@ import { stringify } from 'yaml';
 import { forgetKinds } from '../../../../kubectl/resources/customKinds.ts';
 import type { ToPage } from '../../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import GATEWAY from '../../../../scenarios/templates/gateway.yaml?raw';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import {
   changedObjects,
@@ -23,7 +24,7 @@ const clock = new HandClock();
 pageClock.inject(clock);
 const { automation } = await import('../../../base/session/automation.ts');
 const { session } = await import('../../../base/session/session.ts');
-const { endDraft, shownDraft, showNow, suspendDraft, useDraft, wantDraft } =
+const { endDraft, resumeDraft, shownDraft, showNow, suspendDraft, useDraft, wantDraft } =
   await import('../../../base/stores/draftStore.ts');
 const { activeFile, setText, useEditor, writeFile } =
   await import('../../../base/stores/editorStore.ts');
@@ -230,6 +231,14 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     expect(edited(text())).toBe(text().replace('wbe', 'web'));
   });
 
+  it('places and repairs a problem in a kind that only the copy has', async () => {
+    forgetKinds();
+    await paste(GATEWAY.replace('name: store', 'name: storex'));
+    const { line, repair } = findings().problems[0]!;
+    const fixed = repair?.do === 'edit' ? repair.edited(text()) : '';
+    expect(fixed.split('\n')[line - 1]).toContain('name: storex');
+  });
+
   it('knows a renamed object', async () => {
     await paste(DEPLOYMENT, SERVICE);
     await paste(DEPLOYMENT, SERVICE.replace('name: web', 'name: shop'));
@@ -296,8 +305,10 @@ describe('while a file is written', { timeout: 60_000 }, () => {
   it('returns with the diagram, unless the file was applied meanwhile', async () => {
     await paste(SECRET);
     suspendDraft();
+    resumeDraft(1);
     expect(useDraft.getState()).toMatchObject({ draft: undefined, wanted: 'edit' });
     await applyActive();
+    resumeDraft(1);
     expect(useDraft.getState().wanted).toBeUndefined();
   });
 

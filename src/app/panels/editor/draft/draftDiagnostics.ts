@@ -100,7 +100,9 @@ function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic
   const place = { text: readablePart(checked.settled, documents), namespace, stored: {} };
   const placed = problemDiagnostics(problems, place, language);
   const known = new Set(present.map(problemKey));
-  const drafted = details.input.versions.map(({ document }) => document);
+  const drafted = details.input.versions.flatMap(({ document }) =>
+    fileDocuments(document.text, namespace),
+  );
   return problems.flatMap((problem, index) => {
     // A fixed line must not turn red again while the next draft is computed.
     if (!equalJson(writtenValue(drafted, problem), writtenValue(documents, problem))) return [];
@@ -113,7 +115,7 @@ function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic
       ...own,
       // The caveat is about a button that applies.
       sentence: `${lead} ${problem.says[language]}`,
-      repair: draftRepair(problem, details, language),
+      repair: draftRepair(problem, details, sources),
       ...inUnappliedFile(problem, sources),
     };
   });
@@ -136,9 +138,11 @@ function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Di
 
 /** Returns what a draft adds to the list of diagnostics. */
 export function draftDiagnostics(sources: Sources): DraftFindings {
-  const documents = fileDocuments(sources.checked.settled, sources.details.input.namespace);
-  const rejections = rejectionsOf(sources, documents);
-  const problems = problemsOf(sources, documents);
-  const draft = { rejections, problems, problemCount: sources.problems.length };
-  return { notes: duplicatesOf(sources, documents), draft };
+  return sources.details.run.withKinds(() => {
+    const documents = fileDocuments(sources.checked.settled, sources.details.input.namespace);
+    const rejections = rejectionsOf(sources, documents);
+    const problems = problemsOf(sources, documents);
+    const draft = { rejections, problems, problemCount: sources.problems.length };
+    return { notes: duplicatesOf(sources, documents), draft };
+  });
 }

@@ -1,6 +1,7 @@
 import { editManifest, inOwnOrder } from '../../../../kubectl/apply/editManifest.ts';
 import { newDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
 import type { Finding, Remedy, Worded } from '../../../../protocol/problems.ts';
+import type { Translate } from '../../../base/kit/translate.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { addDocument } from '../change/changeManifest.ts';
@@ -40,7 +41,7 @@ function addOnce(file: EditorFile, document: string): void {
 export function draftRepair(
   { remedy, button }: Finding,
   details: DraftDetails,
-  language: keyof Worded,
+  { t, language }: { readonly t: Translate<'draft'>; readonly language: keyof Worded },
 ): Repair | undefined {
   const file = (): EditorFile => activeFile(useEditor.getState());
   if (remedy.do === 'install') return { do: 'proposeAddon', addon: remedy.addon };
@@ -53,6 +54,9 @@ export function draftRepair(
   const documents = details.input.versions.map(({ document }) => document);
   if (remedy.do !== 'edit' || documentWith(documents, remedy.object)?.brokenAt !== 0)
     return undefined;
-  const edit = (text: string): string => edited(text, remedy, details) ?? text;
-  return { do: 'edit', label: button[language], edited: edit };
+  const edit = (text: string): string =>
+    details.run.withKinds(() => edited(text, remedy, details)) ?? text;
+  // Those buttons also promise what only an Apply does.
+  const label = (remedy.restart ?? remedy.recreate) ? t('fixInFile') : button[language];
+  return { do: 'edit', label, edited: edit };
 }

@@ -6,7 +6,7 @@ import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { forkTransport, runFork } from '../../../../kubectl/client/forkTransport.ts';
 import type { Transport } from '../../../../kubectl/client/Transport.ts';
-import { rememberKinds } from '../../../../kubectl/resources/customKinds.ts';
+import { presentKinds, rememberKinds } from '../../../../kubectl/resources/customKinds.ts';
 import type { ForkResult } from '../../../../protocol/draft.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { ReachChanges } from '../../../../protocol/reach.ts';
@@ -38,7 +38,10 @@ export interface DraftRun {
   readonly applied: readonly AppliedObject[];
   readonly result: ForkResult;
   readonly reach: readonly ReachChanges[];
+  /** It took long although it has few Pods. */
   readonly isSlow: boolean;
+  /** Reads a manifest with the kinds that the copy had. */
+  readonly withKinds: ReturnType<typeof presentKinds>;
 }
 
 function podCount(object: AppliedObject['after'], nodes: number): number {
@@ -71,7 +74,12 @@ async function applyToCopy(
   const forgetNewKinds = rememberKinds();
   signal.addEventListener('abort', forgetNewKinds);
   try {
-    return await applyText(text, { ...copy, request }, { namespace, signal: applying.signal });
+    const applied = await applyText(
+      text,
+      { ...copy, request },
+      { namespace, signal: applying.signal },
+    );
+    return { applied, withKinds: presentKinds() };
   } catch (error) {
     if (signal.aborted || !applying.signal.aborted) throw error;
     return undefined;
@@ -97,8 +105,9 @@ export async function runDraft(
     signal.throwIfAborted();
     const handle = { fork, now, order };
     const copy = forkTransport(handle, signal);
-    const applied = await applyToCopy(request, copy, signal);
-    if (!applied) return { why: 'noServer' };
+    const sent = await applyToCopy(request, copy, signal);
+    if (!sent) return { why: 'noServer' };
+    const { applied } = sent;
     const pods = applied.reduce((sum, one) => sum + newPods(one, request.nodes), 0);
     if (pods > NEW_PODS_MAX && !request.isAsked) return { why: 'costly' };
     let slices = 0;
@@ -110,7 +119,8 @@ export async function runDraft(
     ]);
     signal.throwIfAborted();
     if (!result) return { why: 'failed' };
-    return { text: request.text, applied, result, reach, isSlow: slices > SLICES_MAX };
+    const isSlow = slices > SLICES_MAX && pods <= NEW_PODS_MAX;
+    return { ...sent, text: request.text, result, reach, isSlow };
   } finally {
     // If the cluster has been left, its copies are gone too.
     send({ ask: 'endFork', fork }).catch(() => undefined);

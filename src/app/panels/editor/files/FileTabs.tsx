@@ -9,8 +9,15 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { activateFile, closeFile, lastEdit, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  activateFile,
+  activeFile,
+  closeFile,
+  lastEdit,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import { useDiagramOpen, useDraft } from '../../../base/stores/draftStore.ts';
+import { useApplying } from '../apply/applying.ts';
 import { wantPicture } from '../apply/besideApply.ts';
 import { openDraft } from '../draft/openDraft.ts';
 import { useUnapplied } from '../text/unapplied.ts';
@@ -23,12 +30,15 @@ const FileList = late(withTexts(['files'], async () => (await import('./FileList
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;
 
-/** Leads from an edited file to its draft, in the views that show none. */
+/** Leads from an edited file to its draft, wherever the cluster is shown instead. */
 function DraftLink({ file }: { file: number }) {
   const { t } = useTranslation('editor');
   const isEdited = lastEdit((edit) => edit.file === file);
   const isOffered = useDraft((state) => state.isOffered);
-  if (useDiagramOpen() || !isEdited || !isOffered) return null;
+  const isComing = [useDiagramOpen(), useDraft(({ wanted }) => wanted)].every(Boolean);
+  const sent = useApplying((state) => state.sent[file]);
+  const isSent = useEditor((state) => activeFile(state).text === sent);
+  if (isComing || isSent || !isEdited || !isOffered) return null;
   const open = ({ currentTarget }: MouseEvent): void => {
     // The link goes away, and the focus stays in its row.
     currentTarget.parentElement!.querySelector<HTMLElement>('[aria-pressed=true]')?.focus();
