@@ -6,7 +6,7 @@ export function DraftFrame() {
   const { t } = useTranslation('diagram');
   return (
     <div className="draft-frame overlay">
-      <p data-id="draft">
+      <p className="draft-tab" data-id="draft">
         <Pencil size={13} aria-hidden />
         <span>
           <b>{t('draft')}</b> · {t('draft.unapplied')}
