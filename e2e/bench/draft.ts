@@ -122,7 +122,7 @@ test('draft memory and rest', async ({ page, browser }) => {
       totals.push(Object.values(await heaps(session)).reduce((sum, bytes) => sum + bytes));
   }
   const what = 'heaps of the page and the worker after 500 edits, over those after 50';
-  report(figure('draft-memory', what, totals[1]! / totals[0]!, { target: '<= 1.2' }));
+  report(figure('draft-memory', what, totals[1]! / totals[0]!, { unit: '', target: '<= 1.2' }));
   const rest = (await cpuShare({ browser })) - without;
   const options = { unit: UNIT, target: '<= 1' };
   report(
