@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { forkTransport } from '../../../kubectl/client/forkTransport.ts';
 import type { ToPage } from '../../../protocol/messages.ts';
 import type { Ask } from '../../../protocol/questions.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
@@ -64,6 +65,8 @@ const SERVICE = 'Service/default/web';
 const of = { key: 'default/picky' };
 const node = 'worker-1';
 const container = { ask: 'container' as const, id: '' };
+const forkResult = { ask: 'forkResult' as const, fork: 0 };
+const forkReach = { ask: 'forkReach' as const, fork: 0 };
 const livenessProbe = { tcpSocket: { port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
 const slowStart = { spec: { containers: [{ name: 'app', image: 'tomcat', livenessProbe }] } };
 
@@ -93,6 +96,8 @@ const CAUSES: readonly (readonly [Ask, string])[] = [
   [{ ask: 'reachCases', namespace: 'default', from: 'Deployment/default/shop', to: WEB }, '80'],
   [{ ask: 'rules', node }, 'no endpoints'],
   [{ ask: 'rulesExplained', node }, 'default/web'],
+  [forkResult, 'ssd'],
+  [forkReach, WEB],
   [{ ask: 'effects', onlyWrites: true }, PICKY],
   [{ ask: 'podInside', key: WEB }, ':81/'],
   [{ ask: 'podInside', key: WEB }, 'scratch'],
@@ -117,6 +122,24 @@ beforeAll(async () => {
   await session.order({ ask: 'advance', us: 5e6 });
   const pod = JSON.stringify(await session.order({ ask: 'currentObjects', keys: [WEB] }));
   container.id = /containerd:\/\/(\w+)/.exec(pod)![1]!;
+  const copy = await session.order({ ask: 'fork', purpose: 'draft' });
+  forkResult.fork = forkReach.fork = copy.fork;
+  const { signal } = new AbortController();
+  const transport = forkTransport({ ...copy, order: session.order.bind(session) }, signal);
+  const path = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
+  const body = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'deny' },
+    spec: { podSelector: {} },
+  };
+  await transport.request({
+    method: 'POST',
+    path,
+    headers: { 'content-type': 'application/json' },
+    body,
+  });
+  await transport.sleep(5e6, signal);
 }, 120_000);
 
 afterEach(() => hideCauses('lesson', false));
