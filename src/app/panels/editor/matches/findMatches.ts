@@ -18,7 +18,7 @@ interface Caret {
 const FOLLOWED_MAX = 100;
 const LINKS_MAX = 50;
 
-/** The keys that stand for all values below them. */
+/** With the caret on one of these keys, all values below it are matched. */
 const HEADINGS =
   /^(?:(?:pod|label|node|namespace)Selector|selector|matchLabels|matchExpressions|labels)$/;
 

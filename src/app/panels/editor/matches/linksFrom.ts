@@ -83,7 +83,7 @@ async function labelLinks(
   const unused = (labels?.children ?? []).filter((label) => !entryAt(from.parent, label.key));
   const to =
     entryAt(labels, key) ?? unused.find(({ value }) => value === from.value) ?? sole(unused)[0];
-  // An alias or a template's placeholder may stand for the right value.
+  // An alias or a template's placeholder may resolve to the right value.
   if (!to || [from, to].some(({ value }) => !/^\w/.test(value))) return [];
   return [link(to, to.key === key && to.value === from.value ? 'matches' : 'differs')];
 }

@@ -33,7 +33,7 @@ function withMatches(text: Text, key: string, parts: readonly MatchingPart[]): T
   return { ...text, lines };
 }
 
-/** Returns values in one line. If they do not fit, the one that differs stands for all. */
+/** Returns values in one line. If they do not fit, only the one that differs is shown. */
 function valuesIn(parts: readonly MatchingPart[], width: number): Span[] {
   const spanOf = (part: MatchingPart): Span => ({
     ...span(shortName(part.text, Math.floor(width / LETTER_W)), 'code'),
