@@ -5,7 +5,6 @@ import packageJson from './package.json' with { type: 'json' };
 import { pagePolicy } from './src/cli/csp.ts';
 import { BASE_VARIABLE, downloadBase } from './src/download/addresses.ts';
 import { bindImportsPlugin } from './src/build/bindImportsPlugin.ts';
-import { classLinkPlugin } from './src/build/classLinkPlugin.ts';
 import { coursesPlugin } from './src/build/coursesPlugin.ts';
 import { syllabusPlugin } from './src/build/syllabusPlugin.ts';
 import { bundleWorkerPlugin } from './src/build/dev/bundleWorkerPlugin.ts';
@@ -30,6 +29,7 @@ import { spreadPlugin } from './src/build/spreadPlugin.ts';
 import { trimFlowPlugin } from './src/build/trimFlowPlugin.ts';
 import { unitTestProjects } from './src/build/unitTestProjects.ts';
 import { verbatimPlugin } from './src/build/verbatimPlugin.ts';
+import { preloadPlugin } from './src/build/preloadPlugin.ts';
 
 const DOWNLOAD_BASE = downloadBase(process.env[BASE_VARIABLE]);
 
@@ -133,7 +133,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
           shared.pagePlugin(),
           previewPlugin(),
           manualPlugin(),
-          classLinkPlugin(),
+          preloadPlugin(),
           standalonePlugin(),
           newerApisPlugin(),
           retryStylesPlugin(),

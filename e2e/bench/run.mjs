@@ -20,6 +20,7 @@ const SHORT = [
   'course',
   'draft',
   'editor',
+  'next',
   'plain-url',
   'rest',
   'experiments',

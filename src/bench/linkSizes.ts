@@ -58,11 +58,11 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     Math.max(...sources(pattern).map((source) => added([source], before)));
 
   const common = sources(/runLink/, /textFiles/, /\/lessons\.ko/, /switchViews/, /copyNames/);
-  const lesson = [...common, ...sources(/lessons\/openLink/, /TaskStrip/, /\/Messages\.tsx/)];
+  const lesson = [...common, ...sources(/destinations\/lesson/, /TaskStrip/, /\/Messages\.tsx/)];
   const lecture = [
     ...common,
     ...sources(
-      /openLectureLink/,
+      /destinations\/slides/,
       /LectureView/,
       /core-concepts\.yaml\?lecture/,
       /\/(lecture|notes|keys|presenter)\.ko/,

@@ -12,7 +12,8 @@ interface Output {
   readonly viteMetadata?: { readonly importedCss: ReadonlySet<string> };
 }
 
-function sizeOf(o: Output): number {
+/** Returns the length of a built file. */
+export function sizeOf(o: Output): number {
   return (o.code ?? o.source ?? '').length;
 }
 
@@ -75,7 +76,7 @@ function lateFiles(bundle: Bundle): LateFiles {
   };
 }
 
-/** Writes the list into the built page, as data that `fetchRest.ts` reads. */
+/** Writes the list into the built page, as data that `moves/preload.ts` reads. */
 export function lateFilesPlugin(): Plugin {
   return {
     name: 'late-files',

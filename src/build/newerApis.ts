@@ -3,7 +3,11 @@ import type { Plugin } from 'vite';
 import { compatibilityData, isOldEnough } from './oldestBrowsers.ts';
 
 /** Newer APIs that the code tests for before it uses them. */
-const GUARDED: ReadonlySet<string> = new Set(['requestIdleCallback', 'cancelIdleCallback']);
+const GUARDED: ReadonlySet<string> = new Set([
+  'requestIdleCallback',
+  'cancelIdleCallback',
+  'startViewTransition',
+]);
 
 /**
  * Returns the names by which code reaches an API that one of the browsers lacks: `EyeDropper`,

@@ -2,14 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath } from 'vite';
 import { expect, it } from 'vitest';
-import { TEXT_FIRST } from './classLinkPlugin.ts';
 import { syntaxOf } from './moduleSyntax.ts';
 import { SharedCode } from './split/SharedCode.ts';
+import { DESTINATIONS } from '../app/base/link/destinations.ts';
 
 it('an article and the course page wait neither for a player nor for the files of the worker', () => {
   const { imports } = new SharedCode().plan;
   const files = new Set(
-    Object.values(TEXT_FIRST)
+    Object.values(DESTINATIONS)
+      .filter(({ cluster }) => cluster === 'later')
       .flatMap(({ sources }) => sources)
       .map((source) => normalizePath(join(import.meta.dirname, '../app/page', source))),
   );

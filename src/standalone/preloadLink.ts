@@ -1,20 +1,19 @@
-// Requests the code for the course page or one of its items while the page's own script is still downloading.
+// Requests the files of a link's destination while the page's own script is still downloading.
 
-/** The files for each kind of link, which `build/classLinkPlugin.ts` defines. */
-declare const LINK_FILES: Readonly<Record<'lesson' | 'lecture' | 'experiment', readonly string[]>>;
-
-/** A page that shows its text before its cluster starts. Its texts are listed by language. */
-interface TextPage {
-  readonly code: readonly string[];
-  readonly texts: Readonly<Record<string, readonly string[]>>;
-}
-
-declare const TEXT_FILES: Readonly<Record<'article' | 'course', TextPage>> & {
+/** What `build/preloadPlugin.ts` makes of the table of destinations. */
+declare const DOWNLOADS: {
+  readonly destinations: readonly {
+    readonly url: string;
+    readonly code: readonly string[];
+    /** By language. */
+    readonly texts: Readonly<Record<string, readonly string[]>>;
+    /** The worker's files that arrive while the page's scripts run. */
+    readonly engine: readonly string[];
+  }[];
   /** The ID and the file of each built-in lecture. */
   readonly lectures: readonly (readonly [string, string])[];
-  /** The page's own script, and the files that the worker needs to start a cluster. */
+  /** The page's own script. */
   readonly main: string;
-  readonly engine: readonly string[];
 };
 
 function parameterOf(name: string): string | undefined {
@@ -31,15 +30,15 @@ function storedLanguage(): string | null {
 }
 
 /** Chooses the language as `readSettings.ts` does. */
-function filesOfPage({ code, texts }: TextPage): readonly string[] {
+function languageAmong(known: readonly string[]): string {
   const wanted = [parameterOf('lang'), storedLanguage(), navigator.language.split('-')[0]];
-  return [...texts[wanted.find((id) => id && Object.keys(texts).includes(id)) ?? 'en']!, ...code];
+  return wanted.find((id) => id && known.includes(id)) ?? 'en';
 }
 
 /** Resolves when a file has arrived or failed. */
 function preloadFile(file: string): Promise<unknown> {
   // The cache is enough for the worker's own code, which the page must not spend time compiling.
-  if (file.includes('/runWorker-'))
+  if (/\/(runW|w)orker-/.test(file))
     return fetch(file)
       .then((response) => response.arrayBuffer())
       .catch(() => undefined);
@@ -57,27 +56,19 @@ function preloadFile(file: string): Promise<unknown> {
   });
 }
 
-/** Returns the files of the page's URL in groups, each of which waits for the one before it. */
-function filesOfLink(): readonly (readonly string[])[] {
-  const has = (name: string): boolean => parameterOf(name) !== undefined;
-  const { article, course, lectures, main, engine } = TEXT_FILES;
-  // An embed starts only when it is seen.
-  if (has('embed')) return [];
-  if (has('experiment')) return [LINK_FILES.experiment];
-  if (has('lecture')) {
-    const own = lectures.flatMap(([id, file]) => (id === parameterOf('lecture') ? file : []));
-    // The engine begins to arrive while an article's scripts run.
-    return parameterOf('read') === '1'
-      ? [[main, ...own, ...filesOfPage(article)], engine]
-      : [[...own, ...LINK_FILES.lecture]];
-  }
-  if (window.location.hash.startsWith('#course=') && !has('lesson')) return [filesOfPage(course)];
-  if (['lesson', 'course', 'exam'].some(has)) return [LINK_FILES.lesson];
-  return parameterOf('panel') === 'lessons' ? [filesOfPage(course)] : [];
-}
-
 async function preloadLink(): Promise<void> {
-  for (const files of filesOfLink()) await Promise.all(files.map(preloadFile));
+  // An embed starts only when it is seen, and the others have no worker.
+  if (['embed', 'live', 'real'].some((name) => parameterOf(name) !== undefined)) return;
+  const { destinations, lectures, main } = DOWNLOADS;
+  const { search, hash } = window.location;
+  const { code, texts, engine } = destinations.find(({ url }) =>
+    new RegExp(url).test(search + hash),
+  )!;
+  const own = lectures.flatMap(([id, file]) => (id === parameterOf('lecture') ? file : []));
+  await Promise.all(
+    [main, ...own, ...texts[languageAmong(Object.keys(texts))]!, ...code].map(preloadFile),
+  );
+  await Promise.all(engine.map(preloadFile));
 }
 
 void preloadLink();

@@ -49,3 +49,9 @@ export function takeExperimentWorker(): TrialWorker {
   spare = undefined;
   return worker;
 }
+
+/** Ends a worker that no run has taken. */
+export function endSpareWorker(): void {
+  spare?.end();
+  spare = undefined;
+}

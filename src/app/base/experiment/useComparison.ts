@@ -25,6 +25,20 @@ export function pageComparison<Facts extends PictureValues>(
   });
 }
 
+const begun = new WeakMap<Experiment, unknown>();
+
+/** Begins the runs with which `useComparison` will go on. They end when the signal aborts. */
+export function compareAhead<Facts extends PictureValues>(
+  experiment: Experiment,
+  { before, after, ...setting }: Shown<Facts>,
+  signal: AbortSignal,
+): void {
+  const comparison = pageComparison(experiment, setting);
+  begun.set(experiment, comparison);
+  comparison.show(before, after);
+  signal.addEventListener('abort', () => comparison.close());
+}
+
 const subscribeToNothing = () => () => undefined;
 
 /**
@@ -36,7 +50,10 @@ export function useComparison<Facts extends PictureValues>(
   { before, after, readPicture, snapshot, lastRequest }: Shown<Facts>,
 ): { readonly state: ComparisonState<Facts>; readonly comparison: Comparison<Facts> | undefined } {
   const comparison = useMemo(
-    () => experiment && pageComparison(experiment, { readPicture, snapshot, lastRequest }),
+    () =>
+      experiment &&
+      ((begun.get(experiment) as Comparison<Facts> | undefined) ??
+        pageComparison(experiment, { readPicture, snapshot, lastRequest })),
     [experiment, readPicture, snapshot, lastRequest],
   );
   const key = JSON.stringify({ before, after });

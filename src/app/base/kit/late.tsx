@@ -41,6 +41,8 @@ export const Blank = (): null => null;
 type Late<P> = ComponentType<P> & {
   /** Fetches the code before it is needed; a failure is left to the first use. */
   readonly prefetch: () => void;
+  /** Fetches the code, so that the first render has no placeholder. Rejects if that fails. */
+  readonly prepare: () => Promise<void>;
 };
 
 /**
@@ -86,5 +88,6 @@ export function late<P extends object>(
   }
   // A new function, so that the first failure that the user sees does not count as repeated.
   const prefetch = (): void => void fetchLate(() => load()).catch(() => undefined);
-  return Object.assign(Late, { prefetch });
+  const prepare = async (): Promise<void> => void (found ??= await load());
+  return Object.assign(Late, { prefetch, prepare });
 }

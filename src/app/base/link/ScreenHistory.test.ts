@@ -51,6 +51,7 @@ async function openPage(addsEntries = true) {
   code.pageClock.inject(clock);
   new code.ScreenHistory({
     addsEntries,
+    openEntry: () => Promise.resolve(),
     returnToArticle: () => Promise.resolve(),
     closeLecture: async () => undefined,
   }).start();

@@ -11,6 +11,10 @@ import { showsArticle, useLectureMode, useReading } from '../stores/lectureMode.
 import { isComparing, stopComparing } from '../stores/panelPlaces.ts';
 import { withScreen } from './screenUrl.ts';
 import { pushUrl, replaceUrl, writtenUrl } from './writeUrl.ts';
+import { useMoves } from './moveStore.ts';
+import { itemOf, destinationOf } from './destinations.ts';
+import { useInExam } from '../stores/lessonStore.ts';
+import { queryParameters } from './address.ts';
 
 /** A change of place counts as the user's for this long after a click or a key, ms. */
 const INPUT_MS = 1000;
@@ -22,6 +26,8 @@ interface Options {
   readonly addsEntries: boolean;
   /** The only fields that are recorded. By default, all that are shown. */
   readonly fields?: readonly (keyof Screen)[] | undefined;
+  /** Opens the item of the entry that Back or Forward has reached. */
+  readonly openEntry: () => Promise<void>;
   /** Closes the slides of a lecture, which cover every screen. */
   readonly closeLecture: () => Promise<unknown>;
   /** Closes what a reader has opened from an article. */
@@ -41,6 +47,18 @@ function screenOfEntry(): Screen | undefined {
   if (typeof text !== 'string') return undefined;
   return { ...FIRST_SCREEN, ...decodeScreen(new URLSearchParams(text)) };
 }
+
+/** An exam is neither left nor begun again by Back. */
+function isEntryOfOtherItem(): boolean {
+  const { location } = window;
+  if (useInExam.getState() || queryParameters(location.search).has('exam')) return false;
+  return useMoves.getState().isMoving || itemOf(location) !== itemOf(new URL(writtenUrl()));
+}
+
+/** An experiment has none of the frame's screens. */
+const hasScreen = (): boolean => destinationOf(window.location) !== 'experiment';
+
+const stateOf = (screen: string) => ({ screen, returnTo: useMoves.getState().returnTo });
 
 /**
  * Keeps the URL and the browser's history in step with the screen. One click or key adds at most one
@@ -82,6 +100,11 @@ export class ScreenHistory {
     watchScreen(() => this.#recordSoon());
     useLectureMode.subscribe(() => this.#recordSoon());
     useReading.subscribe(() => this.#recordSoon());
+    useMoves.subscribe(() => {
+      // A move has added its own entry.
+      this.#hasInput = false;
+      this.#record(true);
+    });
     this.#record();
   }
 
@@ -101,7 +124,7 @@ export class ScreenHistory {
   }
 
   #markEntry(): void {
-    replaceUrl(window.location.href, { screen: serialize(this.#recorded) });
+    replaceUrl(window.location.href, stateOf(serialize(this.#recorded)));
   }
 
   /** One action often writes several stores, and only its result is recorded. */
@@ -126,14 +149,15 @@ export class ScreenHistory {
     return hasMoved && this.#recentInput.running;
   }
 
-  #record(): void {
+  #record(hasMoved = false): void {
+    if (useMoves.getState().isMoving || !hasScreen()) return;
     const screen = this.#read();
     const text = serialize(screen);
     const hasSameCover =
       showsArticle() === this.#hadArticle &&
       showsSlides() === this.#hadSlides &&
       isComparing() === this.#wasComparing;
-    if (text === serialize(this.#recorded) && hasSameCover) return;
+    if (text === serialize(this.#recorded) && hasSameCover && !hasMoved) return;
     // The URL may name a selection that the cluster does not have yet.
     const { select, ...others } = screen;
     const url = withScreen(
@@ -143,7 +167,7 @@ export class ScreenHistory {
     const isNew = this.#options.addsEntries && this.#hasUserMoved(screen);
     if (
       !(isNew ? pushUrl : replaceUrl)(url, {
-        screen: text,
+        ...stateOf(text),
         ...(isReading() && { isReading: true }),
       })
     )
@@ -160,8 +184,10 @@ export class ScreenHistory {
     this.#hasTraversed = screen !== undefined;
     this.#hasInput = false;
     if (!screen) return;
+    if (isEntryOfOtherItem()) return this.#options.openEntry();
     // The entry may be older than the open cluster. It takes that cluster's URL, so that a reload keeps it.
     replaceUrl(writtenUrl());
+    if (!hasScreen()) return;
     if (isReading() && !showsArticle()) return void (await this.#options.returnToArticle());
     // A button has led back to the article, which therefore has several entries.
     if (isReading() && 'isReading' in window.history.state) return window.history.back();

@@ -52,9 +52,3 @@ export function encodeParameters(parameters: readonly { name: string; value: str
     .replaceAll('+', '%20')
     .replace(/%(2C|2F|3A|3D)/g, (escape) => decodeURIComponent(escape));
 }
-
-/** Returns whether a URL asks for its lecture as an article. */
-export function namesArticle({ search, hash }: Address): boolean {
-  const all = new Map([...queryParameters(search), ...fragmentParameters(hash)]);
-  return all.has('lecture') && all.get('read') === '1';
-}

@@ -1,8 +1,15 @@
 // The only file that changes the URL of the running page.
 
 let written = '';
+let isLocked = false;
+
+/** Ignores changes, or takes them again. An item that is being left must not write to the next one's entry. */
+export function lockUrl(locks: boolean): void {
+  isLocked = locks;
+}
 
 function write(method: 'pushState' | 'replaceState', url: URL | string, state: unknown): boolean {
+  if (isLocked) return true;
   const { href } = new URL(url, window.location.href);
   // Browsers allow about 100 changes in ten seconds. After that Safari throws, and Chrome ignores them.
   try {

@@ -7,6 +7,7 @@ import type { Layout } from '../graph/layout.ts';
 import type { PanelId } from '../stores/panels.ts';
 import type { Scene } from '../stores/Scene.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
+import type { Way } from '../link/moveStore.ts';
 
 /** What code needs from folders that it must not import. Each `load` fetches its code at the first call. */
 interface HandedIn {
@@ -22,10 +23,10 @@ interface HandedIn {
     readonly openShared: (code: string, file: string) => Promise<boolean>;
     readonly openSnapshot: (bytes: Uint8Array, file: string) => Promise<void>;
   }>;
-  readonly loadCourseLessons: () => Promise<{
-    readonly openNamedLesson: (name: string) => Promise<void>;
-    readonly leaveFinishedLesson: () => Promise<void>;
-  }>;
+  /** Opens what a URL names in the running page. */
+  readonly moveTo: (url: string, way?: Way) => Promise<void>;
+  /** Prepares that while the page is idle. Returns a function that calls it off, unless it has begun. */
+  readonly expectMove: (url: string) => () => void;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   readonly loadAddSlide: () => Promise<() => Promise<unknown>>;

@@ -4,7 +4,7 @@ import { isChapterDone, isItemDone, mainItems } from '../../../lessons/course/it
 import type { CourseChapter, Phase, Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { MAIN_PHASES, PHASES } from '../../../lessons/course/Syllabus.ts';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
-import { openItem } from '../curriculum/bar/openItem.ts';
+import { openItem, itemUrl } from '../curriculum/bar/openItem.ts';
 import { turnToPage } from '../curriculum/coursePage.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { useProgress } from '../curriculum/progress.ts';
@@ -15,6 +15,7 @@ import { PhaseColumns } from './layout/PhaseColumns.tsx';
 import type { MainAction } from './mainAction.ts';
 import { mainAction } from './mainAction.ts';
 import { Wire } from './Wire.tsx';
+import { useExpectedMove } from '../curriculum/bar/useExpectedMove.ts';
 import './chapterPage.css';
 
 /** The estimate for an item that states no duration. */
@@ -51,6 +52,7 @@ function DestinationText({ course, chapter, to }: Props & Required<Pick<MainActi
 
 function MainButton({ course, chapter, label, to }: Props & MainAction) {
   const { t } = useTranslation('coursePage');
+  useExpectedMove(to && itemUrl(to.item));
   const id = useId();
   return (
     <>

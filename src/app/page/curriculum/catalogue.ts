@@ -90,9 +90,10 @@ export function courseOutline(course: SourcedCourse): Outline {
   return { id: course.id, title: course.title, lessons };
 }
 
-/** Returns the parameters of an address that opens a lesson; none for a lesson from a file. */
+/** Returns the parameters of an address that opens a lesson; none for a draft. */
 export function parametersOf({ course, lesson }: Entry): Readonly<Record<string, string>> {
   const listed = useCatalogue.getState().courses.find((c) => c.id === course);
   if (listed?.url) return { course: listed.url, lesson: lesson.id };
-  return listed && !listed.folder ? { lesson: lesson.id } : {};
+  if (!listed) return {};
+  return { lesson: listed.folder ? `${course.slice(OWN.length)}/${lesson.id}` : lesson.id };
 }

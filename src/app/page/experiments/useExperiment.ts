@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { allChoices } from '../../../lessons/experiment/choices.ts';
-import type { Choices } from '../../../lessons/experiment/Experiment.ts';
+import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
 import { variantOf } from '../../../lessons/experiment/variantOf.ts';
 import { parseKey } from '../../../protocol/keys.ts';
-import { useComparison } from '../../base/experiment/useComparison.ts';
+import { useComparison, compareAhead } from '../../base/experiment/useComparison.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { isChanged, mainControl, runSetting } from './controlTexts.ts';
 import type { ExperimentProps } from './ExperimentProps.ts';
@@ -23,6 +23,24 @@ function useChoices({ experiment, choices: given, guessing }: ExperimentProps) {
   const fitsQuestion = asked !== undefined && isPredicted(experiment, choices);
   if (isAsking && !fitsQuestion) setChoices(asked);
   return { choices, setChoices, isAsking, isRevealed: fitsQuestion && !isAsking };
+}
+
+/** Begins the runs with which an experiment opens, before it is shown. */
+export function runExperimentAhead(
+  experiment: Experiment,
+  given: Choices | 'predicted',
+  signal: AbortSignal,
+): void {
+  const choices =
+    given === 'predicted' && experiment.predict
+      ? allChoices(experiment, experiment.predict.values)
+      : { ...openingChoices(experiment), ...(given !== 'predicted' && given) };
+  const before = beforeChoices(experiment, choices);
+  const after = experiment.controls.some((control) => isChanged(control, choices))
+    ? choices
+    : undefined;
+  compareAhead(experiment, { before, after, readPicture: readRunPicture }, signal);
+  preloadPicture(experiment.picture);
 }
 
 /** Keeps the chosen values of an experiment, and runs them against those of Before. */

@@ -1,13 +1,7 @@
-import { useEffect, useMemo } from 'react';
-import { closeLeftLecture, followLectureLink } from '../lectures/followLectureLink.ts';
-import { followLessonLink, useLessonAwaited } from '../lessons/followLessonLink.ts';
-import { classCodeLoaded, classLinkLoaded } from './prefetchClassLink.ts';
+import { useMemo } from 'react';
 import { useStripOpen } from '../recorder/stripOpen.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
-import { guardApplies } from '../../panels/editor/apply/applying.ts';
-import { acceptDrops } from '../../panels/editor/opening/incoming.ts';
-import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
 import { LateNotice } from '../../base/kit/LateNotice.tsx';
@@ -15,8 +9,6 @@ import { Sprite } from '../../base/kit/Sprite.tsx';
 import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { setLinkFormOpen, useLink } from '../../base/link/linkStore.ts';
-import { followApplies } from '../offers/followApplies.ts';
-import { session } from '../../base/session/session.ts';
 import { ShareDialog } from '../../panels/share/ShareButton.tsx';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
@@ -26,70 +18,20 @@ import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
 import { EngineNotes } from './EngineNotes.tsx';
-import { fetchRest } from './fetchRest.ts';
-import { followApplied } from './followApplied.ts';
-import { openLink } from './link/openLink.ts';
-import { linkSelection } from './startScreen.ts';
 import { Narrow } from './narrow/Narrow.tsx';
 import { SearchOverlay } from './search/SearchButton.tsx';
-import { startCluster } from './startCluster.ts';
-import { loadReaderPage } from './textFirst.ts';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { closeNodeEditor, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
-
-/** Loads the animation between the views. If that fails, they switch without it. */
-async function animateViews(): Promise<void> {
-  const code = await fetchLate(() => import('./switchViews.ts')).catch(() => undefined);
-  code?.switchViews();
-}
-
-/** Loads the copying of shortened names. If that fails, a click only selects. */
-async function copyNames(): Promise<void> {
-  (await fetchLate(() => import('./copyNames.ts')).catch(() => undefined))?.copyNames();
-}
-
-/** Connects the rendered page to the cluster and to the address. */
-async function begin(settings: Settings): Promise<void> {
-  const { embed } = settings;
-  if (embed === '') {
-    acceptDrops();
-    followApplies();
-    guardApplies();
-  }
-  await startCluster(settings);
-  linkSelection();
-  if (embed === '') followApplied();
-  // Without them, the system's own font has the syllables that the first picture does not need.
-  void session.started
-    .then(classCodeLoaded)
-    .then(() => import('../../base/kit/hangul.css'))
-    .catch(() => undefined);
-  if (embed === '') void session.started.then(animateViews);
-  if (embed === '') void session.started.then(copyNames);
-  await closeLeftLecture();
-  await followLessonLink();
-  await followLectureLink();
-  if (embed === '') void session.loaded.then(classLinkLoaded).then(fetchRest);
-  await openLink(settings);
-}
+import { usePage } from './moves/pageStore.ts';
+import { LectureView, ReaderPage } from './lecturePages.ts';
 
 const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
   withTexts(['notes', 'keys', 'presenter'], async () => (await import('./Present.tsx')).Present),
 );
-
-const LectureView = late(
-  withTexts(
-    ['lecture', 'notes', 'keys', 'presenter'],
-    async () => (await import('../recorder/RecordableLectureView.tsx')).RecordableLectureView,
-  ),
-  Blank,
-);
-
-const ReaderPage = late(loadReaderPage, Blank);
 
 function stopPresenting(): void {
   setPresenting(false);
@@ -162,7 +104,7 @@ function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string 
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
   // A block must be there when its lesson or course asks for a panel.
-  if (useLessonAwaited() && embed === '') return <Loading />;
+  if (usePage((page) => page.isAwaited) && embed === '') return <Loading />;
   if (presenting) {
     return <Present machines={machines} onClose={stopPresenting} />;
   }
@@ -170,8 +112,8 @@ function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string 
   return narrow ? <Narrow machines={machines} /> : <Desktop machines={machines} />;
 }
 
-/** Renders the page and its overlays. */
-export function App({ settings }: { settings: Settings }) {
+/** Renders the frame or a lecture, and the overlays. */
+function WithCluster({ settings }: { settings: Settings }) {
   const machines = useMemo(() => {
     const { controlPlanes, workers, prepared = [] } = scenarioOf(settings.scenario);
     return { controlPlanes, workers: [...workers, ...prepared] };
@@ -186,9 +128,6 @@ export function App({ settings }: { settings: Settings }) {
   const hasAudience = useView((s) => s.presenting) || lecture !== 'off';
   const hasStrip = useStripOpen() && !embed && isWorking && lecture === 'off';
   useShortcuts(embed === '');
-  useEffect(() => {
-    void begin(settings);
-  }, [settings]);
   return (
     <>
       <Sprite />
@@ -211,4 +150,10 @@ export function App({ settings }: { settings: Settings }) {
       {!embed && <StorageNotice onOpenSavedWork={() => setWorkListOpen(true)} />}
     </>
   );
+}
+
+/** Renders the open item. */
+export function App() {
+  const { own, settings } = usePage();
+  return <Guard what="page">{own ?? (settings && <WithCluster settings={settings} />)}</Guard>;
 }

@@ -1,14 +1,14 @@
 import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { returnToMap } from '../../base/stores/viewStore.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
+import { siblingUrl } from '../../base/link/experimentUrl.ts';
 
 async function returnHome(): Promise<void> {
-  returnToMap();
-  if (useLessonOpen.getState())
-    await (await fetchClicked(() => import('../lessons/player.ts')))?.leaveLesson();
+  if (useLessonOpen.getState()) await handedIn().moveTo(siblingUrl({}));
+  else returnToMap();
 }
 
 /** Leads from a lesson or from the page Lessons to the visitor's own cluster. */

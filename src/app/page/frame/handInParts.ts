@@ -4,6 +4,8 @@ import { loadScheduling } from '../../views/scenes/schedule/entry.ts';
 import { ProbeLink } from './HowLink.tsx';
 import { PanelBody } from './PanelBody.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { moveTo } from './moves/moveTo.ts';
+import { expectMove } from './moves/preload.ts';
 
 /** Gives the lower layers what they need from those above. Called once. */
 export function handInParts(isBlock: boolean): void {
@@ -28,7 +30,8 @@ export function handInParts(isBlock: boolean): void {
     ),
     loadOpenFiles: async () => (await import('../course/openFiles.ts')).openFiles,
     loadOpenShared: () => import('../../panels/share/openShared.ts'),
-    loadCourseLessons: () => import('../lessons/courseLessons.ts'),
+    moveTo,
+    expectMove,
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
     loadAddSlide: withTexts(

@@ -12,6 +12,9 @@ import { automation, prefetchShell } from '../../base/session/automation.ts';
 import { embedsExperiment } from '../../base/link/blockPanels.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { onFirstUse, waitingFor } from './onFirstUse.ts';
+import { destinationOf } from '../../base/link/destinations.ts';
+import { useMoves } from '../../base/link/moveStore.ts';
+import { moveUnderWay } from './moves/moveTo.ts';
 
 declare global {
   interface Window {
@@ -50,6 +53,15 @@ function onDefaultCluster(settings: Settings): Kubarium {
   return { ready, shown, keep, ...waiting, kubectl };
 }
 
+/** During a move, calls and `ready` wait for the item to which it leads. */
+function followingMoves({ ready, ...calls }: Kubarium): Kubarium {
+  const get = () => ready.then(() => linkOpened).then(moveUnderWay);
+  return Object.defineProperty(waitingFor(moveUnderWay, calls), 'ready', {
+    get,
+    enumerable: true,
+  }) as Kubarium;
+}
+
 /** Puts the automation contract onto the window. */
 export function installAutomation(settings: Settings, isPlainVisit: boolean): void {
   if (embedsExperiment(window.location)) {
@@ -59,5 +71,13 @@ export function installAutomation(settings: Settings, isPlainVisit: boolean): vo
     return;
   }
   const calls = isPlainVisit ? onDefaultCluster(settings) : automation;
-  window.kubarium = { ...calls, ready: automation.ready.then(() => linkOpened) };
+  const api = followingMoves(calls);
+  const follow = (): void => {
+    // Scripts cannot change an experiment, and must not reach the cluster behind it.
+    if (destinationOf(window.location) === 'experiment' && !useMoves.getState().isMoving)
+      Reflect.deleteProperty(window, 'kubarium');
+    else if (window.kubarium !== api) window.kubarium = api;
+  };
+  follow();
+  useMoves.subscribe(follow);
 }

@@ -1,5 +1,5 @@
 import { beginVisit } from '../../panels/keep/beginVisit.ts';
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { forNewCluster } from '../../base/link/readSettings.ts';
 import { codeInAddress } from '../../base/link/shareAddress.ts';
@@ -10,11 +10,11 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { setPlaying } from '../../base/stores/playback.ts';
 import { showPace } from '../../base/stores/viewStore.ts';
 import { useVisit } from '../../base/stores/visitStore.ts';
-import { awaitLecture } from '../lectures/followLectureLink.ts';
-import { prefetchClassLink } from './prefetchClassLink.ts';
 import { connectDirector } from './connectDirector.ts';
 import { requestFrames, restWhenIdle } from './rest.ts';
 import { linkedConfig } from '../../base/link/linkedConfig.ts';
+import { DESTINATIONS, destinationOf } from '../../base/link/destinations.ts';
+import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 
 /** Replays the share code in the address. Returns false when there is none, or it is damaged. */
 async function openCode(): Promise<boolean> {
@@ -41,6 +41,16 @@ function awaitLargeCluster(): void {
   });
 }
 
+let boots: Promise<void> | undefined;
+
+/** Resolves once the worker has requested its large files, which HTTP/1.1 would queue behind an item's small ones. */
+export async function requestBoots({ scenario, seed, live }: Settings): Promise<void> {
+  const { boot } = DESTINATIONS[destinationOf(window.location)];
+  if (!boot || live !== '') return;
+  await (boots ??= session.prefetch([scenarioConfig(boot, 1), scenarioConfig(scenario, seed)]));
+  fetchLate(() => import('./link/runLink.ts')).catch(() => undefined);
+}
+
 async function start(settings: Settings): Promise<void> {
   const { paused, pace, embed, live } = forNewCluster(settings);
   if (live === '') session.startWorker();
@@ -50,9 +60,8 @@ async function start(settings: Settings): Promise<void> {
   followTerminalApplies();
   showPace(pace);
   const shared = codeInAddress(window.location.hash) !== undefined;
-  awaitLecture();
   if (live !== '') await connectLive(live);
-  else await prefetchClassLink(settings, () => import('./link/runLink.ts'));
+  else await requestBoots(settings);
   const begun = live !== '' || (embed === '' && (await beginVisit(settings, shared)));
   if (!begun && !(await openCode())) {
     void session.order({ ask: 'start', config: await linkedConfig(settings), paused, pace });

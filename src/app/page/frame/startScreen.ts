@@ -13,7 +13,10 @@ import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { isReload } from '../../panels/keep/tab.ts';
 import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
-import { namesCoursePage } from './textFirst.ts';
+import { namesCoursePage } from '../../base/link/destinations.ts';
+import { readReturn } from '../../base/link/moveStore.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
+import { namesExperiment } from '../../base/link/address.ts';
 
 const KEY = 'kubarium.details';
 
@@ -42,14 +45,17 @@ export function startScreen({ embed, real }: Settings): void {
   // The rest needs the cluster, and follows in `runLink`.
   navigate(viewFields({ ...FIRST_SCREEN, details, ...screenOfUrl(window.location) }));
   setDockOpen(isPage && !window.matchMedia(NARROW).matches && firstSizes().dock > DOCK_FOLDED);
-  if (isScripted(window.location) && !isReload()) activateFileNamed('ubuntu.yaml');
+  if (isScripted(window.location) && !namesExperiment(window.location) && !isReload())
+    activateFileNamed('ubuntu.yaml');
   if (isPage) useView.subscribe((now, was) => now.details !== was.details && remember(now.details));
   // The course page is in use before the cluster has started, so Back must work by then.
   const isCourse = isPage && !real && namesCoursePage(window.location);
   if (isCourse) navigate({ panel: 'lessons' });
+  readReturn();
   const history = new ScreenHistory({
     addsEntries: isPage && window.top === window,
     fields: real ? REAL_FIELDS : isPage ? undefined : EMBED_FIELDS,
+    openEntry: () => handedIn().moveTo(window.location.href, 'history'),
     closeLecture: async () => (await import('../lectures/lecturePlayer.ts')).leaveLecture(),
     returnToArticle: async () => (await import('../lectures/switchReading.ts')).showAsArticle(),
   });

@@ -3,9 +3,8 @@ import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
 import type { Chapter, Lecture } from '../../../lessons/lecture/Lecture.ts';
 import type { Position } from '../../../protocol/Position.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
-import { session } from '../../base/session/session.ts';
 import { templateText } from '../../base/stores/templateText.ts';
-import { hiddenCluster } from '../lessons/hiddenCluster.ts';
+import { hiddenCluster, nextHidden, endHidden } from '../lessons/hiddenCluster.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
 
@@ -15,11 +14,9 @@ export interface RehearsedStep {
   readonly end: Position;
 }
 
-let lastHidden = 0;
-
 /** A chapter's rehearsal in a hidden cluster. It runs in short turns, and stands still between them. */
 export class ChapterRun {
-  readonly hidden = ++lastHidden;
+  readonly hidden = nextHidden();
   readonly steps: RehearsedStep[] = [];
   /** Resolves to the position after the boot. */
   readonly started: Promise<Position>;
@@ -68,8 +65,7 @@ export class ChapterRun {
     this.#abort.abort();
     this.#onSlow(undefined);
     this.#turn?.fail(this.#abort.signal.reason);
-    // A worker that has failed has lost the cluster anyway.
-    session.order({ ask: 'endHidden', hidden: this.hidden }).catch(() => undefined);
+    endHidden(this.hidden);
   }
 
   async #run(steps: AsyncIterable<readonly Slide[]>): Promise<void> {

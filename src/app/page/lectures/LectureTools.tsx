@@ -17,8 +17,8 @@ import { COMPACT } from '../presenter/screens.ts';
 import type { Presenter } from '../presenter/usePresenter.ts';
 import type { LectureActions } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
-import { leaveLecture, returnToScript } from './lecturePlayer.ts';
-import { showAsArticle } from './switchReading.ts';
+import { leaveLecture } from './lecturePlayer.ts';
+import { showAsArticle, leaveLive } from './switchReading.ts';
 import '../../base/kit/noteBar.css';
 
 const ICONS = { chapters: List, live: SquareTerminal, handout: Printer };
@@ -85,7 +85,7 @@ export function LiveBar() {
   const slot = useLiveSlot();
   const bar = (
     <aside className="lecture-live below-frame flex-row" aria-label={t('live')}>
-      <Button look="primary" data-id="lecture/return" onClick={returnToScript}>
+      <Button look="primary" data-id="lecture/return" onClick={leaveLive}>
         {t(isReading ? 'returnToArticle' : 'return')}{' '}
         {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
       </Button>

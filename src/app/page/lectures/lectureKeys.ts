@@ -3,7 +3,8 @@ import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { Moves, Presenter } from '../presenter/usePresenter.ts';
 import { actionOf } from '../presenter/usePresenter.ts';
-import { moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
+import { moveLecture, useOpenLecture } from './lecturePlayer.ts';
+import { leaveLive } from './switchReading.ts';
 
 /** What a lecturer can do. */
 export type LectureActions = Presenter['actions'] &
@@ -41,7 +42,7 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
 function whileLive(e: KeyboardEvent): (() => void) | undefined {
   if (hasOwnKeys(e.target) && e.key.startsWith('Page')) return undefined;
   const isPresented = useView.getState().presenting && keyIn('presenter', e);
-  return keyIn('live', e) && !isPresented ? returnToScript : undefined;
+  return keyIn('live', e) && !isPresented ? leaveLive : undefined;
 }
 
 /** Returns what a key does while a lecture is open. */

@@ -1,10 +1,16 @@
 import { setReading, useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { openArticle, useArticle } from './articleStore.ts';
-import { closeHandout, moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
+import {
+  closeHandout,
+  moveLecture,
+  returnToScript,
+  useOpenLecture,
+  goLive,
+} from './lecturePlayer.ts';
+import { replacePage } from './replacePage.ts';
 
-/** Goes from the slides or from live use to the same step of the article. */
-export function showAsArticle(): void {
+function showArticle(): void {
   const open = useOpenLecture.getState();
   if (!open) return;
   if (open.handout) closeHandout();
@@ -14,8 +20,26 @@ export function showAsArticle(): void {
   if (useLectureMode.getState() === 'live') returnToScript();
 }
 
+/** Goes from the slides or from live use to the same step of the article. */
+export function showAsArticle(): void {
+  void replacePage('article', showArticle);
+}
+
 /** Goes from the article to the slide of its selected passage. */
 export function showAsSlides(): void {
-  setReading('slides');
-  moveLecture(useArticle.getState()!.place);
+  void replacePage('slides', () => {
+    setReading('slides');
+    moveLecture(useArticle.getState()!.place);
+  });
+}
+
+/** Goes from the article to the whole page, with the cluster of its picture. */
+export function tryLive(): void {
+  void replacePage('playground', goLive);
+}
+
+/** Returns from live use to the article or the slide. */
+export function leaveLive(): void {
+  if (useReading.getState() === 'article') showAsArticle();
+  else returnToScript();
 }

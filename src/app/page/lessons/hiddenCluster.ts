@@ -49,3 +49,15 @@ export function hiddenCluster(hidden: number): Pick<LessonPort, 'order' | 'hurri
   };
   return { order, passive: requests(false), hurried };
 }
+
+let lastHidden = 0;
+
+/** Returns the number for a new hidden cluster. */
+export function nextHidden(): number {
+  return ++lastHidden;
+}
+
+/** Deletes a hidden cluster. A worker that has failed has lost it anyway. */
+export function endHidden(hidden: number): void {
+  session.order({ ask: 'endHidden', hidden }).catch(() => undefined);
+}

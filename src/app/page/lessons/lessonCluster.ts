@@ -5,13 +5,15 @@ import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
-import { useContextOf } from '../../base/stores/contextStore.ts';
+import { useContextOf, setOpenProfile } from '../../base/stores/contextStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { scripted } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { rememberHome, usePlayer } from './playerStore.ts';
-import { leaveProfile, startInProfile } from './spareProfile.ts';
+import { leaveProfile, startInProfile, clearForProfile } from './spareProfile.ts';
+import type { SetUp } from './setUpAhead.ts';
+import { endHidden } from './hiddenCluster.ts';
 
 const transport = sessionTransport({ run: false, isScripted: true });
 
@@ -35,9 +37,13 @@ export function inLessonCluster(): boolean {
 }
 
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
-export function startLessonCluster({ start }: Lesson): Promise<void> {
-  const config = startConfig(start);
-  return startInProfile(LESSON_PROFILE, config, rememberHome);
+export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Promise<void> {
+  if (!setUp) return startInProfile(LESSON_PROFILE, startConfig(start), rememberHome);
+  const { hidden, end } = setUp;
+  clearForProfile(LESSON_PROFILE, rememberHome);
+  await session.order({ ask: 'showHidden', hidden, profile: LESSON_PROFILE, end, at: end.at });
+  setOpenProfile(LESSON_PROFILE);
+  endHidden(hidden);
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

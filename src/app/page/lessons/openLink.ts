@@ -2,19 +2,21 @@ import { refusal } from '../../../lessons/readDocument.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fragmentParameters } from '../../base/link/address.ts';
-import { director } from '../../base/stores/Director.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';
-import { resumeLesson } from './player.ts';
+import { resumeLesson, returnToLesson } from './player.ts';
+import type { Way } from '../../base/link/moveStore.ts';
 
 /** Follows `#lesson=CODE`, `?course=`, `?lesson=` and `?exam=`. A lesson that is under way is resumed. */
-export async function openLink(query: URLSearchParams, hash: string): Promise<void> {
+export async function openLink(query: URLSearchParams, hash: string, way: Way): Promise<void> {
   const fragment = fragmentParameters(hash);
   await loadDocuments();
-  if (resumeLesson() && !namesOtherLesson(query) && !fragment.has('lesson')) return;
+  const isReturn = way === 'return' || way === 'history';
+  const isOpen = resumeLesson() && !namesOtherLesson(query) && !fragment.has('lesson');
+  if (isOpen && way !== 'link') return isReturn ? returnToLesson() : undefined;
   // They are still aside if the lesson of the last visit cannot be resumed.
   if (!useLessonOpen.getState()) takeOwnFilesBack();
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(
@@ -25,13 +27,12 @@ export async function openLink(query: URLSearchParams, hash: string): Promise<vo
     const links = await fetchClicked(() => import('../curriculum/openCourseLink.ts'));
     const open = async (course: string, onlyLesson: string | undefined): Promise<void> => {
       const lesson = (!code && id) || onlyLesson;
-      if (lesson) await openNamedLesson(lesson, course);
+      if (lesson) await openNamedLesson(lesson, course, isReturn);
       else showIndex(course);
     };
     await (code ? links?.addLinkedLesson(code, open) : links?.addHostedCourse(url!, open));
-  } else if (id) await openNamedLesson(id);
+  } else if (id) await openNamedLesson(id, undefined, isReturn);
   else if (/^\d{1,9}$/.test(seed ?? '')) await startExam(Number(seed));
   else if (seed) showProblems(refusal('seed', seed, 0));
   else showIndex();
-  if (query.get('paused') === '1') director.pause();
 }

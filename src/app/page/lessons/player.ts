@@ -72,6 +72,8 @@ import {
 } from './unfinished.ts';
 import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { takeSetUp } from './setUpAhead.ts';
+import { itemOf } from '../../base/link/destinations.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */
 const restMs = (tookMs: number): number => Math.min(Math.max(250, 3 * tookMs), 1500);
@@ -80,6 +82,8 @@ const loadShell = () => import('../../panels/terminal/pageShell.ts');
 
 let current: Attempt | undefined;
 let checking: Asking | undefined;
+/** The lesson behind an article. The browser may have refused to store it. */
+let waiting: ReturnType<typeof readSaved>;
 
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
@@ -90,6 +94,7 @@ export function currentAttempt(): Attempt | undefined {
 }
 
 function replaceAttempt(next: Attempt | undefined): void {
+  waiting = undefined;
   checking?.stop();
   current?.end();
   current = next;
@@ -179,9 +184,10 @@ function prepare(
   const before = switching;
   switching = act(async (attempt) => {
     await before;
+    const setUp = task === 0 && !left ? await takeSetUp(entry.lesson) : undefined;
     if (attempt !== current) return;
     // The cluster that is left records the visitor's file before its first wait.
-    const started = startLessonCluster(entry.lesson);
+    const started = startLessonCluster(entry.lesson, setUp);
     putOwnFilesAside();
     // Set at once, so that it does not replace a pace that the learner chooses while the lesson loads.
     if (pace) choosePace(pace);
@@ -194,6 +200,9 @@ function prepare(
       beginAttempt(entry, left.answers);
       // A later task that names no view stays on that of the first.
       showView('cluster');
+    } else if (setUp) {
+      attempt.records.push(...setUp.records);
+      for (const [name, text] of setUp.files) PORT.files.write(name, text);
     } else {
       const { start, tasks } = entry.lesson;
       const readAtOnce = [tasks[task]?.let, tasks[task]?.check.filter((c) => c.same !== undefined)];
@@ -249,7 +258,7 @@ export async function resetTask(): Promise<void> {
 /** Continues the stored lesson if its cluster is open. Returns whether a lesson is under way. */
 export function resumeLesson(): boolean {
   if (current || !inLessonCluster()) return current !== undefined;
-  const saved = readSaved();
+  const saved = waiting ?? readSaved();
   const read = saved && readLesson(saved.source);
   if (!saved || !read || 'problems' in read) return false;
   const entry = { course: saved.course, source: saved.source, lesson: read.value };
@@ -277,6 +286,17 @@ export function resumeLesson(): boolean {
   return true;
 }
 
+/** Resolves when the cluster of the lesson that was opened last is set up. */
+export function lessonPrepared(): Promise<void> {
+  return switching;
+}
+
+/** Puts the open lesson into the URL, which lacks it if the lesson was resumed or is covered. */
+export function nameLesson(): void {
+  const { entry, exam } = usePlayer.getState();
+  if (entry && !exam && itemOf(window.location) === '') setAddress(parametersOf(entry));
+}
+
 /** Shows the lesson that is under way in place of the course page. */
 export function returnToLesson(): void {
   const { entry, status } = usePlayer.getState();
@@ -288,12 +308,24 @@ export function returnToLesson(): void {
   chooseJob(entry.lesson, status.index);
 }
 
-function close(): void {
+function closeStrip(): void {
   replaceAttempt(undefined);
   endAttempt();
   setLessonOpen(false);
   setWithoutEditor(false);
   setJob('build');
+}
+
+/** Lets the lesson wait in its profile, with its files, until `resumeLesson`. */
+export function suspendLesson(): void {
+  if (!current) return;
+  const saved = save(current.records);
+  closeStrip();
+  waiting = saved;
+}
+
+function close(): void {
+  closeStrip();
   // The subject of a subview exists only in the lesson's cluster.
   if (useApplication.getState().subject) showSubview('diagram');
   takeOwnFilesBack();
@@ -322,7 +354,7 @@ useWork.subscribe(({ clusters }, was) => {
 
 // The tasks of an open lesson must not count for the next person at this computer.
 useProgress.subscribe((now, was) => {
-  if (!current || was.id === undefined || shareAnId(now, was)) return;
+  if (!(current ?? waiting) || was.id === undefined || shareAnId(now, was)) return;
   replaceAttempt(undefined);
   leaveLesson().catch(reportFailure);
 });

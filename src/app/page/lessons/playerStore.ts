@@ -167,6 +167,7 @@ export function markOutdated(visit: string): void {
 let lastSaved: Saved | undefined;
 
 function write(visit: string): void {
+  if (visit === '') return;
   const others = allSaved().filter((s) => s?.visit !== visit);
   const all = lastSaved ? [lastSaved, ...others] : others;
   storage.write(ATTEMPTS_KEY, JSON.stringify(all.slice(0, VISITS_MAX)));
@@ -177,10 +178,9 @@ function saveAgain(): void {
   if (lastSaved) write(lastSaved.visit);
 }
 
-/** Stores the open lesson for this tab's visit, or that there is none. */
-export function save(records: TaskRecord[]): void {
-  const visit = visitId();
-  if (!visit) return;
+/** Stores the open lesson for this tab's visit, or that there is none. Returns what it stores. */
+export function save(records: TaskRecord[]): Saved | undefined {
+  const visit = visitId() ?? '';
   const { entry, home, opened, guesses, firstGuesses, helped, revealed, exam } =
     usePlayer.getState();
   const lasting = { home, opened, guesses, firstGuesses, helped, revealed, exam };
@@ -193,6 +193,7 @@ export function save(records: TaskRecord[]): void {
   };
   write(visit);
   document.addEventListener('visibilitychange', saveAgain);
+  return lastSaved;
 }
 
 /** Gives the open lesson the new id of its course, under which its progress is recorded. */

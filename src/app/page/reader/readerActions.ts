@@ -7,5 +7,5 @@ export async function openSlides(): Promise<void> {
 
 /** Opens the whole page with the cluster of the picture. */
 export async function openLiveCluster(): Promise<void> {
-  await (await fetchClicked(() => import('../lectures/lecturePlayer.ts')))?.goLive();
+  (await fetchClicked(() => import('../lectures/switchReading.ts')))?.tryLive();
 }

@@ -169,16 +169,9 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('carries a visit to the next page of a course and back, but not to a new link', async () => {
-  const first = await load({
-    rows: ROWS,
-    search: '?lesson=dns',
-    tab: { visit: 'old', link: 'lesson=dns' },
-    type: 'reload',
-  });
-  first.carryVisitTo({ search: '?lesson=raft', hash: '' });
-  const next = await load({ search: '?lesson=raft', tab: first.readTab()! });
-  const tab = next.readTab()!;
+it('continues a visit that release 1.3 has carried to the next page of a course, but not at a new link', async () => {
+  const tab = { visit: 'old', link: 'lesson=raft', trail: ['lesson=dns'], isChosen: true };
+  const next = await load({ rows: ROWS, search: '?lesson=raft', tab });
   expect(next.from).toBe('old');
   expect(next.useWork.getState().at, 'turning a page is no new work').toBe(1);
   expect((await load({ search: '?lesson=dns', tab, type: 'reload' })).from).toBe('old');

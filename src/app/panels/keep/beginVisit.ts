@@ -23,7 +23,6 @@ import { restoreTerminalFiles } from '../../base/stores/terminalFiles.ts';
 import { terminalHistory } from '../../base/stores/terminalHistory.ts';
 import { showPace } from '../../base/stores/viewStore.ts';
 import {
-  closeVisitNote,
   markRestored,
   setCatchingUp,
   offerOtherVisit,
@@ -40,7 +39,7 @@ import { OpenVisit, summaryOf } from './OpenVisit.ts';
 import type { FilesRow, VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import type * as SavedWork from './savedWork.ts';
-import { linkOf, readTab, trailOf, writeTab } from './tab.ts';
+import { linkOf, readTab, writeTab } from './tab.ts';
 import {
   ALL_PROFILES,
   isFromFailedReloads,
@@ -127,6 +126,7 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
     await (shared ? opened : session.order({ ask: 'start', config, paused, pace }));
     return;
   }
+  setCatchingUp(true);
   const resumed = await session.order({
     ...resume,
     from,
@@ -138,6 +138,8 @@ async function start(settings: Settings, { id, from }: Choice, shared: boolean):
   void session
     .order({ ask: 'arrive' })
     .then(() => showProgress(undefined))
+    // The response overtakes the frame, until which the page still has a moment of the past.
+    .then(() => session.caughtUp())
     .finally(() => setCatchingUp(false));
   if (!resumed) return setPlaying(!paused);
   setPlaying(resumed.running);
@@ -208,14 +210,12 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   // No other page knows a new id.
   if (from !== id) void claimFree(id);
   filesAreKept();
-  const trail = tab?.trail && from === tab.visit ? trailOf(tab) : undefined;
-  // The next page of a course goes on with the same work, as after a reload.
-  const hasSwitched = tab?.isChosen === true && !trail;
+  const hasSwitched = tab?.isChosen === true && !tab.trail;
   if (row) {
     restorePage(row, files);
     restoreWork(row, from !== id, hasSwitched);
   }
-  writeTab({ visit: id, link, unread, trail });
+  writeTab({ visit: id, link, unread });
   const continues = row !== undefined && row.id === tab?.visit && !hasSwitched;
   keepScripts(continues);
   if (!continues) forgetOrigins();
@@ -232,7 +232,6 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
     const left = rows.find((v) => v.id === tab?.other);
     offerOtherVisit(left ?? ownVisits(closed).find((v) => v.touched));
   }
-  if (trail && (tab?.isChosen || tab?.link !== link)) closeVisitNote();
   showSavedWork(savedWorkOf(closed));
   OpenVisit.current = visit;
   if (rows.some(({ touched }) => touched) && rows.some(isFromFailedReloads))

@@ -1,10 +1,5 @@
 import type { Address } from '../../base/link/address.ts';
-import {
-  encodeParameters,
-  queryParameters,
-  linkSteps,
-  namesExperiment,
-} from '../../base/link/address.ts';
+import { encodeParameters, queryParameters, linkSteps } from '../../base/link/address.ts';
 
 const KEY = 'kubarium.visit';
 
@@ -14,13 +9,13 @@ export interface Tab {
   readonly visit: string;
   /** The cluster that its URL named; a different one begins a new visit. */
   readonly link: string;
-  /** The links of a course's other pages, at which Back and Forward continue the visit. */
+  /** Release 1.3 loaded a page for each item of a course, and listed their links here. */
   readonly trail?: readonly string[] | undefined;
   /** A visit that it left and can go back to. */
   readonly other?: string;
   /** The visit that could not be read in full, of which its own is a copy. */
   readonly unread?: string | undefined;
-  /** The user has just chosen its visit, or with a `trail` has carried it to another page. */
+  /** The user has just chosen its visit. */
   readonly isChosen?: boolean;
   /** The visit that it had until the user deleted it. The next page removes it. */
   readonly deleted?: string;
@@ -55,29 +50,19 @@ export function writeTab(tab: Tab): void {
   }
 }
 
+let hasOwnUrl = false;
+
 /** Records a URL that the page itself changed, so that the visit continues. */
 export function followLink(): void {
+  hasOwnUrl = true;
   const tab = readTab();
   if (tab) writeTab({ ...tab, link: linkOf(window.location) });
 }
 
-/** Continues the visit on the page that is about to load, and again when the user comes back. */
-export function carryVisitTo(address: Address): void {
-  const tab = readTab();
-  // An experiment's page has no visit, and leaves the tab's as it is.
-  if (!tab || namesExperiment(address)) return;
-  writeTab({ ...tab, link: linkOf(address), trail: trailOf(tab), isChosen: true });
-}
-
-/** Returns a tab's trail with its present link. */
-export function trailOf({ trail = [], link }: Tab): readonly string[] {
-  return [...new Set([...trail, link])];
-}
-
-/** Returns whether the page was reloaded, rather than opened by a link or a typed URL. */
+/** Returns whether the page was reloaded or has changed its URL itself, rather than opened by a link. */
 export function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
-  return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
+  return hasOwnUrl || (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
 }
 
 /** Returns whether the user has just asked for a new cluster at a URL that names none. */

@@ -18,6 +18,7 @@ import { LessonText } from '../../curriculum/LessonText.tsx';
 import { editCopy } from './editCopy.ts';
 import EXAMPLE from './example.yaml?raw';
 import { useExperimentLink } from './useExperimentLink.ts';
+import { CourseLink } from '../../curriculum/bar/CourseLink.tsx';
 import '../../lectures/lecturesPage.css';
 
 function Card({ saved, onRemove }: { saved: SavedDocument; onRemove: () => void }) {
@@ -27,7 +28,7 @@ function Card({ saved, onRemove }: { saved: SavedDocument; onRemove: () => void 
   const experiment = 'value' in read ? read.value : undefined;
   return (
     <li className="flex-column surface">
-      <a
+      <CourseLink
         className="list-row side-text"
         href={useExperimentLink(name, source)}
         target={handedIn().isBlock ? '_blank' : undefined}
@@ -39,7 +40,7 @@ function Card({ saved, onRemove }: { saved: SavedDocument; onRemove: () => void 
           <LessonText text={experiment?.question ?? saved.name} language={experiment?.language} />
         </b>
         <span className="dim">{saved.key}.yaml</span>
-      </a>
+      </CourseLink>
       <p className="flex-row side-text">
         <Button look="link" onClick={() => editLesson(source)}>
           {t('edit')}

@@ -2,7 +2,6 @@ import { experimentLink } from '../../../base/experimentFiles/experimentLink.ts'
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
 import { OWN_SECTION } from '../../../base/experimentFiles/experimentNames.ts';
 import { addExperiment } from '../../../base/experimentFiles/ownExperiments.ts';
-import { storeUnsaved } from '../../../base/kit/unsaved.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { showIndex, showProblems, useProblems } from '../../curriculum/coursePage.ts';
 
@@ -22,6 +21,5 @@ export async function openExperimentFiles(
   showProblems({ problems: [...(cameAlone ? [] : useProblems.getState()), ...problems] });
   showIndex(OWN_SECTION);
   const only = files.length === 1 && !handedIn().isBlock && added[0];
-  // An experiment has its own page, so this one is left only if nothing would be lost.
-  if (only && (await storeUnsaved())) window.location.assign(await experimentLink(only));
+  if (only) await handedIn().moveTo(await experimentLink(only));
 }

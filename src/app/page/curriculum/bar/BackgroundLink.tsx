@@ -9,7 +9,6 @@ import { CourseLink } from './CourseLink.tsx';
 import type { Position } from './findPosition.ts';
 import { findPosition, phaseOf } from './findPosition.ts';
 import { itemKeyOf } from './itemKey.ts';
-import { loadPage } from './loadPage.ts';
 import { itemUrl } from './openItem.ts';
 import { usePosition } from './usePosition.ts';
 import './courseBar.css';
@@ -45,7 +44,7 @@ export function BackgroundLink({ itemKey, isSolved = true, isShort = false }: Pr
       data-id="course/background"
       title={isShort ? title : undefined}
       href={itemUrl(lecture, step)}
-      onOpen={() => loadPage(itemUrl(lecture, step))}
+      onOpen={() => handedIn().moveTo(itemUrl(lecture, step), 'lookup')}
     >
       {isShort ? t('background') : title}
     </CourseLink>

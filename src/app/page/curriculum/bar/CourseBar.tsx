@@ -7,13 +7,14 @@ import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { useProgress } from '../progress.ts';
 import { CourseLink } from './CourseLink.tsx';
 import type { Position } from './findPosition.ts';
-import { itemLeft } from './itemLeft.ts';
 import { ItemLink } from './ItemLink.tsx';
-import { loadPage } from './loadPage.ts';
 import { destinationUrl, openDestination } from './openItem.ts';
-import { isPlace } from './place.ts';
 import { useNext } from './useNext.ts';
 import { usePosition } from './usePosition.ts';
+import { useMoves } from '../../../base/link/moveStore.ts';
+import { useExpectedMove } from './useExpectedMove.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { namesExperiment } from '../../../base/link/address.ts';
 import './courseBar.css';
 
 /** A longer chapter has only the count, as in a narrow window. */
@@ -66,15 +67,14 @@ export function CourseBar({ itemKey, fallback }: Props) {
   const position = usePosition(itemKey);
   const next = useNext(itemKey);
   const progress = useProgress();
+  const returnTo = useMoves((moves) => moves.returnTo);
+  useExpectedMove(returnTo ? undefined : next?.url);
   if (!position || !next) return fallback;
   const { course, chapter, item } = position;
   const page = { kind: 'chapter', chapter } as const;
   const title = plainTitle(chapter.title);
   const number = course.chapters.indexOf(chapter) + 1;
   const name = course.chapters.length > 1 ? t('chapter', { number, title }) : title;
-  const { referrer } = document;
-  // A lecture that is not the learner's place was opened to look something up.
-  const left = item.kind === 'lecture' && !isPlace(itemKey) && itemLeft(referrer, window.location);
   return (
     <nav className="course-bar" aria-label={t('name')} data-id="course/bar">
       <CourseLink
@@ -88,14 +88,14 @@ export function CourseBar({ itemKey, fallback }: Props) {
         <b className="cut">{name}</b>
       </CourseLink>
       <ChapterItems {...position} />
-      {left ? (
+      {returnTo && item.kind === 'lecture' ? (
         <CourseLink
-          className="btn course-bar-skip"
+          className="btn primary course-bar-skip"
           data-id="course/return"
-          href={referrer}
-          onOpen={() => loadPage(referrer)}
+          href={returnTo}
+          onOpen={() => handedIn().moveTo(returnTo, 'return')}
         >
-          {t(`return.${left}`)}
+          {t(namesExperiment(new URL(returnTo)) ? 'return.experiment' : 'return.lesson')}
         </CourseLink>
       ) : (
         <CourseLink

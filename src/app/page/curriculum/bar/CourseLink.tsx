@@ -1,20 +1,23 @@
 import type { ComponentProps } from 'react';
+import { handedIn } from '../../../base/session/handedIn.ts';
 
 interface Props extends ComponentProps<'a'> {
-  readonly onOpen: () => Promise<void>;
+  readonly href: string;
+  /** Takes the place of the move to `href`. */
+  readonly onOpen?: () => Promise<void>;
 }
 
-/** A link that `onOpen` follows, unless the user asks for a new tab or window. */
+/** A link that opens in the running page, unless the user asks for a new tab or window. */
 export function CourseLink({ href, onOpen, children, ...rest }: Props) {
   return (
     <a
       {...rest}
       href={href}
       onClick={(event) => {
-        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        if (event.ctrlKey || event.metaKey || event.shiftKey || rest.target) return;
         event.preventDefault();
         // The second click of a double click would skip another item.
-        if (event.detail < 2) void onOpen();
+        if (event.detail < 2) void (onOpen ? onOpen() : handedIn().moveTo(href));
       }}
     >
       {children}

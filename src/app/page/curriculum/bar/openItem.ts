@@ -1,14 +1,10 @@
 import type { Destination } from '../../../../lessons/course/itinerary.ts';
 import type { CourseChapter, CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { siblingUrl } from '../../../base/link/experimentUrl.ts';
-import { navigate } from '../../../base/screen/navigate.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { chooseCourse } from '../courses.ts';
 import { itemName } from './itemKey.ts';
-import { canOpenInPlace, loadPage } from './loadPage.ts';
 import { leftStep, movePlace } from './place.ts';
 
 const MODES = { lecture: { read: '1' }, experiment: { predict: '1' }, lesson: {} } as const;
@@ -24,17 +20,13 @@ export async function openItem(
   chapter: CourseChapter,
   item: CourseItem,
 ): Promise<void> {
-  const { isBlock, loadCourseLessons } = handedIn();
+  const { isBlock, moveTo } = handedIn();
   // Reading a page with an embed must not change the reader's place in their own course.
   if (!isBlock) {
     chooseCourse(course.id);
     movePlace({ course, chapter, item });
   }
-  if (item.kind === 'lesson' && canOpenInPlace())
-    return (await fetchClicked(loadCourseLessons))?.openNamedLesson(itemName(item));
-  if (useLessonOpen.getState() && useView.getState().inPlace === 'lessons' && !isBlock)
-    await (await fetchClicked(loadCourseLessons))?.leaveFinishedLesson();
-  await loadPage(itemUrl(item));
+  await moveTo(itemUrl(item));
 }
 
 function pageOf(to: Destination): Readonly<Record<string, string>> {
@@ -52,6 +44,7 @@ export async function openDestination(course: Syllabus, to: Destination): Promis
   chooseCourse(course.id);
   // An unlisted course is current only while the section names it.
   const section = useView.getState().section === course.id ? course.id : '';
-  if (canOpenInPlace()) navigate({ panel: 'lessons', section, ...pageOf(to) });
-  else await loadPage(destinationUrl(to));
+  await handedIn().moveTo(
+    siblingUrl({ panel: 'lessons', ...(section && { section }), ...pageOf(to) }),
+  );
 }

@@ -2,7 +2,6 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { clockParts } from '../../../base/kit/clock.ts';
 import { writeText } from '../../../base/kit/writeText.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useEveryFrame } from '../../../base/stores/everyFrame.ts';
 import { litHop, usePlayback } from '../../../base/stores/playback.ts';
 import { readTime, useTime } from '../../../base/stores/timeStore.ts';
@@ -10,6 +9,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import { Reached } from './Reached.tsx';
 import './clock.css';
 import { ClockFace } from './ClockFace.ts';
+import { useLookingBack } from '../../../panels/share/useReplaying.ts';
 
 /** Characters shown of the fractional second: all, or milliseconds. */
 const FINE = 8;
@@ -29,7 +29,7 @@ function shownTime(): number {
  */
 export function Clock({ short = false, hasSpeed = true }: { short?: boolean; hasSpeed?: boolean }) {
   const { t } = useTranslation('frame');
-  const past = useCluster((s) => s.past?.inPast === true);
+  const past = useLookingBack();
   const canvas = useRef<HTMLCanvasElement>(null);
   const text = useRef<HTMLSpanElement>(null);
   const face = useRef<ClockFace>(undefined);

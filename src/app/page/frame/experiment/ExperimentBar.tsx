@@ -16,6 +16,7 @@ import { SearchButton } from '../search/SearchButton.tsx';
 import { ThemeButton } from '../ThemeButton.tsx';
 import { CourseBar } from './lateCourse.ts';
 import { PageLink } from './PageLink.tsx';
+import { CourseLink } from '../../curriculum/bar/CourseLink.tsx';
 
 interface Props {
   /** The name of the experiment, once it is open. */
@@ -51,10 +52,10 @@ function WayBack({ name }: Pick<Props, 'name'>) {
 function EditLink({ name }: { name: string }) {
   const { t } = useTranslation('experiment');
   return (
-    <a className="btn bare" data-id="experiment/edit" href={editCopyUrl(name)}>
+    <CourseLink className="btn bare" data-id="experiment/edit" href={editCopyUrl(name)}>
       <Pencil size={16} strokeWidth={1.75} />
       {t('edit')}
-    </a>
+    </CourseLink>
   );
 }
 
@@ -115,7 +116,7 @@ function NarrowBar(props: Props) {
   );
 }
 
-/** The top bar of an experiment's page. It has no clock, because the user's cluster does not run here. */
+/** The top bar of an experiment's page. It has no clock, because the user's cluster is not shown here. */
 export function ExperimentBar(props: Props) {
   if (useMedia(NARROW)) return <NarrowBar {...props} />;
   return (

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { CopyNotice } from '../../../panels/keep/copies/CopyNotice.tsx';
 import { useCopies } from '../../../base/documents/copyStore.ts';
 import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
-import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
@@ -22,6 +21,8 @@ import { setSearchOpen, useSearch } from '../search/searchStore.ts';
 import { ExperimentBar } from './ExperimentBar.tsx';
 import { LinkedExperiment } from './LinkedExperiment.tsx';
 import { useCourseItem } from './useCourseItem.tsx';
+import type { LoadedExperiment } from './downloadExperiment.ts';
+import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
 import './experimentPage.css';
 
 /** The presentation is enlarged as far as it keeps this much room, px. */
@@ -38,29 +39,30 @@ async function goOn(run: FinishedRun): Promise<void> {
   await (await fetchClicked(() => import('./continueInPage.ts')))?.continueInPage(run);
 }
 
-/** The page's other shortcuts control the user's cluster, which does not run here. */
+/** The page's other shortcuts control the user's cluster, which is not shown here. */
 function onKeyDown(event: KeyboardEvent): void {
   if (keyIn('page', event) !== 'search') return;
   event.preventDefault();
   setSearchOpen(!useSearch.getState().isOpen);
 }
 
-/** The page of `?experiment=`. It neither starts nor stores the user's own cluster. */
-export function ExperimentPage() {
+/** The page of `?experiment=`. It neither starts nor changes the user's own cluster. */
+export function ExperimentPage({ loaded }: { loaded: LoadedExperiment | undefined }) {
   const { t } = useTranslation('frame');
-  const [entry, setEntry] = useState<ExperimentEntry>();
+  const [entry, setEntry] = useState(
+    loaded && 'value' in loaded.read ? loaded.read.value : undefined,
+  );
   const [isSharing, setSharing] = useState(false);
   // The linked experiment is looked up again if it now has another ID.
   const moves = useCopies((s) => s.moves);
+  const [firstMoves] = useState(moves);
   const isPresenting = useView((s) => s.presenting);
   const { width, height } = useSize(isPresenting ? document.body : null);
   const zoom = Math.max(1, Math.min(width / STAGE.width, height / STAGE.height));
   const courseItem = useCourseItem(entry, isPresenting);
   const title = entry && plainTitle(entry.experiment.question);
   useEscape(isPresenting && leavePresent, 'presentation');
-  useEffect(() => {
-    if (title) document.title = `${title} · Kubarium`;
-  }, [title]);
+  usePageTitle(title);
   useEffect(() => {
     window.addEventListener('keydown', onKeyDown);
     // Without these syllables, the system's own font is used.
@@ -75,6 +77,7 @@ export function ExperimentPage() {
         <main style={isPresenting ? { zoom } : undefined}>
           <LinkedExperiment
             key={moves}
+            prepared={moves === firstMoves ? loaded : undefined}
             {...courseItem}
             layout={isPresenting ? 'slide' : 'page'}
             onOpen={setEntry}

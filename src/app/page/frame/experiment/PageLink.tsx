@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react';
 import { siblingUrl } from '../../../base/link/experimentUrl.ts';
+import { CourseLink } from '../../curriculum/bar/CourseLink.tsx';
 
 interface Props extends ComponentProps<'a'> {
   /** The parameters of the URL. */
@@ -9,13 +10,8 @@ interface Props extends ComponentProps<'a'> {
 /** A link from an experiment to the full page, which resumes the user's own work. */
 export function PageLink({ to, children, ...rest }: Props) {
   return (
-    <a
-      href={siblingUrl(to)}
-      // Switching the theme changes the URL without a render.
-      onClick={({ currentTarget }) => currentTarget.setAttribute('href', siblingUrl(to))}
-      {...rest}
-    >
+    <CourseLink href={siblingUrl(to)} {...rest}>
       {children}
-    </a>
+    </CourseLink>
   );
 }

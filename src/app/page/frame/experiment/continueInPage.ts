@@ -6,6 +6,8 @@ import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 import { sharedRunOf } from '../../../panels/share/makeShare.ts';
 import type { FinishedRun } from '../../experiments/ExperimentProps.ts';
 import { screenOfPicture } from '../../pictures/pictureTable.ts';
+import { useVisit } from '../../../base/stores/visitStore.ts';
+import { automation } from '../../../base/session/automation.ts';
 
 /**
  * Opens a run in the full page as a shared link. Such a link begins a visit of its own, so the
@@ -21,5 +23,6 @@ export async function continueInPage(run: FinishedRun): Promise<void> {
     file,
     files,
   });
+  if (useVisit.getState().resume) await automation.keep().catch(() => undefined);
   window.location.assign(addressOf(siblingUrl(linkParameters(screen)), code));
 }

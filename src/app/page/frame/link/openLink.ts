@@ -34,18 +34,19 @@ async function run(resumed: boolean): Promise<void> {
   await (await fetchClicked(() => import('./runLink.ts')))?.runLink(resumed);
 }
 
-/** Other steps or an experiment in the fragment need a new cluster, and the browser does not load the page for them. */
+/** Other steps in the fragment need a new cluster, and the browser does not load the page for them. */
 async function onHashChange({ oldURL, newURL }: HashChangeEvent): Promise<void> {
   const [before, now] = [oldURL, newURL].map((url) => encodeParameters(linkSteps(new URL(url))));
-  if (!hasParameters(new URL(newURL).hash)) return;
-  if ((now === before || now === '') && !namesExperiment(new URL(newURL))) return run(true);
+  if (!hasParameters(new URL(newURL).hash) || namesExperiment(new URL(newURL))) return;
+  if (now === before || now === '') return run(true);
   await automation.keep().catch(() => undefined);
   window.location.reload();
 }
 
 /** Carries out a written link on a cluster that was started paused, and follows the address. Called once. */
-export async function openLink(settings: Settings): Promise<void> {
+export async function openLink(settings: Settings, isLinked: boolean): Promise<void> {
   window.addEventListener('hashchange', (event) => void onHashChange(event));
+  if (!isLinked) return markLinkOpened();
   const resumed = useVisit.getState().restored > 0;
   if (!isPlain(settings)) await run(resumed);
   if (!resumed && linkSteps(window.location).length > 0 && !settings.paused) director.play();

@@ -17,6 +17,8 @@ import { PageLink } from '../experiment/PageLink.tsx';
 import { panelName } from '../panels.ts';
 import { SearchButton } from '../search/SearchButton.tsx';
 import { ThemeButton } from '../ThemeButton.tsx';
+import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
+import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import './readerPage.css';
 
 const LinkDialog = late(
@@ -101,6 +103,9 @@ function ReaderBar({ itemKey }: { itemKey: string }) {
 /** The page of a lecture that is read as an article. */
 export function ReaderPage() {
   const article = useArticle();
+  // The title follows the language.
+  useTranslation('frame');
+  usePageTitle(article && plainTitle(article.entry.lecture.title));
   if (!article) return null;
   const itemKey = itemKeyOf('lecture', article.entry.name);
   return (

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { Attempt } from '../../../../lessons/Attempt.ts';
-import { session } from '../../../base/session/session.ts';
-import { hiddenCluster } from '../hiddenCluster.ts';
+import { hiddenCluster, nextHidden, endHidden } from '../hiddenCluster.ts';
 import type { Result } from './readResult.ts';
 import { readResult } from './readResult.ts';
 
@@ -13,15 +12,12 @@ interface Reading {
 /** Results by the moment at which their task was done. Undo and another solution make a new one. */
 const results = new WeakMap<object, Result>();
 
-/** Lectures number their hidden clusters upwards, so these count downwards. */
-let lastHidden = 0;
-
 async function read(attempt: Attempt, index: number, signal: AbortSignal): Promise<Result> {
-  const hidden = --lastHidden;
+  const hidden = nextHidden();
   try {
     return await readResult(attempt, index, hiddenCluster(hidden), signal);
   } finally {
-    session.order({ ask: 'endHidden', hidden }).catch(() => undefined);
+    endHidden(hidden);
   }
 }
 

@@ -16,10 +16,14 @@ import { editLesson } from '../../curriculum/draft/draft.ts';
 import { finishExam } from '../exam.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { lessonKey } from '../lessonKey.ts';
-import { leaveLesson, openLesson, resetTask } from '../player.ts';
+import { openLesson, resetTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { ExamHead } from './ExamHead.tsx';
 import { TaskBody } from './TaskBody.tsx';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { siblingUrl } from '../../../base/link/experimentUrl.ts';
+import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
+import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import '../lessons.css';
 import './strip.css';
 
@@ -83,7 +87,11 @@ function StripMenu({ entry }: { entry: Entry }) {
         <Ellipsis size={16} aria-hidden />
       </LazyMenu>
       {!inExam && (
-        <CloseButton label={t('leave')} data-id="lesson/leave" onClick={() => void leaveLesson()} />
+        <CloseButton
+          label={t('leave')}
+          data-id="lesson/leave"
+          onClick={() => void handedIn().moveTo(siblingUrl({}))}
+        />
       )}
     </div>
   );
@@ -100,6 +108,8 @@ export function TaskStrip() {
   const { t } = useTranslation('lessons');
   const { entry, status, error, exam } = usePlayer();
   const isWide = useWideTerminal(entry);
+  const isCovered = useView(({ inPlace }) => inPlace === 'lessons');
+  usePageTitle(entry && !exam && !isCovered ? plainTitle(entry.lesson.title) : undefined);
   if (!entry) return null;
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   return (

@@ -1,0 +1,136 @@
+// From item to item of the course: `npm run bench -- next`.
+import type { Page } from '@playwright/test';
+import { test } from '@playwright/test';
+import { figure, median } from '../../src/bench/Figure.ts';
+import { heaps } from './heaps.ts';
+import { BUILDS } from './page.config.ts';
+import { report, wait } from './shared.ts';
+
+/** Every n-th move is timed. With 1, two builds take half an hour. */
+const EVERY = Number(process.env['KUBARIUM_EVERY'] ?? 9);
+const STAY_MS = 5000;
+const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
+
+/** Runs in the page: returns the time at which an item is on screen with its picture, in any release. */
+function shownAt(left: string): number | false {
+  const has = (selector: string): boolean => document.querySelector(selector) !== null;
+  const query = new URLSearchParams(location.search);
+  const name = ['chapter', 'experiment', 'lecture', 'lesson'].find((one) => query.has(one));
+  const isLeft = name && new URL(left).searchParams.get(name) === query.get(name);
+  if (isLeft || has('body[aria-busy], .skeleton, .dg:empty')) return false;
+  const drawn = {
+    chapter: '[data-id="course/start"]',
+    experiment: '.experiment[aria-busy=false]',
+    lecture: '.reader-picture[aria-busy=false]',
+    lesson: `.task-strip:not([data-phase=preparing]) [data-id^="task/${query.get('lesson')}."]`,
+  }[name ?? ''];
+  return has(drawn ?? '.lessons') && Date.now();
+}
+
+/** Presses Next, and returns the ms until the following item is shown. */
+async function pressNext(page: Page): Promise<number> {
+  const left = page.url();
+  const pressed = await page.locator(NEXT).evaluate((link: HTMLElement) => {
+    setTimeout(() => link.click());
+    return Date.now();
+  });
+  return Number(await (await page.waitForFunction(shownAt, left)).jsonValue()) - pressed;
+}
+
+/** Runs in the page before its scripts: counts the timers that are pending. */
+function countTimers(): void {
+  const pending = new Set<unknown>();
+  const { setTimeout: after, setInterval: every, clearTimeout: clear } = window;
+  const cancel = (id: number): void => {
+    pending.delete(id);
+    clear(id);
+  };
+  const counted =
+    (start: typeof after) =>
+    (work: (...all: unknown[]) => void, ms: number, ...rest: unknown[]) => {
+      const id = start(() => {
+        if (start === after) pending.delete(id);
+        work(...rest);
+      }, ms);
+      pending.add(id);
+      return id;
+    };
+  Object.assign(window, {
+    pending,
+    setTimeout: counted(after),
+    setInterval: counted(every as typeof after),
+    clearTimeout: cancel,
+    clearInterval: cancel,
+  });
+}
+
+/** Returns to the user's own cluster, pauses it, and counts what still runs. */
+async function countAtRest(page: Page) {
+  await page.locator('[data-id="button/my-cluster"]').click();
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await wait(STAY_MS);
+  const timers = await page.evaluate(() => (Reflect.get(window, 'pending') as Set<unknown>).size);
+  return { timers, workers: page.workers().length };
+}
+
+async function openOffline(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}?panel=lessons&chapter=why&lang=en`);
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+}
+
+/** Goes through the whole course in one tab. Returns the URLs on the way. */
+async function walkCourse(page: Page): Promise<readonly string[]> {
+  await page.addInitScript(countTimers);
+  await openOffline(page, BUILDS[0]!.url);
+  const before = await countAtRest(page);
+  await page.goBack();
+  const urls: string[] = [];
+  while (!page.url().includes('section=test')) {
+    if (!page.url().includes('chapter=')) urls.push(page.url());
+    await pressNext(page);
+  }
+  const after = await countAtRest(page);
+  const sizes = await heaps(await page.context().newCDPSession(page));
+  const size = Object.values(sizes).reduce((sum, bytes) => sum + bytes / 1e6, 0);
+  const when = `after ${urls.length} items in one tab`;
+  report(figure('next-memory', `the heaps ${when}`, size, { unit: 'MB', target: '<= 200' }));
+  for (const name of ['workers', 'timers'] as const)
+    report(
+      figure(`next-${name}`, `additional ${name} ${when}`, after[name] - before[name], {
+        unit: '',
+        target: '<= 0',
+      }),
+    );
+  await page.close();
+  return urls;
+}
+
+test('next', async ({ page, browser }) => {
+  test.setTimeout(3_600_000);
+  const urls = await walkCourse(page);
+  const builds = [];
+  for (const { url } of BUILDS) {
+    const tab = await browser.newPage();
+    await openOffline(tab, url);
+    await tab.goto('about:blank');
+    builds.push({ url, tab, times: [] as number[] });
+  }
+  // Each item is reached from the one before it, as a learner does.
+  for (const earlier of urls.slice(0, -1).filter((_, index) => index % EVERY === 0))
+    for (const { url, tab, times } of builds) {
+      await tab.goto(url + new URL(earlier).search);
+      await tab.waitForFunction(shownAt, url);
+      do await pressNext(tab);
+      while (tab.url().includes('chapter='));
+      await wait(STAY_MS);
+      times.push(await pressNext(tab));
+      process.stderr.write(`${times.at(-1)} ms to ${tab.url()}\n`);
+      await tab.goto('about:blank');
+    }
+  const [value = 0, other] = builds.map(({ times }) => median(times));
+  const what = `from Next to the following item with its picture, median of ${builds[0]!.times.length}`;
+  report({
+    ...figure('next', what, value, { unit: 'ms' }),
+    ...(other !== undefined && { other, ratio: Number((value / other).toFixed(3)) }),
+  });
+});

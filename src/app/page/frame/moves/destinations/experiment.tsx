@@ -1,0 +1,43 @@
+import { endSpareWorker } from '../../../../base/experiment/experimentWorker.ts';
+import { fetchLate } from '../../../../base/kit/fetchLate.ts';
+import { queryParameters } from '../../../../base/link/address.ts';
+import { setPresenting } from '../../../../base/stores/viewStore.ts';
+import { parseChoices } from '../../../experiments/linkedChoices.ts';
+import { ExperimentPage } from '../../experiment/ExperimentPage.tsx';
+import { CourseBar, BackgroundLink } from '../../experiment/lateCourse.ts';
+import type { LoadedExperiment } from '../../experiment/downloadExperiment.ts';
+import { downloadExperiment } from '../../experiment/downloadExperiment.ts';
+import { setPage } from '../pageStore.ts';
+import type { Item, Preparation } from '../Item.ts';
+
+let opened = 0;
+
+async function runAhead({ read }: LoadedExperiment, { url, signal }: Preparation): Promise<void> {
+  if ('problems' in read) return;
+  const { experiment } = read.value;
+  const query = queryParameters(url.search);
+  const given = parseChoices(experiment, query.get('values') ?? '');
+  const { runExperimentAhead } = await import('../../../experiments/useExperiment.ts');
+  if (!signal.aborted)
+    runExperimentAhead(experiment, query.get('predict') === '1' ? 'predicted' : given, signal);
+}
+
+/** Prepares an experiment, which has a page and a worker of its own. */
+export async function prepare(preparation: Preparation): Promise<Item> {
+  const { url, isFirst, signal } = preparation;
+  signal.addEventListener('abort', endSpareWorker);
+  const [loaded] = isFirst
+    ? []
+    : await Promise.all([downloadExperiment(url), CourseBar.prepare(), BackgroundLink.prepare()]);
+  return {
+    runAhead: () =>
+      void (loaded && fetchLate(() => runAhead(loaded, preparation)).catch(() => undefined)),
+    show() {
+      setPage({ own: <ExperimentPage key={++opened} loaded={loaded} /> });
+      signal.addEventListener('abort', () => {
+        setPresenting(false);
+        setPage({ own: undefined });
+      });
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { fetchLate } from '../../../../base/kit/fetchLate.ts';
+import { queryParameters } from '../../../../base/link/address.ts';
+import { director } from '../../../../base/stores/Director.ts';
+import { findLesson, listCourseOf } from '../../../curriculum/catalogue.ts';
+import { TaskStrip, LessonBar } from '../../../lessons/LessonSlot.tsx';
+import { openLink } from '../../../lessons/openLink.ts';
+import { lessonPrepared } from '../../../lessons/player.ts';
+import { setUpAhead } from '../../../lessons/setUpAhead.ts';
+import { usePage } from '../pageStore.ts';
+import type { Item, Preparation } from '../Item.ts';
+
+const loadShell = () =>
+  Promise.all([
+    import('../../../../panels/terminal/pageShell.ts'),
+    import('../../../../../terminal/runLine.ts'),
+  ]);
+
+/** Prepares a lesson, a hosted course or an exam. */
+export async function prepare({ url, isFirst, signal }: Preparation): Promise<Item> {
+  const query = queryParameters(url.search);
+  const name = query.get('lesson') ?? '';
+  const parts = fetchLate(() =>
+    Promise.all([TaskStrip.prepare(), LessonBar.prepare(), listCourseOf(name)]),
+  );
+  // The first lesson is set up while they download, and the first use of each reports its failure.
+  if (isFirst) parts.catch(() => undefined);
+  else await Promise.all([parts, loadShell()]);
+  return {
+    runAhead() {
+      const entry = findLesson(name);
+      if (entry && usePage.getState().settings) setUpAhead(entry.lesson, signal);
+    },
+    enter: (way) => openLink(query, url.hash, way),
+    async ready() {
+      await lessonPrepared();
+      if (isFirst && query.get('paused') === '1') director.pause();
+    },
+    loadShell,
+  };
+}

@@ -1,0 +1,41 @@
+import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
+import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
+import type { Way } from '../../../base/link/moveStore.ts';
+import { withoutScreen } from '../../../base/link/screenUrl.ts';
+
+const OF_ITEM = [
+  'experiment',
+  'case',
+  'values',
+  'predict',
+  'lecture',
+  'read',
+  'step',
+  'lesson',
+  'course',
+  'exam',
+];
+
+const isInFrame = (url: URL): boolean => DESTINATIONS[destinationOf(url)].keeps.includes('frame');
+
+/** Returns the URL to which a move leads from another. */
+export function movedUrl(asked: URL, from: URL, way: Way): URL {
+  const url = new URL(asked);
+  const query = queryParameters(url.search);
+  const dropItem = (parameters: URLSearchParams): void => {
+    for (const name of OF_ITEM) parameters.delete(name);
+  };
+  // The query still names the item that was open when the fragment was entered.
+  if (way === 'fragment') dropItem(query);
+  // The course page does not bring back a lesson that it once covered.
+  if (way === 'history' && query.get('panel') === 'lessons') dropItem(query);
+  const before = withoutScreen(from).searchParams;
+  dropItem(before);
+  for (const name of STEP_NAMES) before.delete(name);
+  const keepsSettings = way === 'link' && isInFrame(from) && isInFrame(url);
+  for (const [name, value] of before)
+    if (['lang', 'theme'].includes(name) || (keepsSettings && !query.has(name)))
+      query.set(name, value);
+  if (String(query) !== String(url.searchParams)) url.search = String(query);
+  return url;
+}

@@ -1,0 +1,195 @@
+// What the running page downloads before it is needed: the item of a link, the next item, and then the rest.
+import { isFetching, fetchLate } from '../../../base/kit/fetchLate.ts';
+import { savesData, storeForOffline } from '../../../base/kit/offline.ts';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { whenIdle } from '../../../base/kit/whenIdle.ts';
+import { session } from '../../../base/session/session.ts';
+import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
+import type { DestinationName } from '../../../base/link/destinations.ts';
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { handedIn } from '../../../base/session/handedIn.ts';
+import { linkOpened } from '../../../base/link/linkStore.ts';
+import { useLectureMode } from '../../../base/stores/lectureMode.ts';
+import type { Item, Preparation } from './Item.ts';
+import { useMoves } from '../../../base/link/moveStore.ts';
+
+/** Scripts that are fetched together. */
+const GROUP_SIZE = 12;
+
+/** How long a busy page puts the next files off at most, ms. */
+const PATIENCE_MS = 5000;
+
+/** Delay while a slow page handles input, or fetches what the user has asked for, ms. */
+const YIELD_MS = 500;
+
+/** The time after the terminal's files in which a first command has the page to itself, ms. */
+const FIRST_COMMAND_MS = 1000;
+
+/** The time in which an item requests its own panels and pictures, ms. */
+const SETTLE_MS = 1000;
+
+const CODE: Readonly<
+  Record<DestinationName, () => Promise<{ prepare?: (preparation: Preparation) => Promise<Item> }>>
+> = {
+  experiment: () => import('./destinations/experiment.tsx'),
+  article: () => import('./destinations/article.ts'),
+  slides: () => import('./destinations/slides.ts'),
+  lesson: () => import('./destinations/lesson.ts'),
+  course: () => import('./destinations/course.ts'),
+  playground: () => Promise.resolve({}),
+};
+
+/** An item, and what releases it. */
+export interface Prepared extends Item {
+  readonly held: AbortController;
+}
+
+/** Downloads the item of a URL. Rejects if that fails. */
+export async function prepareItem(url: URL, isFirst: boolean): Promise<Prepared> {
+  const held = new AbortController();
+  const name = destinationOf(url);
+  const load = async () => (await CODE[name]()).prepare?.({ url, isFirst, signal: held.signal });
+  return { ...(await withTexts(DESTINATIONS[name].texts, load)()), held };
+}
+
+let expected: { readonly href: string; readonly item: Promise<Prepared | undefined> } | undefined;
+
+/** Returns the item that was prepared for a URL. One for another URL is released. */
+export async function takeExpected(url: URL): Promise<Prepared | undefined> {
+  const { href, item } = expected ?? {};
+  expected = undefined;
+  if (href === url.href) return item;
+  void item?.then((other) => other?.held.abort());
+  return undefined;
+}
+
+/** Prepares the item of a URL once the open one is drawn and the page is idle. A failure is left to the move. */
+export function expectMove(to: string): () => void {
+  const url = new URL(to, window.location.href);
+  if (savesData() || handedIn().isBlock || expected?.href === url.href) return () => undefined;
+  const stop = pageClock.every(SETTLE_MS, () => {
+    const { drawn, cluster } = DESTINATIONS[destinationOf(window.location)];
+    if (cluster !== 'never' && !hasLinkLoaded) return;
+    if (isBusy() || !document.querySelector(`${drawn}, ${DESTINATIONS.course.drawn}`)) return;
+    stop();
+    void takeExpected(url);
+    const item = fetchLate(() => prepareItem(url, false)).catch(() => undefined);
+    void item.then((prepared) => prepared?.runAhead?.());
+    expected = { href: url.href, item };
+  });
+  return stop;
+}
+
+let hasLinkLoaded = false;
+
+const isBusy = (): boolean => session.pictures.yielding || isFetching();
+
+/** Downloads what can wait until the worker has its code. Called once, with the first item that has a cluster. */
+export async function preloadAfter({ loadShell }: Item): Promise<void> {
+  await (loadShell
+    ? session.loaded.then(() => fetchLate(() => loadShell())).catch(() => undefined)
+    : session.started);
+  // Without them, the system's own font has the syllables that the first picture does not need.
+  import('../../../base/kit/hangul.css').catch(() => undefined);
+  if (handedIn().isBlock) return;
+  await session.loaded;
+  if (loadShell) {
+    await linkOpened;
+    if (useLectureMode.getState() !== 'off')
+      await (await import('../../lectures/lecturePlayer.ts')).slideReached();
+  }
+  hasLinkLoaded = true;
+  pageClock.after(loadShell ? SETTLE_MS : 0, fetchRest);
+}
+
+/** What `build/lateFilesPlugin.ts` writes into the page. */
+interface LateFiles {
+  readonly parts: readonly string[];
+  readonly terminalCount: number;
+  readonly workers: readonly string[];
+}
+
+/** Puts a file into the browser's cache; resolves to whether it arrived. */
+async function fillCache(file: string): Promise<boolean> {
+  try {
+    const response = await fetch(new URL(file, document.baseURI));
+    await response.blob();
+    return response.ok;
+  } catch {
+    return false;
+  }
+}
+
+const isStyle = (file: string): boolean => file.endsWith('.css');
+
+/** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
+function linkTo(file: string): HTMLLinkElement {
+  const link = document.createElement('link');
+  link.rel = isStyle(file) ? 'stylesheet' : 'modulepreload';
+  link.crossOrigin = '';
+  link.fetchPriority = 'low';
+  link.href = new URL(file, document.baseURI).href;
+  return link;
+}
+
+function hasStylesheet(url: string): boolean {
+  const links = document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]');
+  return [...links].some(({ href }) => href === url);
+}
+
+/** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
+async function fetchPart(file: string): Promise<boolean> {
+  const link = linkTo(file);
+  // Once a stylesheet is linked twice, Chromium restyles the page and reloads its fonts for every new link.
+  if (isStyle(file) && hasStylesheet(link.href)) return true;
+  // Safari before 17 fetches no scripts ahead.
+  if (!link.relList.supports(link.rel)) return fillCache(file);
+  return new Promise((resolve) => {
+    link.addEventListener('load', () => resolve(true));
+    link.addEventListener('error', () => {
+      link.remove();
+      resolve(false);
+    });
+    document.head.append(link);
+  });
+}
+
+/** Splits parts into what is fetched together. Styles are one group: each arrival restyles the page. */
+function groupsOf(parts: readonly string[]): string[][] {
+  const scripts = parts.filter((file) => !isStyle(file));
+  const groups = [parts.filter(isStyle)];
+  while (scripts.length > 0) groups.push(scripts.splice(0, GROUP_SIZE));
+  return groups;
+}
+
+async function fetchTerminal(files: readonly string[]): Promise<boolean[]> {
+  const came = await Promise.all(files.map(fetchPart));
+  await new Promise<void>((resolve) => pageClock.after(FIRST_COMMAND_MS, resolve));
+  return came;
+}
+
+/**
+ * Fetches what the first load left out, the terminal first, and one group after the other whenever
+ * the page is idle. A page that was opened once keeps working fully without its server.
+ */
+function fetchRest(): void {
+  // The development server lists none.
+  const list = document.getElementById('late-files')?.textContent;
+  if (!list || savesData()) return;
+  const { parts, terminalCount, workers } = JSON.parse(list) as LateFiles;
+  const jobs = [
+    () => fetchTerminal(parts.slice(0, terminalCount)),
+    ...groupsOf(parts.slice(terminalCount)).map((group) => () => Promise.all(group.map(fetchPart))),
+    () => Promise.all(workers.map(fillCache)),
+  ];
+  const next = (): void => {
+    // A stylesheet restyles the whole page, which would delay input.
+    if (isBusy() || useMoves.getState().isMoving) return void pageClock.after(YIELD_MS, next);
+    const job = jobs.shift();
+    if (!job) return storeForOffline('./');
+    // Browsers remember a failed script, so after a failure the service worker fetches the rest.
+    const goOn = (came: boolean[]): void => (came.every(Boolean) ? next() : storeForOffline('./'));
+    whenIdle(() => void job().then(goOn), PATIENCE_MS);
+  };
+  next();
+}

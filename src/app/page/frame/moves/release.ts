@@ -1,0 +1,61 @@
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { session } from '../../../base/session/session.ts';
+import { useContextOf } from '../../../base/stores/contextStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { useLectureMode, LECTURE_PROFILE } from '../../../base/stores/lectureMode.ts';
+import { hideCauses, LESSON_PROFILE, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+
+const profile = (): string => useContextOf.getState().profile;
+const hasLecture = (): boolean =>
+  useLectureMode.getState() !== 'off' || profile() === LECTURE_PROFILE;
+const hasLesson = (): boolean =>
+  useLessonOpen.getState() ||
+  profile() === LESSON_PROFILE ||
+  useEditor.getState().aside !== undefined;
+const loadLecture = () => import('../../lectures/openLectureLink.ts');
+const loadLesson = () => import('../../lessons/openLink.ts');
+
+let open: AbortController | undefined;
+
+/** Releases what the open item holds outside the page's worker, and makes another item the open one. */
+export function replaceItem(next: AbortController): void {
+  open?.abort();
+  open = next;
+}
+
+/** Downloads what `releaseClusters` needs, so that a failure leaves the open item as it is. */
+export function loadRelease(): Promise<unknown> {
+  return Promise.all([hasLecture() && loadLecture(), hasLesson() && loadLesson()]);
+}
+
+/** Goes on with the lesson whose cluster is open. */
+export async function resumeLeftLesson(): Promise<void> {
+  if (!hasLesson() || useLessonOpen.getState()) return;
+  // The cluster is drawn before its lesson has loaded.
+  hideCauses('lesson', profile() === LESSON_PROFILE);
+  const code = await fetchClicked(loadLesson);
+  await session.started;
+  await code?.openLink(new URLSearchParams(), '', 'load');
+  if (!useLessonOpen.getState()) hideCauses('lesson', false);
+}
+
+/** What becomes of the clusters that lie over the user's own. */
+interface Fates {
+  readonly lecture: 'ends' | 'stays';
+  readonly lesson: 'ends' | 'waits' | 'stays';
+}
+
+/** Leaves the clusters of a lecture and a lesson, whoever has opened them. The user's work in them is kept. */
+export async function releaseClusters({ lecture, lesson }: Fates): Promise<void> {
+  if (lecture === 'ends' && hasLecture()) {
+    const code = await fetchClicked(loadLecture);
+    await session.started;
+    await code?.releaseLecture();
+  }
+  if (lesson === 'stays' || !hasLesson()) return;
+  if (lesson === 'ends') await resumeLeftLesson();
+  if (!useLessonOpen.getState()) return;
+  const player = await import('../../lessons/player.ts');
+  if (lesson === 'ends') await player.leaveLesson();
+  else player.suspendLesson();
+}
