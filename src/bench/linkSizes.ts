@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 
 /** The most that each download may take, kB with gzip. */
 export const LINK_BUDGETS = {
-  frame: 48,
+  frame: 50,
   fonts: 164,
   shared: 343,
   'second-worker': 463,

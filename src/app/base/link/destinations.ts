@@ -78,7 +78,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     cluster: 'later',
     keeps: ['frame', 'lesson'],
     drawn: '.lessons',
-    heading: '.lessons h2',
+    heading: '[data-id="course/question"], .lessons:not(:has([data-id="course/question"])) h2',
   },
   playground: {
     url: /^/,

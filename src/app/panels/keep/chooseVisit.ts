@@ -2,7 +2,7 @@ import { newId } from '../../base/kit/newId.ts';
 import { claimFree, claimOwn } from '../../base/kit/claim.ts';
 import type { VisitRow } from './PageStore.ts';
 import type { Tab } from './tab.ts';
-import { isReload, isStartingOver } from './tab.ts';
+import { isReload, isStartingOver, hasMoved } from './tab.ts';
 import { isFromFailedReloads, ownVisits } from './visitRows.ts';
 
 /** A visit, and the one whose clusters and files it resumes. They differ in a copy. */
@@ -37,7 +37,7 @@ function continues(tab: Tab, { rows, link }: Arrival): boolean {
   if (link === '' && isEmptyReplacement(row, rows)) return false;
   if (isReload()) return true;
   // A shared run is no part of `link`, and the plain URL leads away from one that was only watched.
-  return link === '' && !(row?.isLinked && !row.touched);
+  return link === '' ? !(row?.isLinked && !row.touched) : hasMoved();
 }
 
 /** Returns a tab's visit. A read error may be temporary, so an unchanged copy gives way to its original. */

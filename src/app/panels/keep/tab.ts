@@ -59,10 +59,15 @@ export function followLink(): void {
   if (tab) writeTab({ ...tab, link: linkOf(window.location) });
 }
 
-/** Returns whether the page was reloaded or has changed its URL itself, rather than opened by a link. */
+/** Returns whether the page has come to its URL by itself, as from an experiment, which begins no visit. */
+export function hasMoved(): boolean {
+  return hasOwnUrl;
+}
+
+/** Returns whether the page was reloaded, rather than opened by a link or a typed URL. */
 export function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
-  return hasOwnUrl || (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
+  return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
 }
 
 /** Returns whether the user has just asked for a new cluster at a URL that names none. */

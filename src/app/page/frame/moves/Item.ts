@@ -2,7 +2,7 @@ import type { Way } from '../../../base/link/moveStore.ts';
 
 /** An item whose code and content have arrived. Nothing in the page has changed for it yet. */
 export interface Item {
-  /** Computes what it begins with, out of sight. */
+  /** Sets its cluster up out of sight, if there is time before it is opened. */
   readonly runAhead?: () => void;
   /** Shows what needs no cluster. */
   readonly show?: () => Promise<void> | void;

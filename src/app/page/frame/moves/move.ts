@@ -19,6 +19,7 @@ import type { Prepared } from './preload.ts';
 import { prepareItem, takeExpected } from './preload.ts';
 import { loadRelease, releaseClusters, replaceItem } from './release.ts';
 import { revisit } from '../../../base/screen/navigate.ts';
+import { afterPaint } from '../../../base/session/afterPaint.ts';
 
 /** A move waits this long for a cluster that does not start, and then loads the page, ms. */
 const PATIENCE_MS = 15_000;
@@ -85,8 +86,7 @@ async function canSwap(earlier: Promise<unknown>, { url }: Move): Promise<boolea
     void earlier.then(() => resolve(true)).then(cancel);
   });
   const isServed = Boolean(usePage.getState().settings?.live);
-  const { crash, silent } = readCluster();
-  return isOnTime && crash === '' && !silent && (!isServed || url.searchParams.has('live'));
+  return isOnTime && readCluster().crash === '' && (!isServed || url.searchParams.has('live'));
 }
 
 async function carryOut(move: Move, first: Promise<unknown>): Promise<void> {
@@ -107,6 +107,9 @@ async function carryOut(move: Move, first: Promise<unknown>): Promise<void> {
     if (signal.aborted || (name !== 'lesson' && name !== 'playground')) return;
     if (way === 'history' || way === 'return') showScreen(move);
     await session.caughtUp();
+    // A view asks for its content once it has the new cluster, and the worker answers in order.
+    await new Promise<void>((resolve) => afterPaint(resolve));
+    await session.order({ ask: 'now' });
   };
   await replacePage(name, change, signal);
 }

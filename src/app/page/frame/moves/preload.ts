@@ -67,7 +67,7 @@ export async function takeExpected(url: URL): Promise<Prepared | undefined> {
 export function expectMove(to: string): () => void {
   const url = new URL(to, window.location.href);
   if (savesData() || handedIn().isBlock || expected?.href === url.href) return () => undefined;
-  const stop = pageClock.every(SETTLE_MS, () => {
+  const stop = pageClock.every(YIELD_MS, () => {
     const { drawn, cluster } = DESTINATIONS[destinationOf(window.location)];
     if (cluster !== 'never' && !hasLinkLoaded) return;
     if (isBusy() || !document.querySelector(`${drawn}, ${DESTINATIONS.course.drawn}`)) return;

@@ -1,5 +1,4 @@
 import { endSpareWorker } from '../../../../base/experiment/experimentWorker.ts';
-import { fetchLate } from '../../../../base/kit/fetchLate.ts';
 import { queryParameters } from '../../../../base/link/address.ts';
 import { setPresenting } from '../../../../base/stores/viewStore.ts';
 import { parseChoices } from '../../../experiments/linkedChoices.ts';
@@ -18,8 +17,7 @@ async function runAhead({ read }: LoadedExperiment, { url, signal }: Preparation
   const query = queryParameters(url.search);
   const given = parseChoices(experiment, query.get('values') ?? '');
   const { runExperimentAhead } = await import('../../../experiments/useExperiment.ts');
-  if (!signal.aborted)
-    runExperimentAhead(experiment, query.get('predict') === '1' ? 'predicted' : given, signal);
+  runExperimentAhead(experiment, query.get('predict') === '1' ? 'predicted' : given, signal);
 }
 
 /** Prepares an experiment, which has a page and a worker of its own. */
@@ -29,9 +27,8 @@ export async function prepare(preparation: Preparation): Promise<Item> {
   const [loaded] = isFirst
     ? []
     : await Promise.all([downloadExperiment(url), CourseBar.prepare(), BackgroundLink.prepare()]);
+  if (loaded) await runAhead(loaded, preparation);
   return {
-    runAhead: () =>
-      void (loaded && fetchLate(() => runAhead(loaded, preparation)).catch(() => undefined)),
     show() {
       setPage({ own: <ExperimentPage key={++opened} loaded={loaded} /> });
       signal.addEventListener('abort', () => {

@@ -1,0 +1,167 @@
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { Prng } from '../../../src/engine/sim/Prng.ts';
+import { sweep } from '../../../src/testing/sweep.ts';
+import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
+import { test } from '../../fixtures/test.ts';
+
+const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
+const DRAWN = {
+  experiment: '.experiment[aria-busy=false]',
+  lecture: '.reader-picture[aria-busy=false]',
+  lesson: '.task-strip:not([data-phase=preparing])',
+};
+const KINDS = ['experiment', 'lecture', 'lesson'] as const;
+const CHAPTERS = sweep(['pods', 'why', 'controllers'], ['pods']);
+const ITEMS = sweep(10, 6);
+
+const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
+
+async function kubectl(page: Page, line: string): Promise<string> {
+  return (await page.evaluate((l) => window.kubarium.kubectl(l), line)).stdout;
+}
+
+/** Waits for the open item, and returns its kind. The course page has none. */
+async function arrive(page: Page) {
+  await expect(page.locator('body:not([aria-busy])').locator(NEXT)).toBeVisible();
+  const query = new URL(page.url()).searchParams;
+  const kind = query.get('panel') === 'lessons' ? undefined : KINDS.find((one) => query.has(one));
+  if (kind) await expect(page.locator(DRAWN[kind])).toBeVisible();
+  if (kind === 'experiment') expect(await page.evaluate(() => 'kubarium' in window)).toBe(false);
+  else await page.evaluate(() => window.kubarium.ready);
+  return kind;
+}
+
+/** Runs in the page: returns the moment and the variables with which the open lesson has begun. */
+function readStart(): unknown {
+  const [{ records }] = JSON.parse(localStorage.getItem('kubarium.attempts.1')!);
+  return [records[0].begun, records[0].vars];
+}
+
+async function readItem(page: Page) {
+  const kind = await arrive(page);
+  const title = await page.title();
+  const texts = (selector: string) => page.locator(selector).allTextContents();
+  if (kind === 'experiment') return { title, text: await texts('.experiment-side, .predict-card') };
+  if (kind === 'lecture') return { title, text: await texts('article :is(h1, h2)') };
+  return {
+    title,
+    text: await texts('.task-strip h2, .task-goal'),
+    start: await page.evaluate(readStart),
+    objects: await kubectl(page, 'get ns,deploy,svc,cm -A -o jsonpath={.items[*].metadata.uid}'),
+    hidesCauses: await byId(page, 'lesson/causes').count(),
+  };
+}
+
+/** Runs in the page before its scripts: notes when a lesson has been set up ahead, until it is opened. */
+function markSetUp(): void {
+  Worker.prototype.postMessage = new Proxy(Reflect.get(Worker.prototype, 'postMessage'), {
+    apply(post, worker, values: [{ hidden?: number; order?: { ask: string } }]) {
+      const [{ hidden, order }] = values;
+      if (hidden && order?.ask === 'dropPast') document.body.dataset['setUpAt'] = document.title;
+      return Reflect.apply(post, worker, values);
+    },
+  });
+}
+
+async function beginWithWork(page: Page, editor: { paste(text: string): Promise<unknown> }) {
+  await page.goto('/?lang=en&scenario=small&pace=1');
+  await kubectl(page, 'create configmap mine');
+  await editor.paste('# my notes');
+  const read = () => kubectl(page, 'get deploy,svc,cm,pods -o yaml');
+  const before = await read();
+  await page.evaluate(() => window.kubarium.keep());
+  await byId(page, 'button/lessons-page').click();
+  return async () => {
+    if (await arrive(page)) await byId(page, 'button/lessons-page').click();
+    await arrive(page);
+    await byId(page, 'button/my-cluster').click();
+    expect(await read()).toBe(before);
+    await expect(page.getByText('my notes').first()).toBeVisible();
+    expect(await kubectl(page, 'config get-contexts -o name')).toBe('lab\n');
+  };
+}
+
+for (const [seed, chapter] of CHAPTERS.entries())
+  test(`a walk from the chapter ${chapter} opens items as their links do, and keeps the user’s work`, async ({
+    page,
+    editor,
+    browser,
+  }) => {
+    test.slow();
+    const random = new Prng(seed + 1);
+    await page.addInitScript(markSetUp);
+    const expectOwnWork = await beginWithWork(page, editor);
+    await byId(page, `chapter/${chapter}`).click();
+    let loads = 0;
+    page.on('load', () => loads++);
+    const seen: [link: string, item: unknown][] = [];
+    const note = async (): Promise<void> => {
+      const kind = await arrive(page);
+      const name = kind && new URL(page.url()).searchParams.get(kind);
+      const mode = kind && { experiment: '&predict=1', lecture: '&read=1', lesson: '' }[kind];
+      if (kind) seen.push([`/?lang=en&${kind}=${name}${mode}`, await readItem(page)]);
+    };
+    for (let count = 0; count < ITEMS; count++) {
+      const isToLesson = (await page.locator(NEXT).getAttribute('href'))?.includes('lesson=');
+      if (isToLesson && (await arrive(page)) === 'lesson')
+        await expect(page.locator('body')).toHaveAttribute('data-set-up-at', await page.title());
+      await page.locator(NEXT).click();
+      await note();
+      const detour = random.int(3);
+      if (detour === 1) {
+        await page.goBack();
+        await note();
+        await page.goForward();
+      } else if (detour === 2) {
+        loads--;
+        await page.reload();
+      }
+      if (detour > 0) await note();
+    }
+    await expectOwnWork();
+    expect(loads).toBe(0);
+    await page.close();
+    for (const link of new Set(seen.map(([url]) => url))) {
+      const cold = await browser.newPage();
+      await cold.goto(link);
+      const linked = await readItem(cold);
+      await cold.close();
+      for (const [, item] of seen.filter(([url]) => url === link))
+        expect(item, link).toEqual(linked);
+    }
+  });
+
+test.describe(() => {
+  test.use({
+    expectedErrors: new RegExp(`${NETWORK_ERRORS.source}|^error screen`),
+    serviceWorkers: 'block',
+  });
+
+  test('a failed download, quick moves and a reload during a move keep the user’s work', async ({
+    page,
+    editor,
+  }) => {
+    await page.route(/assets\/chapter-why-/, (route) => route.abort());
+    const expectOwnWork = await beginWithWork(page, editor);
+    const dot = (name: string) => page.locator(`.course-bar-dots a[href*="=${name}"]`);
+    await page.locator('a[href*="lesson=first-pod"]').first().click();
+    await expect(page.locator('.task-strip h2')).toBeFocused();
+    await dot('chapter-why').click();
+    await expect(page.locator('.fault')).toBeVisible();
+    await expect(page).toHaveURL(/lesson=first-pod/);
+    await page.keyboard.press('Escape');
+    for (const name of ['one-machine', 'first-service']) {
+      await dot(name).click();
+      await arrive(page);
+    }
+    await page.goBack();
+    await page.goBack();
+    expect(await arrive(page)).toBe('lesson');
+    await expect(page.locator('[data-id^="task/first-pod."]').first()).toBeVisible();
+    await dot('one-machine').click();
+    await page.waitForURL(/experiment=/);
+    await page.reload();
+    await expectOwnWork();
+  });
+});
