@@ -34,7 +34,9 @@ export type Remedy =
   | { readonly do: 'addNode'; readonly name: string }
   /** Runs a line in the terminal. */
   | { readonly do: 'type'; readonly line: string }
-  | { readonly do: 'line' | 'members' };
+  /** `inDraft` is an edit that is a whole fix only before the object is applied. */
+  | { readonly do: 'line'; readonly inDraft?: { readonly button: Worded; readonly remedy: Remedy } }
+  | { readonly do: 'members' };
 
 /** The kinds of problems. `docs/problems.md` describes each. */
 export type ProblemId =

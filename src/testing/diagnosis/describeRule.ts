@@ -48,7 +48,7 @@ const pathText = (path: FieldPath): string =>
     .slice(1);
 
 function remedyText({ remedy, object, field }: Finding): string {
-  if (remedy.do === 'create') return 'create';
+  if (remedy.do === 'create' || remedy.do === 'line') return remedy.do;
   if (remedy.do !== 'edit') return Object.values(remedy).join(' ');
   const edits = remedy.edits.map((edit) => {
     const path = pathText(edit.path) === pathText(field) ? [] : [pathText(edit.path)];

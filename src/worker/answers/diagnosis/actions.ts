@@ -29,6 +29,13 @@ export function useValue(
   return { button, remedy: { do: 'edit', object, edits } };
 }
 
+/** Where broken Pods would stay, only a draft can offer an edit of their template. */
+export function inTemplate(w: { readonly takesEdits: boolean }, action: Action | undefined) {
+  if (w.takesEdits || action?.remedy.do !== 'edit') return action;
+  const { button, remedy } = action;
+  return { ...GO_TO_LINE, remedy: { do: 'line', inDraft: { button, remedy } } } satisfies Action;
+}
+
 export function showLogs(pod: Pod, container: string): Action {
   const remedy = { do: 'logs', object: objectKey(pod), container } as const;
   return { button: { en: 'Logs', ko: '로그' }, remedy };

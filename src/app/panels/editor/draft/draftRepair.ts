@@ -39,10 +39,11 @@ function addOnce(file: EditorFile, document: string): void {
  * The other remedies look into Pods that do not exist, or would change another file and so end this draft.
  */
 export function draftRepair(
-  { remedy, button }: Finding,
+  problem: Finding,
   details: DraftDetails,
   { t, language }: { readonly t: Translate<'draft'>; readonly language: keyof Worded },
 ): Repair | undefined {
+  const { remedy, button } = (problem.remedy.do === 'line' && problem.remedy.inDraft) || problem;
   const file = (): EditorFile => activeFile(useEditor.getState());
   if (remedy.do === 'install') return { do: 'proposeAddon', addon: remedy.addon };
   if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))

@@ -1,4 +1,4 @@
-import { useValue } from '../actions.ts';
+import { inTemplate, useValue } from '../actions.ts';
 import type { Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
 import { butThereIs, code } from '../wording.ts';
@@ -27,7 +27,7 @@ export const claimMissing: Rule<'workload'> = {
           en: `**There is no ${KIND} ${code(name)}${en}`,
           ko: `**${KIND} ${code(name)}[이/가] 없습니다.**${ko}`,
         },
-        action: w.takesEdits ? useValue(w.key, [field], meant) : undefined,
+        action: inTemplate(w, useValue(w.key, [field], meant)),
       };
     }),
 };

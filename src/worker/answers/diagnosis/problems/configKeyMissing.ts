@@ -1,5 +1,5 @@
 import type { Worded } from '../../../../protocol/problems.ts';
-import { useValue } from '../actions.ts';
+import { inTemplate, useValue } from '../actions.ts';
 import { requiredReferences, waitingMessages } from '../references.ts';
 import type { Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
@@ -43,14 +43,14 @@ export const configKeyMissing: Rule<'workload'> = {
         const isBinary = Object.hasOwn(binaryData, key);
         const meant = isBinary ? undefined : similarName(key, present);
         const says = isBinary ? onlyBinary(name, key) : noKey(name, key, meant);
-        const action = w.takesEdits ? useValue(w.key, [field], meant) : undefined;
+        const action = inTemplate(w, useValue(w.key, [field], meant));
         return {
           field,
           says,
           other,
           pods: w.pods,
           action,
-          ...(!action && { identity: `${other} ${key}` }),
+          ...(action?.remedy.do !== 'edit' && { identity: `${other} ${key}` }),
         };
       });
     }),

@@ -1,5 +1,5 @@
 import type { Worded } from '../../../../protocol/problems.ts';
-import { useValue } from '../actions.ts';
+import { inTemplate, useValue } from '../actions.ts';
 import { isAssumedDone } from '../calls.ts';
 import { requiredReferences, waitingMessages } from '../references.ts';
 import type { Rule } from '../Rule.ts';
@@ -70,6 +70,7 @@ export const configMissing: Rule<'workload'> = {
       const exists = isHidden ? !waitingMessages(w).some(isReported) : w.evidence.get(other);
       if (exists || isBeingMade(w, name)) return [];
       const same = all.filter((r) => r.kind === kind && r.name === name);
+      const fields = same.map((r) => r.field);
       const hasKeys = (candidate: string): boolean => {
         const { data = {} } = w.evidence.get<{ data?: object }>(w.keyOf(kind, candidate))!;
         return same.every((r) => r.keys.every(({ key }) => Object.hasOwn(data, key)));
@@ -86,13 +87,7 @@ export const configMissing: Rule<'workload'> = {
           en: `**There is no ${kind} ${code(name)}${en}${hint?.en ?? ''}`,
           ko: `**${kind} ${code(name)}[이/가] 없습니다.**${ko}${hint?.ko ?? ''}`,
         },
-        action: w.takesEdits
-          ? useValue(
-              w.key,
-              same.map((r) => r.field),
-              meant,
-            )
-          : undefined,
+        action: inTemplate(w, useValue(w.key, fields, meant)),
       };
     });
   },

@@ -1,7 +1,25 @@
+import type { Worded } from '../../../../protocol/problems.ts';
 import { useValue } from '../actions.ts';
+import type { IngressSubject } from '../IngressSubject.ts';
 import type { Rule } from '../Rule.ts';
 import { only, similarName } from '../similarName.ts';
 import { butThereIs, code } from '../wording.ts';
+
+/** Names a Service that could be meant. It gets no button, because the missing one may be yet to come. */
+function otherService(ingress: IngressSubject, name: string): Worded | undefined {
+  const home = only(ingress.evidence.tagged(`service ${name}`))?.metadata?.namespace;
+  if (home !== undefined)
+    return {
+      en: ` in ${ingress.namespace}.** This Ingress cannot use the Service in ${home}.`,
+      ko: ` ${home}에는 있지만 Ingress는 자기 Namespace의 Service만 쓸 수 있습니다.`,
+    };
+  const own = only(ingress.namesOf('Service').filter((one) => one !== 'kubernetes'));
+  if (own === undefined || ingress.backends.some((b) => b.name === own)) return undefined;
+  return {
+    en: `.** Your only Service here is ${code(own)}.`,
+    ko: ` 여기에 만든 Service는 ${code(own)}뿐입니다.`,
+  };
+}
 
 export const ingressServiceMissing: Rule<'ingress'> = {
   id: 'ingress-service-missing',
@@ -10,14 +28,7 @@ export const ingressServiceMissing: Rule<'ingress'> = {
     ingress.backends.flatMap(({ key, name = '', field: at }) => {
       if (ingress.evidence.get(key)) return [];
       const meant = similarName(name, ingress.namesOf('Service'));
-      const home = only(ingress.evidence.tagged(`service ${name}`))?.metadata?.namespace;
-      const { en, ko } =
-        meant === undefined && home !== undefined
-          ? {
-              en: ` in ${ingress.namespace}.** This Ingress cannot use the Service in ${home}.`,
-              ko: ` ${home}에는 있지만 Ingress는 자기 Namespace의 Service만 쓸 수 있습니다.`,
-            }
-          : butThereIs(meant);
+      const { en, ko } = (!meant && otherService(ingress, name)) || butThereIs(meant);
       const field = [...at, 'name'];
       const fields = ingress.backends.filter((b) => b.key === key).map((b) => [...b.field, 'name']);
       return {

@@ -188,7 +188,11 @@ describeRule('ingress-service-missing', {
     identity: 'Ingress/shop Service/web',
   },
   reports: {
-    'a missing Service': [[TO_WEB, service('api')]],
+    'a missing Service': [[TO_WEB, service('api'), service('db')]],
+    'the only Service': [
+      [TO_WEB, service('api')],
+      { says: 'There is no Service web. Your only Service here is api.' },
+    ],
     'a similar name before another Namespace': [
       [TO_WEB, service('webs'), service('other/web')],
       SIMILAR,

@@ -115,6 +115,8 @@ function reasonOf(w: WorkloadSubject, pod: Pod, why: Unschedulable): Reason {
     en: `**This Pod cannot be scheduled:** ${plain(closest.words)}.`,
     ko: `**이 Pod에 맞는 노드가 없습니다.** ${plain(closest.words)}`,
   };
+  const isScaled = closest.subject === 'pods' && 'replicas' in (w.object.spec ?? {});
+  if (isScaled) return { says, field: ['spec', 'replicas'] };
   return withReplicas({ says, field: closest.field ?? [...w.field, 'containers'] }, w, closest);
 }
 

@@ -122,7 +122,9 @@ export const targetPortClosed: Rule<'service'> = {
       );
       // The second port of MySQL is for another protocol.
       const usual = free.filter((s) => s.program !== 'mysqld' || s.port !== MYSQL_X_PORT);
-      const meant = only([...new Set(usual.map((s) => s.port))]);
+      const open = [...new Set(usual.map((s) => s.port))];
+      const listed = declaredPorts(first.pod.spec).map((p) => p.containerPort);
+      const meant = only(open) ?? only(open.filter((one) => listed.includes(one)));
       const declared = declaredInstead(first);
       const { en, ko } = declared ?? insteadOf(first, meant);
       const sidecar = withUnknownPorts(first)[0]?.name;
