@@ -28,6 +28,7 @@ import { type Panel, useFrames } from './useFrames.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { type Subject, subjectIn } from './subjectIn.ts';
 import { useLiveChanges } from './changes/useLiveChanges.ts';
+import { useMatches } from '../../../base/stores/matchStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useDraftCode } from '../draft/useDraftCode.ts';
 import type { Drafting, NowState } from './states.ts';
@@ -111,6 +112,14 @@ function ScrolledIntoView({ rule, subject }: Record<'rule' | 'subject', Subject 
   return <span key={`${id} ${box.y}`} ref={reveal} className="dg-subject" style={rectStyle(box)} />;
 }
 
+/** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */
+function useWritten(draft: Drafting['draft'] | undefined): string {
+  return useMatches(({ object }) => {
+    const problem = draft?.findings.find((one) => one.object === object);
+    return problem?.at ?? (draft?.subject.includes(object) ? object : '');
+  });
+}
+
 type DrawingProps = Panel & { readonly drafting: Drafting | undefined };
 
 const Drawing = memo(function Drawing({
@@ -147,7 +156,7 @@ const Drawing = memo(function Drawing({
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
   const scrolls = panel.height === Infinity;
   const isOnPhone = scrolls && !panel.alone;
-  const drawnSubject = subjectIn(frames, subject);
+  const drawnSubject = subjectIn(frames, [useWritten(draft)]) ?? subjectIn(frames, subject);
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
   useKeptFocus(root, hasFocus ? current : undefined);

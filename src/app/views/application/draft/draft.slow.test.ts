@@ -181,15 +181,47 @@ it.each(['desktop', 'low', 'small'] as const)(
       ],
     ] as const;
     const places: ReturnType<typeof corners> = {};
+    let cells: Setting['cells'];
     for (const [step, keys] of steps) {
       const facts = { namespaces: [{ ...whole, ...step }], calls: [] };
       const unfinished = keys.map((one) => ({ key: one, needs: 'name' }));
-      const { draft } = draw(EMPTY, facts, { unfinished }, { ...ROOMS[room], leavesRoom: true });
+      const setting = { ...ROOMS[room], leavesRoom: true, cells };
+      const { draft } = draw(EMPTY, facts, { unfinished }, setting);
+      cells = draft.cells;
       expect.soft({ ...corners(draft), ...places }).toMatchObject(corners(draft));
       expect.soft(diagramFaults(draft)).toEqual([]);
       Object.assign(places, corners(draft));
       // The shelf is below everything, so it makes way for a second Service.
       if (!('entrances' in step) || step.entrances.length > 0) delete places['Secret/shop/keys'];
+    }
+  },
+);
+
+it.each([390, 645])(
+  'moves nothing while two workloads get their Services and Ingress: %i px',
+  (height) => {
+    const whole = app('web', 'api').namespaces[0]!;
+    const [front, api] = whole.services.map((s) => ({
+      ...s,
+      key: `${s.key}s`,
+      name: `${s.name}s`,
+    }));
+    const steps = [
+      { services: [] },
+      { services: [front!] },
+      { services: [front!, { ...api!, workloads: [], endpoints: [] }] },
+      { services: [front!, api!] },
+      { entrances: whole.entrances },
+    ];
+    const places: ReturnType<typeof corners> = {};
+    for (const step of steps) {
+      const facts = { namespaces: [{ ...whole, entrances: [], ...step }], calls: [] };
+      const { draft } = draw(EMPTY, facts, {}, { width: 770, height, leavesRoom: true });
+      // The shelf is centered below its users.
+      const { 'Secret/shop/keys': _, ...now } = corners(draft);
+      expect.soft({ ...now, ...places }).toMatchObject(now);
+      expect.soft(diagramFaults(draft)).toEqual([]);
+      Object.assign(places, now);
     }
   },
 );

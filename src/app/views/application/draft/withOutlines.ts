@@ -1,11 +1,10 @@
+import { templatePath } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { Application, AppNamespace, AppWorkload } from '../../../../protocol/application.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { PENDING } from '../../../base/draw/things.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { namespacesAmong } from '../diagram/layout/united.ts';
 import { missingService } from '../diagram/layout/units.ts';
-
-const WORKLOAD = /^(?:Pod|Deployment|(?:Replica|Stateful|Daemon)Set|(?:Cron)?Job)$/;
 
 function bareWorkload(key: string): AppWorkload {
   const { kind, name } = parseKey(key);
@@ -28,7 +27,7 @@ function bareWorkload(key: string): AppWorkload {
 function withOutline(ns: AppNamespace, key: string): AppNamespace {
   const { kind, namespace, name } = parseKey(key);
   if (namespace !== ns.name) return ns;
-  if (WORKLOAD.test(kind)) return { ...ns, workloads: [...ns.workloads, bareWorkload(key)] };
+  if (templatePath(kind)) return { ...ns, workloads: [...ns.workloads, bareWorkload(key)] };
   if (kind === 'Service') return { ...ns, services: [...ns.services, missingService(key)] };
   const named = { key, name, uid: '' };
   if (kind === 'Ingress')

@@ -15,6 +15,7 @@ import {
   unitKeys,
   unitsOf,
   withBackends,
+  withWaitingService,
 } from './units.ts';
 
 /** A Namespace that is to be arranged. Its units are those of all states that share the layout. */
@@ -97,7 +98,8 @@ export function frameOf(facts: AppNamespace, setting: Setting): Frame {
   const united = unitedNamespace(versions);
   const gateways = gatewaysAmong(shown, all);
   const routed = new Set(all.flatMap((state) => state.routed));
-  const local = withSmall(unitsOf(united, setting.reached ? [] : routed), setting);
+  const grouped = unitsOf(united, setting.reached ? [] : routed);
+  const local = withSmall(setting.leavesRoom ? withWaitingService(grouped) : grouped, setting);
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
   const foreign = foreignUnits(facts.name, local, calls);
   const units = withBackends(facts.name, [...local, ...foreign], gateways?.backends ?? []);

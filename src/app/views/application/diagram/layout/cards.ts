@@ -1,4 +1,5 @@
 import type { AppGauge, AppWorkload } from '../../../../../protocol/application.ts';
+import { podMark } from '../../../../base/graph/podMark.ts';
 import type { Rect } from '../../../../base/kit/geometry.ts';
 import { fieldSpans } from './changeText.ts';
 import type { Thing } from './Drawing.ts';
@@ -158,7 +159,8 @@ export function drawCard(
   const gauge = drawGauge(sheet, w, below, column);
   // An audience has not met the term "stand-in", which the editor explains.
   const note = sheet.setting.isSlide ? 'simulated' : 'played';
-  const played = w.isPlayed ? [[span(sheet.setting.t(note), 'dim')]] : [];
+  const hasImage = w.pods.length === 0 || w.pods.some((pod) => podMark(pod) !== 'imagepull');
+  const played = w.isPlayed && hasImage ? [[span(sheet.setting.t(note), 'dim')]] : [];
   const foot = gauge + drawFoot(sheet, `${w.key}#played`, played, { ...below, y: below.y + gauge });
   const changed = drawFoot(sheet, `${w.key}#changes`, furtherChanges(sheet, w, below.w), {
     ...below,

@@ -41,6 +41,8 @@ export const SINGLE_BELOW = 470;
 const BESIDE = { pod: 170, card: 166, pill: 142 };
 /** The width in which a LoadBalancer's type and address share a line. */
 const LOAD_BALANCER_W = 270;
+/** The height in which a card fits below an entrance and a Service. */
+const THREE_ROWS = { usual: 560, flat: 330 };
 
 /** An arrangement of cells. Its other fields tell it apart from the others that are tried. */
 type Plan = Pick<FullPlan, 'cells' | 'columns'>;
@@ -179,7 +181,8 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
     more * FULL.gutter,
   );
   // A single unit takes more of a frame that is otherwise empty.
-  const most = cells.length === 1 && !frame.gateways && !frame.entrances ? FULL.most : wanted;
+  const isAlone = cells.length === 1 && !frame.setting.leavesRoom;
+  const most = isAlone && !frame.gateways && !frame.entrances ? FULL.most : wanted;
   const w = Math.min(most, Math.floor((frame.room - fixed) / wide));
   if (w < FULL.least || wide > COLUMNS_MAX) return undefined;
   const widths = extras.map((extra, i) => {
@@ -351,8 +354,16 @@ function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
   return grid?.cells.every(({ row }) => row === 0) ? fitted(rest, grid, true) : undefined;
 }
 
-/** Returns a sideways pair in which one workload, its Service and its Ingress have their places before they are written. */
-function withRoomLeft(frame: Frame): Grid | undefined {
+/** Returns one row of cards whose Services and Ingress have their places before they are written. */
+function withRoomAbove(frame: Frame, ranking: Ranking): Grid | undefined {
+  const { height } = frame.setting;
+  const grid = height < THREE_ROWS.flat || frame.gateways ? undefined : fullGrid(frame, ranking);
+  if (!grid?.cells[0] || grid.cells.some(({ row }) => row > 0)) return undefined;
+  return { ...grid, isFlat: height < THREE_ROWS.usual, leavesRoom: 'above' };
+}
+
+/** Does the same for a single card, as a sideways pair, which leaves more height for its Pods. */
+function withRoomBeside(frame: Frame): Grid | undefined {
   const { units, setting, united, gateways, room, x } = frame;
   const [services, workloads] = [units.flatMap((u) => u.services), united.workloads];
   const w = Math.min(FULL.most, Math.floor(room / 2) - FULL.gutter);
@@ -366,7 +377,7 @@ function withRoomLeft(frame: Frame): Grid | undefined {
   const pair = { services, workloads, standIns: [] };
   const columns = columnsAt(x, [2 * w + FULL.gutter], FULL.gutter);
   const cells = [{ unit: pair, column: 0, row: 0 }];
-  const grid = { cells, columns, pair, isFlat: false, leavesRoom: true };
+  const grid = { cells, columns, pair, isFlat: false, leavesRoom: 'beside' } as const;
   return isLowEnough(frame, grid, 1) ? grid : undefined;
 }
 
@@ -379,7 +390,8 @@ function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
     if (setting.width < SINGLE_BELOW) return whole(single(frame, ranking, true));
     const wide = besideEntrances(frame, ranking);
     if (wide) return whole(wide);
-    const roomy = setting.leavesRoom && !setting.reached ? withRoomLeft(frame) : undefined;
+    const grows = setting.leavesRoom && !setting.reached && !ns.system;
+    const roomy = grows ? (withRoomBeside(frame) ?? withRoomAbove(frame, ranking)) : undefined;
     const grid = roomy ?? largestGrid(frame, ranking);
     if (grid) return whole(fitted(frame, grid, true));
     const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));

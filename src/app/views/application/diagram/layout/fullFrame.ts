@@ -28,7 +28,9 @@ const TETHER_PITCH = 12;
 /** The room below a Service without cards: before what it leads to outside, or for its loose end. */
 const BELOW_PILL = { outside: 14, dangling: 32 };
 /** The height of an entrance with one path, and of the wires below it. */
-const ENTRANCE_ROOM = 88;
+const ENTRANCE_ROOM = { usual: 88, flat: 56 };
+/** The height of a Service with one port, with its note and its selector. */
+const SERVICE_ROOM = { usual: 100, flat: 88 };
 const STAND_IN_GAP = 12;
 const LANES_BETWEEN_ROWS = 3;
 
@@ -45,8 +47,8 @@ export interface FullPlan {
   readonly isFlat: boolean;
   /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
-  /** The pair's card is at the top, and its Service below the place of an entrance. */
-  readonly leavesRoom?: boolean;
+  /** Where the first cards leave room for an entrance and a Service. It is `beside` the card of a pair. */
+  readonly leavesRoom?: 'above' | 'beside' | undefined;
 }
 
 interface Started {
@@ -197,8 +199,9 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   const tops = started.map((cell) => {
     const [first] = cell.unit.workloads;
     const isBeside = cell.unit === plan.pair && cell.unit.workloads.length === 1;
-    const level = plan.leavesRoom ? TOP : top;
-    return first ? (isBeside ? level : cell.end) + headroom(sheet, cell, first) : 0;
+    const level = plan.leavesRoom === 'beside' ? TOP : top;
+    const kept = plan.leavesRoom === 'above' ? top + sheet.sized(SERVICE_ROOM) : 0;
+    return first ? (isBeside ? level : Math.max(cell.end, kept)) + headroom(sheet, cell, first) : 0;
   });
   const drawn = started.map((cell, i) => {
     // Cards line up unless that takes much room, as beside a unit with several Services.
@@ -211,9 +214,9 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
       end,
     );
     // A card at the top may end above its Service, and its tethers must still drop straight.
-    const { x, w } = plan.leavesRoom ? halfOf(cell.column, 0) : cell.column;
+    const { x, w } = plan.leavesRoom === 'beside' ? halfOf(cell.column, 0) : cell.column;
     sheet.blocks.push({ x, y: top, w, h: last - top });
-    if (plan.leavesRoom) sheet.blocks.push(...users.map(({ box }) => box));
+    if (plan.leavesRoom === 'beside') sheet.blocks.push(...users.map(({ box }) => box));
     return { end: last, users };
   });
   return { end: Math.max(...drawn.map((d) => d.end)), users: drawn.flatMap((d) => d.users) };
@@ -224,9 +227,9 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   const { columns, isSingle } = plan;
   sheet.streets.push(TOP - LANE);
   const first = Math.max(TOP, sheet.drop);
-  const half = plan.leavesRoom ? halfOf(columns[0]!, 0).w : undefined;
+  const half = plan.leavesRoom === 'beside' ? halfOf(columns[0]!, 0).w : undefined;
   let y = entrances ? first : drawEntrances(sheet, columns, first, half);
-  if (half) y = Math.max(y, TOP + ENTRANCE_ROOM);
+  if (plan.leavesRoom) y = Math.max(y, TOP + sheet.sized(ENTRANCE_ROOM));
   const users: User[] = [];
   for (const [i, row] of rowsOf(plan.cells).entries()) {
     y = sheet.held(`row ${i}`, y);

@@ -65,6 +65,18 @@ export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
   return [...units.values()].map((unit) => ({ ...unit, standIns: [] }));
 }
 
+/** Puts a Service that selects nothing above the last card that has none, so that it stays there while its selector is written. */
+export function withWaitingService(units: readonly Unit[]): readonly Unit[] {
+  const bare = units.findLast(({ services }) => services.length === 0);
+  const waiting = units.find(
+    ({ services, workloads }) => workloads.length === 0 && services[0]!.elsewhere.length === 0,
+  );
+  if (!bare || !waiting) return units;
+  return units
+    .filter((unit) => unit !== waiting)
+    .map((unit) => (unit === bare ? { ...bare, services: waiting.services } : unit));
+}
+
 /** Puts the units that rules lead to first, in the order of the rules, with a stand-in for each Service elsewhere. */
 export function withBackends(
   ns: string,
