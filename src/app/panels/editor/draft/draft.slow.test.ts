@@ -158,7 +158,10 @@ describe('beside a real Apply', { timeout: 60_000 }, () => {
       const isChanged = caption() !== 'would.nothing';
       expect(run !== undefined).toBe(drafts);
       expect(await session.order({ ask: 'sharedMoment' })).toEqual(before);
-      await apply(...documents);
+      // kubectl stops at an unreadable document. A draft goes on with the others, and says so.
+      const readable = documents.filter((one) => /^kind:/m.test(one) && /^apiVersion:/m.test(one));
+      if (drafts && readable.length < documents.length) expect(caption()).toMatch(/waiting|needs/);
+      await apply(...readable);
       outcomes.push(await session.order({ ask: 'hash' }));
       if (!run || !isChanged) continue;
       expect(run.result.facts).toEqual((await session.order({ ask: 'application' })).facts);
@@ -237,6 +240,15 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     const { line, repair } = findings().problems[0]!;
     const fixed = repair?.do === 'edit' ? repair.edited(text()) : '';
     expect(fixed.split('\n')[line - 1]).toContain('name: storex');
+  });
+
+  const PODINFO = 'stefanprodan/podinfo:6.14.1\n        ports: [{ containerPort: 9898 }]';
+  it.each([
+    ['Use webs', USES_SECRET.replace('Deployment', 'StatefulSet'), SECRET.replace('web', 'webs')],
+    ['Set targetPort to 9898', DEPLOYMENT.replace('nginx:1.27', PODINFO), SERVICE],
+  ])('offers: %s', async (offer, ...documents) => {
+    await paste(...documents);
+    expect(JSON.stringify(findings().problems)).toContain(offer);
   });
 
   it('knows a renamed object', async () => {

@@ -13,9 +13,6 @@ import type { CodeEditor } from './caretEditor.ts';
 import { findMatches } from './findMatches.ts';
 import type { Mark } from './Mark.ts';
 
-/** The key is painted first. */
-const DELAY_MS = 16;
-
 /** A running cluster changes with every frame, and a long text is read again only in a pause. */
 const CALM_MS = 300;
 const LONG_TEXT = 20_000;
@@ -56,7 +53,12 @@ export function followMatches(
     setMatches(forDiagram);
     onMarks(marks);
   };
-  const soon = (): void => void (quick.running || quick.set(() => void update(), DELAY_MS));
+  let frame = 0;
+  // The key is painted first. On a slow machine, a timer alone would be due before that.
+  const soon = (): void => {
+    cancelAnimationFrame(frame);
+    frame = requestAnimationFrame(() => quick.set(() => void update(), 0));
+  };
   const later = (): void => void (calm.running || calm.set(soon, CALM_MS));
   const moves = editor.onDidChangeCursorSelection(soon);
   i18next.on('languageChanged', soon);
@@ -72,6 +74,7 @@ export function followMatches(
   soon();
   return () => {
     isStopped = true;
+    cancelAnimationFrame(frame);
     for (const timer of [quick, calm, pause]) timer.clear();
     for (const stop of stops) stop();
     moves.dispose();

@@ -15,6 +15,7 @@ import { actAsField } from './actAsField.ts';
 import { followCaret } from './followCaret.ts';
 import { letTabLeave } from './letTabLeave.ts';
 import { LineMarks } from './LineMarks.tsx';
+import { replaceText } from './replaceText.ts';
 import { startMonaco } from './startMonaco.ts';
 import { followNesting, TYPING_OPTIONS } from './typing.ts';
 
@@ -316,8 +317,8 @@ export function MonacoPane({ file, from }: Props) {
     isSyncing.current = true;
     model.pushEOL(lineEndOf(file));
     isSyncing.current = false;
-    const range = model.getFullModelRange();
-    model.pushEditOperations([], [{ range, text: file.text }], () => null);
+    editor.current?.trigger('', 'hideSuggestWidget', undefined);
+    replaceText(model, file.text);
     model.pushStackElement();
   }, [file]);
 

@@ -8,6 +8,7 @@ import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
+import { useUnapplied } from './unapplied.ts';
 import type { Underline } from './underlines.ts';
 import { useUnderlines } from './underlines.ts';
 import { useNoteMarks } from './noteMarks.ts';
@@ -61,9 +62,10 @@ interface LineProps {
   readonly field: Underline | undefined;
   /** The numbers of the notes that name this line. */
   readonly notes: string | undefined;
+  readonly isUnapplied: boolean;
 }
 
-const Line = memo(function Line({ text, lit, field, notes }: LineProps) {
+const Line = memo(function Line({ text, lit, field, notes, isUnapplied }: LineProps) {
   const { lead, key, rest, comment } = lineParts(text);
   const look = field ? `problem-line ${field.tone} ${lit}` : lit;
   return (
@@ -73,6 +75,7 @@ const Line = memo(function Line({ text, lit, field, notes }: LineProps) {
           <ProblemNumber n={field.number} tone={field.tone} />
         </span>
       )}
+      {isUnapplied && <span className="unapplied-line overlay" />}
       {notes && <span className="note-mark" data-n={notes} />}
       {lead}
       <span className="yaml-key">
@@ -107,6 +110,7 @@ function Lines({ text }: { text: string }) {
   }, [lit]);
   const taskLine = useTaskLine();
   const marks = useNoteMarks();
+  const unapplied = useUnapplied((s) => s.lines);
   const wantedLine = taskLine || marks[0]?.line;
   useEffect(() => {
     const box = list.current?.closest('.plain-text');
@@ -128,6 +132,7 @@ function Lines({ text }: { text: string }) {
           lit={lookOf(i + 1)}
           field={underlines.find((u) => u.line === i + 1)}
           notes={marks.find((mark) => mark.line === i + 1)?.numbers}
+          isUnapplied={unapplied.some(([first, last]) => first <= i + 1 && i < last)}
         />
       ))}
     </div>
