@@ -507,6 +507,7 @@ describe('the house', () => {
       'engine/shell/text/Regex.ts': 'one character class, tested against one character',
       'engine/shell/tools/filters/columns.ts': 'a character class from a constant table',
       'go/yaml/yamlSchema.ts': 'its own constant patterns',
+      'standalone/preloadLink.ts': 'the patterns of the table of destinations',
       'testing/golden/TemplateMatcher.ts': 'texts of recordings',
       'testing/golden/tracesNames.ts': 'names in recordings',
     };

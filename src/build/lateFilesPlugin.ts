@@ -13,7 +13,7 @@ interface Output {
 }
 
 /** Returns the length of a built file. */
-export function sizeOf(o: Output): number {
+export function builtLength(o: Output): number {
   return (o.code ?? o.source ?? '').length;
 }
 
@@ -63,7 +63,7 @@ function lateFiles(bundle: Bundle): LateFiles {
   );
   const late = all
     .filter((o) => /\.(js|css)$/.test(o.fileName) && !first.has(o.fileName))
-    .sort((a, b) => sizeOf(a) - sizeOf(b));
+    .sort((a, b) => builtLength(a) - builtLength(b));
   const isWorker = (o: Output): boolean =>
     o.type === 'asset' && o.fileName.endsWith('.js') && !isShared(o.fileName);
   const parts = late.filter((o) => !isWorker(o)).map((o) => o.fileName);

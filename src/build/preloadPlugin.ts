@@ -1,7 +1,7 @@
 import type { Plugin, Rolldown } from 'vite';
 import { FIRST_TEXTS } from '../app/base/i18n/firstTexts.ts';
 import { LANGUAGES } from '../app/base/i18n/languages.ts';
-import { chunkOf, isShared, withImports, sizeOf } from './lateFilesPlugin.ts';
+import { chunkOf, isShared, withImports, builtLength } from './lateFilesPlugin.ts';
 import { compileStandalone } from './standalonePlugin.ts';
 import { DESTINATIONS } from '../app/base/link/destinations.ts';
 import type { Destination } from '../app/base/link/destinations.ts';
@@ -22,7 +22,7 @@ function filesOf(sources: readonly string[], bundle: Rolldown.OutputBundle): rea
   const own = sources.map((source) => chunkOf(source, chunks));
   return [...withImports([...own, ...facades], bundle)]
     .filter((name) => name in bundle && !first.has(name) && !isShared(name))
-    .sort((a, b) => sizeOf(bundle[a]!) - sizeOf(bundle[b]!));
+    .sort((a, b) => builtLength(bundle[a]!) - builtLength(bundle[b]!));
 }
 
 /** Returns what `standalone/preloadLink.ts` requests for a destination. */

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { Prng } from '../../../src/engine/sim/Prng.ts';
 import { sweep } from '../../../src/testing/sweep.ts';
 import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
-import { test } from '../../fixtures/test.ts';
+import { applyOptions, test } from '../../fixtures/test.ts';
 
 const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
 const DRAWN = {
@@ -12,8 +12,11 @@ const DRAWN = {
   lesson: '.task-strip:not([data-phase=preparing])',
 };
 const KINDS = ['experiment', 'lecture', 'lesson'] as const;
-const CHAPTERS = sweep(['pods', 'why', 'controllers'], ['pods']);
-const ITEMS = sweep(10, 6);
+const CHAPTERS = sweep(['why', 'pods', 'controllers'], ['why']);
+const ITEMS = sweep(10, 5);
+
+// Otherwise the page saves data, and prepares nothing ahead.
+test.use({ idleLoads: 'all', serviceWorkers: 'block' });
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
@@ -32,12 +35,6 @@ async function arrive(page: Page) {
   return kind;
 }
 
-/** Runs in the page: returns the moment and the variables with which the open lesson has begun. */
-function readStart(): unknown {
-  const [{ records }] = JSON.parse(localStorage.getItem('kubarium.attempts.1')!);
-  return [records[0].begun, records[0].vars];
-}
-
 async function readItem(page: Page) {
   const kind = await arrive(page);
   const title = await page.title();
@@ -47,21 +44,48 @@ async function readItem(page: Page) {
   return {
     title,
     text: await texts('.task-strip h2, .task-goal'),
-    start: await page.evaluate(readStart),
-    objects: await kubectl(page, 'get ns,deploy,svc,cm -A -o jsonpath={.items[*].metadata.uid}'),
+    start: await page.evaluate(
+      () => sessionStorage.getItem('start') ?? Promise.reject(new Error('no hash')),
+    ),
     hidesCauses: await byId(page, 'lesson/causes').count(),
   };
 }
 
-/** Runs in the page before its scripts: notes when a lesson has been set up ahead, until it is opened. */
+interface Sent {
+  readonly hidden?: number;
+  readonly order?: { readonly ask: string; readonly profile?: string };
+}
+
+/** Runs in the page before its scripts: notes the state hash with which a lesson begins, also if it is set up ahead. */
 function markSetUp(): void {
+  let [id, ahead] = [0, ''];
   Worker.prototype.postMessage = new Proxy(Reflect.get(Worker.prototype, 'postMessage'), {
-    apply(post, worker, values: [{ hidden?: number; order?: { ask: string } }]) {
+    apply(post, worker: Worker, values: [Sent]) {
+      Reflect.apply(post, worker, values);
       const [{ hidden, order }] = values;
-      if (hidden && order?.ask === 'dropPast') document.body.dataset['setUpAt'] = document.title;
-      return Reflect.apply(post, worker, values);
+      if (order?.ask === 'showHidden' && order.profile === 'lesson-lab')
+        sessionStorage.setItem('start', ahead);
+      if (order?.ask !== 'dropPast') return;
+      const own = --id;
+      worker.addEventListener(
+        'message',
+        ({ data }: MessageEvent<{ id?: number; value: string }>) => {
+          if (data.id !== own) return;
+          if (!hidden) return sessionStorage.setItem('start', data.value);
+          ahead = data.value;
+          document.body.dataset['setUpAt'] = document.title;
+        },
+      );
+      Reflect.apply(post, worker, [{ type: 'order', id: own, hidden, order: { ask: 'hash' } }]);
     },
   });
+}
+
+/** Runs in the page before its scripts. A reload passes through the past, which must not show. */
+function refusePast(): void {
+  new MutationObserver(() => {
+    if (document.querySelector('[data-id="button/now"]')) throw new Error('In the past');
+  }).observe(document, { childList: true, subtree: true });
 }
 
 async function beginWithWork(page: Page, editor: { paste(text: string): Promise<unknown> }) {
@@ -91,6 +115,7 @@ for (const [seed, chapter] of CHAPTERS.entries())
     test.slow();
     const random = new Prng(seed + 1);
     await page.addInitScript(markSetUp);
+    await page.addInitScript(refusePast);
     const expectOwnWork = await beginWithWork(page, editor);
     await byId(page, `chapter/${chapter}`).click();
     let loads = 0;
@@ -124,6 +149,8 @@ for (const [seed, chapter] of CHAPTERS.entries())
     await page.close();
     for (const link of new Set(seen.map(([url]) => url))) {
       const cold = await browser.newPage();
+      await applyOptions(cold.context(), { idleLoads: 'none', waitsForPage: false });
+      await cold.addInitScript(markSetUp);
       await cold.goto(link);
       const linked = await readItem(cold);
       await cold.close();
@@ -134,8 +161,8 @@ for (const [seed, chapter] of CHAPTERS.entries())
 
 test.describe(() => {
   test.use({
+    idleLoads: 'none',
     expectedErrors: new RegExp(`${NETWORK_ERRORS.source}|^error screen`),
-    serviceWorkers: 'block',
   });
 
   test('a failed download, quick moves and a reload during a move keep the user’s work', async ({

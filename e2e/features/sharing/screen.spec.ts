@@ -62,7 +62,7 @@ test('on a phone, a tap outside closes the menu, and Back closes a dialog @relea
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('Back leads from a lesson to the Lessons page, and the lesson goes on @release', async ({
+test('Back leads from a lesson to the Lessons page, and on to the user’s cluster @release', async ({
   page,
 }) => {
   await open(page, 'scenario=small#template=nginx');
@@ -76,8 +76,10 @@ test('Back leads from a lesson to the Lessons page, and the lesson goes on @rele
   await page.goBack();
   await expect(byId(page, 'course/start')).toBeVisible();
   await page.goBack();
-  await expect(task).toBeVisible();
-  await expect(page).toHaveURL(/lesson=first-pod[^#]*$/);
+  await expect(byId(page, 'course/start')).toBeHidden();
+  const { stdout } = await page.evaluate(() => window.kubarium.kubectl('config current-context'));
+  expect(stdout.trim()).toBe('lab');
+  await expect(task).toBeHidden();
 });
 
 test('Back from the Traffic view leaves the objects of its case in the cluster @release', async ({

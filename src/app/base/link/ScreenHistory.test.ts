@@ -175,9 +175,9 @@ describe('the history', () => {
     page.window.addEventListener('hashchange', onHashChange);
     page.replaceUrl('/?details=0#template=job');
     await page.click({ view: 'traffic' });
-    page.replaceUrl('/?view=traffic&lesson=raft');
+    page.replaceUrl('/?view=traffic&nodes=a');
     await page.window.go(-1);
-    expect(page.window.location.href).toBe('http://host/?lesson=raft');
+    expect(page.window.location.href).toBe('http://host/?nodes=a');
     expect(onHashChange).not.toHaveBeenCalled();
   });
 

@@ -11,7 +11,7 @@ import { showsArticle, useLectureMode, useReading } from '../stores/lectureMode.
 import { isComparing, stopComparing } from '../stores/panelPlaces.ts';
 import { withScreen } from './screenUrl.ts';
 import { pushUrl, replaceUrl, writtenUrl } from './writeUrl.ts';
-import { useMoves } from './moveStore.ts';
+import { useMoves } from '../stores/moveStore.ts';
 import { itemOf, destinationOf } from './destinations.ts';
 import { useInExam } from '../stores/lessonStore.ts';
 import { queryParameters } from './address.ts';

@@ -13,7 +13,7 @@ import { embedsExperiment } from '../../base/link/blockPanels.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { onFirstUse, waitingFor } from './onFirstUse.ts';
 import { destinationOf } from '../../base/link/destinations.ts';
-import { useMoves } from '../../base/link/moveStore.ts';
+import { useMoves } from '../../base/stores/moveStore.ts';
 import { moveUnderWay } from './moves/moveTo.ts';
 
 declare global {

@@ -14,7 +14,7 @@ import { isReload } from '../../panels/keep/tab.ts';
 import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
 import { namesCoursePage } from '../../base/link/destinations.ts';
-import { readReturn } from '../../base/link/moveStore.ts';
+import { readReturn } from '../../base/stores/moveStore.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { namesExperiment } from '../../base/link/address.ts';
 

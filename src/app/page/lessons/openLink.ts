@@ -8,7 +8,7 @@ import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';
 import { resumeLesson, returnToLesson } from './player.ts';
-import type { Way } from '../../base/link/moveStore.ts';
+import type { Way } from '../../base/stores/moveStore.ts';
 
 /** Follows `#lesson=CODE`, `?course=`, `?lesson=` and `?exam=`. A lesson that is under way is resumed. */
 export async function openLink(query: URLSearchParams, hash: string, way: Way): Promise<void> {

@@ -31,6 +31,7 @@ vi.mock('../../base/kit/claim.ts', () => {
 });
 vi.mock('../../base/session/session.ts', () => ({
   session: {
+    caughtUp: async () => undefined,
     order: async (order: { ask: string }) => {
       browser.orders.push(order);
       if (order.ask === 'unkept') return new Promise((resolve) => (browser.fail = resolve));

@@ -35,7 +35,7 @@ function continues(tab: Tab, { rows, link }: Arrival): boolean {
   if (tab.isChosen) return true;
   const row = rows.find(({ id }) => id === tab.visit);
   if (link === '' && isEmptyReplacement(row, rows)) return false;
-  if (isReload()) return true;
+  if (isReload() && !hasMoved()) return true;
   // A shared run is no part of `link`, and the plain URL leads away from one that was only watched.
   return link === '' ? !(row?.isLinked && !row.touched) : hasMoved();
 }

@@ -11,7 +11,7 @@ import { ItemLink } from './ItemLink.tsx';
 import { destinationUrl, openDestination } from './openItem.ts';
 import { useNext } from './useNext.ts';
 import { usePosition } from './usePosition.ts';
-import { useMoves } from '../../../base/link/moveStore.ts';
+import { useMoves } from '../../../base/stores/moveStore.ts';
 import { useExpectedMove } from './useExpectedMove.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { namesExperiment } from '../../../base/link/address.ts';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useMoves } from '../../../base/link/moveStore.ts';
+import { useMoves } from '../../../base/stores/moveStore.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 
 /** Has the page prepare what a URL names, because the learner is likely to go there next. */

@@ -1,7 +1,7 @@
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
-import type { Way } from '../../../base/link/moveStore.ts';
-import { readReturn, useMoves } from '../../../base/link/moveStore.ts';
+import type { Way } from '../../../base/stores/moveStore.ts';
+import { readReturn, useMoves } from '../../../base/stores/moveStore.ts';
 import { screenOfUrl } from '../../../base/link/screenUrl.ts';
 import { lockUrl, pushUrl, replaceUrl, writtenUrl } from '../../../base/link/writeUrl.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';

@@ -1,7 +1,7 @@
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
-import type { Way } from '../../../base/link/moveStore.ts';
-import { setMoving } from '../../../base/link/moveStore.ts';
+import type { Way } from '../../../base/stores/moveStore.ts';
+import { setMoving } from '../../../base/stores/moveStore.ts';
 import { lockUrl, replaceUrl, writtenUrl } from '../../../base/link/writeUrl.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';

@@ -1,6 +1,6 @@
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
-import type { Way } from '../../../base/link/moveStore.ts';
+import type { Way } from '../../../base/stores/moveStore.ts';
 import { withoutScreen } from '../../../base/link/screenUrl.ts';
 
 const OF_ITEM = [

@@ -44,7 +44,7 @@ export async function openPage(settings: Settings, texts: Promise<void>): Promis
   // If that fails, the second attempt explains why.
   const shown = isTextFirst ? await fetchLate(() => show()).catch(() => undefined) : undefined;
   // An embed must be drawn before its item asks for a panel.
-  const turn = cluster === 'later' && !shown ? session.started : requestBoots(settings);
+  const turn = name === 'course' && !isPage ? session.started : requestBoots(settings);
   const item = turn.then(() => shown ?? fetchClicked(show));
   waitBeforeMoves(enterFirstItem(settings, item, 'load'));
   await Promise.all([isPage && !isTextFirst && headStart(settings), texts]);

@@ -11,7 +11,7 @@ import { handedIn } from '../../../base/session/handedIn.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import type { Item, Preparation } from './Item.ts';
-import { useMoves } from '../../../base/link/moveStore.ts';
+import { useMoves } from '../../../base/stores/moveStore.ts';
 
 /** Scripts that are fetched together. */
 const GROUP_SIZE = 12;
