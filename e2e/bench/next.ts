@@ -1,4 +1,6 @@
 // From item to item of the course: `npm run bench -- next`.
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
 import type { Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import { figure, median } from '../../src/bench/Figure.ts';
@@ -34,7 +36,10 @@ async function pressNext(page: Page): Promise<number> {
     setTimeout(() => link.click());
     return Date.now();
   });
-  return Number(await (await page.waitForFunction(shownAt, left)).jsonValue()) - pressed;
+  const shown = await page.waitForFunction(shownAt, left, { timeout: 60_000 });
+  const time = Number(await shown.jsonValue()) - pressed;
+  process.stderr.write(`${time} ms to ${page.url()}\n`);
+  return time;
 }
 
 /** Runs in the page before its scripts: counts the timers that are pending. */
@@ -78,21 +83,18 @@ async function openOffline(page: Page, url: string): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
 }
 
-/** Goes through the whole course in one tab. Returns the URLs on the way. */
-async function walkCourse(page: Page): Promise<readonly string[]> {
+test('next memory', async ({ page }) => {
+  test.setTimeout(1_800_000);
   await page.addInitScript(countTimers);
   await openOffline(page, BUILDS[0]!.url);
   const before = await countAtRest(page);
   await page.goBack();
-  const urls: string[] = [];
-  while (!page.url().includes('section=test')) {
-    if (!page.url().includes('chapter=')) urls.push(page.url());
-    await pressNext(page);
-  }
+  await page.locator(NEXT).waitFor();
+  while (!page.url().includes('section=test')) await pressNext(page);
   const after = await countAtRest(page);
   const sizes = await heaps(await page.context().newCDPSession(page));
   const size = Object.values(sizes).reduce((sum, bytes) => sum + bytes / 1e6, 0);
-  const when = `after ${urls.length} items in one tab`;
+  const when = 'after the whole course in one tab';
   report(figure('next-memory', `the heaps ${when}`, size, { unit: 'MB', target: '<= 200' }));
   for (const name of ['workers', 'timers'] as const)
     report(
@@ -101,13 +103,22 @@ async function walkCourse(page: Page): Promise<readonly string[]> {
         target: '<= 0',
       }),
     );
-  await page.close();
-  return urls;
+});
+
+/** Returns the queries of the course's items, without the optional ones. */
+function courseQueries(): readonly string[] {
+  const { chapters } = parse(readFileSync('src/scenarios/course.yaml', 'utf8')) as {
+    chapters: Record<string, string[]>[];
+  };
+  return chapters
+    .flatMap((chapter) =>
+      ['understand', 'predict', 'practice', 'fix'].flatMap((phase) => chapter[phase] ?? []),
+    )
+    .map((key) => `?lang=en&${key.replace('/', '=')}${key.startsWith('lecture') ? '&read=1' : ''}`);
 }
 
-test('next', async ({ page, browser }) => {
+test('next time', async ({ browser }) => {
   test.setTimeout(3_600_000);
-  const urls = await walkCourse(page);
   const builds = [];
   for (const { url } of BUILDS) {
     const tab = await browser.newPage();
@@ -116,15 +127,16 @@ test('next', async ({ page, browser }) => {
     builds.push({ url, tab, times: [] as number[] });
   }
   // Each item is reached from the one before it, as a learner does.
-  for (const earlier of urls.slice(0, -1).filter((_, index) => index % EVERY === 0))
+  for (const earlier of courseQueries()
+    .slice(0, -1)
+    .filter((_, index) => index % EVERY === 0))
     for (const { url, tab, times } of builds) {
-      await tab.goto(url + new URL(earlier).search);
+      await tab.goto(url + earlier);
       await tab.waitForFunction(shownAt, url);
       do await pressNext(tab);
       while (tab.url().includes('chapter='));
       await wait(STAY_MS);
       times.push(await pressNext(tab));
-      process.stderr.write(`${times.at(-1)} ms to ${tab.url()}\n`);
       await tab.goto('about:blank');
     }
   const [value = 0, other] = builds.map(({ times }) => median(times));

@@ -90,7 +90,7 @@ export function CourseBar({ itemKey, fallback }: Props) {
       <ChapterItems {...position} />
       {returnTo && item.kind === 'lecture' ? (
         <CourseLink
-          className="btn primary course-bar-skip"
+          className="btn course-bar-skip"
           data-id="course/return"
           href={returnTo}
           onOpen={() => handedIn().moveTo(returnTo, 'return')}
