@@ -43,7 +43,9 @@ export function draftRepair(
   details: DraftDetails,
   { t, language }: { readonly t: Translate<'draft'>; readonly language: keyof Worded },
 ): Repair | undefined {
-  const { remedy, button } = (problem.remedy.do === 'line' && problem.remedy.inDraft) || problem;
+  const isNew = details.run.applied.some(({ key, before }) => key === problem.object && !before);
+  const { remedy, button } =
+    (isNew && problem.remedy.do === 'line' && problem.remedy.inDraft) || problem;
   const file = (): EditorFile => activeFile(useEditor.getState());
   if (remedy.do === 'install') return { do: 'proposeAddon', addon: remedy.addon };
   if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))

@@ -116,7 +116,8 @@ function reasonOf(w: WorkloadSubject, pod: Pod, why: Unschedulable): Reason {
     ko: `**이 Pod에 맞는 노드가 없습니다.** ${plain(closest.words)}`,
   };
   const isScaled = closest.subject === 'pods' && 'replicas' in (w.object.spec ?? {});
-  if (isScaled) return { says, field: ['spec', 'replicas'] };
+  if (isScaled && w.pods.some(({ spec }) => spec?.nodeName))
+    return { says, field: ['spec', 'replicas'] };
   return withReplicas({ says, field: closest.field ?? [...w.field, 'containers'] }, w, closest);
 }
 

@@ -67,7 +67,9 @@ export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
 
 /** Puts a Service that selects nothing above the last card that has none, so that it stays there while its selector is written. */
 export function withWaitingService(units: readonly Unit[]): readonly Unit[] {
-  const bare = units.findLast(({ services }) => services.length === 0);
+  const bare = units.findLast(
+    ({ services, workloads }) => services.length === 0 && !workloads[0]!.kind.endsWith('Job'),
+  );
   const waiting = units.find(
     ({ services, workloads }) => workloads.length === 0 && services[0]!.elsewhere.length === 0,
   );
