@@ -3,6 +3,9 @@ import { basename, join, posix } from 'node:path';
 import { parseSync } from 'vite';
 import { describe, expect, it } from 'vitest';
 import { filesBelow } from './build/filesBelow.ts';
+import { drawing } from './lessons/lecture/picture.ts';
+import { SCENE_NAMES } from './protocol/sceneNames.ts';
+import { SUBVIEW_NAMES } from './protocol/subviews.ts';
 import type { Import } from './testing/Layers.ts';
 import { circles, Layers } from './testing/Layers.ts';
 
@@ -282,6 +285,33 @@ function foreignWrites({
     .map((n) => `${path}:${text.slice(0, n.start).split('\n').length}`);
 }
 
+const PICTURE_NAMES = new Set<unknown>([
+  ...drawing.view.wrapped.options,
+  ...SUBVIEW_NAMES,
+  ...SCENE_NAMES,
+]);
+
+/** Returns whether code has the full name of a picture, or compares a field that names one. */
+function testsPictureName({ text, program }: Pick<Source, 'text' | 'program'>): boolean {
+  const isTest = (field: unknown, literal: unknown): boolean => {
+    const name = (literal as SourceNode | null)?.['value'];
+    const code = text.slice((field as SourceNode).start, (field as SourceNode).end);
+    // Two of the page's own views have the names of pictures.
+    if ((name === 'cluster' || name === 'application') && /^(.*\)\.|s\.)?view$/.test(code))
+      return false;
+    return PICTURE_NAMES.has(name) && /\b(view|shows?|scene(Name|\.kind)?)('\])?$/.test(code);
+  };
+  let isFound = /'(view|show|scene):\w+'/.test(text);
+  visit(program, (n) => {
+    if (n.type === 'BinaryExpression') isFound ||= isTest(n['left'], n['right']);
+    if (n.type === 'SwitchStatement')
+      isFound ||= (n['cases'] as SourceNode[]).some((one) =>
+        isTest(n['discriminant'], one['test']),
+      );
+  });
+  return isFound;
+}
+
 describe('the house', () => {
   it('keeps to its layers', () => {
     expect(LAYERS.faults(imports)).toEqual([]);
@@ -426,6 +456,41 @@ describe('the house', () => {
       'a.ts:4',
       'a.ts:5',
     ]);
+  });
+
+  it("reads a picture's traits, and not its name, in the places that show any picture", () => {
+    // A new picture needs no edit in any of these.
+    const reasons: Readonly<Record<string, string>> = {
+      'app/base/picture/oneSpelling.ts': 'the released spellings',
+      'app/page/lectures/useDemoOfWorkers.ts':
+        'tells the one scene on the live map from the guides',
+      'app/page/lessons/arrangePage.ts': 'the tabs of the live Application view',
+      'app/page/lessons/playerStore.ts': 'a tab of the live Traffic view',
+      'app/page/recorder/differencesFromPage.ts': 'what only the live views have',
+      'app/page/recorder/proposal/choosePicture.ts':
+        'whether an open tab or rollout is still meant',
+      'app/page/recorder/proposeText.ts': 'titles for the live views that have no caption',
+      'lessons/experiment/pictureMistakes.ts': 'the runner records Over time itself',
+    };
+    const hosts =
+      /^(lessons|app\/base\/(picture|experiment)|app\/views\/comparison|app\/page\/(authoring|experiments|figures|lectures|lessons|pictures|reader|recorder))\/|\/(openSubview|followRollouts|pictureOf)\.ts$/;
+    const testing = sources.filter((s) => hosts.test(s.path) && testsPictureName(s));
+    expect(testing.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
+    for (const text of [
+      "step.view === 'cluster'",
+      "shown['show'] !== 'storage'",
+      "new Set(['show:time'])",
+      "switch (scene) { case 'write': }",
+    ]) {
+      const program = parseSync('a.ts', text).program as unknown as SourceNode;
+      expect(testsPictureName({ text, program }), text).toBe(true);
+    }
+  });
+
+  it("imports only types into a picture's traits, which every place loads", () => {
+    expect(
+      imports.filter(({ from, isType }) => /^app\/views\/.*\/traits\.ts$/.test(from) && !isType),
+    ).toEqual([]);
   });
 
   it('has no barrels', () => {

@@ -61,7 +61,6 @@ interface TextFiles {
   overview: typeof import('./panels/canvas/large/overview.en.json');
   packetHops: typeof import('./panels/timeline/packetHops.en.json');
   path: typeof import('./views/traffic/path/path.en.json');
-  storage: typeof import('./views/application/storage/storage.en.json');
   origin: typeof import('./views/application/image/origin.en.json');
   pod: typeof import('./views/application/pod/pod.en.json');
   compareButton: typeof import('./panels/editor/change/compareButton.en.json');

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { PictureFacts } from '../app/base/picture/PictureEntry.ts';
 import { readResult } from '../app/page/lessons/result/readResult.ts';
-import { namedPicture, timeSubjectOf } from '../app/page/lessons/result/resultPictures.ts';
+import { liveResult, namedPicture } from '../app/page/lessons/result/resultPictures.ts';
 import { pictureName } from '../app/page/pictures/pictureTable.ts';
 import type { Attempt } from '../lessons/Attempt.ts';
 import { fill } from '../lessons/variables.ts';
@@ -10,7 +10,7 @@ import type { LessonWorld } from './LessonWorld.ts';
 
 /** Returns the keys of the objects that a picture's fields name. */
 function namedKeys({ picture }: PictureFacts): readonly string[] {
-  const named = 'scene' in picture ? [] : [picture.focus, picture.inside, picture.subject];
+  const named = 'scene' in picture ? [] : [picture.focus, picture.subject];
   return [picture.select, ...named].flat().flatMap((key) => (key?.includes('/') ? key : []));
 }
 
@@ -56,7 +56,7 @@ export async function expectResult(
   const acted = named?.do ? [] : (effects?.subject.filter((key) => !key.startsWith('Node/')) ?? []);
   const holdsAction = acted.some((key) => holds(after, key) || holds(before, key));
   expect.soft(holdsAction || acted.length === 0, `${name} holds one of ${acted.join()}`).toBe(true);
-  const timed = timeSubjectOf(task);
+  const timed = liveResult(task)?.subject;
   const { vars } = attempt.recordOf(index)!;
   if (timed !== undefined) await expectPodsOverTime(world, fill(timed, vars), name);
 }

@@ -4,9 +4,14 @@ import { MEASURE_NAMES } from './Experiment.ts';
 import type { Mistake } from './Mistake.ts';
 import { unlessAmong } from './Mistake.ts';
 
+/** Returns whether a picture is Over time, which the runner records itself. */
+export function showsTime(picture: Experiment['picture']): boolean {
+  return 'show' in picture && picture.show === 'time';
+}
+
 /** Returns the results that an experiment can name. Other pictures than Over time add theirs during the run. */
 export function knownResults({ picture }: Experiment): readonly string[] | undefined {
-  if (!('show' in picture) || picture.show !== 'time') return undefined;
+  if (!showsTime(picture)) return undefined;
   return MEASURE_NAMES.filter((name) => name !== 'auto' && name !== 'outcome');
 }
 

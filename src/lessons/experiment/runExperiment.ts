@@ -8,7 +8,7 @@ import type { Step } from '../Lesson.ts';
 import { runsCommands } from '../runCommand.ts';
 import { fill } from '../variables.ts';
 import { conditionsOf } from './conditionsOf.ts';
-import type { Choices, Experiment, ExperimentPicture } from './Experiment.ts';
+import type { Choices, Experiment } from './Experiment.ts';
 import type { ExperimentRun, PictureReader, PictureValues } from './ExperimentRun.ts';
 import { judgeRun } from './judgeRun.ts';
 import { RunError } from './RunError.ts';
@@ -18,6 +18,7 @@ import { Trial } from './Trial.ts';
 import type { TrialWorker } from './TrialPort.ts';
 import { TrialPort } from './TrialPort.ts';
 import { variantOf } from './variantOf.ts';
+import { showsTime } from './pictureMistakes.ts';
 
 /** What all runs of an experiment share. */
 export interface RunSetting<Facts> extends Supplies {
@@ -55,10 +56,6 @@ const LEAD = { share: 1 / 20, least: 1, most: 15 };
 const RECORDED_KINDS = new Set([...WORKLOADS, 'Job', 'CronJob', 'Pod', 'Node']);
 
 let versions = 0;
-
-function showsTime(picture: ExperimentPicture): boolean {
-  return 'show' in picture && picture.show === 'time';
-}
 
 function secondsOf(steps: readonly Step[]): number {
   return steps.reduce((sum, { wait = 0 }) => sum + wait, 0);

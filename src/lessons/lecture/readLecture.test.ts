@@ -6,8 +6,9 @@ import { neverEnds } from './neverEnds.ts';
 import { lectureOutline, slideNumber } from './outline.ts';
 import { isTruncated } from './figureImage.ts';
 import { ownFileProblems } from './ownFileProblems.ts';
-import { readLecture, surveyLecture } from './readLecture.ts';
+import { readLecture } from './readLecture.ts';
 import { withFile } from './withFile.ts';
+import { surveyLecture } from './surveyLecture.ts';
 
 const HEAD = 'id: a\ntitle: A\nchapters:\n  - title: C\n    steps:\n';
 

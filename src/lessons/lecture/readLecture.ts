@@ -15,8 +15,7 @@ import { variablesIn } from '../variables.ts';
 import { imageProblem, isBitmap } from './figureImage.ts';
 import type { Chapter, Lecture } from './Lecture.ts';
 import { LECTURE } from './Lecture.ts';
-import { neverEnds } from './neverEnds.ts';
-import { lectureOutline, listedSlides } from './outline.ts';
+import { listedSlides } from './outline.ts';
 import { LIT_NAMES } from './picture.ts';
 
 /** Returns whether a name is a part or a key, or can be a node or zone of a chapter. Its run tells for sure. */
@@ -146,23 +145,6 @@ function lectureOf(text: string): Read<Lecture> {
     (find) => find(read.value, doc.value),
   );
   return problems.length > 0 ? { problems } : read;
-}
-
-/** Returns the line of each step in a lecture's outline, and its commands that never end. */
-export function surveyLecture(lecture: Lecture, source: string) {
-  const doc = readDocument(normalized(source));
-  const lineOf = (path: Path): number => ('value' in doc ? doc.value.lineOf(path) : 0);
-  const stepLines = lectureOutline(lecture).map(({ chapter, index }) =>
-    lineOf(['chapters', chapter, 'steps', index]),
-  );
-  const isTimed = ([, c, , s, field, i]: Path): boolean => {
-    const step = field === 'do' && lecture.chapters[c as number]!.steps[s as number]!;
-    return step && 'do' in step && 'at' in step.do[i as number]!;
-  };
-  const endless = [...stringsIn(lecture.chapters, ['chapters'])]
-    .filter(([text, path]) => path.at(-1) === 'run' && neverEnds(text) && !isTimed(path))
-    .map(([detail, path]): Problem => ({ line: lineOf(path), code: 'endless', detail }));
-  return { stepLines, endless };
 }
 
 /** Reads a lecture from YAML. */

@@ -18,10 +18,10 @@ export type SceneFields = InferOutput<ObjectSchema<typeof scenic, undefined>>;
 export type Picture = ViewFields | SceneFields;
 
 /** A picture's fields as a file has them, without the defaults. */
-export type WrittenFields<Fields> = { readonly [Name in keyof Fields]?: unknown };
+export type WrittenFields = { readonly [Name in keyof ViewFields | keyof SceneFields]?: unknown };
 
 /** What a reader gets at the picture's moment. */
-export interface PictureSource<Fields = ViewFields, Before = undefined> {
+export interface PictureSource<Fields = object, Before = undefined, Ended = object> {
   /** Its variables are filled in. */
   readonly picture: Fields;
   readonly order: SendOrder;
@@ -29,8 +29,8 @@ export interface PictureSource<Fields = ViewFields, Before = undefined> {
   readonly keep: <A extends Ask>(question: A) => Promise<Answers[A['ask']]>;
   /** The result of the entry's `begin`. A slide is read later, and has only `action`. */
   readonly before: Before | undefined;
-  /** What is known about the action that has led to this moment. */
-  readonly action: ViewFacts;
+  /** What is known about the action that has led to this moment, with the result of the entry's `end`. */
+  readonly action: ViewFacts & Partial<Ended>;
   /** What has happened in a slide's chapter so far, oldest first. Without it, a scene is about the action alone. */
   readonly history?: {
     readonly stories: readonly Story[];
@@ -48,7 +48,7 @@ export interface PictureSource<Fields = ViewFields, Before = undefined> {
 }
 
 /** The input of an entry's drawing. */
-export interface DrawingProps<Facts, Fields = ViewFields> {
+export interface DrawingProps<Facts, Fields = object> {
   readonly picture: Fields;
   readonly facts: Facts;
   /** It has a slide to itself, so no heading of a run says what it is about. */
@@ -73,14 +73,13 @@ export interface DrawingProps<Facts, Fields = ViewFields> {
 }
 
 /** The definition of a picture, for every place that shows it. Only its drawings may need a DOM. */
-export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
+export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object> {
   /** The texts of its sentence and its drawing. */
   readonly texts: readonly TextNamespace[];
   /** Returns the screen on which the live page shows it, and so its URL. */
   open(picture: Fields): Partial<Screen>;
   /** Returns its fields while the live page shows it. `now` is the moment that they are for, µs. */
-  // oxlint-disable-next-line typescript/no-generated-empty-object-type -- each definition has fields
-  current?(screen: Screen, now: number): WrittenFields<Fields>;
+  current?(screen: Screen, now: number): WrittenFields;
   /** Its drawing marks what differs from `other`, so a slide reads the previous one too. */
   readonly marksChanges?: boolean;
   /** Reads what the action may destroy. */
@@ -88,9 +87,9 @@ export interface PictureEntry<Facts, Fields = ViewFields, Before = undefined> {
   /** Reads what only the cluster that has run the action can tell. A lecture calls it for every step, so it must be quick. */
   end?(
     source: Pick<PictureSource<Fields, Before>, 'picture' | 'order' | 'before'>,
-  ): Promise<Partial<ViewFacts>>;
+  ): Promise<Partial<Ended>>;
   /** Returns plain data that does not depend on the language. Without any, the sentence replaces the drawing. */
-  read(source: PictureSource<Fields, Before>): Promise<Facts>;
+  read(source: PictureSource<Fields, Before, Ended>): Promise<Facts>;
   /** Returns the named results that an experiment's measure and conditions can cite. */
   values?(facts: Facts, picture: Fields): PictureFacts['values'];
   /** Returns the facts without the rules, marks and problems that would give away a prediction. */

@@ -10,7 +10,7 @@ import { refusal } from '../../../lessons/readDocument.ts';
 import { fileKindOf } from '../../../lessons/fileKindOf.ts';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
 import { ownFileProblems } from '../../../lessons/lecture/ownFileProblems.ts';
-import { readLecture, surveyLecture } from '../../../lessons/lecture/readLecture.ts';
+import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
@@ -36,6 +36,8 @@ import { editLesson, setDraft, useLessonDraft } from '../curriculum/draft/draft.
 import { useDraftTarget } from './draftTarget.ts';
 import { LecturePreview } from './LecturePreview.tsx';
 import { LessonPreview } from './LessonPreview.tsx';
+import { surveyLecture } from '../../../lessons/lecture/surveyLecture.ts';
+import { unusedFields } from './unusedFields.ts';
 import './lessonEditor.css';
 
 const SlidePreview = late(
@@ -114,7 +116,7 @@ function useLink(text: string, valid: boolean) {
   };
 }
 
-/** Returns the last lecture that was valid with its step at a line, and the warnings of the present one. */
+/** Returns the last lecture that was valid with its step at a line, and the warnings of the present file. */
 function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string, line: number) {
   const now = useMemo(() => {
     if (!file || !('chapters' in file)) return undefined;
@@ -129,7 +131,11 @@ function useSurvey(file: Lesson | Lecture | Experiment | undefined, text: string
   if (now && now !== last) setLast(now);
   const stepLine = Math.max(...(last?.stepLines.filter((first) => first <= line) ?? []));
   const step = Math.max(0, last?.stepLines.indexOf(stepLine) ?? 0);
-  return { lecture: last?.lecture, step, warnings: now?.warnings ?? NONE };
+  const warnings = useMemo(
+    () => (file ? [...(now?.warnings ?? []), ...unusedFields(file, text)] : NONE),
+    [now, file, text],
+  );
+  return { lecture: last?.lecture, step, warnings };
 }
 
 /** Saves the draft in the course for which it is written, if there is one. */
@@ -191,7 +197,7 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
         <div className="lesson-beside flex-column">
           {kind === 'lecture' && lecture && <SlidePreview lecture={lecture} step={step} />}
           <section className="lesson-preview" aria-label={t('editor.preview')}>
-            <Problems problems={warnings} onLine={(at) => setReveal({ line: at })} />
+            <Problems areWarnings problems={warnings} onLine={(at) => setReveal({ line: at })} />
             {file && 'title' in file && <Preview file={file} source={text} onClose={onClose} />}
             <IncludeExperiment problems={problems} />
             <Problems problems={problems} onLine={(at) => setReveal({ line: at })} />

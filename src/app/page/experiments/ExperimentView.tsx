@@ -19,7 +19,7 @@ import { Goal } from './Goal.tsx';
 import { goalState, isGoalMet } from './goalState.ts';
 import { OpenPrediction } from './OpenPrediction.tsx';
 import { PredictionResult } from './PredictionResult.tsx';
-import { pictureName } from '../pictures/pictureTable.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 import { Question, useForm } from './Question.tsx';
 import { RealNote } from './RealNote.tsx';
 import { RunCaption } from './RunCaption.tsx';
@@ -102,9 +102,7 @@ function Results({ running, medium, question, retryButton, ...props }: ResultsPr
       <RunCaption run={last} language={experiment.language} event={event}>
         {form !== 'slide' && (
           <Button look="link" data-id="experiment/table" onClick={() => show(!isTable, false)}>
-            {t(
-              isTable ? 'picture' : pictureName(variant.picture) === 'show:time' ? 'table' : 'text',
-            )}
+            {t(isTable ? 'picture' : traitsOf(variant.picture).hasTimeAxis ? 'table' : 'text')}
           </Button>
         )}
         {form === 'wide' && onward}

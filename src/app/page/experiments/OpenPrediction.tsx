@@ -9,7 +9,7 @@ import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
 import type { Medium, RunHead } from '../../views/comparison/RunHead.ts';
 import { runHeads } from '../../views/comparison/runHeads.ts';
 import { Guess } from '../curriculum/Guess.tsx';
-import { directionOf, pictureName } from '../pictures/pictureTable.ts';
+import { directionOf, traitsOf } from '../pictures/pictureTable.ts';
 import { ControlPanel } from './ControlPanel.tsx';
 import type { Guessing } from './ExperimentProps.ts';
 import { ExperimentText } from './ExperimentText.tsx';
@@ -95,7 +95,7 @@ export function OpenPrediction(props: Props) {
       <p>
         <b>{t('predict.guess')}</b> {t('predict.then')}
       </p>
-      {pictureName(picture) === 'show:time' && (
+      {traitsOf(picture).hasTimeAxis && (
         <Button look="link" data-id="experiment/table" onClick={() => setTable(!table)}>
           {t(table ? 'picture' : 'table')}
         </Button>

@@ -11,7 +11,7 @@ import type { TimeRunsProps } from '../../views/application/time/runs/TimeRunsPr
 import { RunPair } from '../../views/comparison/RunPair.tsx';
 import { useRunSentence } from '../pictures/loadPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
-import { directionOf, hasPlayback } from '../pictures/pictureTable.ts';
+import { directionOf, traitsOf } from '../pictures/pictureTable.ts';
 import { RunPicture } from '../pictures/RunPicture.tsx';
 import { PlayedCommands } from './PlayedCommands.tsx';
 
@@ -30,7 +30,7 @@ function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
       <PicturePlace value={PLACES[size === 'slide' ? 'slide' : 'page']}>
         <RunPicture {...props} box={{ width, height: size === 'phone' ? Infinity : height }} />
       </PicturePlace>
-      {plays > 0 && !hasPlayback(facts.picture) && (
+      {plays > 0 && !traitsOf(facts.picture).hasPlayback && (
         <PlayedCommands output={facts.output} other={other?.output ?? ''} onEnd={onPlayEnd} />
       )}
     </div>
@@ -53,7 +53,7 @@ function RunText({ facts }: { facts: PictureFacts }) {
 export function Runs({ picture, state: { before, after }, isWithheld, ...shown }: Props) {
   const { heads, medium, table, plays, onPlayEnd } = shown;
   const runs = after ? [before, after] : [before];
-  if ('show' in picture && picture.show === 'time') {
+  if ('view' in picture && traitsOf(picture).hasTimeAxis) {
     const { row, lane, closeup } = picture;
     return (
       <TimeRuns

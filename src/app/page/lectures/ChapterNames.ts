@@ -1,7 +1,9 @@
 import type { Counterparts, Mention } from '../../../engine/api/counterparts.ts';
 import { withCounterparts, wordsIn } from '../../../engine/api/counterparts.ts';
-import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
+import { oneSpelling } from '../../base/picture/oneSpelling.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 type ActingStep = Extract<LectureStep, { do: unknown }>;
 
@@ -34,8 +36,11 @@ export class ChapterNames {
   /** Call it after the step's actions. */
   async inStep<Step extends ActingStep>(step: Step): Promise<Step> {
     // A scene can be about a Pod that is gone.
-    if ('view' in step && step.at !== undefined && (step.select ?? step.inside))
-      await this.#find({ text: [step.select, step.inside].join(' '), existed: true });
+    if ('view' in step && step.at !== undefined) {
+      const pod = traitsOf(step).opensPod ? oneSpelling(step as PicturedStep).subject : undefined;
+      if (step.select ?? pod)
+        await this.#find({ text: [step.select, pod].join(' '), existed: true });
+    }
     await this.#find({ text: JSON.stringify({ ...step, do: [] }) });
     return this.replace(step);
   }

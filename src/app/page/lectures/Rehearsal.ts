@@ -36,7 +36,7 @@ import { plainSlides } from './plainSlides.ts';
 import type { Slide } from './Slide.ts';
 import { ChapterNames } from './ChapterNames.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
-import { loadEntry, pictureName } from '../pictures/pictureTable.ts';
+import { loadEntry, traitsOf } from '../pictures/pictureTable.ts';
 
 const SECOND = 1e6;
 /** Time before a step's actions, so that a seek to the slide before does not replay them, µs. */
@@ -124,7 +124,7 @@ export class Rehearsal {
   async *steps({ start, steps, recorded }: Chapter): AsyncGenerator<readonly Slide[]> {
     let done = 0;
     this.#hasRequestScene = steps.some(
-      (step) => step.kind === 'scene' && step.scene === 'request' && step.at !== undefined,
+      (step) => 'do' in step && step.at !== undefined && traitsOf(step).readsEarlierRequests,
     );
     if (recorded?.engine !== revision) this.#names = new ChapterNames(this.#order);
     try {
@@ -259,8 +259,7 @@ export class Rehearsal {
       coming = coming.slice(coming.indexOf(hop) + 1);
       return { hop, text };
     });
-    const isMap = pictureName(step) === 'view:cluster';
-    const heads = isMap ? coming.filter((h) => h.role === 'head') : [];
+    const heads = traitsOf(step).drawsHops ? coming.filter((h) => h.role === 'head') : [];
     const hops = chosen ?? heads.slice(0, HOPS_MAX).map((hop) => ({ hop, text: undefined }));
     if (hops.length === 0 && !step.after) return [after];
     return [

@@ -23,6 +23,7 @@ import { type SlideProps, SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
 import { RecapSlide, TitleSlide } from './TitleSlide.tsx';
 import { commandsOf } from './commandsOf.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 import './slideFigure.css';
 import './slideQuestion.css';
 
@@ -116,7 +117,7 @@ function verbatimOf(step: LectureStep, slide: Slide, isOnly: boolean): string {
   if ('command' in step && step.command && !isOnCard(step.command, slide))
     return `$ ${step.command}\n${message}`.trim();
   if (slide.hop) return message;
-  if (step.kind !== 'do' || step.view === 'terminal' || !(isOnly || slide.isBefore)) return '';
+  if (step.kind !== 'do' || traitsOf(step).drawsCommands || !(isOnly || slide.isBefore)) return '';
   const commands = commandsOf(step, slide).filter((line) => !isOnCard(line, slide));
   return commands.length > COMMANDS_MAX ? '' : commands.map((line) => `$ ${line}`).join('\n');
 }

@@ -10,7 +10,7 @@ import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
-import { screenOfPicture } from '../pictures/pictureTable.ts';
+import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
 
 /** Returns the screen of the page that has the subject of a step's picture, or of its experiment's run. */
 export async function screenOfStep(
@@ -35,8 +35,7 @@ export async function screenOfStep(
 
 /** Returns whether the step on screen draws the workers without the control plane. */
 export function showsOnlyWorkers(step: LectureStep): boolean {
-  if (step.kind === 'scene') return step.scene === 'schedule';
-  if ('view' in step && step.show === 'workers') return true;
+  if ('do' in step && traitsOf(step).drawsOnlyWorkers) return true;
   // A map also leaves it out for lack of room, which only its drawing knows.
   return document.querySelector('main .slide-map')?.querySelector('.band.controlPlane') === null;
 }

@@ -4,6 +4,7 @@ import { isRecorded } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';
 import type { Slide } from './Slide.ts';
 import { commandsOf } from './commandsOf.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 /** Handouts are passed around, and a teacher has not chosen what a recorded step prints. */
 function withoutSecret(line: string): string {
@@ -16,7 +17,7 @@ function withoutSecret(line: string): string {
 export function printedCommands(step: LectureStep, slide: Slide): readonly string[] {
   if (!('do' in step)) return [];
   const lines = commandsOf(step, slide);
-  const written = step.kind === 'do' && step.view !== 'terminal' ? lines : [];
+  const written = step.kind === 'do' && !traitsOf(step).drawsCommands ? lines : [];
   const ran = isRecorded(step) ? lines.map(withoutSecret) : written;
   const shown = 'command' in step && step.command;
   const all =

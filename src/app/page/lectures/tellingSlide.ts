@@ -1,22 +1,15 @@
 import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import { beatNames } from '../../base/stores/beatNames.ts';
 import type { Slide } from './Slide.ts';
-
-/** The beats that explain a scene better than its last one does, best first. */
-const TELLING: Readonly<Record<string, readonly string[]>> = {
-  write: ['majority'],
-  schedule: ['pending', 'choose', 'score', 'filter'],
-  probe: ['backoff', 'kill', 'out'],
-  request: ['fail', 'bounce', 'dnat', 'pick'],
-  network: ['wire'],
-};
+import { traitsOf } from '../pictures/pictureTable.ts';
+import type { SceneName } from '../../../protocol/sceneNames.ts';
 
 /** Returns the index of the one slide that best represents a step: a scene's decisive beat, or the result. */
-export function tellingSlide(slides: readonly Slide[], sceneName = ''): number {
-  // Only the middle of a rollout has Pods of both versions.
-  if (sceneName === 'rollout') return Math.floor(slides.length / 2);
+export function tellingSlide(slides: readonly Slide[], sceneName?: SceneName): number {
+  const telling = sceneName && traitsOf({ scene: sceneName }).tellingBeats;
+  if (telling === 'middle') return Math.floor(slides.length / 2);
   const names = slides.map(({ scene }) => scene && beatNames(scene.beats)[scene.beat]);
-  const best = TELLING[sceneName]?.find((name) => names.includes(name));
+  const best = telling?.find((name) => names.includes(name));
   return best === undefined ? slides.length - 1 : names.lastIndexOf(best);
 }
 

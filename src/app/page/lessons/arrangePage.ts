@@ -35,6 +35,7 @@ import { isClicked, terminalFor } from './terminalFor.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
+import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
@@ -94,11 +95,9 @@ function screenOfTask(
   attempt: Attempt,
   { index, vars }: Pick<TaskStatus, 'index' | 'vars'>,
 ): Partial<Screen> {
-  const {
-    inside,
-    show = inside ? 'pod' : undefined,
-    subject = inside ?? '',
-  } = attempt.lesson.tasks[index]!;
+  // A task's `namespace` is for the diagram.
+  const { namespace: _, ...task } = attempt.lesson.tasks[index]!;
+  const { show, subject = '' } = oneSpelling(task);
   return {
     ...viewOfTask(attempt, index),
     ...(show && { view: 'application', show, subject: fill(subject, vars), select: '' }),

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLate.ts';
 import type { Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
-import { loadEntry, pictureName } from './pictureTable.ts';
+import { loadEntry, pictureName, traitsOf } from './pictureTable.ts';
 
 async function download(picture: Picture, language: string) {
   const entry = await loadEntry(picture);
@@ -26,8 +26,7 @@ export async function loadPicture(picture: Picture, language: string): Promise<v
 
 /** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
 export function preloadPicture(picture: Picture): void {
-  if (pictureName(picture) !== 'show:time')
-    loadPicture(picture, i18next.language).catch(() => undefined);
+  if (!traitsOf(picture).hasTimeAxis) loadPicture(picture, i18next.language).catch(() => undefined);
 }
 
 /** Returns a picture's entry and component, once they and their texts are loaded. */

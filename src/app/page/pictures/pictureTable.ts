@@ -1,75 +1,51 @@
-import type { Picture, PictureEntry } from '../../base/picture/PictureEntry.ts';
+import type { Picture, PictureEntry, WrittenFields } from '../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
+import { oneSpelling } from '../../base/picture/oneSpelling.ts';
+import type {
+  DeclaredPictures,
+  PictureName,
+  PictureTraits,
+} from '../../base/picture/PictureTraits.ts';
 
-type Load = () => Promise<{ readonly entry: unknown }>;
+const TRAITS = import.meta.glob<DeclaredPictures>('./**/traits.ts', {
+  base: '../../views',
+  import: 'traits',
+  eager: true,
+});
+const DEFINITIONS = import.meta.glob<{ readonly entry: AnyEntry }>('./**/definition.ts', {
+  base: '../../views',
+});
 
-/** The definitions of the views. Those of subviews and scenes are in the folders that have their names. */
-const VIEWS: Readonly<Record<ViewFields['view'], Load>> = {
-  application: () => import('../../views/application/still/definition.ts'),
-  service: () => import('../../views/application/still/definition.ts'),
-  cluster: () => import('../../views/cluster/definition.ts'),
-  objects: () => import('../../views/cluster/definition.ts'),
-  profiles: () => import('../../views/cluster/definition.ts'),
-  terminal: () => import('../../views/terminal/definition.ts'),
-  path: () => import('../../views/traffic/path/definition.ts'),
-  rules: () => import('../../views/traffic/rules/definition.ts'),
-  race: () => import('../../views/traffic/race/definition.ts'),
-  load: () => import('../../views/traffic/load/definition.ts'),
-  requests: () => import('../../views/traffic/requests/definition.ts'),
-  picks: () => import('../../views/traffic/requests/definition.ts'),
-  controlplane: () => import('../../views/controlplane/definition.ts'),
-  members: () => import('../../views/controlplane/members/definition.ts'),
-};
-
-const FOLDERS = import.meta.glob<{ entry: unknown }>(
-  '../../views/{application,scenes}/*/definition.ts',
+const PICTURES = new Map(
+  Object.entries(TRAITS).flatMap(([path, declared]) =>
+    Object.entries(declared).map(([name, traits]) => [
+      name,
+      { traits, load: DEFINITIONS[path.replace('traits.ts', 'definition.ts')]! },
+    ]),
+  ),
 );
 
-function loaderOf(picture: Picture): Load {
-  const [field, name] = pictureName(picture).split(':');
-  if (field === 'view') return VIEWS[name as ViewFields['view']];
-  return FOLDERS[
-    `../../views/${field === 'show' ? 'application' : 'scenes'}/${name}/definition.ts`
-  ]!;
+/** Returns the name of a picture: `view:objects`, `show:image` or `scene:write`. */
+export function pictureName(written: WrittenFields): PictureName {
+  const picture = oneSpelling(written) as Picture;
+  if ('scene' in picture) return `scene:${picture.scene}`;
+  const { view, show } = picture;
+  return show && show !== 'workers' ? `show:${show}` : `view:${view}`;
 }
 
-/** These need more height than width, so on a slide each run has its heading at the side. */
-const TALL_BANDS = new Set([
-  'view:application',
-  'view:service',
-  'show:service',
-  'show:image',
-  'scene:schedule',
-]);
-
-/** These are wide, so two runs are placed one above the other. */
-const BANDS =
-  /^(view:(objects|profiles|terminal|race|requests|picks|members)|show:time|scene:rollout)$/;
-
-/** Returns the name of a picture: `view:objects`, `show:image` or `scene:write`. */
-export function pictureName(picture: Picture): string {
-  if ('scene' in picture) return `scene:${picture.scene}`;
-  const { view, show, inside } = picture;
-  if (inside) return 'show:pod';
-  if (show && show !== 'workers') return `show:${show}`;
-  return `view:${view === 'cluster' && picture.stop ? 'application' : view}`;
+/** Returns the traits of a picture, without loading its code. */
+export function traitsOf(picture: WrittenFields): PictureTraits {
+  const { traits } = PICTURES.get(pictureName(picture))!;
+  return { ...traits, ...traits.given?.(picture as ViewFields) };
 }
 
 /** Returns how two runs of a picture are best placed in a wide room. */
 export function directionOf(picture: Picture, isPairOnSlide: boolean) {
-  const name = pictureName(picture);
-  // Namespaces are drawn below each other, so a diagram that expands one is tall.
-  if (name === 'view:application' && 'namespace' in picture && picture.namespace) return 'columns';
-  if (TALL_BANDS.has(name)) return isPairOnSlide ? 'bands' : 'rows';
-  return BANDS.test(name) ? 'rows' : 'columns';
-}
-
-/** Returns whether a picture plays its run itself, and reports the end. */
-export function hasPlayback(picture: Picture): boolean {
-  return 'scene' in picture || picture.view === 'race' || picture.view === 'controlplane';
+  const { pair = 'columns' } = traitsOf(picture);
+  return pair === 'bands' && !isPairOnSlide ? 'rows' : pair;
 }
 
 type AnyEntry = PictureEntry<unknown, Picture, unknown>;
@@ -84,9 +60,9 @@ export function loadedEntry(picture: Picture): AnyEntry | undefined {
 /** Loads the definition of a picture. */
 export async function loadEntry(picture: Picture): Promise<AnyEntry> {
   const name = pictureName(picture);
-  const { entry } = await loaderOf(picture)();
-  entries.set(name, entry as AnyEntry);
-  return entry as AnyEntry;
+  const { entry } = await PICTURES.get(name)!.load();
+  entries.set(name, entry);
+  return entry;
 }
 
 /** Returns the screen on which the live page shows a picture. */

@@ -12,6 +12,7 @@ import type { Moment } from '../lectures/lectureCluster.ts';
 import { StepPicture } from '../lectures/pictures/StepPicture.tsx';
 import type { Slide } from '../lectures/Slide.ts';
 import { pictureWidth } from '../lectures/slideSize.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 const ExperimentPicture = late(
   withTexts(
@@ -49,10 +50,8 @@ export const FittedPicture = memo(function FittedPicture(
     () => ({ ...PLACES.page, leastText: PLACES.page.leastText / scale, dropsUnlit: isUpright }),
     [scale, isUpright],
   );
-  // The map's remarks are in the text. Others point at a line or an object.
-  const isMap = 'view' in step && step.view === 'cluster' && !step.file;
-  // A copy of the race would lack its slider.
-  const isStill = !moves && !('view' in step && step.view === 'race');
+  const traits = 'view' in step ? traitsOf(step) : undefined;
+  const isStill = !moves && !traits?.hasControl;
   return (
     <div
       className="reader-drawing"
@@ -73,7 +72,7 @@ export const FittedPicture = memo(function FittedPicture(
           {'do' in step && (
             <StepPicture
               {...{ slide, moment, box, isUpright }}
-              step={isMap ? { ...step, remarks: {} } : step}
+              step={'view' in step && traits?.hasPlainRemarks ? { ...step, remarks: {} } : step}
               language={lecture.language}
             />
           )}

@@ -16,6 +16,7 @@ import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands } from './passages.ts';
 import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 const EvidenceCard = late(
   withTexts(
@@ -52,7 +53,7 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
           <WholeNames text={lines.join('\n')} />
         </pre>
       )}
-      {isLastOfStep && 'view' in written && written.view === 'terminal' && (
+      {isLastOfStep && 'view' in written && traitsOf(written).drawsCommands && (
         <samp className="sr">{run?.output}</samp>
       )}
       {[...cards.entries()].map(([index, card]) => (

@@ -9,6 +9,7 @@ import { useDiagram } from '../../views/application/diagram/diagramStore.ts';
 import { faultsOf } from '../../views/traffic/race/faults.ts';
 import { shownKept, useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { shownChoices } from '../../base/screen/shownChoices.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 /** A slide keeps one expanded Namespace, and folds the rest as the diagram does by itself. */
 function hasOwnFolding(): boolean {
@@ -27,7 +28,7 @@ export function differencesFromPage(picture: Readonly<Record<string, unknown>>) 
   const { view, show, panel, enlarged, why } = currentScreen();
   const { selected, presenting } = useView.getState();
   const { large } = readCluster();
-  const isMap = picture['kind'] === 'tour' && !picture['view'];
+  const isMap = traitsOf(picture).drawsHops;
   const playsOnMap = view === 'cluster' && !large && !!useScene.getState().scene?.OnMap;
   const differs = {
     enlarged: picture['scene'] === 'schedule' && playsOnMap && !presenting,

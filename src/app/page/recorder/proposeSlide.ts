@@ -13,6 +13,7 @@ import { relatedKeys } from './proposal/relatedKeys.ts';
 import { nameView, proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { withSubject } from './withSubject.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Omit<Take['proposed'], 'command'>;
@@ -63,7 +64,7 @@ export async function proposeSlide(
   const named = action?.isNew ? [...action.keys, ...relatedKeys(action, details)] : [];
   const others = slides.map((slide) => slide.at);
   const pointed = await withSubject(chosen.picture, { at, others, named }, order);
-  const isRuled = pointed['kind'] === 'tour' && action?.leftovers.length;
+  const isRuled = traitsOf(pointed).parameters.includes('hide') && action?.leftovers.length;
   const picture: Moment['picture'] = isRuled ? { ...pointed, hide: action.leftovers } : pointed;
   const isOwn =
     isReplaced || shown['stop'] !== picture['stop'] || shown['select'] !== picture['select'];

@@ -15,6 +15,8 @@ import type { Captions } from './proposal/readCaptions.ts';
 import type { Details } from './proposal/readDetails.ts';
 import { workloadIn } from './proposal/readDetails.ts';
 import type { MomentSlide } from './Recording.ts';
+import { oneSpelling } from '../../base/picture/oneSpelling.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Pick<MomentSlide, 'title' | 'text'>;
@@ -92,10 +94,10 @@ function aboutSelection({
   action,
   details,
 }: Situation): Texts | undefined {
-  const { view, inside, select, stop } = picture;
+  const { view, subject: inside, select, stop } = oneSpelling(picture);
   const actionOn = (key: string) =>
     action?.isNew && action.keys.includes(key) && !action.rejection && nameResult(action, details);
-  if (typeof inside === 'string') {
+  if (traitsOf(picture).opensPod && typeof inside === 'string') {
     const workload = workloadIn(details.application, inside)?.key ?? inside;
     const title =
       actionOn(inside) ||

@@ -8,6 +8,7 @@ import { HOP_NAMES } from '../lectures/hopNames.ts';
 import { sceneSlides } from '../lectures/sceneSlides.ts';
 import type { MomentSlide } from './Recording.ts';
 import { useOutdatedHop } from '../../base/stores/outdatedHop.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 /** An older hop is no longer what the map is about, µs. */
 const HOP_AGE_MAX_US = 1e6;
@@ -17,8 +18,7 @@ export function slidePicture(at: number): MomentSlide['picture'] {
   const picture: MomentSlide['picture'] = { ...currentPicture(at) };
   const playback = usePlayback.getState();
   const lit = captionHop(playback) === useOutdatedHop.getState() ? undefined : litHop(playback);
-  const isMap = picture['kind'] === 'tour' && !picture['view'];
-  if (!isMap || !lit) return picture;
+  if (!traitsOf(picture).drawsHops || !lit) return picture;
   // A failure leaves no other trace on the map, however long the teacher takes to add the slide.
   if (HOP_NAMES.rejection(lit)) return { ...picture, hop: 'rejection' };
   if (lit.failed && !playback.playing) return { ...picture, hop: 'failure' };

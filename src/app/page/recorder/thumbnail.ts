@@ -11,13 +11,12 @@ import { loadSlideTexts, photograph } from '../lectures/photograph.tsx';
 import { isDrawn } from '../lectures/pictures/isDrawn.ts';
 import { sceneSlides } from '../lectures/sceneSlides.ts';
 import type { Slide } from '../lectures/Slide.ts';
-import { hasCallouts } from './evidence/proposeEvidence.ts';
 import { holdMoment } from './holdMoment.ts';
 import { deckOfStep } from './preview/deckOfStep.ts';
 import { pictureImage } from './preview/pictureImage.ts';
 import type { RecordedMoment } from './Recording.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
-import { loadEntry } from '../pictures/pictureTable.ts';
+import { loadEntry, traitsOf } from '../pictures/pictureTable.ts';
 import { loadDrawing } from '../lectures/showSlides.ts';
 import { factsOf, readSlide } from '../lectures/slideFacts.ts';
 
@@ -74,7 +73,7 @@ export async function photographMoment(
   const { signal } = hold;
   const take = async (): Promise<Element[]> => {
     const picture = await pointing;
-    const canHide = hasCallouts(picture) && useProblems.getState().length > 0;
+    const canHide = traitsOf(picture).drawsProblems && useProblems.getState().length > 0;
     const bare = { ...picture, hide: [picture['hide'] ?? [], 'all'].flat() };
     const pictures = canHide ? [picture, bare] : [picture];
     return Promise.all(pictures.map((one) => photographPage({ at, picture: one }, signal)));

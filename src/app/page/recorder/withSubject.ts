@@ -9,6 +9,7 @@ import {
 import { namespaceInKey, namespaceKey } from '../../views/application/diagram/layout/keys.ts';
 import { useRequest } from '../../views/application/request/requestStore.ts';
 import { useLoad } from '../../views/application/load/loadStore.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 type Picture = Readonly<Record<string, unknown>>;
 
@@ -108,7 +109,7 @@ function withNodes(picture: Picture, nodes: readonly string[], { last, rules }: 
     rulings.flatMap((one) =>
       one.rule === 'budget' && nodes.includes(one.found.node) ? one.place : [],
     );
-  if (picture['view']) {
+  if (traitsOf(picture).drawsProblems) {
     const focus = [...new Set([...kept(last?.rulings), ...kept(rules.blocking)])];
     // Anything else that happens to a node can affect every workload.
     return focus.length > 0 ? { ...picture, focus } : picture;
@@ -145,9 +146,9 @@ export async function withSubject(
   basis: Basis,
   order: SendOrder,
 ): Promise<Picture> {
-  const { kind, view, show, inside, focus } = picture;
-  const isMap = kind === 'tour' && !view && !picture['system'];
-  const isDiagram = view === 'application' && !show && !inside && !focus;
+  const { drawsHops, drawsProblems } = traitsOf(picture);
+  const isMap = drawsHops && !picture['system'];
+  const isDiagram = drawsProblems && !picture['focus'];
   if (!isMap && !isDiagram) return picture;
   const touched = await readTouched(basis, order);
   const still = withoutSideEffect(picture, touched.last);
@@ -175,8 +176,8 @@ function withUndrawn(
 
 /** Adds the `focus` that leaves out the workloads that the teacher has not touched. */
 async function withFocus(picture: Picture, touched: Touched, order: SendOrder): Promise<Picture> {
-  const { view, namespace } = picture;
-  const isDiagram = view === 'application';
+  const { namespace } = picture;
+  const isDiagram = traitsOf(picture).drawsProblems;
   const { facts: all } = await order({ ask: 'application', open: [], known: 0 });
   if (!all) return picture;
   const named = [

@@ -37,6 +37,7 @@ import { SUBVIEW_NAMES, type SubviewName } from '../../../protocol/subviews.ts';
 import { openTimeTab } from './time/openTimeTab.ts';
 import { useDraftCode } from './draft/useDraftCode.ts';
 import { useDrafting } from './draft/useDrafting.ts';
+import { subviewTraits } from './subviewTraits.ts';
 import './application.css';
 
 type Tab = 'diagram' | 'time' | 'matrix' | 'access';
@@ -52,7 +53,7 @@ const BROWSER_FROM = 250;
 
 type Subview = ComponentType<{ readonly subject: string }>;
 
-const DEFINITIONS = import.meta.glob<PictureEntry<unknown>>('./*/definition.ts', {
+const DEFINITIONS = import.meta.glob<PictureEntry<unknown, object>>('./*/definition.ts', {
   import: 'entry',
 });
 
@@ -65,13 +66,12 @@ const SUBVIEWS = Object.fromEntries(
   SUBVIEW_NAMES.map((name): [string, Subview] => [name, late(() => loadSubview(name), Loading)]),
 ) as Record<SubviewName, Subview>;
 
-/** The other subviews would reveal causes. */
-const WITHOUT_CAUSES: ReadonlySet<string> = new Set<SubviewName>(['access', 'pod']);
-
 /** Returns what the view shows. */
 function useShows(): 'diagram' | SubviewName {
   const hidden = useCausesHidden();
-  return useApplication(({ shows }) => (hidden && !WITHOUT_CAUSES.has(shows) ? 'diagram' : shows));
+  return useApplication(({ shows }) =>
+    hidden && !subviewTraits(shows).revealsNoCauses ? 'diagram' : shows,
+  );
 }
 
 /** The region inside the tab's panel has the DOM name `access`. */

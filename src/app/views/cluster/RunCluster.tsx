@@ -11,6 +11,7 @@ import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
 import { SpokenPods } from '../../panels/canvas/SpokenPods.tsx';
 import type { ClusterFacts } from './ClusterFacts.ts';
 import { EXCERPT, FileCard, fitsExcerpt, leavesRoom } from './FileCard.tsx';
+import type { ClusterFields } from './traits.ts';
 
 /** Above an open prediction, the picture leaves room for the options. */
 const PHONE_HEIGHT = { usual: 440, asked: 280 };
@@ -18,7 +19,7 @@ const PHONE_HEIGHT = { usual: 440, asked: 280 };
 /** The map's width beside a file, px. */
 const MAP_BESIDE_FILE = 720;
 
-function MapWithFile(props: DrawingProps<ClusterFacts>) {
+function MapWithFile(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const { picture, facts, other, box, remarks, isAlone } = props;
   const { show, light, lines, focus, parts = PROGRAMS } = picture;
   const { file, hop, command, isBefore = false, isAboutFile, isAsked = false } = facts;
@@ -51,7 +52,7 @@ function MapWithFile(props: DrawingProps<ClusterFacts>) {
 }
 
 /** The map, the objects or the profiles. */
-export function RunCluster(props: DrawingProps<ClusterFacts>) {
+export function RunCluster(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const { picture, facts: slide, remarks, box, size } = props;
   const { view, light } = picture;
   const cluster = useCluster();

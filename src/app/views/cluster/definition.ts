@@ -1,6 +1,5 @@
 import { translate } from '../../base/kit/translate.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import { narrowedRules } from '../../base/picture/narrowedRules.ts';
 import { readRules, WITHHELD_RULES } from '../../base/picture/readRules.ts';
@@ -8,9 +7,11 @@ import type { ClusterFacts } from './ClusterFacts.ts';
 import { readNamespaces } from '../objects/readNamespaces.ts';
 import { checkLit } from './checkLit.ts';
 import { followPods, type KnownPods, readPods } from './followPods.ts';
+import type { ClusterFields } from './traits.ts';
+import type { PodChanges } from '../objects/PodChanges.ts';
 
 /** The map, the objects and the profiles. */
-export const entry: PictureEntry<ClusterFacts, ViewFields, KnownPods | undefined> = {
+export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefined, PodChanges> = {
   texts: ['runPicture', 'lecture', 'canvas', 'tags', 'ruleMarks', 'change'],
   open({ view, select = '', namespace = '', details, system = false }) {
     if (view === 'objects') return { view: 'application', select, unfold: namespace };

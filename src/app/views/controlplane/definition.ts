@@ -1,7 +1,6 @@
 import { quorumState, reachedVoters } from './isReached.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
-import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { ControlPlaneFacts, ControlPlaneState } from './RunControlPlane.tsx';
 import { shownAt } from '../../base/picture/shownAt.ts';
@@ -19,7 +18,7 @@ function values({ view }: ControlPlaneFacts) {
 }
 
 /** The members of etcd, and whether they have a majority. */
-export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
+export const entry: PictureEntry<ControlPlaneFacts, object, ControlPlaneState> = {
   texts: ['controlplane'],
   ...shownAt({ panel: 'controlplane' }),
   begin: readState,

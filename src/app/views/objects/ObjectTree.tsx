@@ -5,13 +5,14 @@ import { OwnerRows } from './OwnerRows.tsx';
 import { ownershipOf, OWNING, podsIn } from './ownership.ts';
 import { WorkloadsOnNodes } from './WorkloadsOnNodes.tsx';
 import type { Pointers } from './parts.tsx';
+import type { PodChanges } from './PodChanges.ts';
 
 /** More nodes or workloads than this leave no room for a column or a row for each. */
 const MATRIX_MAX = 5;
 
 interface Props extends Pointers {
   readonly cluster: ClusterView;
-  readonly slide: ViewFacts;
+  readonly slide: ViewFacts & PodChanges;
 }
 
 /** The user's objects. The kinds that have remarks choose the arrangement: by namespace, by node or by owner. */

@@ -6,13 +6,14 @@ import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import { SlidePod } from './SlidePod.tsx';
 import type { Branch, Ownership } from './ownership.ts';
 import { Arrow, More, ObjectCard, type Pointers } from './parts.tsx';
+import type { PodChanges } from './PodChanges.ts';
 
 const FAMILIES_MAX = 4;
 const OTHERS_MAX = 3;
 const PODS_MAX = 6;
 
 interface Props extends Ownership, Pointers {
-  readonly slide: ViewFacts;
+  readonly slide: ViewFacts & PodChanges;
 }
 
 function Pods({

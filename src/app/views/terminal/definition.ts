@@ -2,6 +2,7 @@ import { literals } from '../../../protocol/markup.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
 import { shownAt } from '../../base/picture/shownAt.ts';
+import type { TerminalFields } from './traits.ts';
 
 const lastLineOf = (output: string): string =>
   output
@@ -10,7 +11,7 @@ const lastLineOf = (output: string): string =>
     .replace(/^\$ .*/, '');
 
 /** The action's commands and their output. */
-export const entry: PictureEntry<string> = {
+export const entry: PictureEntry<string, TerminalFields> = {
   texts: ['runPicture'],
   ...shownAt({ panel: 'terminal' }),
   read: async ({ output }) => output.trimEnd(),

@@ -7,13 +7,15 @@ import type { Screen } from '../../base/screen/Screen.ts';
 import type { TrafficTab } from '../../base/stores/trafficTab.ts';
 import { useTraffic } from './view/trafficStore.ts';
 
-function partiesIn({ select = '', client = '' }: ViewFields) {
+type TrafficFields = Pick<ViewFields, 'select' | 'client' | 'services' | 'backend'>;
+
+function partiesIn({ select = '', client = '' }: TrafficFields) {
   const { kind, fullName } = parseKey(select);
   return { target: kind === 'Service' ? fullName : '', client };
 }
 
 /** Returns the screen of a tab of Traffic, with a picture's Service, its client and what it assumes. */
-export function openTraffic(tab: TrafficTab, picture: ViewFields): Partial<Screen> {
+export function openTraffic(tab: TrafficTab, picture: TrafficFields): Partial<Screen> {
   const { services = 0, backend, select } = picture;
   // A picture of a node does not depend on the parties, so they stay.
   const parties = !select?.startsWith('Node/') && partiesIn(picture);
@@ -28,7 +30,7 @@ export function currentParties(screen: Screen) {
 }
 
 /** Reads the rules and backends that a request to the selected Service would meet, if there is one, and the number of Services. */
-export async function readSetting({ order, picture }: PictureSource) {
+export async function readSetting({ order, picture }: PictureSource<TrafficFields>) {
   const { target: service, client } = partiesIn(picture);
   const parties = await order({ ask: 'parties', service, client });
   const setting = await order({ ask: 'restingPath', of: questionOf(parties) });

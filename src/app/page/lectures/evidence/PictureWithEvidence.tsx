@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
-import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { OnCramped } from '../../../base/draw/useFit.ts';
 import { useCrampedTries } from '../../../base/draw/useCrampedTries.ts';
@@ -14,16 +13,18 @@ import {
   isBetterApart,
   wholeBeside,
 } from './layOutEvidence.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
+import type { Picture } from '../../../base/picture/PictureEntry.ts';
 
 /**
  * `least` is the smallest box in which a picture can be laid out; in less room it is scaled down.
  * `wanted` is the size below which it gets harder to read.
  */
 const NEEDS = {
-  diagram: { least: { width: 720, height: 0 }, wanted: { width: 760, height: 440 } },
-  map: { least: { width: 560, height: 0 }, wanted: { width: 860, height: 452 } },
-  framed: { least: { width: 720, height: 0 }, wanted: { width: 1184, height: 452 } },
-  other: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
+  narrow: { least: { width: 720, height: 0 }, wanted: { width: 760, height: 440 } },
+  medium: { least: { width: 560, height: 0 }, wanted: { width: 860, height: 452 } },
+  wide: { least: { width: 720, height: 0 }, wanted: { width: 1184, height: 452 } },
+  whole: { least: { width: 1184, height: 452 }, wanted: { width: 1184, height: 452 } },
   upright: { least: { width: 0, height: 440 }, wanted: { width: 1, height: 520 } },
 };
 /** The cards of a cramped picture become brief, and then change sides. If that fails too, the picture has to say less. */
@@ -31,16 +32,8 @@ const TRIES = { brief: 1, moved: 2, last: 3 };
 /** From this width on, pictures have the layout of a wide slide, px. */
 const UPRIGHT_WIDTH_MAX = 540;
 
-function needsOf(step: LectureStep) {
-  if (!('view' in step) || step.inside || step.view === 'objects') return NEEDS.framed;
-  if (step.show && step.show !== 'workers') return NEEDS.framed;
-  if (step.file) return NEEDS.other;
-  if (step.view === 'application' || step.view === 'service' || step.stop) return NEEDS.diagram;
-  return step.view === 'cluster' ? NEEDS.map : NEEDS.other;
-}
-
 interface Props {
-  readonly step: LectureStep;
+  readonly step: Picture;
   readonly cards: readonly Evidence[];
   readonly box: Size;
   readonly isUpright: boolean;
@@ -56,7 +49,7 @@ export function PictureWithEvidence({
   isUpright,
   children,
 }: Props) {
-  const { least, wanted } = isUpright ? NEEDS.upright : needsOf(step);
+  const { least, wanted } = NEEDS[isUpright ? 'upright' : traitsOf(step).room];
   const [tries, retry] = useCrampedTries([cards, width, height], cards.length > 0 ? TRIES.last : 0);
   const { inner, own, layout } = useMemo(() => {
     const box = { width, height };

@@ -19,7 +19,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import { useWork } from '../../../base/stores/workStore.ts';
 import { wantPicture } from '../../../panels/editor/apply/besideApply.ts';
 import { giveRoom, lowerTerminal, whenTerminalIdle } from './giveRoom.ts';
-import { namedPicture, timeSubjectOf } from './resultPictures.ts';
+import { liveResult, namedPicture } from './resultPictures.ts';
 import '../../../base/kit/beforeAfter.css';
 import './result.css';
 
@@ -42,9 +42,8 @@ function arrangeEnd({ lesson }: Attempt, index: number, vars: TaskStatus['vars']
   // A task can end by itself while the page Lessons is open, which stays.
   if (useView.getState().inPlace === 'lessons' || !(task.result ?? isLast)) return undefined;
   if (keepsPage()) return undefined;
-  const subject = timeSubjectOf(task);
-  if (subject !== undefined)
-    navigate({ view: 'application', show: 'time', subject: fill(subject, vars) });
+  const live = liveResult(task);
+  if (live) navigate({ view: 'application', show: live.show, subject: fill(live.subject, vars) });
   wantPicture();
   return whenTerminalIdle((task.result ?? task.visit) ? giveRoom : lowerTerminal);
 }

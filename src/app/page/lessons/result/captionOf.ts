@@ -4,7 +4,7 @@ import { fill } from '../../../../lessons/variables.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
 import type { PictureFacts } from '../../../base/picture/PictureEntry.ts';
-import { pictureName } from '../../pictures/pictureTable.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
 
 /** More would not fit the caption's line. */
 const GOALS_MAX = 2;
@@ -23,7 +23,5 @@ export function reachedGoals(
 
 /** Returns whether a picture's sentence only counts ready Pods, which would call a failing shop healthy. */
 export function onlyCounts({ picture, values }: Pick<PictureFacts, 'picture' | 'values'>): boolean {
-  const name = pictureName(picture);
-  const isQuiet = values['problems'] === 0 && values['lastStop'] === undefined;
-  return name === 'view:cluster' || (name === 'view:application' && isQuiet);
+  return traitsOf(picture).onlyCounts?.(values) ?? false;
 }

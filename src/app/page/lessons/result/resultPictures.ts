@@ -1,20 +1,24 @@
 import * as v from 'valibot';
 import { drawing } from '../../../../lessons/lecture/picture.ts';
 import type { Lesson, Task } from '../../../../lessons/Lesson.ts';
+import { subviewTraits } from '../../../views/application/subviewTraits.ts';
+import { oneSpelling } from '../../../base/picture/oneSpelling.ts';
+import type { SubviewName } from '../../../../protocol/subviews.ts';
 
 /** A picture of a task, with the steps that run before it is read. */
 export type ResultPicture = NonNullable<Task['result']>;
 
 const VIEW = v.object(drawing);
 
-/** Returns the subject of a result that is Over time. It has both moments on its axis, so it opens live. */
-export function timeSubjectOf({ result }: Task): string | undefined {
-  return result && 'view' in result && result.show === 'time' ? (result.subject ?? '') : undefined;
+/** Returns the subview of a result that has both moments on its axis, and therefore opens live. */
+export function liveResult({ result }: Task) {
+  const { show, subject = '' } = result && 'view' in result ? oneSpelling(result) : {};
+  return subviewTraits(show).hasTimeAxis ? { show: show as SubviewName, subject } : undefined;
 }
 
 /** Returns the picture that a task names for its result, unless that opens live. */
 export function namedPicture(task: Task): ResultPicture | undefined {
-  return timeSubjectOf(task) === undefined ? task.result : undefined;
+  return liveResult(task) ? undefined : task.result;
 }
 
 /**
@@ -28,13 +32,13 @@ export function resultPictures(
 ): readonly ResultPicture[] {
   const past = tasks.slice(0, index + 1);
   const opened = past.findLast((task) => task.view ?? task.show ?? task.inside);
-  const { view = 'cluster', show, subject, inside } = opened ?? {};
+  const { view, show, subject } = oneSpelling<Partial<Task>>({ ...opened, namespace: undefined });
   const namespace = past.findLast((task) => task.namespace)?.namespace;
-  const isMap = view === 'cluster' && !(show ?? inside);
-  const hasPart = inside ?? (show && show !== 'time');
+  const isMap = view === 'cluster';
+  const hasPart = show && !subviewTraits(show).hasTimeAxis;
   return [
     namedPicture(tasks[index]!) ?? [],
-    hasPart ? v.parse(VIEW, { show, subject, inside }) : [],
+    hasPart ? v.parse(VIEW, { show, subject }) : [],
     v.parse(VIEW, { view: isMap ? 'cluster' : 'application', namespace, focus }),
   ].flat();
 }

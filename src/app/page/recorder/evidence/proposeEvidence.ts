@@ -9,6 +9,7 @@ import { HTTP_CLIENT } from '../proposal/suitablePicture.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { SlideEvidence } from './SlideEvidence.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
 
 /** A line with which kubectl only confirms a change, or reports its progress. The picture shows that better. */
 const CONFIRMATION =
@@ -22,7 +23,7 @@ function isThePoint({ script, output, hasFailed }: Source, picture: Moment['pict
   if (picture['stop'] && HTTP_CLIENT.test(script.text)) return false;
   // The nodes need the whole slide, and show what a drain reports.
   if (
-    picture['show'] === 'workers' &&
+    traitsOf(picture).drawsOnlyWorkers &&
     /\sdrain\s/.test(script.text) &&
     !/cannot delete/.test(output)
   )
@@ -65,11 +66,6 @@ interface Moment {
   readonly inFocus: ReadonlySet<string>;
 }
 
-/** Returns whether a picture draws problems as callouts. */
-export function hasCallouts(picture: Moment['picture']): boolean {
-  return picture['view'] === 'application' && !picture['show'] && !picture['inside'];
-}
-
 /** Returns the evidence of a new slide: the output of the last action, if it was run for its output or has failed. */
 export function proposeEvidence({
   actions,
@@ -95,6 +91,6 @@ export function proposeEvidence({
       ...(isNew && isThePoint(last, picture) && { output: referenceTo(last, sources) }),
       ...(isNew && lines.length > 0 && { yaml: { ...referenceTo(last, sources), lines } }),
     },
-    callouts: hasCallouts(picture) ? callouts : [],
+    callouts: traitsOf(picture).drawsProblems ? callouts : [],
   };
 }

@@ -5,6 +5,8 @@ import type { Details } from './readDetails.ts';
 import { problemOf } from './readDetails.ts';
 import type { Suitable } from './suitablePicture.ts';
 import { suitablePicture } from './suitablePicture.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
+import { oneSpelling } from '../../../base/picture/oneSpelling.ts';
 
 type Picture = MomentSlide['picture'];
 
@@ -32,16 +34,11 @@ const FEW_PODS = 6;
 const isSame = (one: unknown, other: unknown): boolean =>
   JSON.stringify(one) === JSON.stringify(other);
 
-function mainView({
-  kind,
-  view,
-  show,
-  inside,
-  system,
-  hop,
-}: Picture): 'map' | 'diagram' | undefined {
-  if (kind !== 'tour' || show || inside || system || !PASSING_HOPS.includes(hop)) return undefined;
-  return view === 'application' ? 'diagram' : view ? undefined : 'map';
+function mainView(picture: Picture): 'map' | 'diagram' | undefined {
+  const { drawsHops, drawsProblems, drawsOnlyWorkers } = traitsOf(picture);
+  if (drawsOnlyWorkers || picture['system'] || !PASSING_HOPS.includes(picture['hop']))
+    return undefined;
+  return drawsProblems ? 'diagram' : drawsHops ? 'map' : undefined;
 }
 
 function isAboutAction(value: unknown, { keys, effects }: Action): boolean {
@@ -89,7 +86,7 @@ function isMeant(
   if (shown['show'] === 'access') return best.access !== undefined;
   if (shown['show'] === 'matrix')
     return action.keys.some((key) => key.startsWith('NetworkPolicy/'));
-  const subject = shown['inside'] ?? shown['subject'];
+  const { subject } = oneSpelling(shown);
   return subject
     ? isAboutAction(subject, action)
     : best.journey !== undefined || action.what === 'load';

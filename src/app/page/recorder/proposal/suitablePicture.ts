@@ -2,7 +2,6 @@ import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { RuleName } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
-import type { ProblemId } from '../../../../protocol/problems.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { readJourney } from '../../../views/application/still/readJourney.ts';
 import type { MomentSlide } from '../Recording.ts';
@@ -14,6 +13,9 @@ import { isRollback } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { podOf, problemOf, workloadIn } from './readDetails.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
+import type { SuitedPicture } from '../../../views/application/problems/pictureOf.ts';
+import { suitedPictures } from '../../../views/application/problems/pictureOf.ts';
 
 /** The picture that shows an action best, with what its text needs. */
 export interface Suitable {
@@ -29,13 +31,6 @@ const DIAGRAM = { kind: 'tour', view: 'application' };
 const WORKERS = { kind: 'tour', show: 'workers' };
 
 const NODE_RULES: ReadonlySet<RuleName> = new Set(['priority', 'nodeSelector', 'taint', 'room']);
-/** These happen to one container, which only the inside of a Pod draws. */
-const CONTAINER_PROBLEMS: ReadonlySet<ProblemId> = new Set([
-  'liveness-restarts',
-  'startup-probe-restarts',
-  'init-container-fails',
-  'out-of-memory',
-]);
 /** The map draws the Pods of these kinds, and nothing else. */
 const WITH_PODS = /^(?:Pod|Deployment|ReplicaSet|StatefulSet|Job)\//;
 const IN_DIAGRAM =
@@ -93,10 +88,9 @@ function hasParts({ spec }: Pod): boolean {
   return containers.length + initContainers.length > 1 || volumes.some(({ emptyDir }) => emptyDir);
 }
 
-/** Returns the key of a Pod whose containers are what an action is about. */
-function openedPod({ keys, effects, what }: Action, details: Details): string | undefined {
-  const problem = problemOf(keys, details);
-  if (problem) return CONTAINER_PROBLEMS.has(problem.id) ? problem.pods[0] : undefined;
+/** Returns the inside of a Pod whose containers are what an action is about. */
+function openedPod({ keys, effects, what }: Action, details: Details): SuitedPicture | undefined {
+  if (problemOf(keys, details)) return undefined;
   const [key = ''] = keys;
   const isCreated = effects?.created.some((one) => one.key === key && one.isDirect);
   const isAlone = keys.every(
@@ -104,7 +98,22 @@ function openedPod({ keys, effects, what }: Action, details: Details): string | 
   );
   const pod = (isCreated && isAlone) || what === 'exec' ? podOf(key, details) : undefined;
   const { namespace, name } = pod?.metadata ?? {};
-  return pod && hasParts(pod) ? `Pod/${namespace}/${name}` : undefined;
+  return pod && hasParts(pod) ? { show: 'pod', subject: `Pod/${namespace}/${name}` } : undefined;
+}
+
+/** Returns the subview that suits an action's problem, or else all that it has written besides one workload. */
+function suitedSubview(
+  { keys, what, rejection }: Action,
+  details: Details,
+): SuitedPicture | undefined {
+  if (rejection || what === 'DELETE') return undefined;
+  const problem = problemOf(keys, details);
+  // A time axis would have the whole class on it, and not just this action.
+  if (problem) return suitedPictures(problem).find((one) => !traitsOf(one).hasTimeAxis);
+  const [first, ...others] = keys
+    .filter((key, index) => index > 0 || !WITH_PODS.test(key))
+    .map((key) => suitedPictures(key)[0]);
+  return others.every((one) => one?.show === first?.show) ? first : undefined;
 }
 
 /** Returns the rollout that an action has begun, unless the action is about a workload's configuration. */
@@ -157,8 +166,8 @@ export async function suitablePicture(
     return { picture: { kind: 'scene', scene: 'schedule', beat: 'last', select }, alsoOn: ['map'] };
   if (exceedsMemoryLimit(action, details)) return { picture: WORKERS, alsoOn: ['map', 'diagram'] };
   if (isAboutNodes(action, details)) return { picture: WORKERS, alsoOn: ['map'] };
-  const inside = openedPod(action, details);
-  if (inside) return { picture: { ...DIAGRAM, inside }, alsoOn: ['diagram'] };
+  const subview = suitedSubview(action, details) ?? openedPod(action, details);
+  if (subview) return { picture: { ...DIAGRAM, ...subview }, alsoOn: ['diagram'] };
   const { keys, effects, what } = action;
   if (what === 'read')
     return ASKS_FOR_PLACES.test(action.line)

@@ -7,6 +7,7 @@ import { accessOf } from '../../../panels/access/grants.ts';
 import { GrantTable } from '../../../panels/access/GrantTable.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import type { AccessFacts } from './readAccess.ts';
+import type { AccessFields } from './traits.ts';
 import './runAccess.css';
 
 const CHAINS_MAX = 3;
@@ -92,7 +93,12 @@ function Permissions({ form, scopes }: AccessFacts) {
 }
 
 /** Who may make a request, or what one subject may do and why. */
-export function RunAccess({ picture: { subject }, facts, box, size }: DrawingProps<AccessFacts>) {
+export function RunAccess({
+  picture: { subject },
+  facts,
+  box,
+  size,
+}: DrawingProps<AccessFacts, AccessFields>) {
   const { t } = useTranslation('access');
   const grants = [...facts.grants, ...facts.components];
   const content = subject ? (

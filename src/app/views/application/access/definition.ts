@@ -6,12 +6,13 @@ import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { load } from '../../../panels/access/panel.ts';
 import { type AccessFacts, readAccess } from './readAccess.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
+import type { AccessFields } from './traits.ts';
 
 const countSubjects = ({ grants }: AccessFacts): number =>
   new Set(grants.map(({ subject }) => subjectKey(subject))).size;
 
 /** What RBAC allows. */
-export const entry: PictureEntry<AccessFacts> = {
+export const entry: PictureEntry<AccessFacts, AccessFields> = {
   texts: ['runPicture', 'access'],
   ...shownAt({ view: 'application', show: 'access' }, { subject: 'subject', access: 'access' }),
   read: readAccess,

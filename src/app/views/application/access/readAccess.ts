@@ -4,6 +4,7 @@ import { type AccessForm, useAccessForm } from '../../../base/stores/accessForm.
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import { accessOf, type Grant, isComponent, subjectKey } from '../../../panels/access/grants.ts';
 import type { PictureSource } from '../../../base/picture/PictureEntry.ts';
+import type { AccessFields } from './traits.ts';
 
 /** A subject is also tested with these verbs, and in up to this many namespaces. */
 const VERBS = ['get', 'list', 'delete'];
@@ -64,7 +65,10 @@ async function readScopes(order: SendOrder, form: AccessForm, subject: string) {
 }
 
 /** Reads who may make the picture's request, or with a `subject`, what that subject may do. */
-export async function readAccess({ order, picture: { access, subject, choices } }: PictureSource) {
+export async function readAccess({
+  order,
+  picture: { access, subject, choices },
+}: PictureSource<AccessFields>) {
   const written = access ?? useAccessForm.getInitialState();
   const form =
     accessOf(written).kind?.namespaced === false ? { ...written, namespace: '' } : written;

@@ -8,9 +8,10 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { readApplication } from '../readApplication.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
+import type { ImageFields } from './traits.ts';
 
 /** Where a workload's image comes from. */
-export const entry: PictureEntry<ImageOrigin | undefined> = {
+export const entry: PictureEntry<ImageOrigin | undefined, ImageFields> = {
   texts: ['runPicture', 'origin'],
   ...shownAt({ view: 'application', show: 'image' }, { subject: 'subject' }),
   async read({ order, picture }) {

@@ -7,6 +7,7 @@ import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
+import type { MatrixFields } from './traits.ts';
 import './runMatrix.css';
 
 /** A namespace's connections, and the cases of the picture's `cell`. */
@@ -17,7 +18,7 @@ export interface MatrixFacts {
 }
 
 /** Who may talk. Cells that differ in the other run stand out, and a slide or a task's result explains its cell. */
-export function RunMatrix(props: DrawingProps<MatrixFacts>) {
+export function RunMatrix(props: DrawingProps<MatrixFacts, MatrixFields>) {
   const { t } = useTranslation('reach');
   const { picture, facts, other = facts, box, size } = props;
   const { matrix, namespace } = facts;

@@ -7,6 +7,7 @@ import type { MatrixFacts } from './RunMatrix.tsx';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { likelyNamespace } from './likelyNamespace.ts';
+import type { MatrixFields } from './traits.ts';
 
 function summarize({ rows, columns, cells }: ReachMatrix) {
   const passages = rows.flatMap((from, i) =>
@@ -22,11 +23,11 @@ function summarize({ rows, columns, cells }: ReachMatrix) {
 
 const PLACE = shownAt(
   { view: 'application', show: 'matrix' },
-  { namespace: 'subject', cell: 'cell' },
+  { subject: 'subject', cell: 'cell' },
 );
 
 /** The connections that NetworkPolicies allow. */
-export const entry: PictureEntry<MatrixFacts> = {
+export const entry: PictureEntry<MatrixFacts, MatrixFields> = {
   texts: ['runPicture', 'reach'],
   open: PLACE.open,
   current: ({ subject, cell }) => ({
@@ -35,9 +36,9 @@ export const entry: PictureEntry<MatrixFacts> = {
   }),
   async read({ order, keep, picture }) {
     const { cell } = picture;
-    const open = picture.namespace ? [picture.namespace] : [];
+    const open = picture.subject ? [picture.subject] : [];
     const application = (await order({ ask: 'application', open, known: 0 })).facts!;
-    const namespace = picture.namespace ?? likelyNamespace(ownNamespaces(application)) ?? 'default';
+    const namespace = picture.subject ?? likelyNamespace(ownNamespaces(application)) ?? 'default';
     const matrix = await keep({ ask: 'reach', namespace });
     const cases =
       cell && cellAt(matrix, cell) ? await keep({ ask: 'reachCases', namespace, ...cell }) : [];

@@ -2,15 +2,15 @@ import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside } from '../../../../protocol/podInside.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { podSentence } from './podSentence.ts';
-import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry, PictureSource } from '../../../base/picture/PictureEntry.ts';
 import { readApplication } from '../readApplication.ts';
 import { withFates } from './withFates.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
+import type { PodFields } from './traits.ts';
 
-async function readPod({ order, picture }: Pick<PictureSource, 'order' | 'picture'>) {
-  const { key } = await readApplication(order, picture.inside ?? '');
+async function readPod({ order, picture }: Pick<PictureSource<PodFields>, 'order' | 'picture'>) {
+  const { key } = await readApplication(order, picture.subject ?? '');
   return order({ ask: 'podInside', key });
 }
 
@@ -28,13 +28,18 @@ interface Earlier {
   readonly uids: readonly unknown[];
 }
 
+interface Ended {
+  /** The Pod with which the action has replaced the subject, and what became of the files. */
+  readonly successor: PodInside;
+}
+
 const PLACE = shownAt(
   { view: 'application', show: 'pod' },
-  { inside: 'subject', select: 'select' },
+  { subject: 'subject', select: 'select' },
 );
 
 /** Inside a Pod, with what the action did to its files. */
-export const entry: PictureEntry<PodInside | undefined, ViewFields, Earlier> = {
+export const entry: PictureEntry<PodInside | undefined, PodFields, Earlier, Ended> = {
   texts: ['runPicture', 'pod', 'images'],
   open: PLACE.open,
   current: ({ subject }) => ({ show: undefined, inside: subject }),
@@ -56,8 +61,8 @@ export const entry: PictureEntry<PodInside | undefined, ViewFields, Earlier> = {
     return (!action.isBefore && action.successor) || (pod && withFates(pod, before?.pod));
   },
   values: (pod) => ({ ...countFates(pod), status: pod?.status ?? 'none' }),
-  sentence(pod, { inside }) {
-    if (!pod) return absentSentence(inside);
+  sentence(pod, { subject }) {
+    if (!pod) return absentSentence(subject);
     const { keptFiles, lostFiles } = countFates(pod);
     if (lostFiles > 0)
       return translate('runPicture:filesGone', { lostFiles, count: keptFiles + lostFiles });

@@ -1,50 +1,34 @@
-import type { Finding, ProblemId } from '../../../../protocol/problems.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
 import type { SubviewName } from '../../../../protocol/subviews.ts';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
+import { subviewTraits } from '../subviewTraits.ts';
+import { SUBVIEW_NAMES } from '../../../../protocol/subviews.ts';
 
-/** A subview that explains a problem. Its link's text is `picture.SHOW` in `problems.LANG.json`. */
-interface ProblemPicture {
-  readonly show: SubviewName & KeyAfter<'problems:picture.'>;
+/** A subview with what it is about. */
+export interface SuitedPicture<Show = SubviewName> {
+  readonly show: Show;
   readonly subject: string;
 }
 
-/** The wrong field may be in a ConfigMap or Secret, while the mark stays on the workload. */
-const overTime = ({ object, at }: Finding): ProblemPicture => ({
-  show: 'time',
-  subject: /^(?:ConfigMap|Secret)\//.test(object) ? at : object,
-});
+const SUITED = SUBVIEW_NAMES.flatMap((show) => {
+  const { suits } = subviewTraits(show);
+  return suits ? { show, ...suits } : [];
+}).sort((a, b) => Number('problems' in a) - Number('problems' in b));
 
-const imageOrigin = ({ object }: Finding): ProblemPicture => ({ show: 'image', subject: object });
-
-function insideService({ at, other }: Finding): ProblemPicture | undefined {
-  const subject = [at, other].find((key) => key.startsWith('Service/'));
-  return subject ? { show: 'service', subject } : undefined;
+/** Returns the subviews that suit a problem, or the object with a key, best first. */
+export function suitedPictures(about: Finding | string): readonly SuitedPicture[] {
+  return SUITED.flatMap(({ show, problems, kinds, subject: subjectOf }) => {
+    const subject =
+      typeof about === 'string'
+        ? kinds?.some((kind) => about.startsWith(`${kind}/`)) && about
+        : (problems?.includes(about.id) ?? true) && subjectOf(about);
+    return subject ? { show, subject } : [];
+  });
 }
 
-const PICTURES: Partial<Record<ProblemId, (problem: Finding) => ProblemPicture | undefined>> = {
-  'ingress-port-missing': insideService,
-  'service-port-missing': insideService,
-  'target-port-closed': insideService,
-  'endpoint-refuses': insideService,
-  'target-port-name-missing': insideService,
-  'listens-on-loopback': insideService,
-  'image-not-found': imageOrigin,
-  'one-tag-two-images': imageOrigin,
-  'out-of-memory': overTime,
-  'liveness-restarts': overTime,
-  'startup-probe-restarts': overTime,
-  'init-container-fails': overTime,
-  'container-crashes': overTime,
-  'pod-failed': overTime,
-  'job-failed': overTime,
-  'readiness-fails': overTime,
-  'rollout-stuck': overTime,
-  'env-outdated': overTime,
-  'node-pressure': overTime,
-};
-
-/** Returns the subview that explains a problem, if there is one. */
-export function pictureOf(problem: Finding): ProblemPicture | undefined {
-  if (problem.storage) return { show: 'storage', subject: problem.storage };
-  return PICTURES[problem.id]?.(problem);
+/** Returns the subview to which a problem links. The link's text is `picture.SHOW` in `problems.LANG.json`. */
+export function pictureOf(problem: Finding) {
+  return suitedPictures(problem)[0] as
+    | SuitedPicture<SubviewName & KeyAfter<'problems:picture.'>>
+    | undefined;
 }

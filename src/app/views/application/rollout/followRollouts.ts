@@ -20,6 +20,7 @@ import { useRequest } from '../request/requestStore.ts';
 import { isStuck } from './isStuck.ts';
 import { rolloutBeat } from './rolloutBeat.ts';
 import { leadingRollout, rolloutId, showRollouts, useRollouts } from './rolloutStore.ts';
+import { subviewTraits } from '../subviewTraits.ts';
 
 /** A rollout stays after its end until both times have passed: the cluster's in µs, the real in ms. */
 const STAYS_US = 30e6;
@@ -112,9 +113,8 @@ class Following {
     const all = [...compacted, ...fresh].filter((r) => this.#stays(r, isFirst) && drawn.has(r.key));
     showRollouts(all);
     if (useApplication.getState().facts) this.#choosePicture(all);
-    // The pictures of images and storage say themselves why a rollout is stuck.
     const { shows } = useApplication.getState();
-    const isSilent = useCausesHidden.getState() || shows === 'image' || shows === 'storage';
+    const isSilent = useCausesHidden.getState() || subviewTraits(shows).explainsRollouts;
     // The captions of a real cluster are its Events.
     if (can('seeInside')) this.#say(isSilent ? undefined : leadingRollout(useRollouts.getState()));
   }

@@ -11,6 +11,7 @@ import { useProblems } from '../../../base/stores/problemStore.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import type { ServiceFields } from './traits.ts';
 
 /** A lower box has no room for the callout and the port-forwards, px. */
 const WHOLE_FROM = 400;
@@ -25,7 +26,7 @@ export function RunService({
   box,
   size,
   isAlone,
-}: DrawingProps<ServiceAccess>) {
+}: DrawingProps<ServiceAccess, ServiceFields>) {
   const { t } = useTranslation('serviceAccess');
   const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
   const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);

@@ -7,9 +7,10 @@ import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
 import { shownChoices } from '../../../base/screen/shownChoices.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
+import type { ServiceFields } from './traits.ts';
 
 /** Who can reach a Service. */
-export const entry: PictureEntry<ServiceAccess | undefined> = {
+export const entry: PictureEntry<ServiceAccess | undefined, ServiceFields> = {
   texts: ['runPicture', 'serviceAccess', 'request', 'problems'],
   open: ({ subject = '' }) => ({ view: 'application', show: 'service', subject }),
   current({ subject }) {

@@ -15,8 +15,9 @@ import { subjectKeys } from './applicationQuestions.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { panelLayouts } from '../../../base/picture/panelLayouts.ts';
 import { ObjectsBox } from '../../objects/ObjectsBox.tsx';
+import type { DiagramFields } from './traits.ts';
 
-interface Props extends PropsWithChildren<DrawingProps<ApplicationFacts>> {
+interface Props extends PropsWithChildren<DrawingProps<ApplicationFacts, DiagramFields>> {
   /** A Namespace has a rule, which is drawn even without any object. */
   readonly isRuled: boolean;
 }

@@ -6,7 +6,6 @@ import { RichText } from '../../../base/kit/RichText.tsx';
 import { type NeighborSlide, NeighborSlides } from '../../../base/picture/NeighborSlides.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
-import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
@@ -23,6 +22,7 @@ import { shownStill } from './shownStill.ts';
 import { SpokenChanges } from './SpokenChanges.tsx';
 import { SpokenStops } from './SpokenStops.tsx';
 import { StillDrawing } from './StillDrawing.tsx';
+import type { DiagramFields } from './traits.ts';
 import '../application.css';
 
 const PHONE_HEIGHT = 520;
@@ -49,7 +49,7 @@ function pinsOf(
 
 const stillOfSlide = ({ own, other }: NeighborSlide) =>
   shownStill({
-    picture: own.picture as ViewFields,
+    picture: own.picture as DiagramFields,
     facts: own.facts as ApplicationFacts,
     other: other?.facts as ApplicationFacts | undefined,
     isAlone: true,
@@ -57,7 +57,7 @@ const stillOfSlide = ({ own, other }: NeighborSlide) =>
   });
 
 /** The diagram at one moment. It shares its layout with the one that it is compared with, and with neighboring slides. */
-export function RunApplication(props: DrawingProps<ApplicationFacts>) {
+export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFields>) {
   const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
   const hidesCauses = useCausesHidden();

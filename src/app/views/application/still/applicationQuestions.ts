@@ -2,7 +2,8 @@ import type { Application } from '../../../../protocol/application.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
-import type { ViewFacts, ViewFields } from '../../../base/picture/ViewProps.ts';
+import type { DiagramFields } from './traits.ts';
+import type { DiagramAction } from './ApplicationFacts.ts';
 
 /** Returns the keys of what a request has reached. */
 export function stopKeys(journey: Journey | undefined): readonly string[] {
@@ -10,25 +11,25 @@ export function stopKeys(journey: Journey | undefined): readonly string[] {
 }
 
 /** Returns the keys of the objects that the diagram must not fold away. */
-export function neededKeys(step: ViewFields, journey: Journey | undefined): readonly string[] {
+export function neededKeys(step: DiagramFields, journey: Journey | undefined): readonly string[] {
   const stops = stopKeys(journey);
-  return [step.select, step.inside, step.subject, step.focus, ...stops].flatMap((key) => key || []);
+  return [step.select, step.subject, step.focus, ...stops].flatMap((key) => key || []);
 }
 
 /** Returns the keys of the objects that a diagram explains. With a request, it explains that instead. */
-export function subjectKeys({ view, select, light, stop }: ViewFields): readonly string[] {
+export function subjectKeys({ view, select, light, stop }: DiagramFields): readonly string[] {
   return view === 'application' && !stop ? [select ?? [], light].flat() : [];
 }
 
 /** Returns the namespace that a picture expands, or ''. */
-export function shownNamespace(step: ViewFields, { service }: ViewFacts): string {
+export function shownNamespace(step: DiagramFields, { service }: DiagramAction): string {
   return step.namespace ?? service?.namespaces[0]!.name ?? '';
 }
 
 /** Returns the question for a picture's application. The view `service` has already read its own. `changed` are further keys. */
 export function applicationQuestion(
-  step: ViewFields,
-  facts: ViewFacts,
+  step: DiagramFields,
+  facts: DiagramAction,
   changed: readonly string[] = [],
 ) {
   const names = [

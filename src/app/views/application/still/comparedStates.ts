@@ -3,6 +3,7 @@ import { NO_RULES } from '../../../base/stores/ruleStore.ts';
 import type { Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { ApplicationFacts } from './ApplicationFacts.ts';
+import type { DiagramFields } from './traits.ts';
 
 /** The view `service` reads only one Service, so what another picture has besides is not gone. */
 const partOf = ({ service }: ApplicationFacts): string | undefined =>
@@ -28,7 +29,11 @@ function withoutSubject(facts: ApplicationFacts, hasFocus: boolean): Application
 export function comparedStates(
   own: ApplicationFacts,
   other: ApplicationFacts | undefined,
-  { side, isAlone, picture }: Pick<DrawingProps<unknown>, 'side' | 'isAlone' | 'picture'>,
+  {
+    side,
+    isAlone,
+    picture,
+  }: Pick<DrawingProps<unknown, DiagramFields>, 'side' | 'isAlone' | 'picture'>,
 ): { states: readonly ApplicationFacts[]; of: Comparison['of'] } {
   if (!other || partOf(own) !== partOf(other) || (isAlone && isOtherExample(own, other)))
     return { states: [own], of: 'moments' };

@@ -6,7 +6,7 @@ import { isGood } from '../request/results.ts';
 import { statusSentence } from '../statusSentence.ts';
 import { applicationQuestion, readRollouts } from './applicationQuestions.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
-import type { ApplicationFacts } from './ApplicationFacts.ts';
+import type { ApplicationFacts, DiagramAction } from './ApplicationFacts.ts';
 import { readRules, WITHHELD_RULES } from '../../../base/picture/readRules.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -17,6 +17,7 @@ import { matchesOf } from '../diagram/matches.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { readJourney } from './readJourney.ts';
 import { readService } from './readService.ts';
+import type { DiagramFields } from './traits.ts';
 
 const DIAGRAM = shownAt(
   { view: 'application', show: 'diagram' },
@@ -32,7 +33,7 @@ function soughtKeys(): string[] | undefined {
 }
 
 /** The application's diagram with its problems, and the route of the newest request. */
-export const entry: PictureEntry<ApplicationFacts> = {
+export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, DiagramAction> = {
   texts: [
     'runPicture',
     'application',

@@ -4,9 +4,10 @@ import { shownNamespace } from './applicationQuestions.ts';
 import { comparedStates } from './comparedStates.ts';
 import type { ShownStill } from './layout/sharedStills.ts';
 import { stillsOf } from './stillsOf.ts';
+import type { DiagramFields } from './traits.ts';
 
 type Shown = Pick<
-  DrawingProps<ApplicationFacts>,
+  DrawingProps<ApplicationFacts, DiagramFields>,
   'picture' | 'facts' | 'other' | 'side' | 'isAlone' | 'isBefore'
 >;
 

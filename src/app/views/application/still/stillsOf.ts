@@ -3,7 +3,6 @@ import type { WrittenField } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { narrowedRules } from '../../../base/picture/narrowedRules.ts';
-import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { NO_RULES, type RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { changesBetween, type Comparison } from '../diagram/changes/changesBetween.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
@@ -14,6 +13,7 @@ import { connectedKeys } from './focusedApplication.ts';
 import { isHidden, isOmitted } from './hiddenCallouts.ts';
 import type { Stills } from './layout/Stills.ts';
 import { withMatchingLabels } from './withMatchingLabels.ts';
+import type { DiagramFields } from './traits.ts';
 
 /** What a still diagram needs of a moment or a run. */
 export interface DiagramFacts {
@@ -70,19 +70,22 @@ function changesOf({ states, of }: Compared): Changes[] {
 }
 
 /** Returns the keys of what a picture's `focus` keeps; none without one. */
-function keptKeys(step: ViewFields, { application, journey }: DiagramFacts): ReadonlySet<string> {
+function keptKeys(
+  step: DiagramFields,
+  { application, journey }: DiagramFacts,
+): ReadonlySet<string> {
   return connectedKeys(application, step.focus ? neededKeys(step, journey) : []);
 }
 
 /** Returns the problems that a picture points out. */
-function shownProblems(step: ViewFields, state: DiagramFacts): Finding[] {
+function shownProblems(step: DiagramFields, state: DiagramFacts): Finding[] {
   const kept = new Set([...keptKeys(step, state), ...(step.focus ?? [])]);
   const found = step.view === 'service' ? [] : state.problems;
   return found.filter((problem) => !isHidden(problem, step.hide) && !isOmitted(problem, kept));
 }
 
 /** Returns the rules that a picture draws: no path without its request, and none in place of a hidden callout. */
-function shownRules(step: ViewFields, state: DiagramFacts) {
+function shownRules(step: DiagramFields, state: DiagramFacts) {
   const { rules = NO_RULES, problems, journey } = state;
   const hidden = problems.filter((problem) => isHidden(problem, step.hide));
   return withoutRulings(
@@ -100,7 +103,7 @@ function isUsed(key: string, { application }: DiagramFacts, users: readonly stri
 }
 
 /** Returns the states of a picture with their marks. Its subject is what it names, what has changed, and its problems. */
-export function stillsOf(step: ViewFields, compared: Compared, namespace: string): Stills {
+export function stillsOf(step: DiagramFields, compared: Compared, namespace: string): Stills {
   const { states, isWithheld } = compared;
   const changes = changesOf(compared);
   const named = states.flatMap(({ journey }) => neededKeys(step, journey));

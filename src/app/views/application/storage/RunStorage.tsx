@@ -3,6 +3,7 @@ import { useWorded } from '../../../base/i18n/useWorded.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import type { StorageFacts } from './facts/StorageFacts.ts';
 import { StoragePicture } from './StoragePicture.tsx';
+import type { StorageFields } from './traits.ts';
 
 /** Where the data lives, on a slide or at the end of a run. */
 export function RunStorage({
@@ -11,7 +12,7 @@ export function RunStorage({
   box,
   isBefore,
   picture: { choices },
-}: DrawingProps<StorageFacts>) {
+}: DrawingProps<StorageFacts, StorageFields>) {
   const { t } = useTranslation('storage');
   const worded = useWorded();
   // A rule such as "lost on restart" would answer the slide's question.

@@ -12,6 +12,7 @@ import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { mediumFor } from './mediumFor.ts';
 import { OverTime } from './OverTime.tsx';
 import { KeptTimeView } from './useTimeView.ts';
+import type { TimeFields } from './traits.ts';
 
 /** A workload or a node, with its recording unless the page replays that. */
 export interface TimeFacts {
@@ -20,7 +21,7 @@ export interface TimeFacts {
   readonly view?: TimeView;
 }
 
-function pinsOf({ picture, facts }: DrawingProps<TimeFacts>) {
+function pinsOf({ picture, facts }: DrawingProps<TimeFacts, TimeFields>) {
   const { row = '', lane = '', closeup = '', since = 0, table = false } = picture;
   return [
     pinFields(useApplication, { facts: facts.application }),
@@ -29,7 +30,7 @@ function pinsOf({ picture, facts }: DrawingProps<TimeFacts>) {
 }
 
 /** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
-export function StillTime(props: DrawingProps<TimeFacts>) {
+export function StillTime(props: DrawingProps<TimeFacts, TimeFields>) {
   const { picture, facts, box } = props;
   const [pins] = useState(() => pinsOf(props));
   const isLow = use(PicturePlace).dropsUnlit && mediumFor(box.width, true) === 'phone';

@@ -6,9 +6,10 @@ import { shownAt } from '../../../base/picture/shownAt.ts';
 import { readApplication } from '../readApplication.ts';
 import type { TimeFacts } from './StillTime.tsx';
 import { likelySubject, subjectFor } from './subjects.ts';
+import type { TimeFields } from './traits.ts';
 
 /** What happened to the Pods of a workload or a node. An experiment records it during the run instead, and draws both runs on one axis. */
-export const entry: PictureEntry<TimeFacts> = {
+export const entry: PictureEntry<TimeFacts, TimeFields> = {
   texts: ['overTime', 'timePicture'],
   ...shownAt(
     { view: 'application', show: 'time' },

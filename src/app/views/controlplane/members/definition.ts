@@ -3,6 +3,12 @@ import { readLosses, survivedBy } from './losses.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
+import type { MembersFields } from './traits.ts';
+
+interface Ended {
+  /** How clusters with the chosen numbers of members lose their machines. */
+  readonly losses: readonly LossRun[];
+}
 
 function values(runs: readonly LossRun[]) {
   const run = runs.at(-1)!;
@@ -10,7 +16,7 @@ function values(runs: readonly LossRun[]) {
 }
 
 /** How many machines etcd can lose. The values are those of the last row. */
-export const entry: PictureEntry<readonly LossRun[]> = {
+export const entry: PictureEntry<readonly LossRun[], MembersFields, undefined, Ended> = {
   texts: ['lecture', 'runScene'],
   ...shownAt({ view: 'cluster' }),
   end: async ({ picture, order }) => ({ losses: await readLosses(picture.members, order) }),

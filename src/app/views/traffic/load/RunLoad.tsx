@@ -9,6 +9,7 @@ import { LoadFooter } from './LoadFooter.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
+import type { LoadFields } from './traits.ts';
 import '../runTraffic.css';
 
 /** The load on a Service, and the cluster's number of Services. */
@@ -19,7 +20,14 @@ export interface LoadFacts {
 }
 
 /** The chart of response times, or its figures. Two runs have the same scale. */
-export function RunLoad({ picture, facts, other, isAlone, box, size }: DrawingProps<LoadFacts>) {
+export function RunLoad({
+  picture,
+  facts,
+  other,
+  isAlone,
+  box,
+  size,
+}: DrawingProps<LoadFacts, LoadFields>) {
   const { t } = useTranslation('runScene');
   const { target, course, services } = facts;
   const { periods, load } = course;

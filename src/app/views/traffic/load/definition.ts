@@ -4,6 +4,7 @@ import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { LoadFacts } from './RunLoad.tsx';
 import { PROGRAMMING } from './programmed.ts';
+import type { LoadFields } from './traits.ts';
 
 function values(facts: LoadFacts | undefined) {
   const periods = facts?.course.periods.filter(({ points }) => points.length > 0) ?? [];
@@ -18,7 +19,7 @@ function values(facts: LoadFacts | undefined) {
 }
 
 /** The response times of a Pod's load on a Service. */
-export const entry: PictureEntry<LoadFacts | undefined> = {
+export const entry: PictureEntry<LoadFacts | undefined, LoadFields> = {
   texts: ['load', 'loadResults', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('load', picture),
   current: (screen) => ({ ...currentParties(screen), client: screen.client }),

@@ -2,9 +2,10 @@ import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import type { PathProps } from './PathProps.ts';
 import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
+import type { PathFields } from './traits.ts';
 
 /** The rules that lead from a client to a Service's Pods. */
-export const entry: PictureEntry<PathProps | undefined> = {
+export const entry: PictureEntry<PathProps | undefined, PathFields> = {
   texts: ['path', 'runScene'],
   open: (picture) => openTraffic('path', picture),
   current: (screen) => ({ ...currentParties(screen), services: screen.services }),

@@ -9,6 +9,7 @@ import { setServices, useTrafficTab } from '../../../base/stores/trafficTab.ts';
 import type { SettingFacts } from '../readSetting.ts';
 import type { Faults } from './faults.ts';
 import { Race } from './Race.tsx';
+import type { RaceFields } from './traits.ts';
 import '../runTraffic.css';
 
 /** The whole race adapts to any box by itself. */
@@ -29,7 +30,7 @@ const UNPINNED = [[useTrafficTab.getState, useTrafficTab] as const];
 const UNTRIED: Faults = { service: '', policy: '', byMode: byMode(() => 'untried' as const) };
 
 /** The race with a number of Services. A run has only the rows, and its action starts them. */
-export function RunRace(props: DrawingProps<SettingFacts>) {
+export function RunRace(props: DrawingProps<SettingFacts, RaceFields>) {
   const { picture, facts, isAlone, isBefore, box, plays = 0, onPlayEnd } = props;
   const { services } = picture;
   const hasSlider = !use(IsCopied) && isAlone;

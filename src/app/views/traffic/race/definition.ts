@@ -3,10 +3,10 @@ import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry, PictureFacts } from '../../../base/picture/PictureEntry.ts';
 import type { SettingFacts } from '../readSetting.ts';
 import { openTraffic, readSetting } from '../readSetting.ts';
-import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
+import type { RaceFields } from './traits.ts';
 
-function values({ setting, count }: SettingFacts, { backend }: ViewFields): PictureFacts['values'] {
+function values({ setting, count }: SettingFacts, { backend }: RaceFields): PictureFacts['values'] {
   // The modes can be compared without a Service, but then none of them is the cluster's.
   if (!setting) return {};
   const { mode } = setting;
@@ -22,7 +22,7 @@ function values({ setting, count }: SettingFacts, { backend }: ViewFields): Pict
 }
 
 /** A new connection in each mode of kube-proxy. The values are those of the cluster's mode. */
-export const entry: PictureEntry<SettingFacts> = {
+export const entry: PictureEntry<SettingFacts, RaceFields> = {
   texts: ['race', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('race', picture),
   current: ({ target, client, services, backend }) => ({

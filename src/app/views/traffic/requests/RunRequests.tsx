@@ -4,6 +4,7 @@ import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { PickRows } from './PickRows.tsx';
 import { RequestRows } from './RequestRows.tsx';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
+import type { RequestsFields } from './traits.ts';
 
 /** The views `requests` and `picks`. */
 export function RunRequests({
@@ -13,7 +14,7 @@ export function RunRequests({
   isBefore,
   box,
   size,
-}: DrawingProps<readonly RequestPath[]>) {
+}: DrawingProps<readonly RequestPath[], RequestsFields>) {
   const Rows = picture.view === 'picks' ? PickRows : RequestRows;
   return (
     <PictureFrame box={box} layouts={fluidLayouts(size)}>

@@ -4,6 +4,7 @@ import { fluidLayouts } from '../../../base/picture/panelLayouts.ts';
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { SlideChoices } from '../../../base/screen/shownChoices.ts';
 import { KernelOf } from './Rules.tsx';
+import type { RulesFields } from './traits.ts';
 import '../runTraffic.css';
 
 /** A node's mode, and the number of its lines that have the text `search`. */
@@ -15,7 +16,13 @@ export interface RulesFacts {
 }
 
 /** A tab of the drawer Rules as a list that scrolls. A run is about the rules, and not about one request. */
-export function RunRules({ picture, facts, isAlone, box, size }: DrawingProps<RulesFacts>) {
+export function RunRules({
+  picture,
+  facts,
+  isAlone,
+  box,
+  size,
+}: DrawingProps<RulesFacts, RulesFields>) {
   const { node, search } = facts;
   const choices = useMemo(
     () => ({ ...(!isAlone && { tab: 'rules' as const }), ...picture.choices, search }),

@@ -5,16 +5,16 @@ import { translate } from '../../../base/kit/translate.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
 import { currentParties, openTraffic, readSetting } from '../readSetting.ts';
 import type { RulesFacts } from './RunRules.tsx';
-import type { ViewFields } from '../../../base/picture/ViewProps.ts';
 import { useTraffic } from '../view/trafficStore.ts';
+import type { RulesFields } from './traits.ts';
 
-function nodeIn({ select = '', choices }: ViewFields): string {
+function nodeIn({ select = '', choices }: RulesFields): string {
   const { kind, name } = parseKey(select);
   return choices?.node ?? (kind === 'Node' ? name : '');
 }
 
 /** The rules of the selected node, or those of the selected Service on its client's node. */
-export const entry: PictureEntry<RulesFacts> = {
+export const entry: PictureEntry<RulesFacts, RulesFields> = {
   texts: ['rules', 'kernel', 'frame', 'runScene'],
   open: (picture) => ({ ...openTraffic('path', picture), rules: true, node: nodeIn(picture) }),
   current(screen) {

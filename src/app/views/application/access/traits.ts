@@ -1,0 +1,11 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'show:access': {
+    parameters: ['subject', 'access', 'choices.components'],
+    room: 'wide',
+    revealsNoCauses: true,
+  },
+} satisfies DeclaredPictures;
+
+export type AccessFields = DeclaredFields<typeof traits>;

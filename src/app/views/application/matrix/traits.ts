@@ -1,0 +1,7 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'show:matrix': { parameters: ['subject', 'cell', 'choices.case'], room: 'wide' },
+} satisfies DeclaredPictures;
+
+export type MatrixFields = DeclaredFields<typeof traits>;

@@ -1,0 +1,16 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'show:storage': {
+    parameters: ['subject', 'choices.whatIf', 'choices.path'],
+    room: 'wide',
+    explainsRealCluster: true,
+    explainsRollouts: true,
+    suits: {
+      subject: ({ storage }) => storage,
+      kinds: ['PersistentVolumeClaim', 'PersistentVolume'],
+    },
+  },
+} satisfies DeclaredPictures;
+
+export type StorageFields = DeclaredFields<typeof traits>;

@@ -1,0 +1,5 @@
+import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'scene:lookup': { parameters: ['beats', 'beat'], room: 'wide', hasPlayback: true },
+} satisfies DeclaredPictures;

@@ -1,0 +1,10 @@
+import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'scene:probe': {
+    parameters: ['beats', 'beat', 'ago', 'select'],
+    room: 'wide',
+    hasPlayback: true,
+    tellingBeats: ['backoff', 'kill', 'out'],
+  },
+} satisfies DeclaredPictures;

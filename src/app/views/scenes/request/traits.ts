@@ -1,0 +1,11 @@
+import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'scene:request': {
+    parameters: ['beats', 'beat', 'services', 'later', 'tally'],
+    room: 'wide',
+    hasPlayback: true,
+    readsEarlierRequests: true,
+    tellingBeats: ['fail', 'bounce', 'dnat', 'pick'],
+  },
+} satisfies DeclaredPictures;

@@ -1,0 +1,12 @@
+import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'scene:schedule': {
+    parameters: ['beats', 'beat', 'ago', 'select'],
+    room: 'wide',
+    hasPlayback: true,
+    pair: 'bands',
+    drawsOnlyWorkers: true,
+    tellingBeats: ['pending', 'choose', 'score', 'filter'],
+  },
+} satisfies DeclaredPictures;

@@ -1,0 +1,10 @@
+import type { DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'scene:write': {
+    parameters: ['beats', 'beat', 'ago'],
+    room: 'wide',
+    hasPlayback: true,
+    tellingBeats: ['majority'],
+  },
+} satisfies DeclaredPictures;

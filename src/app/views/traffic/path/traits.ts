@@ -1,0 +1,7 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'view:path': { parameters: ['select', 'client', 'services'], room: 'whole' },
+} satisfies DeclaredPictures;
+
+export type PathFields = DeclaredFields<typeof traits>;

@@ -1,0 +1,13 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'view:race': {
+    parameters: ['select', 'client', 'services', 'backend', 'choices.figures'],
+    room: 'whole',
+    pair: 'rows',
+    hasPlayback: true,
+    hasControl: true,
+  },
+} satisfies DeclaredPictures;
+
+export type RaceFields = DeclaredFields<typeof traits>;

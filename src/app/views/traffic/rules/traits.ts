@@ -1,0 +1,17 @@
+import type { DeclaredFields, DeclaredPictures } from '../../../base/picture/PictureTraits.ts';
+
+export const traits = {
+  'view:rules': {
+    parameters: [
+      'select',
+      'client',
+      'choices.node',
+      'choices.tab',
+      'choices.search',
+      'choices.connection',
+    ],
+    room: 'whole',
+  },
+} satisfies DeclaredPictures;
+
+export type RulesFields = DeclaredFields<typeof traits>;
