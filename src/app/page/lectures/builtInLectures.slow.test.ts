@@ -21,6 +21,9 @@ import { readEntry, useLectures } from './lectureList.ts';
 import { survivedBy } from '../../views/controlplane/members/losses.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import type { Slide } from './Slide.ts';
+import type { LossRun } from '../../../protocol/failover.ts';
+import type { PodInside } from '../../../protocol/podInside.ts';
+import type { DiagramAction } from '../../views/application/still/ApplicationFacts.ts';
 
 type Slides = Record<string, readonly Slide[]>;
 
@@ -164,12 +167,14 @@ describe('the lecture core-concepts', () => {
   });
 
   it('shows the hops and outputs that its texts describe', () => {
-    expect(slides['odd']![0]!.losses!.map(survivedBy)).toEqual([0, 0, 1, 1, 2, 2]);
+    expect((slides['odd']![0] as Slide & { losses: LossRun[] }).losses.map(survivedBy)).toEqual([
+      0, 0, 1, 1, 2, 2,
+    ]);
     const ends = (id: string): string[] =>
       slides[id]![0]!.hop!.pairs.map(({ from, to }) => `${binaryOf(from)} ${binaryOf(to)}`);
     expect(ends('logs')).toEqual(['kubectl kube-apiserver', 'kube-apiserver kubelet']);
     expect(ends('start-pod')).toEqual(['kube-apiserver kubelet']);
-    expect(slides['ingress']![0]!.service!.namespaces[0]).toMatchObject({
+    expect((slides['ingress']![0] as DiagramAction).service!.namespaces[0]).toMatchObject({
       entrances: [{ routes: [{ host: 'shop.example.com' }] }],
       services: [{ address: expect.stringMatching(/^10\./), endpoints: { length: 3 } }],
     });
@@ -375,9 +380,11 @@ describe('the lecture running-apps', () => {
     expect(after[0]!.ip).not.toBe(before[0]!.ip);
     expect(evidenceOf(slides['claim']!)).toContain('storage: 1Gi');
     expect(evidenceOf(slides['bound']!)).toMatch(/data +Bound +pvc-\S+ +1Gi/);
-    expect(slides['files']![0]!.successor).toBeUndefined();
+    expect(slides['files']![0]).not.toHaveProperty('successor');
     expect(
-      slides['survivor']![0]!.successor!.volumes.map(({ files }) => files.first),
+      (slides['survivor']![0] as Slide & { successor: PodInside }).successor.volumes.map(
+        ({ files }) => files.first,
+      ),
     ).toMatchObject([[{ path: 'draft.txt', fate: 'gone' }], [{ path: 'saved.txt', fate: 'kept' }]]);
     expect(await placesAt('pinned')).toEqual(['notes nowhere Pending']);
     expect(beatOf('pinned').params).toMatchObject({ kind: 'volume' });
@@ -392,8 +399,9 @@ describe('the lecture running-apps', () => {
     ['nothing replaces it', 'kubectl delete deployment notes --wait=false'],
   ])('marks no files if %s', async (_, command) => {
     const source = entry.source.replace('kubectl delete pod -l app=notes --wait=false', command);
-    const { error, successor } = (await openChapter(2, entryOf(source)))['survivor']![0]!;
-    expect([error, successor]).toEqual([undefined, undefined]);
+    const slide = (await openChapter(2, entryOf(source)))['survivor']![0]!;
+    expect(slide.error).toBeUndefined();
+    expect(slide).not.toHaveProperty('successor');
   });
 
   it('follows one request from a name to a Pod on another node', () => {

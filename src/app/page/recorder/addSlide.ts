@@ -85,7 +85,7 @@ async function capture({ isQuestion, retaken }: Target) {
   const pointing = proposal.then(({ picture }) => picture);
   const photos = photographMoment(at, pointing);
   photographing = Promise.all([photographing, photos]).then(() => undefined);
-  const { isReplaced, ...shown } = await proposal;
+  const { isReplaced, unrelated, ...shown } = await proposal;
   const { picture } = shown;
   const inFocus = await keysInFocus(picture, sources.order);
   const isFocused = picture['view'] && picture['focus'];
@@ -93,7 +93,7 @@ async function capture({ isQuestion, retaken }: Target) {
     ...(isFocused ? (['focus'] as const) : []),
     ...(isReplaced ? (['replaced'] as const) : lost),
   ];
-  return { shown: { at, ...shown }, differences, photos, problems, inFocus } as const;
+  return { shown: { at, ...shown }, differences, photos, problems, unrelated, inFocus } as const;
 }
 
 function newSlide({ moment, proposed }: Take, { isQuestion }: Target): NewSlide {
@@ -113,6 +113,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
     order: orderWithCauses,
     scripts: notedScripts(),
     problems: page.problems,
+    unrelated: page.unrelated,
     inFocus: page.inFocus,
     retaken,
   });

@@ -14,6 +14,7 @@ import { nameView, proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { withSubject } from './withSubject.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
+import { unrelatedProblems } from './proposal/unrelatedProblems.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Omit<Take['proposed'], 'command'>;
@@ -73,5 +74,5 @@ export async function proposeSlide(
     return proposeText({ ...chosen, previous, captions, action, details });
     // A failed download must not cost the teacher the slide.
   }).catch((): Texts => ({ title: nameView(picture), text: '' }));
-  return { picture, isReplaced, ...texts };
+  return { picture, isReplaced, unrelated: unrelatedProblems(named, picture, details), ...texts };
 }

@@ -1,7 +1,7 @@
 import { parseKey } from '../../../protocol/keys.ts';
 import { literals, parseMarkup } from '../../../protocol/markup.ts';
 import { translate } from '../../base/kit/translate.ts';
-import { describeAccess } from './proposal/accessQuestion.ts';
+import { describeAccess, nameAccess } from './proposal/accessQuestion.ts';
 import type { Choice } from './proposal/choosePicture.ts';
 import { describeDecisive, describeResult } from './proposal/describeAction.ts';
 import { describeObjects } from './proposal/describeObjects.ts';
@@ -17,6 +17,7 @@ import { workloadIn } from './proposal/readDetails.ts';
 import type { MomentSlide } from './Recording.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
+import { isStuck } from '../../views/application/rollout/isStuck.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Pick<MomentSlide, 'title' | 'text'>;
@@ -58,8 +59,13 @@ export interface Situation extends Pick<Choice, 'access' | 'rollout'> {
 
 /** Returns the texts for a picture of an action's permissions or of its rollout. */
 function aboutChosen({ action, access, rollout, details }: Situation): Texts | undefined {
-  const text = access ? describeAccess(access) : rollout && describeRollout(rollout, details);
-  return action && text ? { title: nameAction(action), text } : undefined;
+  if (access) return { title: nameAccess(access), text: describeAccess(access) };
+  if (!action || !rollout) return undefined;
+  const title =
+    rollout.endedAt === 0 && isStuck(details.problems, rollout)
+      ? translate('proposal:result.stuck', { objects: nameObjects([rollout.key]) })
+      : nameAction(action);
+  return { title, text: describeRollout(rollout, details) };
 }
 
 /** Returns the texts for a picture that has a subject of its own. */
@@ -81,6 +87,7 @@ function aboutPicture({ picture, captions, action, details }: Situation): Texts 
     return { title, text: describeAutoscaling(details.application) ?? lead };
   }
   if (show && resting) return splitCaption(resting);
+  if (captions.isBlocked && splitCaption(opened).title) return splitCaption(opened);
   return url
     ? { title: translate('proposal:action.request', literals({ url })), text: opened }
     : undefined;

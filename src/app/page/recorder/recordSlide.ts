@@ -24,6 +24,8 @@ interface Sources {
   readonly scripts: readonly NotedScript[];
   /** The problems that the page showed. */
   readonly problems?: readonly Finding[];
+  /** The names of those that the slide's action has nothing to do with. */
+  readonly unrelated?: readonly string[];
   /** The keys that the picture's `focus` keeps. */
   readonly inFocus?: ReadonlySet<string>;
   /** The id of the slide that gets the new moment, if it already exists. */
@@ -192,8 +194,18 @@ export async function recordSlide(
   const run = runThrough(recording, position) ?? (await recordRun(recording, position, sources));
   if (!run) return 'changed';
 
-  const after = position.known.findLast((one) => one.at < at && one.id !== retaken)?.at ?? 0;
-  const evidence = proposeEvidence({ actions: run.actions, at, after, picture, problems, inFocus });
+  const previous = position.known.findLast((one) => one.at < at && one.id !== retaken);
+  const after = previous?.at ?? 0;
+  const stale = sources.unrelated?.filter((name) => previous?.evidence?.problems?.includes(name));
+  const evidence = proposeEvidence({
+    actions: run.actions,
+    at,
+    after,
+    picture,
+    problems,
+    stale,
+    inFocus,
+  });
   const remarks = { inexact: run.recorded?.['engine'] === 'mixed', slow: until.step > SLOW_STEPS };
   return {
     run,

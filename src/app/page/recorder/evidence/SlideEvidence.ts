@@ -16,6 +16,8 @@ export const SLIDE_EVIDENCE = v.object({
     whole: v.optional(v.boolean()),
     hide: v.optional(v.array(v.string())),
   }),
+  /** The names of the cluster's problems at its moment, which are no news on the next slide. */
+  problems: v.optional(v.array(v.string())),
   /** The callouts of its picture, which the teacher can hide. */
   callouts: v.array(
     v.object({

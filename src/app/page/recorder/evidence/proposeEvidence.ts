@@ -62,6 +62,8 @@ interface Moment {
   readonly picture: Readonly<Record<string, unknown>>;
   /** The problems that the page shows. */
   readonly problems: readonly Finding[];
+  /** The names of those that are left over from an earlier subject. */
+  readonly stale?: readonly string[] | undefined;
   /** The keys that the picture's `focus` keeps. */
   readonly inFocus: ReadonlySet<string>;
 }
@@ -73,6 +75,7 @@ export function proposeEvidence({
   after,
   picture,
   problems,
+  stale = [],
   inFocus,
 }: Moment): SlideEvidence {
   const sources = sourcesUntil(actions, at);
@@ -86,11 +89,14 @@ export function proposeEvidence({
     says: problem.says,
     ...(isOmitted(problem, inFocus) && { isOmitted: true }),
   }));
+  const { drawsProblems } = traitsOf(picture);
   return {
+    ...(named.size > 0 && { problems: [...named.keys()] }),
     fields: {
+      ...(drawsProblems && stale.length > 0 && { hide: [...stale] }),
       ...(isNew && isThePoint(last, picture) && { output: referenceTo(last, sources) }),
       ...(isNew && lines.length > 0 && { yaml: { ...referenceTo(last, sources), lines } }),
     },
-    callouts: traitsOf(picture).drawsProblems ? callouts : [],
+    callouts: drawsProblems ? callouts : [],
   };
 }

@@ -25,6 +25,7 @@ export function retakenEvidence(
   const yaml = inBoth(chosen?.yaml);
   const hide = callouts.map(({ name }) => name).filter((name) => chosen?.hide?.includes(name));
   return {
+    ...moment.evidence,
     callouts,
     fields: {
       ...(output && { output }),

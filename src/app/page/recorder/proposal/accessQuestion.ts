@@ -134,6 +134,15 @@ export async function readAccessAnswer(
   return isContradicted ? undefined : { ...question, grant };
 }
 
+/** Returns the title of a slide about a permission. */
+export function nameAccess({ subject, access: { verb, resource }, grant }: AccessAnswer): string {
+  const values = {
+    objects: nameObjects([subject]),
+    ...literals({ request: `${verb} ${resource}` }),
+  };
+  return translate(`proposal:result.${grant ? 'granted' : 'denied'}`, values);
+}
+
 /** Says whether a subject has a permission, and why. */
 export function describeAccess({ subject, access, grant }: AccessAnswer): string {
   const request = requestText(access);

@@ -7,7 +7,7 @@ import {
   describeRelease,
   describeWritten,
 } from './describeChanges.ts';
-import { describeNodes, describeObjects, stateOf } from './describeObjects.ts';
+import { describeNodes, describeObjects, stateOf, describeProblem } from './describeObjects.ts';
 import { describePlacement } from './describePlacement.ts';
 import {
   describeAutoscaling,
@@ -19,8 +19,9 @@ import { describeRuling, describeStanding, nameSubject } from './describeRuling.
 import { titleField } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
-import { workloadIn } from './readDetails.ts';
+import { workloadIn, problemOf } from './readDetails.ts';
 import { lookedUp } from './relatedKeys.ts';
+import { causingWrites } from './readAction.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
   const user = /User "([^"]+)" cannot/.exec(message)?.[1];
@@ -63,6 +64,9 @@ export function describeResult(action: Action, details: Details): string {
   const { method, path } = action.read?.do === 'request' ? action.read : {};
   if (method === 'GET' && path === '/api/v1/nodes' && !action.rejection) return describeNodes();
   if (!effects) return describeObjects(keys, details);
+  const problem = problemOf(keys, details);
+  const cause = problem && describeWritten({ written: causingWrites(action, problem) });
+  if (cause) return `${cause} ${describeProblem(problem)}`;
   const uses = describeNewUses(action, details.application);
   const rules = details.standing
     .filter(({ source }) => keys.includes(source))

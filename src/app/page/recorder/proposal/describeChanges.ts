@@ -21,7 +21,7 @@ function describeField(key: string, { name, before, after }: WrittenField): stri
 }
 
 /** Names the first field that the user has changed, and counts the others. */
-export function describeWritten({ written }: Effects): string {
+export function describeWritten({ written }: Pick<Effects, 'written'>): string {
   const all = written
     .filter(({ isDirect }) => isDirect)
     .flatMap(({ key, fields }) => fields.map((field) => ({ key, field })));

@@ -8,6 +8,7 @@ import { nameAction, nameObjects } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { problemOf, workloadIn } from './readDetails.ts';
+import { causingWrites } from './readAction.ts';
 
 /** The problems that a class causes on purpose, with the key of their title. */
 const PROBLEM_TITLES = {
@@ -16,6 +17,7 @@ const PROBLEM_TITLES = {
   'liveness-restarts': 'liveness',
   'container-crashes': 'crashes',
   'readiness-fails': 'readiness',
+  'env-outdated': 'outdated',
   'selector-matches-nothing': 'noPods',
 } as const satisfies Partial<Record<ProblemId, string>>;
 
@@ -104,6 +106,15 @@ function nameOutcome(action: Action, details: Details): string {
   }
   if (action.rejection) return ruling?.subject.attempt === 'create' ? nameRuling(ruling) : '';
   const problem = problemOf(keys, details);
+  if (ruling?.rule === 'selector') {
+    const names = {
+      rule: nameObjects([ruling.source]),
+      objects: nameObjects([ruling.subject.key]),
+    };
+    return translate('proposal:result.unselects', names);
+  }
+  const caused = problem && causingWrites(action, problem).length > 0 && nameProblem(problem);
+  if (caused) return caused;
   // The name of any other action already says what it has changed.
   if (!effects.created.some((one) => one.key === key && one.isDirect))
     return problem || ruling ? '' : nameUse(action, details);

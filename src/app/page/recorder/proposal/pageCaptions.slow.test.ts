@@ -37,8 +37,8 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
     NetworkPolicy deny가 들어오는 트래픽을 제어 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
-    "Sending a request to shop.example.com/ | A NetworkPolicy drops the request. No rule in deny allows traffic from ingress-nginx-controller on port 80.
-    shop.example.com/에 요청 보내기 | NetworkPolicy가 요청을 버립니다. deny에 ingress-nginx-controller의 80 포트 접속을 허용하는 규칙이 없습니다."
+    "A NetworkPolicy drops the request. | No rule in deny allows traffic from ingress-nginx-controller on port 80.
+    NetworkPolicy가 요청을 버립니다. | deny에 ingress-nginx-controller의 80 포트 접속을 허용하는 규칙이 없습니다."
   `);
   expect(await teacher.slide({ ...DIAGRAM, show: 'matrix' })).toMatchInlineSnapshot(`
     "Which Pods can connect to each other? |

@@ -10,6 +10,7 @@ import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
 import { writesSecret } from '../../../panels/share/secrets.ts';
+import type { Finding } from '../../../../protocol/problems.ts';
 
 /** What the teacher did last. `what` is `read` for a line that changed nothing. */
 export interface Action extends Pick<LastAction, 'what' | 'subject'> {
@@ -18,6 +19,8 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   /** Absent for a line that only reads, and while the causes of faults are hidden. */
   readonly effects?: Effects;
   readonly changes: readonly ClusterCommand[];
+  /** The last update since the previous slide, even if a command in a Pod has followed it. */
+  readonly written?: Effects['written'] | undefined;
   /** The last request of a line that only reads. */
   readonly read?: ClusterCommand | undefined;
   /** The rules that have decided something only because an earlier subject has left them behind. */
@@ -109,6 +112,11 @@ const namesOf = (rulings: readonly Ruling[]): RuleName[] => [
   ...new Set(rulings.map(({ rule }) => rule)),
 ];
 
+/** Returns the updates of an object that a problem depends on, such as a workload's ConfigMap. */
+export function causingWrites({ written = [] }: Action, { other }: Finding): Effects['written'] {
+  return written.filter(({ key, isDirect }) => isDirect && key === other);
+}
+
 /** The times of a new slide, of the one before it, and of the one before that, µs. */
 export interface SlideTimes {
   readonly at: number;
@@ -124,9 +132,10 @@ export async function readAction(
   { at, since, earlier }: SlideTimes,
   { order, scripts }: ActionSources,
 ): Promise<Action | undefined> {
-  const [last, recent, input] = await Promise.all([
+  const [last, recent, write, input] = await Promise.all([
     order({ ask: 'effects', until: at }),
     order({ ask: 'effects', since: earlier, until: at }),
+    order({ ask: 'effects', until: at, onlyWrites: true }),
     order({ ask: 'input' }),
   ]);
   const commands = input.commands.filter((command) => command.at <= at);
@@ -176,6 +185,7 @@ export async function readAction(
     isNew,
     ...context,
     ...(!useCausesHidden.getState() && { effects }),
+    written: write && write.at > since ? write.written : [],
     changes: sent.map(({ command }) => command),
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
     leftovers: namesOf(stale),

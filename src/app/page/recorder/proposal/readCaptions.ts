@@ -18,6 +18,8 @@ export interface Captions {
   readonly hop: string;
   /** The address of a request that has ended. */
   readonly url: string | undefined;
+  /** That request has not reached its end. */
+  readonly isBlocked: boolean;
 }
 
 /** Returns the index of the stop at which a request was blocked, or else at which it was routed. */
@@ -33,7 +35,15 @@ export function ownCaptions(journey: Journey | undefined): Captions {
   const stop = journey?.stops.at(decisiveStop(journey) ?? -1);
   const opened = stop ? translate(`request:say.${stop.code}`, literals(stop.params)) : '';
   const url = journey && journey.host + journey.path;
-  return { opened, url, background: '', isProblem: false, resting: '', hop: '' };
+  return {
+    opened,
+    url,
+    isBlocked: !!stop?.last,
+    background: '',
+    isProblem: false,
+    resting: '',
+    hop: '',
+  };
 }
 
 /** Notes what the page says right now. The returned function words it. */
@@ -64,6 +74,7 @@ export function readCaptions({ stop, hop }: MomentSlide['picture']): () => Capti
       resting,
       hop: drawn ? hopSentence(drawn, playback.grouped) : '',
       url: finished && finished.host + finished.path,
+      isBlocked: !!finished?.stops.some(({ last }) => last),
     };
   };
 }

@@ -43,14 +43,26 @@ it('is about configuration: its sources, an update, and a file against a variabl
   `);
   await teacher.type(`kubectl patch cm settings -p '{"data":{"color":"red"}}'`, 90);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Updating ConfigMap settings | 1 Pod still runs with the old value of color.
-    ConfigMap settings 변경 | Pod 1개가 아직 이전 color 값으로 실행 중입니다."
+    "StatefulSet app still runs with old values | In ConfigMap settings, color changed from blue to red. 1 Pod still runs with the old value of color.
+    StatefulSet app이 아직 이전 값으로 실행 중 | ConfigMap settings의 color 값이 blue에서 red로 바뀌었습니다. Pod 1개가 아직 이전 color 값으로 실행 중입니다."
   `);
   await teacher.type('kubectl exec app-0 -- cat /config/color', 1);
   expect(await teacher.slide({ ...DIAGRAM, inside: 'Pod/default/app-0' })).toMatchInlineSnapshot(`
     "Running cat /config/color in Pod app-0 | 1 Pod still runs with the old value of color.
     Pod app-0에서 cat /config/color 실행 | Pod 1개가 아직 이전 color 값으로 실행 중입니다."
   `);
+  await teacher.type(`kubectl patch cm settings -p '{"data":{"color":"green"}}'`, 5);
+  await teacher.type('kubectl exec app-0 -- printenv color', 1);
+  expect(await teacher.add(DIAGRAM)).toMatchObject({
+    title: 'StatefulSet `app` still runs with old values',
+    text: expect.stringContaining('from `red` to `green`'),
+    unrelated: [],
+  });
+  await teacher.type('kubectl create job pi --image=busybox -- true', 5);
+  expect((await teacher.add(DIAGRAM)).unrelated).toEqual([expect.stringMatching(/^env-outdated/)]);
+  await teacher.type('kubectl expose pod app-0 --port=80', 1);
+  await teacher.type('kubectl label pod app-0 app=debug --overwrite', 1);
+  expect((await teacher.add(DIAGRAM)).title).toBe('Service `app-0` no longer selects Pod `app-0`');
 });
 
 it('is about the Pod that fails a probe or terminates, and not about side effects', async () => {
