@@ -3,7 +3,6 @@ import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import type { Moment } from './lectureCluster.ts';
 import type { Shown } from './Walk.ts';
-import { traitsOf } from '../pictures/pictureTable.ts';
 
 /** A lecture with its outline. */
 export interface Deck {
@@ -26,11 +25,6 @@ export const SLIDE = { width: 1280, height: 720 };
 /** Returns whether a step's picture needs the cluster of its moment. */
 export function needsCluster(step: LectureStep): boolean {
   return 'view' in step;
-}
-
-/** Returns whether a picture goes on asking the page's cluster while it is shown. */
-export function readsPageCluster(step: LectureStep): boolean {
-  return 'view' in step && !!traitsOf(step).hasTimeAxis;
 }
 
 /** Returns whether a step was recorded. Its line breaks were typed on purpose, unlike those that wrap a file. */

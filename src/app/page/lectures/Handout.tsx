@@ -8,7 +8,6 @@ import { Button } from '../../base/kit/Button.tsx';
 import { Select } from '../../base/kit/choices.tsx';
 import type { Deck } from './Deck.ts';
 import { isRecorded } from './Deck.ts';
-import './handout.css';
 import { FurtherReading } from './FurtherReading.tsx';
 import { HandoutRow, PrintedSlide } from './HandoutRow.tsx';
 import { closeHandout, photographLecture } from './lecturePlayer.ts';

@@ -13,7 +13,8 @@ import { usePresenter, usePresenterKeys } from '../presenter/usePresenter.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { ChapterBar } from './ChapterBar.tsx';
 import { ChapterList } from './ChapterList.tsx';
-import { Handout } from './Handout.tsx';
+// Its rules for printing apply to a slide too.
+import './handout.css';
 import { LECTURE_MOVES, lectureAction } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import {
@@ -34,8 +35,12 @@ import { StepNotes } from './StepNotes.tsx';
 import { showAsArticle } from './switchReading.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
+import { late } from '../../base/kit/late.tsx';
+import { Loading } from '../../base/kit/Loading.tsx';
 import './lecture.css';
 import './uprightSlide.css';
+
+const Handout = late(async () => (await import('./Handout.tsx')).Handout, Loading);
 
 /** What the audience sees during live use. */
 const PAGE = {

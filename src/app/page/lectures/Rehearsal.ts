@@ -213,7 +213,8 @@ export class Rehearsal {
     const source = () => ({ picture: filledPicture(step, this.#vars), order: this.#order });
     // The actions of a recorded step change with its neighbours, so its picture must not depend on them.
     const before = step.at === undefined ? await entry.begin?.(source()) : undefined;
-    return async () => ({ file, ...(await entry.end?.({ ...source(), before })) });
+    const { drawsCommands } = traitsOf(step);
+    return async () => ({ file, drawsCommands, ...(await entry.end?.({ ...source(), before })) });
   }
 
   /** Returns the newest hop of a name. */

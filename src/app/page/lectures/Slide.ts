@@ -19,6 +19,8 @@ export interface Slide extends ViewFacts {
   };
   /** The step's commands with what they printed. */
   readonly output?: string;
+  /** The picture draws that output. An article's text is shown before the pictures' traits have loaded. */
+  readonly drawsCommands?: boolean | undefined;
   /** The output and the YAML beside the picture. */
   readonly evidence?: readonly Evidence[];
   /** The cluster's answer to a question. */

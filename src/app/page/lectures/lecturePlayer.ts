@@ -24,7 +24,7 @@ import { setFullScreen } from '../presenter/fullScreen.ts';
 import { closeArticle, setRehearsed, useArticle, useRehearsed } from './articleStore.ts';
 import { readClassName } from './class/className.ts';
 import type { Deck } from './Deck.ts';
-import { needsCluster, readsPageCluster, SLIDE } from './Deck.ts';
+import { needsCluster, SLIDE } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { branchAt, leaveLectureCluster, repeatRun, showMoment } from './lectureCluster.ts';
 import { fragmentOf, isPrivate, lectureAddress, setAddress, writeSlideUrl } from './lectureLink.ts';
@@ -50,6 +50,7 @@ import type { Move, Place, Shown } from './Walk.ts';
 import { Walk } from './Walk.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { loadDrawing, showSlides } from './showSlides.ts';
+import { readsPageCluster } from './slideFacts.ts';
 
 /** The lecture that is open. */
 export interface OpenLecture extends Deck {

@@ -1,9 +1,9 @@
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
-import { readsPageCluster } from './Deck.ts';
 import type { Moment } from './lectureCluster.ts';
 import { prepareAhead } from './prepareAhead.ts';
 import type { Rehearsals } from './Rehearsals.ts';
 import type { Walk } from './Walk.ts';
+import { readsPageCluster } from './slideFacts.ts';
 
 /** How many pictures after the current one are kept ready. */
 const SLIDES_AHEAD = 3;

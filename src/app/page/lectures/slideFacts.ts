@@ -6,6 +6,7 @@ import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readMoment } from '../pictures/readRunPicture.ts';
 import { commandsOf } from './commandsOf.ts';
 import type { Slide } from './Slide.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 
 /** What has been read for each slide. A slide is read once, when the page's cluster first is at its moment. */
 const read = new WeakMap<Slide, PictureFacts | Error>();
@@ -13,6 +14,11 @@ const read = new WeakMap<Slide, PictureFacts | Error>();
 /** Returns the facts of a slide's picture, or why they could not be read. */
 export function factsOf(slide: Slide): PictureFacts | Error | undefined {
   return slide.scene?.facts ?? read.get(slide);
+}
+
+/** Returns whether a picture goes on asking the page's cluster while it is shown. */
+export function readsPageCluster(step: LectureStep): boolean {
+  return 'view' in step && !!traitsOf(step).hasTimeAxis;
 }
 
 /** The page already has the rows, and of a large cluster it must not ask for all. */

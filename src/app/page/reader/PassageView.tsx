@@ -16,7 +16,6 @@ import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands } from './passages.ts';
 import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
-import { traitsOf } from '../pictures/pictureTable.ts';
 
 const EvidenceCard = late(
   withTexts(
@@ -53,9 +52,7 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
           <WholeNames text={lines.join('\n')} />
         </pre>
       )}
-      {isLastOfStep && 'view' in written && traitsOf(written).drawsCommands && (
-        <samp className="sr">{run?.output}</samp>
-      )}
+      {isLastOfStep && run?.drawsCommands && <samp className="sr">{run.output}</samp>}
       {[...cards.entries()].map(([index, card]) => (
         <EvidenceCard key={index} card={card} columns={COLUMNS} />
       ))}

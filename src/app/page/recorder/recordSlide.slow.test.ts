@@ -31,6 +31,7 @@ import {
 import { readRecording } from './readRecording.ts';
 import { recordSlide } from './recordSlide.ts';
 import { recoverRecording } from './recoverRecording.ts';
+import type { Finding } from '../../../protocol/problems.ts';
 
 vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 
@@ -504,4 +505,32 @@ describe('the evidence of a slide', { timeout: 120_000 }, () => {
       expect.stringMatching(/containers:\n.*nginx:1.27\n.*nginx:1.28$/),
     ]);
   });
+});
+
+it('hides a problem that the previous slide had, unless the new one is about it', async () => {
+  const teacher = new Teacher();
+  await teacher.start(1);
+  const { world } = teacher;
+  const hiddenOn = async (view: string, names: string[], unrelated = names) => {
+    await teacher.wait(1000);
+    const problems = names.map(
+      (object) => ({ object, at: object, says: { en: '', ko: '' } }) as Finding,
+    );
+    const shown = { at: world.now, picture: { kind: 'tour', view }, title: 'Look', text: '' };
+    const take = await recordSlide(teacher.recording, shown, {
+      order: world.order,
+      scripts: [],
+      problems,
+      unrelated,
+    });
+    if (typeof take === 'string') throw new Error(take);
+    const slide = { kind: 'moment', ...take.moment, ...take.proposed } as const;
+    teacher.recording = readRecording(
+      JSON.stringify(withNewSlide(withRun(teacher.recording, take), slide)),
+    )!;
+    return take.moment.evidence?.fields.hide;
+  };
+  expect(await hiddenOn('cluster', ['old'])).toBeUndefined();
+  expect(await hiddenOn('application', ['old', 'new'])).toEqual(['old']);
+  expect(await hiddenOn('application', ['old', 'new'], ['new'])).toEqual(['new']);
 });
