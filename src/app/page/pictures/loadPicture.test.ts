@@ -8,6 +8,7 @@ vi.mock('react-i18next', () => ({ useTranslation: () => ({ i18n: { language: 'en
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: vi.fn() }));
 vi.mock('./pictureTable.ts', () => ({
   pictureName: () => 'scene:request',
+  traitsOf: () => ({}),
   loadEntry: async () => ({ texts: [], drawing: async () => () => null }),
 }));
 
