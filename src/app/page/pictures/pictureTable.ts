@@ -10,14 +10,11 @@ import type {
   PictureTraits,
 } from '../../base/picture/PictureTraits.ts';
 
-const TRAITS = import.meta.glob<DeclaredPictures>('./**/traits.ts', {
-  base: '../../views',
+const TRAITS = import.meta.glob<DeclaredPictures>('../../views/**/traits.ts', {
   import: 'traits',
   eager: true,
 });
-const DEFINITIONS = import.meta.glob<{ readonly entry: AnyEntry }>('./**/definition.ts', {
-  base: '../../views',
-});
+const DEFINITIONS = import.meta.glob<{ readonly entry: AnyEntry }>('../../views/**/definition.ts');
 
 const PICTURES = new Map(
   Object.entries(TRAITS).flatMap(([path, declared]) =>

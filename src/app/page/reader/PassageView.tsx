@@ -37,7 +37,7 @@ interface Props {
 }
 
 function Verbatim({ passage }: Pick<Props, 'passage'>) {
-  const { run, isLastOfStep, written, cards } = passage;
+  const { run, isLastOfStep, cards } = passage;
   const lines = [
     ...quotedCommands(passage)
       .filter((line) => !(run && isLastOfStep && isOnCard(line, run)))
