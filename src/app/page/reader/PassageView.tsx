@@ -37,7 +37,7 @@ interface Props {
 }
 
 function Verbatim({ passage }: Pick<Props, 'passage'>) {
-  const { run, isLastOfStep, written, cards } = passage;
+  const { run, isLastOfStep, cards } = passage;
   const lines = [
     ...quotedCommands(passage)
       .filter((line) => !(run && isLastOfStep && isOnCard(line, run)))
@@ -52,9 +52,7 @@ function Verbatim({ passage }: Pick<Props, 'passage'>) {
           <WholeNames text={lines.join('\n')} />
         </pre>
       )}
-      {isLastOfStep && 'view' in written && written.view === 'terminal' && (
-        <samp className="sr">{run?.output}</samp>
-      )}
+      {isLastOfStep && run?.drawsCommands && <samp className="sr">{run.output}</samp>}
       {[...cards.entries()].map(([index, card]) => (
         <EvidenceCard key={index} card={card} columns={COLUMNS} />
       ))}
