@@ -22,8 +22,10 @@ function isThePoint({ script, output, hasFailed }: Source, picture: Moment['pict
   // The route of a request needs the whole slide, and shows the response's status or the error.
   if (picture['stop'] && HTTP_CLIENT.test(script.text)) return false;
   // The nodes need the whole slide, and show what a drain reports.
+  const { drawsOnlyWorkers, drawsHops } = traitsOf(picture);
   if (
-    traitsOf(picture).drawsOnlyWorkers &&
+    drawsOnlyWorkers &&
+    drawsHops &&
     /\sdrain\s/.test(script.text) &&
     !/cannot delete/.test(output)
   )
@@ -82,14 +84,15 @@ export function proposeEvidence({
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
   const isNew = last && last.at! > after && !action!.writesSecret;
-  const lines = isNew && !picture['show'] ? undrawnLines(last, sources) : [];
+  const { drawsProblems, opensPod, suits } = traitsOf(picture);
+  const drawsObjects = !picture['show'] || opensPod || suits?.kinds;
+  const lines = isNew && drawsObjects ? undrawnLines(last, sources) : [];
   const named = new Map(problems.map((problem) => [calloutName(problem), problem]));
   const callouts = [...named].map(([name, problem]) => ({
     name,
     says: problem.says,
     ...(isOmitted(problem, inFocus) && { isOmitted: true }),
   }));
-  const { drawsProblems } = traitsOf(picture);
   return {
     ...(named.size > 0 && { problems: [...named.keys()] }),
     fields: {

@@ -23,7 +23,13 @@ export function retakenEvidence(
   const hasNewOutput = before.kind === 'moment' && proposed?.output && !inBoth(proposed.output);
   const output = hasNewOutput ? proposed.output : inBoth(chosen?.output);
   const yaml = inBoth(chosen?.yaml);
-  const hide = callouts.map(({ name }) => name).filter((name) => chosen?.hide?.includes(name));
+  const offered = new Set(before.evidence?.callouts?.map(({ name }) => name));
+  const hide = callouts
+    .map(({ name }) => name)
+    .filter(
+      (name) =>
+        chosen?.hide?.includes(name) || (!offered.has(name) && proposed?.hide?.includes(name)),
+    );
   return {
     ...moment.evidence,
     callouts,

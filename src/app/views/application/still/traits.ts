@@ -20,7 +20,16 @@ export const traits = {
     given: ({ namespace }) => ({ pair: namespace ? 'columns' : 'bands' }),
   },
   'view:service': {
-    parameters: ['select', 'focus', 'whole', 'namespace', 'stop', 'choices.card'],
+    parameters: [
+      'select',
+      'subject',
+      'focus',
+      'whole',
+      'namespace',
+      'stop',
+      'hide',
+      'choices.card',
+    ],
     room: 'narrow',
     pair: 'bands',
   },
