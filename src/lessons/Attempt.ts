@@ -7,8 +7,11 @@ import type { CheckContext, CheckResult, Inventory } from './checks.ts';
 import { evaluate, kindsOf } from './checks.ts';
 import type { Results } from './conditions.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
-import { isInFolder, lessonFolder } from './lessonFolder.ts';
+import { isInFolder, lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
+import { explainMissing, keysOf } from './missingObjects.ts';
 import type { Outcome } from './runCommand.ts';
+import type { KeptResponses } from './sent.ts';
+import { withKeptResponses } from './sent.ts';
 import type { SolutionWrites } from './SolutionWrites.ts';
 import { runSteps } from './steps.ts';
 import type { Variables } from './variables.ts';
@@ -45,8 +48,11 @@ export interface TaskRecord {
   vars: Variables;
   /** The first values of the checks with `same`, by their index. */
   before?: Readonly<Record<number, string>>;
-  /** When the solution was run last, and whether a step of it failed. */
-  solved?: Mark & { failed: boolean };
+  /** The keys of the objects that it began with, of the kinds that the lesson reads. */
+  readonly objects?: readonly string[];
+  responses?: KeptResponses;
+  /** When the solution was run last, whether a step of it failed, and when it ended. */
+  solved?: Mark & { failed: boolean; ended?: Mark };
   done?: Mark;
   /** The cluster's answer to the task's question. */
   observed?: string | undefined;
@@ -69,6 +75,8 @@ export interface TaskStatus {
   readonly held?: number;
   /** Something was changed since the task began, so time alone may complete it. */
   readonly hasActed?: boolean;
+  /** The learner has changed the cluster or the lesson's folder, in this task or an earlier one. */
+  readonly hasChanged?: boolean;
 }
 
 const SECOND = 1e6;
@@ -97,6 +105,19 @@ function hasPassed(mark: Mark | undefined, { now, commands }: Inventory): boolea
   return (commands[mark.commands - 1]?.at ?? 0) === mark.last && next >= mark.at;
 }
 
+/** Returns whether anything but the solutions has written to the cluster since it was prepared. */
+function hasOwnWrites(records: readonly TaskRecord[], scene: Inventory): boolean {
+  const solutions = records.flatMap(({ solved }) =>
+    solved && hasPassed(solved.ended ?? solved, scene) ? solved : [],
+  );
+  return scene.commands.some(
+    ({ isWrite }, n) =>
+      isWrite &&
+      n >= records[0]!.begun.commands &&
+      !solutions.some(({ commands, ended }) => n >= commands && n < (ended?.commands ?? Infinity)),
+  );
+}
+
 /**
  * One pass through a lesson on one cluster. Tasks begin and end at moments of the cluster's history,
  * so Undo reopens a task and a return to the present closes it again.
@@ -114,6 +135,8 @@ export class Attempt {
   /** Checks run one after the other: the worker keeps one copy of the cluster for them. */
   #checking: Promise<unknown> = Promise.resolve();
   #solving = false;
+  /** The lesson's folder as the task found it, and as the last steps left it. */
+  readonly #folder: { begun?: string; written?: string } = {};
   /** The check that `onEndless` has named. */
   #endless: Check | undefined;
   /** Lets a task begin while its variables are still read. */
@@ -150,8 +173,9 @@ export class Attempt {
         if (!ok) throw new Error(output);
       }
     };
-    for (const [name, text] of Object.entries(this.lesson.files))
-      if (isInFolder(name)) this.#port.files.write(name, text);
+    // A file that the learner has added to a chart would outlast a reset, and break the solution.
+    const files = Object.entries(this.lesson.files).filter(([name]) => isInFolder(name));
+    setSharedFiles(this.#port.files, new Map(files));
     await run(this.lesson.start.steps);
     await this.#begin(0, {});
     for (const task of this.lesson.tasks.slice(0, index)) {
@@ -164,6 +188,7 @@ export class Attempt {
       await this.next();
     }
     this.records.splice(0, index);
+    this.#folder.written = this.#folderText();
     await this.#order({ ask: 'dropPast' });
   }
 
@@ -195,13 +220,15 @@ export class Attempt {
     const scene = await this.#scene();
     const record = this.#current(scene);
     if (!record) return { ok: false, output: '' };
-    const solved = { ...markOf(scene), failed: false };
+    const solved: TaskRecord['solved'] = { ...markOf(scene), failed: false };
     record.solved = solved;
     this.#solving = true;
     const { solution } = this.#task(record);
     const transport = writes?.watching(this.#port.transport) ?? this.#port.transport;
     const outcome = await this.#run(steps ?? solution, transport, record.vars);
     solved.failed = !outcome.ok;
+    solved.ended = markOf(await this.#scene());
+    this.#folder.written = this.#folderText();
     this.#solving = false;
     return outcome;
   }
@@ -237,7 +264,25 @@ export class Attempt {
     if (!record) return { index: this.records.at(-1)?.index ?? 0, phase: 'stuck', vars: {} };
     const { index, vars, observed } = record;
     if (hasPassed(record.done, scene)) return { index, phase: 'done', vars, observed };
-    return { index, phase: openPhase(this.#task(record), record, scene), vars };
+    return this.#openStatus(record, scene);
+  }
+
+  #openStatus(record: TaskRecord, scene: Inventory): TaskStatus {
+    const { index, vars, begun } = record;
+    const folder = this.#folderText();
+    const isEdited = (since: 'begun' | 'written'): boolean =>
+      (this.#folder[since] ??= folder) !== folder;
+    return {
+      index,
+      vars,
+      phase: openPhase(this.#task(record), record, scene),
+      hasActed: isEdited('begun') || scene.commands.slice(begun.commands).some((c) => c.isChange),
+      hasChanged: (!this.#solving && isEdited('written')) || hasOwnWrites(this.records, scene),
+    };
+  }
+
+  #folderText(): string {
+    return JSON.stringify([...sharedFiles(this.#port.files)]);
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
@@ -280,7 +325,7 @@ export class Attempt {
       hasFailed = !results[index].passed;
       if (hasFailed && depth === 'verdict') break;
     }
-    return results;
+    return explainMissing(results, this.#task(record).check, scene.objects, record);
   }
 
   async #check(shown: number, depth: Depth): Promise<TaskStatus> {
@@ -297,8 +342,7 @@ export class Attempt {
       if (!results.every((r) => r?.passed)) {
         this.#passing = undefined;
         const warning = depth === 'all' ? await firstWarning(task, read) : undefined;
-        const hasActed = scene.commands.slice(record.begun.commands).some((c) => c.isChange);
-        return { index, phase: openPhase(task, record, scene), vars, results, warning, hasActed };
+        return { ...this.#openStatus(record, scene), results, warning };
       }
       if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
         this.#passing = { record, since: markOf(scene) };
@@ -317,8 +361,19 @@ export class Attempt {
     return this.#port.order(order);
   };
 
-  #scene(): Promise<Inventory> {
-    return this.#order({ ask: 'inventory', kinds: this.#kinds });
+  async #scene(): Promise<Inventory> {
+    const scene = await this.#order({ ask: 'inventory', kinds: this.#kinds });
+    const record = this.#current(scene);
+    if (!record) return scene;
+    const { check } = this.#task(record);
+    const { commands, kept } = withKeptResponses(
+      scene.commands,
+      record.begun.commands,
+      check,
+      record.responses,
+    );
+    record.responses = kept;
+    return { ...scene, commands };
   }
 
   #task({ index }: { readonly index: number }): Task {
@@ -340,7 +395,14 @@ export class Attempt {
     const scene = await this.#scene();
     const own = this.#task({ index }).let;
     const vars = Object.fromEntries(Object.entries(before).filter(([name]) => !(name in own)));
-    const record = { index, begun: markOf(scene), vars };
+    const record = {
+      index,
+      begun: markOf(scene),
+      vars,
+      objects: keysOf(scene.objects),
+      responses: {},
+    };
+    this.#folder.begun = this.#folderText();
     await new Promise<void>((begin, fail) => {
       this.#stopWaiting = begin;
       this.#inTurn(() => this.#readVariables(record, scene)).then(begin, fail);

@@ -123,6 +123,7 @@ const check = v.pipe(
     host: v.optional(words),
     load: v.optional(address),
     sent: v.optional(pattern),
+    response: v.optional(pattern),
     cel: v.optional(parsedBy(compileExpression)),
     jsonpath: v.optional(parsedBy((t) => new JsonPath(t))),
     equals: v.optional(scalar),
@@ -144,6 +145,7 @@ const check = v.pipe(
   v.check((c) => countOf(c, ['cel', 'jsonpath', 'fails']) < 2, 'oneOf cel, jsonpath, fails'),
   v.check((c) => !(c.jsonpath ?? c.labels ?? c.namespace) || !!(c.get ?? c.ready), 'missing get'),
   v.check((c) => !(c.from ?? c.host) || !!c.request, 'missing request'),
+  v.check((c) => c.response === undefined || c.sent !== undefined, 'missing sent'),
 );
 
 const question = v.strictObject({

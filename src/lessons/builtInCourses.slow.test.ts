@@ -6,6 +6,7 @@ import type { Answer } from '../testing/lessonAnswers.ts';
 import { lessonAnswers } from '../testing/lessonAnswers.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
 import { sweep } from '../testing/sweep.ts';
+import { takeWayOn } from '../testing/takeWayOn.ts';
 import type { Attempt, TaskStatus } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { listedConditions } from './conditions.ts';
@@ -134,7 +135,7 @@ async function tryTask(world: LessonWorld, first: Attempt, task: Task): Promise<
   return atEnd();
 }
 
-/** Does random things, then presses the strip's main button until the lesson is over. */
+/** Does random things, then takes the way on until the lesson is over. */
 async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
   const world = new LessonWorld();
   let attempt = await world.open(lesson);
@@ -165,17 +166,10 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
     await world.advance(random.int(4));
     if ((await attempt.check()).phase === 'done') await attempt.next();
   }
-  // Help, Fast-forward and Next for each task; at most once they end in a reset instead.
-  for (let presses = 0; presses <= 3 * (lesson.tasks.length + 1); presses++) {
-    const { phase, index } = await attempt.check();
-    log.push(`${index} ${phase}`);
-    if (phase === 'done' && index === lesson.tasks.length - 1) return;
-    if (phase === 'done') await attempt.next();
-    else if (phase === 'stuck') attempt = await world.open(lesson, index);
-    else if (phase === 'open') await attempt.solve();
-    else await attempt.fastForward();
+  for (let { index } = await attempt.unchecked(); index < lesson.tasks.length; index++) {
+    attempt = await takeWayOn(world, attempt, log.join(', '));
+    await attempt.next();
   }
-  throw new Error(`dead end: ${log.join(', ')}`);
 }
 
 describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, lesson, n) => {
@@ -189,7 +183,10 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
     expect((await attempt.check()).phase).toBe('done');
   });
 
-  if (ORDERS ?? BUILT_IN_COURSES.some((c) => c.lessons[0] === lesson)) {
+  if (
+    ORDERS ??
+    sweep(BUILT_IN_COURSES, BUILT_IN_COURSES.slice(0, 2)).some((c) => c.lessons[0] === lesson)
+  ) {
     it('can be finished after help, wrong answers, undo, delete and apply in random order', async () => {
       for (let i = 0; i < Number(ORDERS ?? 1); i++) {
         await expect(playAtRandom(lesson, new Prng(1000 * i + n))).resolves.toBeUndefined();

@@ -23,6 +23,7 @@ import type { Check, Lesson } from './Lesson.ts';
 import { readLoad } from './load.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
+import { readSent } from './sent.ts';
 import type { Variables } from './variables.ts';
 import { fill, variablesIn } from './variables.ts';
 import { TimeLimitError, withTimeLimit } from './withTimeLimit.ts';
@@ -66,7 +67,7 @@ type Source = Outcome & {
   readonly isUnread?: true;
 };
 
-/** Returns the kinds of all objects that the checks of a lesson read. */
+/** Returns the kinds of all objects that the checks of a lesson read or call. */
 export function kindsOf({ tasks }: Lesson): readonly string[] {
   const checks = tasks.flatMap((t) => [
     ...t.check,
@@ -74,7 +75,8 @@ export function kindsOf({ tasks }: Lesson): readonly string[] {
     ...t.warnings.map((w) => w.when),
     t.question?.observe,
   ]);
-  return kindsRead(checks);
+  const called = checks.some((c) => c?.from) ? ['Pod', 'Service'] : [];
+  return [...new Set([...kindsRead(checks), ...called])];
 }
 
 /** Returns the kinds of the objects that some checks read. */
@@ -169,10 +171,7 @@ async function readSource(check: Check, context: CheckContext): Promise<Source> 
       return outcome;
     });
   if (sent === undefined) return { ok: true, output: '' };
-  const found = scene.commands
-    .slice(context.commandsBefore)
-    .findLast((c) => goPattern(sent).test(c.text));
-  return { ok: found !== undefined, output: found?.text ?? '' };
+  return readSent(check, scene.commands.slice(context.commandsBefore));
 }
 
 function comparesIdentity({ same, get, ready, jsonpath, cel }: Check): boolean {
@@ -265,6 +264,8 @@ function judge(check: Check, source: Source, context: CheckContext): CheckResult
   // An expression decides by itself (it can read `ok`), but `ready` is always required.
   const passed = (isSourceRight || (!!cel && !ready)) && fits(check, value, context);
   if (passed) return { passed, value };
+  // The check's own text would say that nothing was sent.
+  if (check.response && source.finding && !fails) return { passed, value, finding: source.finding };
   if (isSourceRight)
     return { passed, value, finding: valueFinding(check, value, source), isOwn: true };
   // Without a comparison, the outcome of the source is all that the check is about.

@@ -34,3 +34,25 @@ export function listedConditions(
   const others = all.filter((c) => !c.check.spoiler);
   return others.every((c) => c.result?.passed) ? all : others;
 }
+
+/**
+ * Returns whether a condition says what it has found. Before the learner has tried anything, that would
+ * only repeat the goal. A later condition does not repeat what has become of an object either.
+ */
+export function saysFinding(
+  { index, check, result, isMasked }: Condition,
+  listed: readonly Condition[],
+  hasTried: boolean,
+): boolean {
+  const finding = result?.finding;
+  if (!finding || isMasked) return false;
+  const isSame = (other: Condition): boolean =>
+    !other.isMasked && JSON.stringify(other.result?.finding) === JSON.stringify(finding);
+  if (!result.isOwn && finding.values?.['name'] && listed.find(isSame)?.index !== index)
+    return false;
+  // A load is the gauge of an incident, and a response is to something that was tried.
+  const isNews =
+    check.load !== undefined ||
+    (check.response !== undefined && !result.isOwn && finding.code !== 'unsent');
+  return hasTried || isNews || finding.code === 'unread';
+}

@@ -6,6 +6,9 @@ import { isReady, WORKLOADS } from './isReady.ts';
 export interface Finding {
   readonly code:
     | 'missing'
+    | 'elsewhere'
+    | 'misnamed'
+    | 'deleted'
     | 'none'
     | 'present'
     | 'terminating'
@@ -32,6 +35,7 @@ export interface Finding {
     | 'failed'
     | 'succeeded'
     | 'unsent'
+    | 'unanswered'
     | 'sent'
     | 'value'
     | 'unset'

@@ -11,6 +11,18 @@ function isShared(name: string): boolean {
   return isInFolder(name) || name === HELM_REPOSITORIES_FILE;
 }
 
+/** Returns the files that a lesson's commands can read, by name. */
+export function sharedFiles(home: ShellFiles): ReadonlyMap<string, string> {
+  const names = home.names().filter(isShared).sort();
+  return new Map(names.map((name) => [name, home.read(name) ?? '']));
+}
+
+/** Makes `wanted` the only files that a lesson shares with the terminal. */
+export function setSharedFiles(files: ShellFiles, wanted: ReadonlyMap<string, string>): void {
+  for (const name of sharedFiles(files).keys()) if (!wanted.has(name)) files.remove?.(name);
+  for (const [name, text] of wanted) files.write(name, text);
+}
+
 /** Returns the terminal's files as a lesson's commands see them. Changes of a check stay in its shell. */
 export function lessonFolder(home: ShellFiles, user: 'step' | 'check'): ShellFiles {
   const mayChange = (name: string): boolean => user === 'step' && isShared(name);

@@ -30,6 +30,10 @@ export type ProfileOrder =
     }
   /** Replaces the cluster of the open profile by a new one. */
   | { readonly ask: 'renewProfile'; readonly config: ClusterConfig }
+  /** Keeps the open cluster in memory with its past, before another takes its place. */
+  | { readonly ask: 'holdCluster' }
+  /** Puts that cluster back in the open profile. */
+  | { readonly ask: 'openHeld' }
   /** Deletes a profile that is not open. */
   | { readonly ask: 'deleteProfile'; readonly name: string };
 
@@ -40,5 +44,7 @@ export interface ProfileResults {
   readonly openProfile: undefined;
   readonly startProfile: undefined;
   readonly renewProfile: undefined;
+  readonly holdCluster: readonly ProfileRow[];
+  readonly openHeld: undefined;
   readonly deleteProfile: readonly ProfileRow[];
 }

@@ -55,6 +55,10 @@ const DRIVER_KINDS = /^(?:csidriver|csistoragecapacit)/i;
 const WILDCARD_HINT =
   'hint: since Kubernetes 1.30, ".*" also matches the ipMode field of a load balancer, so the output includes "VIP". Use ".ip" instead\n';
 
+const NO_KUBECTL = /\b(?:kubectl|k): (?:command )?not found\r?\n/;
+const EXIT_HINT =
+  'hint: this shell runs inside a container, which has no kubectl. Type "exit" to return to your own terminal\n';
+
 /** Returns hints for built-in kinds in an alpha or beta version, for which kubectl suggests CRDs. */
 function versionHints(error: string): readonly string[] {
   const missing = error.matchAll(/for kind "(\w+)" in version "([\w.]+)\/v\d(?:alpha|beta)\d"/g);
@@ -116,8 +120,13 @@ async function withHints(
   let lastError = '';
   if (isAttended && words.some((word) => word.includes('loadBalancer.ingress[0].*')))
     env.err(WILDCARD_HINT);
+  const isInContainer = isAttended && words.some((word) => /^-(?:it|ti|t|-tty)$/.test(word));
   const code = await kubectl(words, {
     ...env,
+    out: (text) => {
+      env.out(text);
+      if (isInContainer && NO_KUBECTL.test(text)) env.err(EXIT_HINT);
+    },
     err: (text) => env.err((lastError = text)),
     onManifest: (source, text) => manifests.set(source, text),
   });

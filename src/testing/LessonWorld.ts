@@ -149,7 +149,7 @@ export class LessonWorld implements LessonPort {
     run.cluster.sim.trace.level = 'all';
     this.#host.resume({
       run,
-      profiles: { open: 'lab', aside: new Map() },
+      profiles: { open: 'lab', aside: new Map(), held: this.#host.present?.profiles.held },
       running: false,
       pace: 1,
     });

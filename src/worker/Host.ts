@@ -334,6 +334,8 @@ export class Host {
       case 'openProfile':
       case 'startProfile':
       case 'renewProfile':
+      case 'holdCluster':
+      case 'openHeld':
       case 'deleteProfile':
         return this.#profile(run, o);
       default:

@@ -4,6 +4,7 @@ import type { Stream, ToPage, ToWorker } from '../protocol/messages.ts';
 import { LEFT } from '../protocol/messages.ts';
 import { EventFlow } from './EventFlow.ts';
 import { requestOf } from './requestOf.ts';
+import { ResponseLog } from './run/ResponseLog.ts';
 import type { Run } from './run/Run.ts';
 
 type Asking = Extract<ToWorker, { type: 'call' | 'open' }>;
@@ -75,9 +76,16 @@ export class OpenRequests {
   begin(run: Run): void {
     this.#leave();
     this.#run = run;
+    const log = ResponseLog.of(run);
     run.cluster.kubectl.listener = {
-      answered: (ticket, response) => this.#answered(ticket, response),
-      streamed: (ticket, step) => this.#streamed(ticket, step),
+      answered: (ticket, response) => {
+        log.replied(ticket, response);
+        this.#answered(ticket, response);
+      },
+      streamed: (ticket, step) => {
+        if ('response' in step) log.replied(ticket, step.response);
+        this.#streamed(ticket, step);
+      },
     };
   }
 

@@ -15,6 +15,7 @@ const CHANGING_ORDERS: ReadonlySet<Order['ask']> = new Set([
   'openProfile',
   'startProfile',
   'renewProfile',
+  'openHeld',
   'deleteProfile',
 ]);
 

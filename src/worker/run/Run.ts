@@ -177,6 +177,11 @@ export class Run {
     return this.#branch.commands.slice(0, this.#next);
   }
 
+  /** Returns the command of this branch that has a root. */
+  commandOf(root: number): RecordedCommand | undefined {
+    return this.#branch.commands.findLast((c) => c.seq + 1 === root);
+  }
+
   /** Returns the exact moment. */
   stamp(): Stamp {
     const { now, seq, steps } = this.cluster.sim;

@@ -10,6 +10,8 @@ export interface Profiles {
   open: string;
   /** The others are paused, each with its whole history. */
   readonly aside: Map<string, Run>;
+  /** An earlier cluster of the open profile, which is not stored. */
+  held?: Run | undefined;
 }
 
 /** The result of a profile order: a run to switch to, rows, or a refusal. */
@@ -52,7 +54,9 @@ function rowsOf(p: Profiles, run: Run): readonly ProfileRow[] {
 
 /** Executes a profile order. The current run is set aside when another one is opened. */
 export function profileOrder(p: Profiles, run: Run, o: ProfileOrder): ProfileResult {
-  if (o.ask === 'profiles') return { rows: rowsOf(p, run) };
+  if (o.ask === 'holdCluster') p.held = run;
+  if (o.ask === 'profiles' || o.ask === 'holdCluster') return { rows: rowsOf(p, run) };
+  if (o.ask === 'openHeld') return p.held ? { run: p.held } : { refusal: 'no cluster is held' };
   if (o.ask === 'renewProfile') {
     checkRoom(o.config, p.aside);
     return { run: new Run(o.config) };
@@ -78,4 +82,5 @@ export function switchProfile(p: Profiles, run: Run, name: string): void {
   p.aside.set(p.open, run);
   p.aside.delete(name);
   p.open = name;
+  p.held = undefined;
 }

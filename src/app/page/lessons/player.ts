@@ -126,6 +126,8 @@ function store(attempt: Attempt): void {
   if (attempt === current) noteAttempt(attempt);
 }
 
+const metIn = ({ results = [] }: TaskStatus): string => results.map((r) => r?.passed).join();
+
 function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   const { status: was, entry } = usePlayer.getState();
   if (attempt !== current || !entry || JSON.stringify(status) === JSON.stringify(was))
@@ -136,7 +138,8 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
-  if (moved || status.phase !== was.phase) store(attempt);
+  // A condition can be met by a response, which only the records keep through a reload.
+  if (moved || status.phase !== was.phase || metIn(status) !== metIn(was)) store(attempt);
   return status;
 }
 
@@ -240,10 +243,27 @@ export function openLesson(
   return prepare(entry, task, paceIsChosen ? undefined : entry.lesson.start.pace, left);
 }
 
-/** Rebuilds the cluster as the current task expects it. */
-export async function resetTask(): Promise<void> {
-  const { entry, status } = usePlayer.getState();
-  if (entry && status) await prepare(entry, status.index, undefined);
+/** Rebuilds the cluster as a task expects it. Resolves to whether that task is now open. */
+export async function prepareAgain(entry: Entry, index: number): Promise<boolean> {
+  const prepared = prepare(entry, index, undefined);
+  const attempt = current;
+  await prepared;
+  return attempt === current && usePlayer.getState().status !== undefined;
+}
+
+/** Continues an earlier attempt, once `restore` has put its cluster back. */
+export function continueAttempt(
+  entry: Entry,
+  restore: () => Promise<Attempt['records']>,
+): Promise<void> {
+  replaceAttempt(new Attempt(entry.lesson, PORT));
+  beginAttempt(entry);
+  switching = act(async (attempt) => {
+    attempt.records.push(...(await restore()));
+    show(attempt, await attempt.unchecked());
+    void watch(attempt);
+  });
+  return switching;
 }
 
 /** Continues the stored lesson if its cluster is open. Returns whether a lesson is under way. */

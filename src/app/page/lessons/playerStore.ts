@@ -55,6 +55,10 @@ interface Player extends Lasting {
   readonly forwarding: boolean;
   /** What the solution printed, unless the terminal shows it. */
   readonly outcome: Outcome | undefined;
+  /** How many hints each task shows, by its index. The solution counts as the last. */
+  readonly hints: Readonly<Record<number, number>>;
+  /** Returns to where the learner was before a reset, until they go on. */
+  readonly undoReset: (() => Promise<void>) | undefined;
   /** The lines that the solution changed while there was no room to show the editor. */
   readonly hiddenChange:
     | { readonly file: EditorFile; readonly lines: readonly number[] }
@@ -71,6 +75,7 @@ const IDLE = {
   forwarding: false,
   outcome: undefined,
   hiddenChange: undefined,
+  undoReset: undefined,
 } as const;
 
 /** The open lesson. */
@@ -78,6 +83,7 @@ export const usePlayer = create<Player>(() => ({
   ...IDLE,
   home: { profile: 'lab', pace: 'story', playing: true, file: 0 },
   opened: [],
+  hints: {},
   guesses: {},
   firstGuesses: {},
   helped: [],
@@ -209,6 +215,7 @@ export function chooseLesson(entry: Entry, exam: ExamResult | undefined): void {
   usePlayer.setState({
     entry,
     status: undefined,
+    hints: {},
     guesses: {},
     firstGuesses: {},
     helped: [],
@@ -241,8 +248,14 @@ export function setLessonFiles(opened: Lasting['opened']): void {
 export function showStatus(status: TaskStatus): void {
   usePlayer.setState((p) =>
     status.index === p.status?.index
-      ? { status }
-      : { status, outcome: undefined, hiddenChange: undefined, solving: false },
+      ? { status, ...(status.hasChanged && { undoReset: undefined }) }
+      : {
+          status,
+          outcome: undefined,
+          hiddenChange: undefined,
+          solving: false,
+          undoReset: undefined,
+        },
   );
 }
 
@@ -268,6 +281,16 @@ export function recordGuess(index: number, value: string): void {
     guesses: { ...p.guesses, [index]: value },
     firstGuesses: { [index]: value, ...p.firstGuesses },
   }));
+}
+
+/** Shows one more hint of a task. */
+export function showNextHint(index: number): void {
+  usePlayer.setState(({ hints }) => ({ hints: { ...hints, [index]: (hints[index] ?? 0) + 1 } }));
+}
+
+/** Offers the way back from a reset. */
+export function offerUndoReset(undoReset: () => Promise<void>): void {
+  usePlayer.setState({ undoReset });
 }
 
 /** Records that a task's solution was shown or run. */

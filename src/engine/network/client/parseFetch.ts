@@ -9,6 +9,7 @@ import type { Detours } from './detours.ts';
 import { detour } from './detours.ts';
 import { MULTIPART, multipartForm } from './multipartForm.ts';
 import type { HttpRequest } from './NetRequest.ts';
+import { wgetOptions } from './wgetOptions.ts';
 
 /** A command line of `curl` or `wget`. */
 export interface FetchCommand {
@@ -33,10 +34,6 @@ const CURL_OPTIONS = `s|silent S|show-error v|verbose i|include I|head f|fail L|
   e|referer= retry= retry-delay= retry-connrefused retry-all-errors k|insecure cacert= N|no-buffer
   no-progress-meter no-keepalive http1.1 g|globoff q|disable interface= local-port= E|cert= key=
   F|form= form-string=`;
-
-/** The options that both kinds of wget have. */
-export const WGET_OPTIONS = `q|quiet S|server-response spider O|output-document= P|directory-prefix= T|timeout=
-  header= U|user-agent= post-data= post-file= t|tries= no-check-certificate no-verbose no-cache o=`;
 
 const FORM = 'Content-Type: application/x-www-form-urlencoded';
 const TIMEOUT_MAX_SECONDS = 86_400 * 365;
@@ -230,10 +227,7 @@ export function wgetRequests(o: Options, read: ReadFile): readonly HttpRequest[]
 
 /** BusyBox's wget, which accepts `--tries` and never retries. */
 function wget(args: readonly string[], read: ReadFile): FetchCommand {
-  const o = parseOptions(
-    args.filter((arg) => arg !== '-nv'),
-    WGET_OPTIONS,
-  );
+  const o = wgetOptions('busybox', args);
   const requests = wgetRequests(o, read);
   if (requests.length === 0) throw new ToolError('missing URL');
   return { requests, followsRedirects: true };

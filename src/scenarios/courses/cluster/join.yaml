@@ -71,6 +71,7 @@ tasks:
           en: It is scaled to only ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개뿐입니다.
       - sent: /pods/web-\S+/eviction
+        response: ^2
         label:
           en: '`worker-1` was drained'
           ko: '`worker-1`을 드레인했습니다'

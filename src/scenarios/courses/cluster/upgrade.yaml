@@ -89,6 +89,7 @@ tasks:
         ko: '`ssh cp-1 "systemctl daemon-reload && systemctl restart kubelet"`을 실행해야 새 프로그램으로 바뀝니다. 마지막은 `kubectl uncordon cp-1`입니다.'
     check:
       - sent: /eviction
+        response: ^2
         label:
           en: '`cp-1` was drained'
           ko: '`cp-1`을 드레인했습니다'
@@ -96,6 +97,7 @@ tasks:
           en: No Pod was evicted.
           ko: 축출된 Pod가 없습니다.
       - sent: /eviction|^(re)?start cp-1
+        response: ^2
         matches: ^(re)?start
         label:
           en: Its kubelet was restarted after that
@@ -141,6 +143,7 @@ tasks:
           en: It has not run on `worker-1`.
           ko: '`worker-1`에서 아직 실행하지 않았습니다.'
       - sent: /pods/web-\S+/eviction
+        response: ^2
         label:
           en: '`worker-1` was drained'
           ko: '`worker-1`을 드레인했습니다'
@@ -148,6 +151,7 @@ tasks:
           en: No `web` Pod was evicted.
           ko: 축출된 `web`의 Pod가 없습니다.
       - sent: /eviction|^(re)?start worker-1
+        response: ^2
         matches: ^(re)?start
         label:
           en: Its kubelet was restarted after that

@@ -10,7 +10,6 @@ about:
   ko: 서로 다른 네임스페이스에 이름이 같은 Pod를 만든 뒤, 네임스페이스 하나를 삭제해 봅니다.
 start:
   cluster: default
-  pace: story
   steps:
     - run: kubectl run web --image=nginx:1.27
     - wait: 5s

@@ -24,6 +24,7 @@ tasks:
     view: traffic
     check:
       - sent: curl|wget
+        response: ^2
         label:
           en: You have sent a request
           ko: 요청을 보냈습니다
@@ -53,6 +54,7 @@ tasks:
           en: They use `${{ value }}`.
           ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
+        response: ^2
         matches: curl|wget
         label:
           en: A request was sent in this mode
@@ -88,6 +90,7 @@ tasks:
           en: They use `${{ value }}`.
           ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
+        response: ^2
         matches: curl|wget
         label:
           en: A request was sent in this mode
@@ -123,6 +126,7 @@ tasks:
           en: They use `${{ value }}`.
           ko: '`${{ value }}` 모드입니다.'
       - sent: proxyMode|curl|wget
+        response: ^2
         matches: curl|wget
         label:
           en: A request was sent in this mode

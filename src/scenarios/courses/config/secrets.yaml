@@ -82,7 +82,8 @@ tasks:
         found:
           en: It does not mount the Secret `db`.
           ko: Secret `db`의 볼륨이 없습니다.
-      - sent: backup/exec.*(cat|head|more|less).*(/etc/db|POSTGRES|\*)
+      - sent: backup/exec.*(/etc/db|POSTGRES|\*)
+        response: ^output (?s:.*)example
         label:
           en: You have read the file in that Pod
           ko: 그 Pod 안에서 파일을 읽었습니다

@@ -68,6 +68,7 @@ tasks:
           app: web
     check:
       - sent: DELETE .*/pods
+        response: ^403 .*"intern"
         label:
           en: You have tried to delete Pods
           ko: Pod 삭제를 시도했습니다

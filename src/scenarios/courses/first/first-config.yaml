@@ -32,7 +32,8 @@ tasks:
     inside: Pod/default/${{ pod }}
     open: page
     check:
-      - sent: (curl|wget).*[ /]web\b|cat .*index\.html
+      - sent: (curl|wget).*[ /]web\b|/exec .*index\.html
+        response: ^2|Opening soon
         label:
           en: You have read the shop’s page
           ko: 쇼핑몰의 페이지를 읽었습니다

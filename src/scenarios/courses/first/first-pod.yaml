@@ -46,6 +46,7 @@ tasks:
     inside: Pod/default/web
     check:
       - sent: ^GET \S+/pods/web/log
+        response: ^2
         label:
           en: You have read the log of `web`
           ko: '`web`의 로그를 읽었습니다'

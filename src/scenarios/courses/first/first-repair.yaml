@@ -31,6 +31,7 @@ tasks:
     open: service
     check:
       - sent: '^(curl|POST network) '
+        response: ^(2|refused)
         contains: ${{ ip }}
         label:
           en: You have sent a request to `${{ ip }}`

@@ -46,6 +46,7 @@ tasks:
       ko: 'Pod `client`는 실험용입니다. **exec** 명령으로 그 안에 들어가 Service `web`에 요청을 보내고, 구성도에서 움직이는 점을 따라가 보세요: `kubectl exec client -- wget -qO- web`'
     check:
       - sent: (curl|wget).*[ /]web\b
+        response: ^2
         label:
           en: A Pod has called `web` by name
           ko: Pod 안에서 `web`이라는 이름으로 요청했습니다

@@ -52,6 +52,7 @@ tasks:
       ko: 첫 손님이 되어 봅시다. 구성도 옆 **브라우저**에 주소가 입력되어 있습니다. 주소창의 화살표를 누르고 움직이는 점을 따라가 보세요.
     check:
       - sent: '^(curl|POST network) '
+        response: ^2
         contains: ${{ ip }}
         label:
           en: You have sent a request to `${{ ip }}`

@@ -45,6 +45,7 @@ tasks:
         ko: 전체 이름은 `SERVICE.NAMESPACE.svc.cluster.local`입니다.
     check:
       - sent: (curl|wget).*cart\.shop(\.svc(\.cluster\.local\.?)?)?($|[\s/:])
+        response: ^2
         label:
           en: You have called the Service by a name that works in `default`
           ko: '`default`에서 통하는 이름으로 호출했습니다'

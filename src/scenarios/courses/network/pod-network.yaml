@@ -54,6 +54,7 @@ tasks:
             ko: 노드의 주소
     check:
       - sent: curl|wget
+        response: ^2
         contains: ${{ ip }}
         label:
           en: You have sent a request to `${{ ip }}`

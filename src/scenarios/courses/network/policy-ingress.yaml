@@ -57,6 +57,7 @@ tasks:
           en: The `web` Pods keep running
           ko: '`web`의 Pod는 계속 실행됩니다'
       - sent: POST .*/networkpolicies|curl|wget
+        response: ^(201|timeout)
         matches: curl|wget
         label:
           en: You have tried a request since then

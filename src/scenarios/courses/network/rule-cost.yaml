@@ -34,6 +34,7 @@ tasks:
           en: It is scaled to ${{ value }}.
           ko: 원하는 개수가 ${{ value }}개입니다.
       - sent: (PATCH|PUT) .*/deployments/web|curl|wget
+        response: ^2
         matches: curl|wget
         label:
           en: You have sent a request since then

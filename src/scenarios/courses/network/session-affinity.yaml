@@ -22,6 +22,7 @@ tasks:
     view: traffic
     check:
       - sent: curl|wget
+        response: ^2
         label:
           en: You have sent requests
           ko: 요청을 보냈습니다

@@ -88,6 +88,7 @@ tasks:
           en: Its `spec` was changed. Use Undo, or reset the task.
           ko: '`spec`이 바뀌었습니다. 실행을 취소하거나 과제를 초기화하세요.'
       - sent: DELETE .*/(pods/web-|poddisruptionbudgets/|replicasets/|deployments/)
+        response: ^2
         fails: true
         label:
           en: Nothing has bypassed the budget

@@ -6,6 +6,7 @@ import type { ComponentRow } from '../../../protocol/rows.ts';
 import { newestMember } from '../../simulated/newestMember.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { controlPlaneRows, otherRows } from '../../simulated/componentRows.ts';
+import { ResponseLog } from '../../run/ResponseLog.ts';
 import type { Run } from '../../run/Run.ts';
 import type { LoadErrors } from '../load/loadErrors.ts';
 import { loadErrors } from '../load/loadErrors.ts';
@@ -26,6 +27,10 @@ export interface Inventory {
     readonly at: number;
     readonly text: string;
     readonly isChange: boolean;
+    /** It is more than a call to an application or a question about permissions. */
+    readonly isWrite?: boolean;
+    /** Is undefined for a command that gets none, such as a fault. */
+    readonly responses?: readonly string[] | undefined;
   }[];
 }
 
@@ -42,6 +47,13 @@ function lineOf(c: ClusterCommand): string {
   return [c.method, c.path, ...Object.values(c.query ?? {}), typed].flat().join(' ');
 }
 
+function isWrite(c: ClusterCommand): boolean {
+  if (c.do !== 'request') return isChange(c) && c.do !== 'traffic';
+  return isChange(c) && c.path !== NETWORK_PATH && !/\/(?:exec|attach|\w+reviews)$/.test(c.path);
+}
+
+const ANSWERED: ReadonlySet<ClusterCommand['do']> = new Set(['request', 'open', 'traffic']);
+
 /** Handles `inventory`. Reads the store directly, so it also works without an API server. */
 export function inventoryAnswer(run: Run, q: { readonly kinds: readonly string[] }): Inventory {
   const { cluster } = run;
@@ -52,16 +64,19 @@ export function inventoryAnswer(run: Run, q: { readonly kinds: readonly string[]
   });
   const controlPlane = controlPlaneRows(cluster);
   const down = cluster.kernels.filter((k) => !k.up && !cluster.removed.includes(k.machine));
+  const log = ResponseLog.of(run);
   return {
     now: cluster.sim.now,
     objects,
     components: [...controlPlane, ...otherRows(cluster, new Set(controlPlane.map((c) => c.id)))],
     off: down.map((k) => k.machine),
     load: loadErrors(cluster),
-    commands: run.commands.map(({ at, command }) => ({
-      at,
-      text: lineOf(command),
-      isChange: isChange(command),
+    commands: run.commands.map((recorded) => ({
+      at: recorded.at,
+      text: lineOf(recorded.command),
+      isChange: isChange(recorded.command),
+      isWrite: isWrite(recorded.command),
+      responses: ANSWERED.has(recorded.command.do) ? log.to(recorded) : undefined,
     })),
   };
 }

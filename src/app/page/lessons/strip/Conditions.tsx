@@ -2,7 +2,7 @@ import { Circle, CircleCheck, CircleDashed, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Condition } from '../../../../lessons/conditions.ts';
-import { listedConditions } from '../../../../lessons/conditions.ts';
+import { listedConditions, saysFinding } from '../../../../lessons/conditions.ts';
 import { excerpt } from '../../../../lessons/findings.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
@@ -17,13 +17,18 @@ interface Props {
   readonly status: TaskStatus;
 }
 
-function Tick({ lesson, status: { vars }, condition }: Props & { condition: Condition }) {
+function Tick({
+  lesson,
+  status: { vars },
+  condition,
+  isQuiet,
+}: Props & { condition: Condition; isQuiet: boolean }) {
   const { t } = useTranslation('lessons');
   const { index, check, result, isMasked } = condition;
   const state = result ? (result.passed ? 'met' : 'unmet') : 'unknown';
   const Mark = MARKS[state];
   const label = isMasked ? t('condition', { n: index + 1 }) : checkLabel(check, t);
-  const found = result && !isMasked && foundOf(check, result, t);
+  const found = result && !isQuiet && foundOf(check, result, t);
   const languageOf = (isOwn: boolean) => (isOwn ? lesson.language : undefined);
   return (
     <li data-id="lesson/condition" data-state={state}>
@@ -51,12 +56,19 @@ export function Conditions({ lesson, status }: Props) {
   const { t } = useTranslation('lessons');
   const task = lesson.tasks[status.index]!;
   const listed = listedConditions(task.check, status.results ?? [], useCausesHidden());
+  const hasTried = status.hasActed === true || status.phase !== 'open';
   return (
     // Findings change too often to be read aloud.
     <div className="task-conditions" aria-live="off">
       <ul aria-label={t('conditions')}>
         {listed.map((condition) => (
-          <Tick key={condition.index} lesson={lesson} status={status} condition={condition} />
+          <Tick
+            key={condition.index}
+            lesson={lesson}
+            status={status}
+            condition={condition}
+            isQuiet={!saysFinding(condition, listed, hasTried)}
+          />
         ))}
         {listed.length < task.check.length && (
           <li className="more">

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
+import { wayOn } from '../../../../lessons/wayOn.ts';
 import { NextLabel } from '../../curriculum/bar/NextButton.tsx';
 import type { Next } from '../../curriculum/bar/useNext.ts';
 import { useNext } from '../../curriculum/bar/useNext.ts';
@@ -12,25 +13,27 @@ import { showIndex } from '../../curriculum/coursePage.ts';
 import { editLesson } from '../../curriculum/draft/draft.ts';
 import { finishExam, openExamTask } from '../exam.ts';
 import { lessonKey } from '../lessonKey.ts';
-import { fastForward, nextTask, resetTask, solveTask } from '../player.ts';
+import { fastForward, nextTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
+import { resetTask } from '../resetTask.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 
 type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint' | 'next', run: () => unknown];
 
 function examAction(exam: ExamResult, { lesson }: Entry, { phase }: TaskStatus): Action {
   const at = exam.tasks.findIndex((t) => t.lesson === lesson.id);
-  if (phase === 'stuck') return ['reset', () => openExamTask(exam, at)];
+  if (phase === 'stuck') return ['reset', resetTask];
   const next = exam.tasks.findIndex((t, i) => i > at && !t.passed);
   if (next < 0) return ['submit', finishExam];
   return [phase === 'done' ? 'continue' : 'skip', () => openExamTask(exam, next)];
 }
 
-function lessonAction(entry: Entry, { phase, index }: TaskStatus, next: Next | undefined): Action {
+function lessonAction({ entry, status, onSolve }: Props, next: Next | undefined): Action {
+  const { phase, index } = status;
   const { tasks } = entry.lesson;
-  if (phase === 'stuck') return ['reset', resetTask];
-  if (phase === 'open') return ['help', solveTask];
-  if (phase !== 'done') return ['forward', fastForward];
+  if (phase === 'open') return ['help', onSolve];
+  if (phase !== 'done')
+    return wayOn(status) === 'reset' ? ['reset', resetTask] : ['forward', fastForward];
   if (tasks[index + 1]) return ['continue', nextTask];
   if (entry.course === DRAFT) return ['back', () => editLesson()];
   return next ? ['next', next.open] : ['all', () => showIndex('')];
@@ -41,14 +44,16 @@ interface Props {
   readonly status: TaskStatus;
   /** The next hint or the solution, which come before Do it for me. */
   readonly hint: { readonly label: string; readonly show: () => void } | undefined;
+  readonly onSolve: () => void;
 }
 
 /** The button that leads on from any state. It stays the same element, so that it keeps the focus. */
-export function MainButton({ entry, status, hint }: Props) {
+export function MainButton(props: Props) {
+  const { entry, status, hint } = props;
   const { t } = useTranslation('lessons');
   const { exam, solving, forwarding } = usePlayer();
   const next = useNext(lessonKey(entry));
-  const action = exam ? examAction(exam, entry, status) : lessonAction(entry, status, next);
+  const action = exam ? examAction(exam, entry, status) : lessonAction(props, next);
   const [id, run]: Action = hint ? ['hint', hint.show] : action;
   const busy = (id === 'help' && solving) || (id === 'forward' && forwarding);
   const primary = status.phase === 'done' || status.phase === 'stuck';

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
@@ -6,21 +7,31 @@ import { reveal } from '../../../base/kit/reveal.ts';
 import { solutionLines } from '../solutionLines.ts';
 import { TaskCommand } from './TaskCode.tsx';
 
+interface Props {
+  readonly lesson: Lesson;
+  readonly status: TaskStatus;
+  /** A note that comes into view with the steps. */
+  readonly children: ReactNode;
+}
+
 /** The steps of a task's solution. Each command can be run or copied. */
-export function Solution({ lesson, status }: { lesson: Lesson; status: TaskStatus }) {
+export function Solution({ lesson, status, children }: Props) {
   const { t } = useTranslation('lessons');
   const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
   return (
-    <ol ref={reveal} className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
-      {lines.map((line, i) => (
-        <li key={i}>
-          {/^# .*$/.test(line) ? (
-            fill(line.slice(2), status.vars)
-          ) : (
-            <TaskCommand text={fill(line, status.vars)} use="run" />
-          )}
-        </li>
-      ))}
-    </ol>
+    <div ref={reveal}>
+      <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
+        {lines.map((line, i) => (
+          <li key={i}>
+            {/^# .*$/.test(line) ? (
+              fill(line.slice(2), status.vars)
+            ) : (
+              <TaskCommand text={fill(line, status.vars)} use="run" />
+            )}
+          </li>
+        ))}
+      </ol>
+      {children}
+    </div>
   );
 }

@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
+import { wayOn } from '../../../../lessons/wayOn.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
@@ -14,12 +15,13 @@ import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { currentAttempt, fastForward, markHelped, revealCauses, solveTask } from '../player.ts';
-import { usePlayer } from '../playerStore.ts';
+import { showNextHint, usePlayer } from '../playerStore.ts';
 import { ChangeLink } from './ChangeLink.tsx';
 import { Conditions } from './Conditions.tsx';
 import { MainButton } from './MainButton.tsx';
 import { mayNeverEnd } from './mayNeverEnd.ts';
 import { Prediction } from './Prediction.tsx';
+import { ResetButton, ResetOffer, SolveOffer, UndoReset } from './Reset.tsx';
 import { Solution } from './Solution.tsx';
 import { TaskCode } from './TaskCode.tsx';
 
@@ -87,7 +89,7 @@ function RevealButton({ index }: { index: number }) {
 }
 
 /** Runs the solution. The main button then leads on, so it gets the focus. */
-function SolveButton() {
+function SolveButton({ onSolve }: { onSolve: () => void }) {
   const { t } = useTranslation('lessons');
   const solving = usePlayer((p) => p.solving);
   return (
@@ -99,7 +101,7 @@ function SolveButton() {
       onClick={({ currentTarget: button }) => {
         if (button === document.activeElement)
           button.parentElement!.querySelector<HTMLElement>(':scope > :last-child')!.focus();
-        void solveTask();
+        onSolve();
       }}
     >
       {t('do.help')}
@@ -134,8 +136,8 @@ function keepInView(hint: HTMLParagraphElement): () => void {
 /** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
 export function TaskBody({ entry, status }: Props) {
   const { t } = useTranslation('lessons');
-  const { exam, outcome, forwarding } = usePlayer();
-  const [revealed, setRevealed] = useState<Readonly<Record<number, number>>>({});
+  const { exam, outcome, forwarding, hints: revealed } = usePlayer();
+  const [askedIn, setAskedIn] = useState<number>();
   const { lesson } = entry;
   const { index, vars } = status;
   const task = lesson.tasks[index]!;
@@ -151,17 +153,21 @@ export function TaskBody({ entry, status }: Props) {
   );
   const showHint = (): void => {
     if (hints === task.hints.length) markHelped(index);
-    setRevealed({ ...revealed, [index]: hints + 1 });
+    showNextHint(index);
   };
   const hasHint = hints < task.hints.length;
   const label = hasHint ? t('hint', { n: hints + 1, all: task.hints.length }) : t('solution');
   const hasMore = !done && !exam && hints < task.hints.length + Number(hasSolution);
   const hint = hasMore ? { label, show: showHint } : undefined;
   const isHintMain = hasMore && status.phase === 'open';
+  const needsReset = status.phase === 'open' && wayOn(status) === 'reset';
+  const isAsking = needsReset && askedIn === index;
+  const solve = (): void => (needsReset ? setAskedIn(index) : void solveTask());
   return (
     <>
       <div className="task-text grow" ref={textBox}>
         <div aria-live="polite">
+          <UndoReset />
           <ChangeLink />
           <div className="task-main">
             <div>
@@ -189,7 +195,12 @@ export function TaskBody({ entry, status }: Props) {
             {printed}
           </Verbatim>
         )}
-        {!printed && hints > task.hints.length && <Solution lesson={lesson} status={status} />}
+        {!printed && hints > task.hints.length && (
+          <Solution lesson={lesson} status={status}>
+            {needsReset && !isAsking && <ResetOffer />}
+          </Solution>
+        )}
+        {isAsking && <SolveOffer onChosen={() => setAskedIn(undefined)} />}
       </div>
       <div className="task-actions">
         {done && !exam && <TaskResult status={status} />}
@@ -198,7 +209,7 @@ export function TaskBody({ entry, status }: Props) {
             {hint.label}
           </Button>
         )}
-        {isHintMain && <SolveButton />}
+        {isHintMain && <SolveButton onSolve={solve} />}
         {!exam && <RevealButton index={index} />}
         {done && !exam && !lesson.tasks[index + 1] && entry.course !== DRAFT && <HandIn />}
         {mayWait && (exam ? !done : status.phase === 'open') && (
@@ -212,7 +223,13 @@ export function TaskBody({ entry, status }: Props) {
             {t('do.forward')}
           </Button>
         )}
-        <MainButton entry={entry} status={status} hint={isHintMain ? hint : undefined} />
+        {!done && status.phase !== 'stuck' && <ResetButton />}
+        <MainButton
+          onSolve={solve}
+          entry={entry}
+          status={status}
+          hint={isHintMain ? hint : undefined}
+        />
       </div>
     </>
   );

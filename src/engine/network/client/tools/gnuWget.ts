@@ -4,20 +4,19 @@ import type { Tool, ToolContext, Wait } from '../../../shell/Tool.ts';
 import { FileError, NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import { readOperand } from '../../../shell/tools/input.ts';
 import type { Options } from '../../../shell/tools/options.ts';
-import { parseOptions } from '../../../shell/tools/options.ts';
 import { SECOND } from '../../../sim/time.ts';
 import { statusText } from '../fetchOutput.ts';
 import { attemptLog, headLog, isUnconnected, lengthLog, logTime, savedLog } from '../gnuWgetLog.ts';
 import type { HttpRequest } from '../NetRequest.ts';
 import type { Finding } from '../NetTask.ts';
-import { secondsOption, WGET_OPTIONS, wgetRequests } from '../parseFetch.ts';
+import { secondsOption, wgetRequests } from '../parseFetch.ts';
 import { urlOf } from '../requestLine.ts';
 import { endsInHandshake, wgetTlsLog } from '../tlsOutput.ts';
+import { wgetOptions } from '../wgetOptions.ts';
 import { redirected } from './fetchTool.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { failureReason, isUnresolved } from './NetAccess.ts';
 
-const OPTIONS = `${WGET_OPTIONS} retry-connrefused waitretry= connect-timeout= 4|inet4-only no-proxy ca-certificate=`;
 const HEADERS = { 'User-Agent': 'Wget/1.21.3', Accept: '*/*' };
 
 const TRIES = 20;
@@ -168,10 +167,7 @@ function conclude(step: Step, r: HttpRequest, f: Finding): number | Wait {
 /** Returns GNU's wget. Reduced: each attempt resolves the name and connects again. */
 export function gnuWget(net: NetAccess): Tool<Downloads> {
   return (c) => {
-    const o = parseOptions(
-      c.args.map((arg) => (arg === '-nv' ? '--no-verbose' : arg)),
-      OPTIONS,
-    );
+    const o = wgetOptions('gnu', c.args);
     const log: Step['log'] = (full, terse = '') => {
       const text = o.has('q') ? '' : o.has('no-verbose') ? terse : full;
       if (o.has('o')) c.out(text);

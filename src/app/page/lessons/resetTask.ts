@@ -1,0 +1,79 @@
+import { isInFolder } from '../../../lessons/lessonFolder.ts';
+import type { UndoReset } from '../../../lessons/wayOn.ts';
+import { holdAttempt } from '../../../lessons/wayOn.ts';
+import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
+import { director } from '../../base/stores/Director.ts';
+import {
+  activateFile,
+  activateFileNamed,
+  activeFile,
+  openFile,
+  setFiles,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
+import { scripted } from '../../base/stores/workStore.ts';
+import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
+import type { Entry } from '../curriculum/catalogue.ts';
+import { PORT } from './lessonCluster.ts';
+import { continueAttempt, currentAttempt, prepareAgain } from './player.ts';
+import { offerUndoReset, rememberHome, setLessonFiles, usePlayer } from './playerStore.ts';
+import { clearForProfile } from './spareProfile.ts';
+
+/** Returns a function that brings back the editor's files as they are now. What was typed meanwhile goes to the trash. */
+function holdFiles(): () => void {
+  const { files, active } = useEditor.getState();
+  const { opened } = usePlayer.getState();
+  return () => {
+    const given = usePlayer.getState().opened.filter(({ isUsers }) => !isUsers);
+    const known = new Set([...files, ...given].map(({ text }) => text));
+    const typed = useEditor.getState().files.filter(({ text }) => !known.has(text));
+    keepCopy(
+      typed.map(({ name, text, content = text }) => [name, content]),
+      'replaced',
+    );
+    setFiles(files);
+    activateFile(active);
+    setLessonFiles(opened);
+  };
+}
+
+/** Returns a function that brings back the held cluster, and the page as it is now. */
+function holdPage(entry: Entry, undo: UndoReset): () => Promise<void> {
+  const restoreFiles = holdFiles();
+  const namespace = useContextOf.getState().namespaces[LESSON_PROFILE] ?? 'default';
+  const { playing } = usePlayback.getState();
+  return () =>
+    continueAttempt(entry, async () => {
+      clearForProfile(LESSON_PROFILE, rememberHome);
+      const records = await undo();
+      restoreFiles();
+      chooseNamespace(namespace, LESSON_PROFILE);
+      if (playing) director.play();
+      return records;
+    });
+}
+
+/** Rebuilds the cluster as the current task expects it, and offers the way back. Resolves to whether it did. */
+export async function resetTask(): Promise<boolean> {
+  const { entry, status, undoReset } = usePlayer.getState();
+  const attempt = currentAttempt();
+  if (!entry || !status || !attempt) return false;
+  // A second reset in a row must not replace the learner's work by a clean cluster.
+  const undo = undoReset ?? holdPage(entry, await holdAttempt(attempt, PORT));
+  if (attempt !== currentAttempt()) return false;
+  // Only changed files stay open, and all of a file that the learner has created is a change.
+  setLessonFiles(
+    usePlayer.getState().opened.map((file) => (file.isUsers ? { ...file, text: '' } : file)),
+  );
+  const { name, text } = activeFile(useEditor.getState());
+  if (!(await prepareAgain(entry, status.index))) return false;
+  // A task without a file of its own goes on with that of an earlier one.
+  if (!entry.lesson.tasks[status.index]!.open && text !== '') {
+    if (isInFolder(name)) activateFileNamed(name);
+    else scripted(() => openFile(name.replace(/\.yaml$/, ''), text));
+  }
+  offerUndoReset(undo);
+  return true;
+}
