@@ -14,7 +14,12 @@ function isShared(name: string): boolean {
 /** Returns the files that a lesson's commands can read, by name. */
 export function sharedFiles(home: ShellFiles): ReadonlyMap<string, string> {
   const names = home.names().filter(isShared).sort();
-  return new Map(names.map((name) => [name, home.read(name) ?? '']));
+  return new Map(
+    names.flatMap((name) => {
+      const text = home.read(name);
+      return typeof text === 'string' ? [[name, text]] : [];
+    }),
+  );
 }
 
 /** Makes `wanted` the only files that a lesson shares with the terminal. */

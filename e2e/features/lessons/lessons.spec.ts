@@ -169,10 +169,14 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await expect(byId(page, 'task/scheduler.pending')).toHaveClass('done');
-  await strip.solve();
   await strip.press('reset');
-  await strip.expectPhase('open');
+  await expect(strip.part('undo-reset')).toBeVisible();
   expect(await kubectl(page, 'get pod picky')).toContain('Pending');
+  await strip.press('undo-reset');
+  await expect(strip.region).toContainText('The Pod picky was deleted');
+  await strip.solve();
+  await strip.press('reset-solve');
+  await strip.expectPhase('done');
   await strip.press('menu');
   await strip.press('restart');
   await expect(byId(page, 'task/scheduler.pending')).toHaveAttribute('aria-current', 'true');
@@ -200,7 +204,7 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   await expect(byId(page, 'editor/link')).toHaveText('Copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await byId(page, 'editor/try').click();
-  await expect(strip.part('condition')).toContainText(/configmap\/a exists.*a does not exist/);
+  await expect(strip.part('condition')).toHaveText('Goal: configmap/a exists');
 
   await page.goto('about:blank');
   await page.goto(link);
@@ -281,7 +285,7 @@ test('an unmet condition names what it found, and a command of the solution runs
 }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&lesson=bad-image&pace=10');
-  await expect(strip.part('condition')).toHaveText([/2 ready Pods.*Ready Pods: 0 of 2/]);
+  await expect(strip.part('condition')).toHaveText([/2 ready Pods(?!.*now:)/]);
   await kubectl(page, 'set image deployment/web nginx=nginx:1.28');
   await expect(strip.part('condition').last()).toContainText('The image is nginx:1.28');
   await expect(strip.part('condition').first()).toHaveAttribute('data-state', 'met');

@@ -27,7 +27,7 @@ test('a lesson has only its own files, and the visitor’s return after a reload
   await strip.expectPhase('open');
   await expect(tabs).toHaveCount(1);
   await expect(tabs).not.toHaveText(/nginx|new/);
-  await expect(strip.part('condition').first()).toHaveText(/^Goal: .*now:/);
+  await expect(strip.part('condition').first()).toHaveText(/^Goal: (?!.*now:)/);
   await expect(strip.part('forward')).toHaveCount(0);
   await page.evaluate(() => window.kubarium.keep());
   await page.addInitScript(() => {

@@ -155,10 +155,7 @@ chapters:
 
       - id: slow-member
         kind: question
-        light: [etcd, cp-3]
-        parts: [kube-apiserver]
-        remarks:
-          cp-3: { en: messages take 0.3 s longer, ko: 메시지가 0.3초씩 지연 }
+        view: controlplane
         do:
           - fault: { kind: link, target: cp-3, latencyMs: 300 }
           - wait: 1s
@@ -243,7 +240,7 @@ chapters:
 
       - id: quorum-lost
         kind: question
-        parts: [etcd, kube-apiserver]
+        view: controlplane
         takes: 75s
         do:
           - fault: { kind: partition, target: cp-1 }

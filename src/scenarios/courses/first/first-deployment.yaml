@@ -117,8 +117,7 @@ tasks:
       en: The Deployment replaced the deleted Pod immediately. The new Pod has a different name and IP address, so how can a client find it? The next lesson shows how.
       ko: Deployment가 곧바로 빈자리를 채웠습니다. 그런데 새 Pod는 이름도 IP 주소도 다릅니다. 그러면 어디로 접속해야 할까요? 다음 수업에서 알아봅니다.
     result:
-      view: cluster
-      show: workers
+      view: application
       focus: [Deployment/default/web]
 files:
   web: |

@@ -59,6 +59,13 @@ tasks:
     hints:
       - en: 'This command does the same thing: `kubectl rollout undo deployment web`'
         ko: '다음 명령으로도 됩니다: `kubectl rollout undo deployment web`'
+    warnings:
+      - when:
+          get: deployment/web
+          cel: "!object.spec.template.spec.containers[0].image.matches('(^|/)nginx:1[.]2[78]($|[.-])')"
+        text:
+          en: 'Rolling back goes back only one version, even if that one was a typo. To return to the first, run `kubectl rollout undo deployment web --to-revision=1`.'
+          ko: '롤백하면 바로 앞 버전으로 돌아가는데, 오타가 있던 버전도 예외가 아닙니다. 처음 버전으로 돌아가세요: `kubectl rollout undo deployment web --to-revision=1`'
     check:
       - get: deployment/web
         jsonpath: '{.spec.template.spec.containers[0].image}'

@@ -24,6 +24,13 @@ tasks:
     hints:
       - en: Fill in the numbers in `kubectl expose deployment web --port=NUMBER --target-port=NUMBER`. The first is the Service’s port, and the second is the Pods’.
         ko: '`kubectl expose deployment web --port=NUMBER --target-port=NUMBER`에 숫자를 채우세요. 앞은 Service의 포트, 뒤는 Pod의 포트입니다.'
+    warnings:
+      - when:
+          get: service/web
+          cel: object.spec.ports.exists(p, string(p.targetPort) == '8080')
+        text:
+          en: The Service forwards to port 8080, but the Pods listen on 80. Run `kubectl delete service web`, and create it again.
+          ko: Service는 8080 포트로 전달하는데 Pod는 80 포트에서 기다립니다. `kubectl delete service web` 명령으로 지우고 다시 만드세요.
     check:
       - get: service/web
         label:

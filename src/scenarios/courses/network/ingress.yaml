@@ -29,6 +29,13 @@ tasks:
     hints:
       - en: Use `kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`. The `*` makes the path a prefix.
         ko: "`kubectl create ingress NAME --class=CLASS --rule='HOST/*=SERVICE:PORT'`를 쓰세요. `*`를 붙이면 Prefix 경로가 됩니다."
+    warnings:
+      - when:
+          get: ingress/shop
+          cel: object.spec.rules.all(r, r.http.paths.all(p, p.pathType == 'Exact'))
+        text:
+          en: The path has the type `Exact`, so it matches no subpaths. Run `kubectl delete ingress shop`, and create it again with `/*`.
+          ko: 경로 타입이 `Exact`여서 하위 경로에는 적용되지 않습니다. `kubectl delete ingress shop` 명령으로 지우고, 경로를 `/*`로 바꿔 다시 만드세요.
     check:
       - get: ingress/shop
         label:

@@ -90,10 +90,12 @@ tasks:
           ko: 외부에서 그 주소로 보낸 요청이 응답을 받습니다
     solution:
       - run: kubectl patch service web -p '{"spec":{"type":"LoadBalancer"}}'
-    visit: ${{ ip }}
     after:
-      en: The cloud controller created a load balancer at `${{ ip }}`. Without that controller, the address would stay `<pending>`. The **Browser** traces a request through the load balancer.
-      ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. **브라우저**가 이 주소로 보낸 요청을 따라가 보세요.
+      en: The cloud controller created a load balancer at `${{ ip }}`. Without that controller, the address would stay `<pending>`. The load balancer passes each request to a node port.
+      ko: 클라우드의 컨트롤러가 `${{ ip }}`에 로드 밸런서를 만들었습니다. 이런 컨트롤러가 없으면 주소는 `<pending>`에 머뭅니다. 로드 밸런서는 요청을 노드 포트로 전달합니다.
+    result:
+      show: service
+      subject: Service/default/web
 files:
   web-service: |
     apiVersion: v1
