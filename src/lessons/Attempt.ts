@@ -6,6 +6,7 @@ import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import type { CheckContext, CheckResult, Inventory } from './checks.ts';
 import { evaluate, kindsOf } from './checks.ts';
 import type { Results } from './conditions.ts';
+import type { Finding } from './findings.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
 import { isInFolder, lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
 import { explainMissing, keysOf } from './missingObjects.ts';
@@ -14,6 +15,7 @@ import type { KeptResponses } from './sent.ts';
 import { withKeptResponses } from './sent.ts';
 import type { SolutionWrites } from './SolutionWrites.ts';
 import { runSteps } from './steps.ts';
+import { strayWrite } from './strayWrite.ts';
 import type { Variables } from './variables.ts';
 import { fill } from './variables.ts';
 import { withTimeLimit } from './withTimeLimit.ts';
@@ -70,6 +72,8 @@ export interface TaskStatus {
   readonly observed?: string | undefined;
   /** Index of the task's first warning that applies. */
   readonly warning?: number | undefined;
+  /** A mistake of the learner's that belongs to no single check. */
+  readonly mistake?: Finding | undefined;
   readonly results?: Results;
   /** For how many seconds all checks have passed. */
   readonly held?: number;
@@ -342,7 +346,9 @@ export class Attempt {
       if (!results.every((r) => r?.passed)) {
         this.#passing = undefined;
         const warning = depth === 'all' ? await firstWarning(task, read) : undefined;
-        return { ...this.#openStatus(record, scene), results, warning };
+        const commands = scene.commands.slice(record.begun.commands);
+        const mistake = strayWrite(this.lesson, task, commands, results);
+        return { ...this.#openStatus(record, scene), results, warning, mistake };
       }
       if (this.#passing?.record !== record || !hasPassed(this.#passing.since, scene)) {
         this.#passing = { record, since: markOf(scene) };

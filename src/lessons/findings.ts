@@ -9,6 +9,7 @@ export interface Finding {
     | 'elsewhere'
     | 'misnamed'
     | 'deleted'
+    | 'otherNamespace'
     | 'none'
     | 'present'
     | 'terminating'

@@ -99,6 +99,20 @@ describe('a goal', () => {
   });
 });
 
+it('names a wrong namespace and a deleted object that no goal reads', async () => {
+  const { attempt, type } = await open('ingress', 1);
+  const after = async (line: string) => {
+    await type(line);
+    return (await attempt.check()).mistake?.code;
+  };
+  expect(await after('kubectl create ingress cart --rule=a/=cart:80 -n kube-public')).toBe(
+    'otherNamespace',
+  );
+  expect(await after('kubectl delete ingress cart -n kube-public')).toBeUndefined();
+  expect(await after('kubectl delete service cart')).toBe('deleted');
+  expect(await after('kubectl expose deployment cart --port=80')).toBeUndefined();
+});
+
 describe('the way on', () => {
   it.each([
     ['endpoints', 'kubectl expose deployment web --port=80 --target-port=8080'],

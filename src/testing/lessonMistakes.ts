@@ -44,7 +44,7 @@ const SLIPS: readonly (readonly [RegExp, string])[] = [
   [/\b(curl|wget|cat) /g, 'x$1 '],
   [/\b((?:curl|wget|cat) [^;|'\n]*\w)/g, '$1x'],
   [/\b(kubectl (?:exec|logs) \S+)/g, '$1 -c wbe'],
-  [/\b(kubectl logs \S+)/g, '$1 -p'],
+  [/\b(kubectl logs \S+)$/g, '$1 -p'],
   [/--as=\w+/g, '--as=itnern'],
   [/\b(kubectl|helm) (?=[a-z])/g, '$1 -n defualt '],
 ];

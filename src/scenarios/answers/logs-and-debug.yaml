@@ -12,6 +12,7 @@ debug:
     with its processes: kubectl debug api --image=busybox --target=api -- sleep 600
   wrong:
     a copy of the Pod: kubectl debug api --image=busybox:1.36 --copy-to=copy -- netstat -tln
+    a mistyped command: kubectl debug api --image=busybox:1.36 -- netsat -tln
     an image that does not exist: kubectl debug api --image=bussybox -- netstat -tln
 
 port:

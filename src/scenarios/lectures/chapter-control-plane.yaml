@@ -155,7 +155,10 @@ chapters:
 
       - id: slow-member
         kind: question
-        view: controlplane
+        light: [etcd, cp-3]
+        parts: [kube-apiserver]
+        remarks:
+          cp-3: { en: messages take 0.3 s longer, ko: 메시지가 0.3초씩 지연 }
         do:
           - fault: { kind: link, target: cp-3, latencyMs: 300 }
           - wait: 1s
@@ -267,8 +270,8 @@ chapters:
           en: Without a majority, even `kubectl get` fails.
           ko: 과반수가 없으면 `kubectl get`도 실패합니다.
         explanation:
-          en: The picture says “no quorum,” and the request times out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
-          ko: 그림에 “과반수 미달”이 표시되고 요청은 타임아웃됩니다. 읽기는 왜 안 될까요? 연락이 끊긴 사이에 나머지 둘이 기록을 바꿨을 수도 있어서, `cp-3`은 자기 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
+          en: Every link between the members is broken, and the request times out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
+          ko: 멤버 사이의 연결이 모두 끊기고 요청은 타임아웃됩니다. 읽기는 왜 안 될까요? 연락이 끊긴 사이에 나머지 둘이 기록을 바꿨을 수도 있어서, `cp-3`은 자기 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
 
       - id: split-brain
         kind: scene

@@ -297,8 +297,7 @@ chapters:
 
       - id: too-strict
         kind: question
-        file: apart
-        lines: [11, 12, 13, 14]
+        yaml: { of: apart, lines: [13, 14] }
         show: workers
         do:
           - run: kubectl scale deployment shop --replicas=4

@@ -14,6 +14,7 @@ import {
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { scripted } from '../../base/stores/workStore.ts';
+import { clearCommandNote } from '../../panels/editor/apply/commandNote.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { PORT } from './lessonCluster.ts';
@@ -33,6 +34,7 @@ function holdFiles(): () => void {
       typed.map(({ name, text, content = text }) => [name, content]),
       'replaced',
     );
+    clearCommandNote();
     setFiles(files);
     activateFile(active);
     setLessonFiles(opened);

@@ -30,7 +30,7 @@ tasks:
           cel: object.spec.ports.exists(p, string(p.targetPort) == '8080')
         text:
           en: The Service forwards to port 8080, but the Pods listen on 80. Run `kubectl delete service web`, and create it again.
-          ko: Service는 8080 포트로 전달하는데 Pod는 80 포트에서 기다립니다. `kubectl delete service web` 명령으로 지우고 다시 만드세요.
+          ko: Service는 8080번 포트로 전달하는데 Pod는 80번 포트에서 리슨합니다. `kubectl delete service web` 명령으로 지우고 다시 만드세요.
     check:
       - get: service/web
         label:

@@ -63,13 +63,13 @@ tasks:
         ko: '`kubectl debug api -it --image=busybox:1.36 -- netstat -tln`을 실행하세요.'
     check:
       - get: pod/api
-        jsonpath: '{.status.ephemeralContainerStatuses[*].containerID}'
+        cel: has(object.status.ephemeralContainerStatuses) && object.status.ephemeralContainerStatuses.exists(c, has(c.state.running) || (has(c.state.terminated) && c.state.terminated.exitCode == 0))
         label:
           en: An additional container has started in `api`
           ko: '`api`에서 추가한 컨테이너가 시작되었습니다'
         found:
-          en: None has started.
-          ko: 시작된 것이 없습니다.
+          en: None has started, or its command failed.
+          ko: 시작된 것이 없거나 명령이 실패했습니다.
       - get: pod/api
         same: true
         label:

@@ -1,10 +1,10 @@
 import { RotateCcw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { reveal } from '../../../base/kit/reveal.ts';
 import { solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { resetTask } from '../resetTask.ts';
+import { keepInView } from './keepInView.ts';
 
 /** These buttons disappear when they are pressed, so the task's main button takes the focus. */
 async function keepingFocus(action: () => Promise<unknown>): Promise<void> {
@@ -53,9 +53,9 @@ export function ResetOffer() {
   );
 }
 
-function focusFirst(offer: HTMLElement | null): void {
-  offer?.querySelector('button')?.focus();
-  reveal(offer);
+function focusFirst(offer: HTMLParagraphElement): () => void {
+  offer.querySelector('button')?.focus();
+  return keepInView(offer);
 }
 
 /** Asks where Do it for me should start. */

@@ -4,10 +4,10 @@ import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { wayOn } from '../../../../lessons/wayOn.ts';
+import { literals } from '../../../../protocol/markup.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
-import { reveal } from '../../../base/kit/reveal.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
@@ -18,6 +18,7 @@ import { currentAttempt, fastForward, markHelped, revealCauses, solveTask } from
 import { showNextHint, usePlayer } from '../playerStore.ts';
 import { ChangeLink } from './ChangeLink.tsx';
 import { Conditions } from './Conditions.tsx';
+import { keepInView } from './keepInView.ts';
 import { MainButton } from './MainButton.tsx';
 import { mayNeverEnd } from './mayNeverEnd.ts';
 import { Prediction } from './Prediction.tsx';
@@ -44,7 +45,7 @@ function Note({ entry: { lesson, course }, status }: Props) {
   const playing = usePlayback((p) => p.playing);
   const inExam = usePlayer((p) => p.exam !== undefined);
   const endless = usePlayer((p) => p.endless);
-  const { phase, warning, vars } = status;
+  const { phase, warning, mistake, vars } = status;
   const task = lesson.tasks[status.index]!;
   if (endless !== '' && mayNeverEnd(course)) {
     return (
@@ -66,6 +67,13 @@ function Note({ entry: { lesson, course }, status }: Props) {
     );
   }
   if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
+  if (mistake && phase === 'open' && !inExam) {
+    return (
+      <p className="task-warning">
+        <LessonText text={t(`found.${mistake.code}`, { ...literals(mistake.values) })} />
+      </p>
+    );
+  }
   if (endless !== '') return <p className="dim">{t('checking')}</p>;
   return !playing && <p className="task-paused dim">{t('paused')}</p>;
 }
@@ -119,25 +127,12 @@ function useTopOn(textId: string) {
   return box;
 }
 
-/** Keeps a hint in view while the conditions above it get their results, unless the learner has scrolled. */
-function keepInView(hint: HTMLParagraphElement): () => void {
-  const box = hint.closest('.task-text')!;
-  reveal(hint);
-  let top = box.scrollTop;
-  const observer = new ResizeObserver(() => {
-    if (box.scrollTop !== top) return;
-    reveal(hint);
-    top = box.scrollTop;
-  });
-  observer.observe(hint.parentElement!);
-  return () => observer.disconnect();
-}
-
 /** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
 export function TaskBody({ entry, status }: Props) {
   const { t } = useTranslation('lessons');
   const { exam, outcome, forwarding, hints: revealed } = usePlayer();
-  const [askedIn, setAskedIn] = useState<number>();
+  // Each press mounts the offer again, which brings it back into view.
+  const [asked, setAsked] = useState<{ index: number; times: number }>();
   const { lesson } = entry;
   const { index, vars } = status;
   const task = lesson.tasks[index]!;
@@ -161,8 +156,9 @@ export function TaskBody({ entry, status }: Props) {
   const hint = hasMore ? { label, show: showHint } : undefined;
   const isHintMain = hasMore && status.phase === 'open';
   const needsReset = status.phase === 'open' && wayOn(status) === 'reset';
-  const isAsking = needsReset && askedIn === index;
-  const solve = (): void => (needsReset ? setAskedIn(index) : void solveTask());
+  const isAsking = needsReset && asked?.index === index;
+  const solve = (): void =>
+    needsReset ? setAsked({ index, times: (asked?.times ?? 0) + 1 }) : void solveTask();
   return (
     <>
       <div className="task-text grow" ref={textBox}>
@@ -200,7 +196,7 @@ export function TaskBody({ entry, status }: Props) {
             {needsReset && !isAsking && <ResetOffer />}
           </Solution>
         )}
-        {isAsking && <SolveOffer onChosen={() => setAskedIn(undefined)} />}
+        {isAsking && <SolveOffer key={asked.times} onChosen={() => setAsked(undefined)} />}
       </div>
       <div className="task-actions">
         {done && !exam && <TaskResult status={status} />}
