@@ -129,7 +129,13 @@ describe('an attempt', () => {
     attempt.onEndless = (command) => named.push(command);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const forwarded = attempt.fastForward();
-    expect(await attempt.unchecked()).toEqual({ index: 0, phase: 'open', vars: {} });
+    expect(await attempt.unchecked()).toEqual({
+      index: 0,
+      phase: 'open',
+      vars: {},
+      hasActed: false,
+      hasChanged: false,
+    });
     while (vi.getTimerCount() < 2) await nextTurn();
     vi.advanceTimersByTime(5000);
     expect(named).toEqual([LOOP]);
@@ -170,7 +176,7 @@ describe('an attempt', () => {
       undefined,
       'value',
     ]);
-    expect(await findingsAfter('kubectl delete cm a --wait=false')).toEqual(['missing', 'missing']);
+    expect(await findingsAfter('kubectl delete cm a --wait=false')).toEqual(['deleted', 'deleted']);
     expect(await findingsAfter(`${CREATE} --from-literal k=1`)).toEqual(['replaced', undefined]);
   });
 

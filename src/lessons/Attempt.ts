@@ -9,7 +9,7 @@ import type { Results } from './conditions.ts';
 import type { Finding } from './findings.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
 import { isInFolder, lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
-import { explainMissing, keysOf } from './missingObjects.ts';
+import { explainMissing, rememberedKeys } from './missingObjects.ts';
 import type { Outcome } from './runCommand.ts';
 import type { KeptResponses } from './sent.ts';
 import { withKeptResponses } from './sent.ts';
@@ -405,7 +405,7 @@ export class Attempt {
       index,
       begun: markOf(scene),
       vars,
-      objects: keysOf(scene.objects),
+      objects: rememberedKeys(scene.objects),
       responses: {},
     };
     this.#folder.begun = this.#folderText();

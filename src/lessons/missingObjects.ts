@@ -20,7 +20,7 @@ function named({ kind = '', metadata }: KubeObject): Named {
 }
 
 /** Returns the keys by which a task remembers the objects that it began with. */
-export function keysOf(objects: readonly KubeObject[]): readonly string[] {
+export function rememberedKeys(objects: readonly KubeObject[]): readonly string[] {
   return objects.map(named).map(keyOf);
 }
 
@@ -68,7 +68,7 @@ export function explainMissing(
 ): Results {
   if (!atStart) return results;
   const needed = checks.map((check) => neededBy(check, vars));
-  const present = new Set(keysOf(objects));
+  const present = new Set(rememberedKeys(objects));
   const expected = new Set([...atStart, ...needed.flat().map(keyOf)]);
   const created = objects
     .filter((o) => !o.metadata?.ownerReferences && !o.metadata?.deletionTimestamp)

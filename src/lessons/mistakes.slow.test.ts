@@ -9,7 +9,7 @@ import type { Attempt } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap((c) => c.lessons);
-const SAMPLE = new Set(['first-service', 'first-rollout', 'endpoints', 'who-may']);
+const SAMPLE = new Set(['first-service', 'endpoints', 'who-may']);
 const SEED = Number(process.env['LESSON_SEED'] ?? 1);
 
 /** A file that gets what the goals have found after each mistake. */

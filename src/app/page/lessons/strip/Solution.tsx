@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { fill } from '../../../../lessons/variables.ts';
-import { reveal } from '../../../base/kit/reveal.ts';
 import { solutionLines } from '../solutionLines.ts';
+import { keepInView } from './keepInView.ts';
 import { TaskCommand } from './TaskCode.tsx';
 
 interface Props {
@@ -19,7 +19,7 @@ export function Solution({ lesson, status, children }: Props) {
   const { t } = useTranslation('lessons');
   const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
   return (
-    <div ref={reveal}>
+    <div ref={keepInView}>
       <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
         {lines.map((line, i) => (
           <li key={i}>

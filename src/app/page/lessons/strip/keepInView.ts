@@ -1,7 +1,7 @@
 import { reveal } from '../../../base/kit/reveal.ts';
 
 /** Keeps a paragraph in view while the conditions above it get their results, unless the learner has scrolled. */
-export function keepInView(paragraph: HTMLParagraphElement): () => void {
+export function keepInView(paragraph: HTMLElement): () => void {
   const box = paragraph.closest('.task-text')!;
   reveal(paragraph);
   let top = box.scrollTop;
