@@ -297,7 +297,6 @@ chapters:
 
       - id: too-strict
         kind: question
-        yaml: { of: apart, lines: [13, 14] }
         show: workers
         do:
           - run: kubectl scale deployment shop --replicas=4
