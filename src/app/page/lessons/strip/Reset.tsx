@@ -53,7 +53,7 @@ export function ResetOffer() {
   );
 }
 
-function focusFirst(offer: HTMLParagraphElement): () => void {
+function focusFirst(offer: HTMLParagraphElement): (() => void) | undefined {
   offer.querySelector('button')?.focus();
   return keepInView(offer);
 }

@@ -1,7 +1,8 @@
 import { reveal } from '../../../base/kit/reveal.ts';
 
 /** Keeps a paragraph in view while the conditions above it get their results, unless the learner has scrolled. */
-export function keepInView(paragraph: HTMLElement): () => void {
+export function keepInView(paragraph: HTMLElement | null): (() => void) | undefined {
+  if (!paragraph) return undefined;
   const box = paragraph.closest('.task-text')!;
   reveal(paragraph);
   let top = box.scrollTop;
