@@ -6,6 +6,10 @@ import { isReady, WORKLOADS } from './isReady.ts';
 export interface Finding {
   readonly code:
     | 'missing'
+    | 'elsewhere'
+    | 'misnamed'
+    | 'deleted'
+    | 'otherNamespace'
     | 'none'
     | 'present'
     | 'terminating'
@@ -32,6 +36,7 @@ export interface Finding {
     | 'failed'
     | 'succeeded'
     | 'unsent'
+    | 'unanswered'
     | 'sent'
     | 'value'
     | 'unset'
