@@ -1,5 +1,6 @@
 import type { Downloads } from '../download/Downloads.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
+import { hashHex, hashString } from '../engine/sim/hash.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
@@ -53,6 +54,8 @@ export interface TaskRecord {
   /** The keys of the objects that it began with, of the kinds that the lesson reads. */
   readonly objects?: readonly string[];
   responses?: KeptResponses;
+  /** Hashes of the lesson's folder as the task found it, and as the last steps left it. */
+  folder?: { readonly begun: string; written: string };
   /** When the solution was run last, whether a step of it failed, and when it ended. */
   solved?: Mark & { failed: boolean; ended?: Mark };
   done?: Mark;
@@ -115,8 +118,9 @@ function hasOwnWrites(records: readonly TaskRecord[], scene: Inventory): boolean
     solved && hasPassed(solved.ended ?? solved, scene) ? solved : [],
   );
   return scene.commands.some(
-    ({ isWrite }, n) =>
+    ({ isWrite, responses }, n) =>
       isWrite &&
+      !responses?.[0]?.startsWith('4') &&
       n >= records[0]!.begun.commands &&
       !solutions.some(({ commands, ended }) => n >= commands && n < (ended?.commands ?? Infinity)),
   );
@@ -139,8 +143,6 @@ export class Attempt {
   /** Checks run one after the other: the worker keeps one copy of the cluster for them. */
   #checking: Promise<unknown> = Promise.resolve();
   #solving = false;
-  /** The lesson's folder as the task found it, and as the last steps left it. */
-  readonly #folder: { begun?: string; written?: string } = {};
   /** The check that `onEndless` has named. */
   #endless: Check | undefined;
   /** Lets a task begin while its variables are still read. */
@@ -192,7 +194,7 @@ export class Attempt {
       await this.next();
     }
     this.records.splice(0, index);
-    this.#folder.written = this.#folderText();
+    this.records[0]!.folder!.written = this.#folderHash();
     await this.#order({ ask: 'dropPast' });
   }
 
@@ -232,7 +234,7 @@ export class Attempt {
     const outcome = await this.#run(steps ?? solution, transport, record.vars);
     solved.failed = !outcome.ok;
     solved.ended = markOf(await this.#scene());
-    this.#folder.written = this.#folderText();
+    if (record.folder) record.folder.written = this.#folderHash();
     this.#solving = false;
     return outcome;
   }
@@ -273,9 +275,9 @@ export class Attempt {
 
   #openStatus(record: TaskRecord, scene: Inventory): TaskStatus {
     const { index, vars, begun } = record;
-    const folder = this.#folderText();
+    const folder = this.#folderHash();
     const isEdited = (since: 'begun' | 'written'): boolean =>
-      (this.#folder[since] ??= folder) !== folder;
+      (record.folder ??= { begun: folder, written: folder })[since] !== folder;
     return {
       index,
       vars,
@@ -285,8 +287,8 @@ export class Attempt {
     };
   }
 
-  #folderText(): string {
-    return JSON.stringify([...sharedFiles(this.#port.files)]);
+  #folderHash(): string {
+    return hashHex(hashString(JSON.stringify([...sharedFiles(this.#port.files)])));
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
@@ -401,14 +403,15 @@ export class Attempt {
     const scene = await this.#scene();
     const own = this.#task({ index }).let;
     const vars = Object.fromEntries(Object.entries(before).filter(([name]) => !(name in own)));
+    const folder = this.#folderHash();
     const record = {
       index,
       begun: markOf(scene),
       vars,
       objects: rememberedKeys(scene.objects),
       responses: {},
+      folder: { begun: folder, written: this.records.at(-1)?.folder?.written ?? folder },
     };
-    this.#folder.begun = this.#folderText();
     await new Promise<void>((begin, fail) => {
       this.#stopWaiting = begin;
       this.#inTurn(() => this.#readVariables(record, scene)).then(begin, fail);

@@ -9,8 +9,11 @@ type Commands = Answers['inventory']['commands'];
 /** Responses by the position and the time of their command. With null, any `response` is met. */
 export type KeptResponses = Readonly<Record<string, readonly string[] | null>>;
 
-function responseFinding(responses: readonly string[]): Finding {
+function responseFinding(responses: readonly string[]): Finding | undefined {
   const last = responses.findLast((text) => !text.startsWith('output ')) ?? '';
+  // A success where a refusal is wanted has been sent too early, which the goal's own text says.
+  if (last.startsWith('2') && !responses.some((text) => text.startsWith('output ')))
+    return undefined;
   if (last === 'unresolved') return { code: 'noName' };
   if (/^(?:refused|unreachable|timeout|closed)/.test(last)) return { code: 'refused' };
   return /^[1-5]/.test(last)
@@ -29,10 +32,11 @@ export function readSent(
       response === undefined || (responses?.some((text) => goPattern(response).test(text)) ?? true),
   );
   const last = tried.at(-1);
+  const finding = last !== found && responseFinding(last!.responses!);
   return {
     ok: found !== undefined,
     output: found?.text ?? '',
-    ...(last !== found && { finding: responseFinding(last!.responses!) }),
+    ...(finding && { finding }),
   };
 }
 

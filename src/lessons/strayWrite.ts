@@ -30,12 +30,15 @@ export function strayWrite(
   const kind = KINDS.find((k) => k.resource === resource)?.kind;
   if (!kind) return undefined;
   if (namespace !== 'default' && !mentions(lesson, namespace))
-    return method === 'POST'
+    return method === 'POST' && !/create (?:namespace|ns) /.test(JSON.stringify(task.solution))
       ? { code: 'otherNamespace', values: { kind, found: namespace } }
       : undefined;
   const isAskedFor = ['delete', 'replace', 'helm'].some((verb) =>
     mentions([task.solution, task.hints, task.warnings], verb),
   );
-  if (method !== 'DELETE' || isAskedFor || !mentions(task.text, name)) return undefined;
+  const isOwn = commands.some(
+    ({ text }) => text.startsWith('POST ') && WRITE.exec(text)?.[3] === resource,
+  );
+  if (method !== 'DELETE' || isAskedFor || isOwn || !mentions(task.text, name)) return undefined;
   return { code: 'deleted', values: { kind, name } };
 }

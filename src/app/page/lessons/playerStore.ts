@@ -248,7 +248,7 @@ export function setLessonFiles(opened: Lasting['opened']): void {
 export function showStatus(status: TaskStatus): void {
   usePlayer.setState((p) =>
     status.index === p.status?.index
-      ? { status, ...(status.hasChanged && { undoReset: undefined }) }
+      ? { status, ...(status.hasChanged !== false && { undoReset: undefined }) }
       : {
           status,
           outcome: undefined,
