@@ -17,7 +17,9 @@ const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
 function shownAt(left: string): number | false {
   const has = (selector: string): boolean => document.querySelector(selector) !== null;
   const query = new URLSearchParams(location.search);
-  const name = ['chapter', 'experiment', 'lecture', 'lesson'].find((one) => query.has(one));
+  const name = ['section', 'chapter', 'experiment', 'lecture', 'lesson'].find((one) =>
+    query.has(one),
+  );
   const isLeft = name && new URL(left).searchParams.get(name) === query.get(name);
   if (isLeft || has('body[aria-busy], .skeleton, .dg:empty')) return false;
   const drawn = {

@@ -9,6 +9,7 @@ import { HTTP_CLIENT } from '../proposal/suitablePicture.ts';
 import type { RecordedAction } from '../Recording.ts';
 import { referenceTo, sourcesUntil } from './recordedEvidence.ts';
 import type { SlideEvidence } from './SlideEvidence.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
 
 /** A line with which kubectl only confirms a change, or reports its progress. The picture shows that better. */
 const CONFIRMATION =
@@ -21,8 +22,10 @@ function isThePoint({ script, output, hasFailed }: Source, picture: Moment['pict
   // The route of a request needs the whole slide, and shows the response's status or the error.
   if (picture['stop'] && HTTP_CLIENT.test(script.text)) return false;
   // The nodes need the whole slide, and show what a drain reports.
+  const { drawsOnlyWorkers, drawsHops } = traitsOf(picture);
   if (
-    picture['show'] === 'workers' &&
+    drawsOnlyWorkers &&
+    drawsHops &&
     /\sdrain\s/.test(script.text) &&
     !/cannot delete/.test(output)
   )
@@ -61,13 +64,10 @@ interface Moment {
   readonly picture: Readonly<Record<string, unknown>>;
   /** The problems that the page shows. */
   readonly problems: readonly Finding[];
+  /** The names of those that are left over from an earlier subject. */
+  readonly stale?: readonly string[] | undefined;
   /** The keys that the picture's `focus` keeps. */
   readonly inFocus: ReadonlySet<string>;
-}
-
-/** Returns whether a picture draws problems as callouts. */
-export function hasCallouts(picture: Moment['picture']): boolean {
-  return picture['view'] === 'application' && !picture['show'] && !picture['inside'];
 }
 
 /** Returns the evidence of a new slide: the output of the last action, if it was run for its output or has failed. */
@@ -77,13 +77,16 @@ export function proposeEvidence({
   after,
   picture,
   problems,
+  stale = [],
   inFocus,
 }: Moment): SlideEvidence {
   const sources = sourcesUntil(actions, at);
   const action = actions[sources.length - 1];
   const last = sources.at(-1);
   const isNew = last && last.at! > after && !action!.writesSecret;
-  const lines = isNew && !picture['show'] ? undrawnLines(last, sources) : [];
+  const { drawsProblems, opensPod, suits } = traitsOf(picture);
+  const drawsObjects = !picture['show'] || opensPod || suits?.kinds;
+  const lines = isNew && drawsObjects ? undrawnLines(last, sources) : [];
   const named = new Map(problems.map((problem) => [calloutName(problem), problem]));
   const callouts = [...named].map(([name, problem]) => ({
     name,
@@ -91,10 +94,12 @@ export function proposeEvidence({
     ...(isOmitted(problem, inFocus) && { isOmitted: true }),
   }));
   return {
+    ...(named.size > 0 && { problems: [...named.keys()] }),
     fields: {
+      ...(drawsProblems && stale.length > 0 && { hide: [...stale] }),
       ...(isNew && isThePoint(last, picture) && { output: referenceTo(last, sources) }),
       ...(isNew && lines.length > 0 && { yaml: { ...referenceTo(last, sources), lines } }),
     },
-    callouts: hasCallouts(picture) ? callouts : [],
+    callouts: drawsProblems ? callouts : [],
   };
 }
