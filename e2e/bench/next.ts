@@ -138,7 +138,10 @@ test('next time', async ({ browser }) => {
       do await pressNext(tab);
       while (tab.url().includes('chapter='));
       await wait(STAY_MS);
-      times.push(await pressNext(tab));
+      let time = await pressNext(tab);
+      // A chapter's page is no item, so the move from there counts.
+      if (tab.url().includes('chapter=')) time = await wait(STAY_MS).then(() => pressNext(tab));
+      times.push(time);
       await tab.goto('about:blank');
     }
   const [value = 0, other] = builds.map(({ times }) => median(times));

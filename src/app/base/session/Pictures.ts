@@ -1,6 +1,7 @@
 import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { isFastPace, recordPicture } from '../stores/motion.ts';
+import { useMoves } from '../stores/moveStore.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -91,7 +92,8 @@ export class Pictures {
     const took = (this.#tookMs = pageClock.now() - from);
     if (!document.hidden) recordPicture(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);
-    if (rest > SCREEN_MS && !document.hidden) {
+    // Between two items there is no input to leave time for.
+    if (rest > SCREEN_MS && !document.hidden && !useMoves.getState().isMoving) {
       this.#restedAt = pageClock.now() + rest;
       this.#rest.set(() => this.#rested(), rest);
     } else this.#next();

@@ -17,6 +17,7 @@ import { lectureAddress } from '../lectures/lectureLink.ts';
 import { openLecture, printLecture } from '../lectures/lecturePlayer.ts';
 import { LectureTitle } from '../lectures/LectureTitle.tsx';
 import { record, RecordButton } from './RecordButton.tsx';
+import { CourseLink } from '../curriculum/bar/CourseLink.tsx';
 import '../lectures/lecturesPage.css';
 
 function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }) {
@@ -54,13 +55,13 @@ function Card({ entry, onRemove }: { entry: LectureEntry; onRemove: () => void }
         <span className="grow dim">
           {t('index.facts', { minutes, slides: lectureOutline(lecture).at(-1)!.last })}
         </span>
-        <a
+        <CourseLink
           className="link"
           href={lectureAddress({ lecture: name, read: '1' })}
           data-id={`read/${name}`}
         >
           {t('index.read')}
-        </a>
+        </CourseLink>
         {wasRecorded && (
           <Button look="link" data-id="lecture/revise" onClick={revise}>
             {t('recording:revise')}

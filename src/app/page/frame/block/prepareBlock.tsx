@@ -163,6 +163,8 @@ export async function prepareBlock(
   followTheme(query.has('theme'));
   const figure = figureOf(embed);
   if (isExperimentFigure(figure) || embedsExperiment(location)) {
+    // The browser loads no page for another fragment, which can contain another experiment.
+    window.addEventListener('hashchange', () => window.location.reload());
     if (query.get('start') === 'click') sendHeight(POSTER_HEIGHT);
     await loadTexts(lang, ['block']);
     await showPoster(root, query);

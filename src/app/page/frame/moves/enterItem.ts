@@ -11,7 +11,7 @@ import { replaceUrl } from '../../../base/link/writeUrl.ts';
 import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { setLectureMode } from '../../../base/stores/lectureMode.ts';
-import { LESSON_PROFILE } from '../../../base/stores/lessonStore.ts';
+import { LESSON_PROFILE, useInExam } from '../../../base/stores/lessonStore.ts';
 import { closeVisitNote } from '../../../base/stores/visitStore.ts';
 import { guardApplies } from '../../../panels/editor/apply/applying.ts';
 import { acceptDrops } from '../../../panels/editor/opening/incoming.ts';
@@ -66,14 +66,14 @@ async function connect(settings: Settings): Promise<void> {
 /** Returns what becomes of an open lesson. A page load never ends one, because it may be a reload. */
 export function lessonFate(name: DestinationName, way: Way, isLookup: boolean) {
   if (way === 'load' || DESTINATIONS[name].keeps.includes('lesson')) return 'stays';
-  return isLookup ? 'waits' : 'ends';
+  return (isLookup || useInExam.getState()) && name !== 'playground' ? 'waits' : 'ends';
 }
 
 /** Gives the page's cluster to an item, and shows it. */
 export async function enterItem(name: DestinationName, item: Item, way: Way): Promise<void> {
   const show = (): void => setPage({ isAwaited: false });
   // Behind an article, a lesson waits in its profile until the reader comes back.
-  if (name === 'course' || (way === 'load' && ['playground', 'slides'].includes(name)))
+  if (name === 'course' || name === 'playground' || (way === 'load' && name === 'slides'))
     await resumeLeftLesson();
   if (item.enter) await session.started;
   await Promise.resolve(item.enter?.(way)).finally(show);

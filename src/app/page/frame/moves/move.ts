@@ -1,3 +1,4 @@
+import { storeUnsaved } from '../../../base/kit/unsaved.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
 import type { Way } from '../../../base/stores/moveStore.ts';
@@ -7,9 +8,11 @@ import { lockUrl, pushUrl, replaceUrl, writtenUrl } from '../../../base/link/wri
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { dismissFailure } from '../../../base/stores/failureStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
-import { returnToMap } from '../../../base/stores/viewStore.ts';
+import { returnToMap, setPresenting } from '../../../base/stores/viewStore.ts';
+import { useVisit } from '../../../base/stores/visitStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
 import { replacePage } from '../../lectures/replacePage.ts';
 import { enterFirstItem, enterItem, lessonFate, pageSettings } from './enterItem.ts';
@@ -18,11 +21,14 @@ import { setPage, usePage } from './pageStore.ts';
 import type { Prepared } from './preload.ts';
 import { prepareItem, takeExpected } from './preload.ts';
 import { loadRelease, releaseClusters, replaceItem } from './release.ts';
+import { FIRST_SCREEN } from '../../../base/screen/screenFields.ts';
 import { revisit } from '../../../base/screen/navigate.ts';
 import { afterPaint } from '../../../base/session/afterPaint.ts';
 
 /** A move waits this long for a cluster that does not start, and then loads the page, ms. */
 const PATIENCE_MS = 15_000;
+/** A worker that has failed may never confirm that it has stored the work, ms. */
+const STORING_MS = 2000;
 
 /** Items are left and entered one after the other. */
 let turn: Promise<unknown> = Promise.resolve();
@@ -51,9 +57,15 @@ function writeEntry({ url, way }: Move): void {
 }
 
 /** Shows the screen that the URL names. Details is a preference, not a place. */
-function showScreen({ url }: Move): void {
+function showScreen({ url, way }: Move): void {
   const { details: _, ...screen } = screenOfUrl(url);
-  revisit({ ...(screen.panel === 'lessons' && { section: '', chapter: '' }), ...screen });
+  // A URL leaves out the first view, but that of a lesson's link is up to its task.
+  const isOwn = way === 'history' && destinationOf(url) === 'playground';
+  revisit({
+    ...(isOwn && { view: FIRST_SCREEN.view }),
+    ...(screen.panel === 'lessons' && { section: '', chapter: '' }),
+    ...screen,
+  });
 }
 
 async function swap(move: Move): Promise<void> {
@@ -67,6 +79,8 @@ async function swap(move: Move): Promise<void> {
   if (own || useLectureMode.getState() !== 'off' || !keeps.includes('frame'))
     setPage({ isAwaited: true });
   replaceItem(item.held);
+  dismissFailure();
+  if (!keeps.includes('frame')) setPresenting(false);
   const isLookup = useMoves.getState().returnTo !== undefined;
   await releaseClusters({ lecture: 'ends', lesson: lessonFate(name, way, isLookup) });
   // After Back, the entry is already that of the next move.
@@ -79,14 +93,18 @@ async function swap(move: Move): Promise<void> {
   if (name === 'course') await nameOpenLesson();
 }
 
+function endsWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancel = pageClock.after(ms, () => resolve(false));
+    void work.then(() => resolve(true)).then(cancel);
+  });
+}
+
 /** Resolves to whether the worker can give its cluster to another item. */
 async function canSwap(earlier: Promise<unknown>, { url }: Move): Promise<boolean> {
-  const isOnTime = await new Promise<boolean>((resolve) => {
-    const cancel = pageClock.after(PATIENCE_MS, () => resolve(false));
-    void earlier.then(() => resolve(true)).then(cancel);
-  });
-  const isServed = Boolean(usePage.getState().settings?.live);
-  return isOnTime && readCluster().crash === '' && (!isServed || url.searchParams.has('live'));
+  const isOnTime = await endsWithin(PATIENCE_MS, earlier);
+  const live = usePage.getState().settings?.live ?? '';
+  return isOnTime && readCluster().crash === '' && live === (url.searchParams.get('live') ?? '');
 }
 
 async function carryOut(move: Move, first: Promise<unknown>): Promise<void> {
@@ -95,6 +113,8 @@ async function carryOut(move: Move, first: Promise<unknown>): Promise<void> {
   const isPossible = await canSwap(Promise.all([first, turn]), move);
   if (signal.aborted) return item.held.abort();
   if (!isPossible) {
+    // If storing fails, the browser asks before it leaves.
+    await endsWithin(STORING_MS, Promise.allSettled([useVisit.getState().save(), storeUnsaved()]));
     writeEntry(move);
     return window.location.reload();
   }

@@ -1,9 +1,10 @@
-import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
+import { fetchClicked, fetchLate } from '../../../base/kit/fetchLate.ts';
+import { DESTINATIONS, destinationOf, itemOf } from '../../../base/link/destinations.ts';
 import type { Way } from '../../../base/stores/moveStore.ts';
 import { setMoving } from '../../../base/stores/moveStore.ts';
 import { lockUrl, replaceUrl, writtenUrl } from '../../../base/link/writeUrl.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
+import { session } from '../../../base/session/session.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
 
@@ -16,6 +17,12 @@ let first: Promise<unknown> = Promise.resolve();
 /** Makes moves wait until the page's first item has been entered. */
 export function waitBeforeMoves(entered: Promise<void>): void {
   first = entered.catch(reportFailure);
+  // An item can then be left without the server.
+  if (itemOf(window.location) !== '')
+    void first
+      .then(() => session.loaded)
+      .then(() => fetchLate(() => loadMove()))
+      .catch(() => undefined);
 }
 
 /** Resolves when the item of the last move is shown. It is undefined if no move is under way. */
@@ -25,12 +32,12 @@ export function moveUnderWay(): Promise<void> | undefined {
 
 /** Nothing changes until all downloads have arrived, so a failure leaves the open item as it is. */
 async function downloadAndMove(asked: URL, way: Way, signal: AbortSignal): Promise<void> {
-  const left = writtenUrl();
+  const left = way === 'fragment' ? asked.pathname + asked.search : writtenUrl();
   const move = await fetchClicked(async () => (await loadMove()).prepareMove(asked, way));
   if (move) return move(first, signal);
   if (signal.aborted) return;
   lockUrl(false);
-  if (way === 'history') replaceUrl(left);
+  if (way === 'history' || way === 'fragment') replaceUrl(left);
   followLink();
 }
 

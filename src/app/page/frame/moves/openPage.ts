@@ -20,9 +20,11 @@ function headStart(settings: Settings): Promise<unknown> {
 }
 
 /** The browser loads no page for another fragment, which can contain an item. */
-function followFragment(): void {
+function followFragment(event: Event): void {
   const { hash, href } = window.location;
   if (/^#(?:experiment|lecture|lesson|course)=/.test(hash)) void moveTo(href, 'fragment');
+  // A shared run or a link's steps must not reach the cluster behind an experiment.
+  else if (destinationOf(window.location) === 'experiment') event.stopImmediatePropagation();
 }
 
 /** Opens the item of the URL that has loaded the page. Resolves when the page can be rendered. */

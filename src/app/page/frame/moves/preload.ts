@@ -54,30 +54,38 @@ export async function prepareItem(url: URL, isFirst: boolean): Promise<Prepared>
 
 let expected: { readonly href: string; readonly item: Promise<Prepared | undefined> } | undefined;
 
+function releaseExpected(): void {
+  void expected?.item.then((item) => item?.held.abort());
+  expected = undefined;
+}
+
 /** Returns the item that was prepared for a URL. One for another URL is released. */
 export async function takeExpected(url: URL): Promise<Prepared | undefined> {
-  const { href, item } = expected ?? {};
+  if (expected?.href !== url.href) releaseExpected();
+  const item = expected?.item;
   expected = undefined;
-  if (href === url.href) return item;
-  void item?.then((other) => other?.held.abort());
-  return undefined;
+  return item;
 }
 
 /** Prepares the item of a URL once the open one is drawn and the page is idle. A failure is left to the move. */
 export function expectMove(to: string): () => void {
   const url = new URL(to, window.location.href);
-  if (savesData() || handedIn().isBlock || expected?.href === url.href) return () => undefined;
+  if (savesData() || handedIn().isBlock) return () => undefined;
   const stop = pageClock.every(YIELD_MS, () => {
     const { drawn, cluster } = DESTINATIONS[destinationOf(window.location)];
     if (cluster !== 'never' && !hasLinkLoaded) return;
     if (isBusy() || !document.querySelector(`${drawn}, ${DESTINATIONS.course.drawn}`)) return;
     stop();
-    void takeExpected(url);
+    if (expected?.href === url.href) return;
+    releaseExpected();
     const item = fetchLate(() => prepareItem(url, false)).catch(() => undefined);
     void item.then((prepared) => prepared?.runAhead?.());
     expected = { href: url.href, item };
   });
-  return stop;
+  return () => {
+    stop();
+    if (expected?.href === url.href && !useMoves.getState().isMoving) releaseExpected();
+  };
 }
 
 let hasLinkLoaded = false;

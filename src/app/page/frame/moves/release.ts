@@ -3,7 +3,12 @@ import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useLectureMode, LECTURE_PROFILE } from '../../../base/stores/lectureMode.ts';
-import { hideCauses, LESSON_PROFILE, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import {
+  hideCauses,
+  LESSON_PROFILE,
+  useInExam,
+  useLessonOpen,
+} from '../../../base/stores/lessonStore.ts';
 
 const profile = (): string => useContextOf.getState().profile;
 const hasLecture = (): boolean =>
@@ -53,9 +58,11 @@ export async function releaseClusters({ lecture, lesson }: Fates): Promise<void>
     await code?.releaseLecture();
   }
   if (lesson === 'stays' || !hasLesson()) return;
+  const wasOpen = useLessonOpen.getState();
   if (lesson === 'ends') await resumeLeftLesson();
   if (!useLessonOpen.getState()) return;
   const player = await import('../../lessons/player.ts');
-  if (lesson === 'ends') await player.leaveLesson();
+  // An exam cannot be continued later, so it never ends unseen.
+  if (lesson === 'ends' && (wasOpen || !useInExam.getState())) await player.leaveLesson();
   else player.suspendLesson();
 }
