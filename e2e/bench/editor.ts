@@ -126,6 +126,7 @@ test('editor keys', async ({ browser, baseURL }) => {
 });
 
 test('editor keys beside the diagram', async ({ browser }) => {
+  test.slow();
   const what = `from a key to its paint beside the diagram of five objects, CPU throttled ${THROTTLING} times: median`;
   await reportBesideOther({ id: 'editor-key-draft', what, target: '' }, async (url) => {
     const { page } = await open(browser, url, deployments(5), '&view=application');

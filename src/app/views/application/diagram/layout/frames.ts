@@ -358,7 +358,8 @@ function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
 function withRoomAbove(frame: Frame, ranking: Ranking): Grid | undefined {
   const { height } = frame.setting;
   const grid = height < THREE_ROWS.flat || frame.gateways ? undefined : fullGrid(frame, ranking);
-  if (!grid?.cells[0] || grid.cells.some(({ row }) => row > 0)) return undefined;
+  if (!grid?.cells[0] || grid.cells.some(({ row, unit }) => row > 0 || unit.workloads.length > 1))
+    return undefined;
   return { ...grid, isFlat: height < THREE_ROWS.usual, leavesRoom: 'above' };
 }
 
