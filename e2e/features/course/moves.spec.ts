@@ -102,7 +102,7 @@ async function beginWithWork(page: Page, editor: { paste(text: string): Promise<
     await byId(page, 'button/my-cluster').click();
     expect(await read()).toBe(before);
     await expect(page.getByText('my notes').first()).toBeVisible();
-    expect(await kubectl(page, 'config get-contexts -o name')).toBe('lab\n');
+    expect(await kubectl(page, 'config current-context')).toBe('lab\n');
   };
 }
 
@@ -145,6 +145,7 @@ for (const [seed, chapter] of CHAPTERS.entries())
       if (detour > 0) await note();
     }
     await expectOwnWork();
+    expect(await kubectl(page, 'config get-contexts -o name')).toBe('lab\n');
     expect(loads).toBe(0);
     await page.close();
     for (const link of new Set(seen.map(([url]) => url))) {

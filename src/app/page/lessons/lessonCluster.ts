@@ -2,6 +2,7 @@ import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
+import { clusters } from '../../base/session/clusters.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { session } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
@@ -44,6 +45,13 @@ export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Prom
   await session.order({ ask: 'showHidden', hidden, profile: LESSON_PROFILE, end, at: end.at });
   setOpenProfile(LESSON_PROFILE);
   endHidden(hidden);
+}
+
+/** Leaves a cluster whose lesson is gone, as after a reload in the middle of a move. It may hold work, so it is kept. */
+export async function openHomeCluster(): Promise<void> {
+  const { profile } = usePlayer.getState().home;
+  if (inLessonCluster() && (await clusters.list()).some(({ name }) => name === profile))
+    await clusters.open(profile);
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

@@ -21,14 +21,22 @@ function nearlySelects({ selector }: ServiceSubject, { labels }: WorkloadSubject
   return wrong.every(isTypo) || (wrong.length === 1 && Object.keys(selector).length > 1);
 }
 
-/** Returns the workload that a Service which selects nothing is probably meant for. */
-export function intendedWorkload(service: ServiceSubject): WorkloadSubject | undefined {
-  const { evidence, namespace } = service;
-  const namesake = service.namesake();
-  if (namesake && Object.keys(namesake.labels).length > 0) return namesake;
-  const all = workloadSubjects(evidence, namespace).filter(
+function selectable({ evidence, namespace }: ServiceSubject): readonly WorkloadSubject[] {
+  return workloadSubjects(evidence, namespace).filter(
     (w) => !w.isJob && !w.isByHand && Object.keys(w.labels).length > 0,
   );
+}
+
+/** Returns the workloads beside a Service that have none. */
+export function freeWorkloads(service: ServiceSubject): readonly WorkloadSubject[] {
+  return selectable(service).filter(isFree);
+}
+
+/** Returns the workload that a Service which selects nothing is probably meant for. */
+export function intendedWorkload(service: ServiceSubject): WorkloadSubject | undefined {
+  const namesake = service.namesake();
+  if (namesake && Object.keys(namesake.labels).length > 0) return namesake;
+  const all = selectable(service);
   const near = only(all.filter((w) => nearlySelects(service, w) && isFree(w)));
   return near ?? (all.length === 1 && isFree(all[0]!) ? all[0] : undefined);
 }

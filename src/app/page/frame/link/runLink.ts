@@ -94,5 +94,7 @@ export async function runLink(resumed: boolean): Promise<void> {
     const now = (await session.order({ ask: 'now' })) * 1000;
     await until(() => readTime().now > now - DRAWN_LAG_US);
   }
+  // The user may have opened the course page while the cluster was being restored.
+  if (resumed && screen.panel !== 'lessons' && currentScreen().panel === 'lessons') return;
   void show(link, screen);
 }

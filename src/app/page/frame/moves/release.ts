@@ -60,7 +60,10 @@ export async function releaseClusters({ lecture, lesson }: Fates): Promise<void>
   if (lesson === 'stays' || !hasLesson()) return;
   const wasOpen = useLessonOpen.getState();
   if (lesson === 'ends') await resumeLeftLesson();
-  if (!useLessonOpen.getState()) return;
+  if (!useLessonOpen.getState()) {
+    if (lesson === 'ends') await (await import('../../lessons/lessonCluster.ts')).openHomeCluster();
+    return;
+  }
   const player = await import('../../lessons/player.ts');
   // An exam cannot be continued later, so it never ends unseen.
   if (lesson === 'ends' && (wasOpen || !useInExam.getState())) await player.leaveLesson();

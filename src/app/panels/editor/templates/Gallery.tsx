@@ -8,10 +8,15 @@ import { openFile, revealLine, showEditor } from '../../../base/stores/editorSto
 import { templateText } from '../../../base/stores/templateText.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
+import { pageClock } from '../../../base/kit/pageClock.ts';
+import { Timer } from '../../../base/kit/Timer.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../../scenarios/scenarios.ts';
 import { openDraft } from '../draft/openDraft.ts';
 import { useMayDraft } from '../draft/useMayDraft.ts';
+
+/** The rows that the pointer crosses on its way to the button are not chosen. */
+const HOVER_MS = 120;
 
 const OWN = { id: 'own', group: 'own' } as const;
 
@@ -30,6 +35,7 @@ const GROUPS = [...new Set(ENTRIES.map((x) => x.group))];
 export function Gallery({ onClose }: { onClose: () => void }) {
   const { t, i18n } = useTranslation('templates');
   const [chosen, choose] = useState<Entry>(OWN);
+  const [hover] = useState(() => new Timer(pageClock));
   const [text, setPreview] = useState('');
   useEffect(() => {
     if (!hasText(chosen)) return undefined;
@@ -62,7 +68,8 @@ export function Gallery({ onClose }: { onClose: () => void }) {
       look="row"
       className={x === chosen ? 'chosen' : ''}
       onFocus={() => choose(x)}
-      onMouseEnter={() => choose(x)}
+      onMouseMove={() => hover.set(() => choose(x), HOVER_MS)}
+      onMouseLeave={() => hover.clear()}
       onClick={() => open(x)}
       data-id={`template/${x.id}`}
     >

@@ -1,10 +1,10 @@
 import { hasLabels } from '../../../../engine/api/helpers/labelSelector.ts';
 import { labelTexts } from '../../../read/Workload.ts';
 import { setField } from '../actions.ts';
-import { intendedWorkload, selectedElsewhere } from '../intendedWorkload.ts';
+import { freeWorkloads, intendedWorkload, selectedElsewhere } from '../intendedWorkload.ts';
 import type { Rule } from '../Rule.ts';
 import type { ServiceSubject } from '../ServiceSubject.ts';
-import { code, plain } from '../wording.ts';
+import { code, followedBy, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -18,6 +18,15 @@ function selectorFor({ selector }: ServiceSubject, { labels, object }: WorkloadS
   return (object.spec?.selector as { matchLabels?: Labels } | undefined)?.matchLabels ?? labels;
 }
 
+/** Names the labels of one or two workloads without a Service. They may need none, so there is no button. */
+function labelsNearby(service: ServiceSubject) {
+  const free = freeWorkloads(service);
+  return (free.length > 2 ? [] : free).map((w) => {
+    const labels = code(labelTexts(selectorFor(service, w)).join(','));
+    return { en: `${w.name} is labeled ${labels}.`, ko: `${w.name}의 레이블은 ${labels}입니다.` };
+  });
+}
+
 export const selectorMatchesNothing: Rule<'service'> = {
   id: 'selector-matches-nothing',
   of: 'service',
@@ -27,7 +36,8 @@ export const selectorMatchesNothing: Rule<'service'> = {
     const field = ['spec', 'selector'];
     const wrong = code(labelTexts(service.selector).join(','));
     if (!meant) {
-      const says = { en: `**0 Pods match ${wrong}.**`, ko: `**${wrong}인 Pod가 없습니다.**` };
+      const none = { en: `**0 Pods match ${wrong}.**`, ko: `**${wrong}인 Pod가 없습니다.**` };
+      const says = labelsNearby(service).reduce(followedBy, none);
       return selectedElsewhere(service) ? [] : [{ field, says, selector: service.selector }];
     }
     const selector = selectorFor(service, meant);

@@ -110,6 +110,15 @@ describeRule('selector-matches-nothing', {
         pods: 'web',
       },
     ],
+    'the labels of workloads that have no Service': [
+      [MISTYPED, ...['cart', 'shop'].map((name) => workload({ name, labels: { app: name } }))],
+      {
+        says: '0 Pods match app=wbe. cart is labeled app=cart. shop is labeled app=shop.',
+        fix: undefined,
+        other: undefined,
+        pods: undefined,
+      },
+    ],
     'a selector without a candidate': [
       MISTYPED,
       { says: '0 Pods match app=wbe.', fix: undefined, other: undefined, pods: undefined },
