@@ -9,7 +9,7 @@ it.each([
   ['await Array.fromAsync(lines)', 'Array.fromAsync'],
   ['await scheduler.yield()', 'scheduler.yield'],
   ['menu.current?.showPopover()', '.showPopover'],
-  ['document.startViewTransition(draw)', 'document.startViewTransition'],
+  ['document.caretPositionFromPoint(x, y)', 'document.caretPositionFromPoint'],
   ['new EyeDropper()', 'EyeDropper'],
   ['Iterator.from(pods)', 'Iterator.from'],
 ])('finds %s', (code, name) => {
