@@ -50,7 +50,7 @@ interface Fates {
   readonly lesson: 'ends' | 'waits' | 'stays';
 }
 
-/** Leaves the clusters of a lecture and a lesson, whoever has opened them. The user's work in them is kept. */
+/** Closes the clusters of an open lecture and lesson, and saves the user's work in them. */
 export async function releaseClusters({ lecture, lesson }: Fates): Promise<void> {
   if (lecture === 'ends' && hasLecture()) {
     const code = await fetchClicked(loadLecture);
