@@ -6,6 +6,8 @@ import type { ForkHandle } from '../kubectl/client/forkTransport.ts';
 import { forkTransport, runFork } from '../kubectl/client/forkTransport.ts';
 import { JsonPath } from '../go/jsonpath/jsonPath.ts';
 import { kindNamed } from '../kubectl/resources/resourceTypes.ts';
+import type { ObjectAddress } from '../protocol/objectAddress.ts';
+import { objectAddress } from '../protocol/objectAddress.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { Answers } from '../protocol/questions.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
@@ -21,6 +23,7 @@ import {
 import { isReady } from './isReady.ts';
 import type { Check, Lesson } from './Lesson.ts';
 import { readLoad } from './load.ts';
+import { requestObject } from './requestObject.ts';
 import type { Outcome } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
 import { readSent } from './sent.ts';
@@ -129,11 +132,33 @@ function readOnly(order: SendOrder): SendOrder {
     o.ask === 'command' ? Promise.reject(new Error('a check cannot change a machine')) : order(o);
 }
 
+/** Reports a failure in curl's words, like any other request. */
+function sendForwarded(
+  address: ObjectAddress,
+  host: string | undefined,
+  context: CheckContext,
+): Promise<Outcome> {
+  return onFork(address.host, context, async (fork, signal) => {
+    const reach = { transport: forkTransport(fork, signal), order: readOnly(context.order) };
+    const response = await requestObject(address, host ? { Host: host } : {}, reach, signal);
+    if (typeof response === 'string') {
+      const isRefused = response.endsWith('connection refused');
+      return { ok: false, output: isRefused ? 'curl: (7) Connection refused' : response };
+    }
+    const { status, body } = response;
+    return status < 400
+      ? { ok: true, output: body.trim() }
+      : { ok: false, output: `curl: (22) The requested URL returned error: ${status}` };
+  });
+}
+
 function sendRequest(
   url: string,
   { from: pod, host }: Check,
   context: CheckContext,
 ): Promise<Outcome> {
+  const object = !pod && objectAddress(url);
+  if (object) return sendForwarded(object, host, context);
   const name = fill(pod ?? '', context.vars);
   const from: TrafficFrom = pod
     ? { at: 'pod', name: name.includes('/') ? name : `default/${name}` }

@@ -1,4 +1,5 @@
 import type { Downloads } from '../download/Downloads.ts';
+import type { LocalPorts } from '../kubectl/client/LocalPorts.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
@@ -10,11 +11,12 @@ export interface Outcome {
 }
 
 /** What a command reaches: the API, the machines, and the lesson's folder. */
-interface Reach {
+export interface Reach {
   readonly transport: Transport;
   readonly order: SendOrder;
   readonly files?: ShellFiles | undefined;
   readonly downloads?: Downloads | undefined;
+  readonly onForwards?: LocalPorts['onForwards'];
 }
 
 const OUTPUT_MAX = 1_000_000;
@@ -31,14 +33,14 @@ export function runsCommands(part: unknown): boolean {
 /** Runs a command line in a new shell, which has no access to the visitor's own files and other clusters. */
 export async function runCommand(
   line: string,
-  { transport, order, files, downloads }: Reach,
+  { transport, order, files, downloads, onForwards }: Reach,
   signal: AbortSignal,
 ): Promise<Outcome & { readonly isCut: boolean }> {
   const { Shell } = await loadShell();
   let output = '';
   const write = (text: string): void => void (output.length <= OUTPUT_MAX && (output += text));
   const io = { out: write, err: write, clear: () => undefined };
-  const shell = new Shell(transport, { order, downloads, ...(files && { files }) });
+  const shell = new Shell(transport, { order, downloads, onForwards, ...(files && { files }) });
   try {
     const code = await shell.run(line, io, signal);
     return { ok: code === 0, output: output.trim(), isCut: output.length > OUTPUT_MAX };

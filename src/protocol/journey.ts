@@ -115,6 +115,6 @@ export interface TraceMark {
 export interface OutsideAddress {
   /** `shop.example.com/api`, `10.0.0.21:30080/` */
   readonly address: string;
-  /** The key of its Ingress, Gateway, route or Service. */
+  /** The key of its Ingress, Gateway, route or Service, or of a port-forward's Pod. */
   readonly object: string;
 }

@@ -10,6 +10,7 @@ export interface LabPod {
   readonly image: string;
   readonly command?: readonly string[];
   readonly args?: readonly string[];
+  readonly env?: readonly { readonly name: string; readonly value: string }[];
   /** They are mounted in its working directory, /srv. */
   readonly files?: Readonly<Record<string, string>>;
   readonly annotations?: Readonly<Record<string, string>>;

@@ -5,10 +5,10 @@ import { test } from '../../fixtures/test.ts';
 const BLOCK = `kubectl run web --image=httpd --dry-run=client -o yaml > pod.yaml # it's a draft
 vi pod.yaml
 kubectl apply -f pod.yaml && kubectl wait --for=condition=Ready pod/web --timeout=1h
-kubectl port-forward web 8080:80
+kubectl port-forward web 8080:9898
 `;
 
-test('a pasted block waits at vi, and a second shell reaches the port of the first', async ({
+test('a pasted block waits at vi, and a second shell and the browser reach the port of the first', async ({
   page,
   context,
 }) => {
@@ -20,15 +20,27 @@ test('a pasted block waits at vi, and a second shell reaches the port of the fir
   await page.evaluate((text) => navigator.clipboard.writeText(text), BLOCK);
   await line.press('ControlOrMeta+V');
   await expect(terminal.getByRole('textbox', { name: 'File pod.yaml' })).toBeFocused();
-  await page.keyboard.type(':%s/httpd/nginx/\n:wq\n');
+  await page.keyboard.type(':%s/httpd/stefanprodan\\/podinfo/\n:wq\n');
   await expect(terminal).toContainText('second terminal');
   await terminal.getByRole('button', { name: 'New shell' }).click();
   await terminal.getByRole('checkbox').check();
-  await line.fill('curl -s localhost:8080 | grep title');
+  await line.fill('curl -s localhost:8080 | grep message');
   await line.press('Enter');
-  await expect(terminal.getByRole('log')).toContainText('Welcome to nginx!');
+  await expect(terminal.getByRole('log')).toContainText('greetings from podinfo');
   await terminal.getByRole('button', { name: 'Shell 1' }).click();
   await expect(terminal.getByRole('log')).toContainText('Handling connection for 8080');
+  await page.getByRole('tab', { name: 'Application' }).click();
+  const [address, shown] = [
+    page.locator('[data-id="browser/address"]'),
+    page.locator('.browser-page'),
+  ];
+  await expect(address).toHaveValue('localhost:8080/');
+  await address.press('Enter');
+  await expect(shown.getByRole('heading')).toContainText('greetings from podinfo');
+  await expect(shown).toHaveCSS('background-color', 'rgb(52, 87, 124)');
+  await address.fill('localhost:8081');
+  await address.press('Enter');
+  await expect(shown).toContainText('kubectl port-forward deployment/NAME 8081:');
 });
 
 test('no key is lost while the terminal loads, after a dialog or to a clicked button', async ({

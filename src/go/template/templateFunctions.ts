@@ -1,3 +1,4 @@
+import { escapeHtml } from '../escapeHtml.ts';
 import { plainText, printedText, sprint, sprintf } from './formatValues.ts';
 import type { Functions } from './templateValues.ts';
 import {
@@ -31,7 +32,7 @@ export const TEMPLATE_FUNCTIONS: Functions = {
   }),
   ge: takes('any any', (a: unknown, b: unknown) => !less(a, b)),
   gt: takes('any any', (a: unknown, b: unknown) => !less(a, b) && !equals(a, b)),
-  html: escaping((text) => text.replace(/[&<>"'\0]/g, (c) => HTML[c]!)),
+  html: escaping(escapeHtml),
   index: takes('any ...any', (v: unknown, ...indexes: unknown[]) => {
     if (isNil(v)) throw new Error('index of untyped nil');
     return indexes.reduce(indexed, v);
@@ -53,15 +54,6 @@ export const TEMPLATE_FUNCTIONS: Functions = {
 export const KUBECTL_FUNCTIONS: Functions = {
   base64decode: takes('string', decoded),
   exists: takes('any ...any', exists),
-};
-
-const HTML: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&#34;',
-  "'": '&#39;',
-  '\0': '\ufffd',
 };
 
 const hex = (n: number, digits: number): string =>

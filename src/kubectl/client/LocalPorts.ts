@@ -1,5 +1,6 @@
 import type { PortForward } from '../../protocol/serviceAccess.ts';
 import { onAbort } from './onAbort.ts';
+import type { Transport } from './Transport.ts';
 
 /** An HTTP request to a port of the terminal's own machine. */
 export interface LocalRequest {
@@ -26,6 +27,8 @@ export const SOCKS_SERVER: LocalServer = () => Promise.reject(new Error('not a S
 
 /** A forwarded port, and the way to end its command. */
 export interface RunningForward extends PortForward {
+  /** Serves a request as the port does, on a transport that moves the clock as its caller needs. */
+  readonly send: (request: LocalRequest, transport: Transport) => Promise<LocalResponse>;
   readonly stop: () => void;
 }
 

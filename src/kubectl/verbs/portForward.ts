@@ -1,8 +1,15 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
+import { Client } from '../client/Client.ts';
 import { KubectlError, usageError } from '../client/errors.ts';
-import type { LocalPorts, LocalResponse, LocalServer } from '../client/LocalPorts.ts';
+import type {
+  LocalPorts,
+  LocalRequest,
+  LocalResponse,
+  LocalServer,
+  RunningForward,
+} from '../client/LocalPorts.ts';
 import type { KubeRequest } from '../client/Transport.ts';
 import { untilAborted } from '../client/untilAborted.ts';
 import { listAt, textAt } from '../print/read.ts';
@@ -10,6 +17,9 @@ import { namedObject, podOf, streamRequest } from './container/target.ts';
 
 const HINT =
   'hint: you can reach this port with curl or wget in the terminal, but not from your browser. Open a second terminal, or add & to run the command in the background.\n';
+
+const browserHint = (port: number): string =>
+  `hint: open http://localhost:${port} in the simulated browser of the Application view. To use curl, open a second terminal, or add & to run the command in the background.\n`;
 
 function portsOf(c: Invocation): LocalPorts {
   if (c.env.ports) return c.env.ports;
@@ -57,16 +67,17 @@ async function forward(c: Invocation, lost: AbortController): Promise<void> {
     const message = error.message.replace(/^Error from server \(\w+\): /, '');
     throw new KubectlError(`error upgrading connection: ${message}`);
   });
+  let first: number | undefined;
   for (const pair of c.args.slice(1)) {
     const [given = '', from] = pair.split(':').reverse();
     const [own, remote] = resolvePort(object, pod, given);
     const wanted = Number(from ?? own);
     if (!(wanted >= 0 && wanted < 65_536))
       throw new KubectlError(`error parsing local port '${from}'`);
-    const server: LocalServer = async (body) => {
+    const server = async (body: LocalRequest, client = c.client): Promise<LocalResponse> => {
       c.env.out(`Handling connection for ${local}\n`);
       try {
-        return (await c.client.ask(
+        return (await client.ask(
           streamRequest(pod, 'portforward', { query: { ports: String(remote) }, body }),
         )) as LocalResponse;
       } catch (error) {
@@ -91,14 +102,17 @@ async function forward(c: Invocation, lost: AbortController): Promise<void> {
     }
     const key = `Pod/${pod.metadata?.namespace}/${pod.metadata?.name}`;
     const stop = (): void => lost.abort(new KubectlError('port-forward was stopped'));
-    ports.announce({ pod: key, localPort: local, podPort: remote, stop }, c.env.signal);
+    const send: RunningForward['send'] = (request, transport) =>
+      server(request, new Client(transport, c.env.err, c.env.signal));
+    first ??= local;
+    ports.announce({ pod: key, localPort: local, podPort: remote, send, stop }, c.env.signal);
     for (const address of addresses.flatMap((a) =>
       a === 'localhost' ? ['127.0.0.1', '[::1]'] : a,
     )) {
       c.env.out(`Forwarding from ${address}:${local} -> ${remote}\n`);
     }
   }
-  if (c.env.ask) c.env.err(HINT);
+  if (c.env.ask) c.env.err(portsOf(c).onForwards ? browserHint(first!) : HINT);
 }
 
 /** `kubectl port-forward`, for HTTP. Models: kubectl pkg/cmd/portforward */

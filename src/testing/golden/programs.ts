@@ -2,6 +2,7 @@ import { stopSignalOf } from '../../engine/runtime/stop/stopSignal.ts';
 import { StopLab } from '../StopLab.ts';
 import { difference } from './difference.ts';
 import type { Comparison, GoldenKind } from './GoldenKind.ts';
+import { replayPodinfo } from './programsPodinfo.ts';
 import { podFor } from './programsPod.ts';
 
 const FIELDS = ['signal', 'ends', 'exitCode', 'inFlight', 'idle', 'new', 'newAfterExit'] as const;
@@ -76,16 +77,20 @@ function compare(recorded: Recorded, got: Observed): Comparison {
   return { equal: true };
 }
 
-/** What real programs did at their stop signal. */
+function replayShutdown(json: unknown): readonly Comparison[] {
+  const lab = new StopLab();
+  // With its image on the node, each observer starts right after its program.
+  lab.start({ image: TOOLS, command: ['sleep', '1d'] });
+  const { cases } = json as { readonly cases: readonly Recorded[] };
+  return cases.map((recorded) => compare(recorded, observe(lab, recorded)));
+}
+
+/** What real programs did at their stop signal, and what podinfo responded. */
 export const PROGRAMS_GOLDEN: GoldenKind = {
   kind: 'programs',
   areaOf: (name) => name,
-  runCase(_, json) {
-    const lab = new StopLab();
-    // With its image on the node, each observer starts right after its program.
-    lab.start({ image: TOOLS, command: ['sleep', '1d'] });
-    const { cases } = json as { readonly cases: readonly Recorded[] };
-    const commands = cases.map((recorded) => compare(recorded, observe(lab, recorded)));
+  runCase(name, json) {
+    const commands = name === 'podinfo' ? replayPodinfo(json) : replayShutdown(json);
     return { ...(commands.find((c) => !c.equal) ?? { equal: true }), commands };
   },
   summary: () => [...omissions].join('\n  '),

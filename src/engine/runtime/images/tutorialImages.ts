@@ -60,7 +60,7 @@ hashicorp/http-echo|4.6|scratch|/http-echo||5678|0..1|user=65532
 traefik/whoami,containous/whoami|2.9|scratch|/whoami||80|v1..1|pull=500 as=whoami
 kennethreitz/httpbin,kong/httpbin|190|ubuntu||gunicorn -b 0.0.0.0:80 httpbin:app|80|any|as=httpbin
 mccutchen/go-httpbin,ghcr.io/mccutchen/go-httpbin|12|scratch||/bin/go-httpbin|8080|any|as=httpbin
-stefanprodan/podinfo,ghcr.io/stefanprodan/podinfo|32|alpine curl podcli||./podinfo|9898 9797 9999t|0..6|as=podinfo user=app:100
+stefanprodan/podinfo,ghcr.io/stefanprodan/podinfo|32|alpine curl podcli||./podinfo|9898|0..6|as=podinfo user=app:100
 paulbouwer/hello-kubernetes|45|alpine|~|npm start|8080|1.0..1.10|as=hello-kubernetes user=node:1000
 bprashanth/nginxhttps,ymqytw/nginxhttps|54|debian||nginx -g 'daemon off;'|80|any
 nginxdemos/hello|20|alpine curl|/docker-entrypoint.sh|nginx -g 'daemon off;'|80|any|as=nginx-hello

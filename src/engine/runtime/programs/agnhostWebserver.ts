@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../go/escapeHtml.ts';
 import type { Files } from '../../shell/Files.ts';
 import { baseName } from '../../shell/paths.ts';
 import { FileError } from '../../shell/ToolError.ts';
@@ -40,7 +41,7 @@ function redirect(Location: string): Reply {
 function listing(files: Files, folder: string): Reply {
   const links = files.list(folder).map((name) => {
     const slash = files.find(folder + name, false)?.kind === 'directory' ? '/' : '';
-    const shown = name.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+    const shown = escapeHtml(name);
     return `<a href="${encodeURI(name)}${slash}">${shown}${slash}</a>\n`;
   });
   return page(200, `${LISTING_HEAD}<pre>\n${links.join('')}</pre>\n`);

@@ -14,7 +14,7 @@ const SUFFIXES: Readonly<Record<LoginPart, RegExp>> = {
   database: /^(?:NAME|DB|(?:URL_)?DATABASE)$/i,
 };
 
-const DATABASE_URL = /^(?:postgres|mysql|mariadb|redis)[\w+]*:\/\/([^:@/]*):([^@/]+)@[^@]*$/;
+const DATABASE_URL = /^(?:postgres|mysql|mariadb|redis|tcp)[\w+]*:\/\/([^:@/]*):([^@/]+)@[^@]*$/;
 
 /** A value that a program or an injector replaces before it is used. */
 const PLACEHOLDER = /^\$\w+$|\$[({]|\{\{|^ENC\(|^\{cipher\}|^vault:|^\w+:\/\/|^\//;
@@ -67,6 +67,15 @@ function loginInVariables(prefix: string, host: ProgramHost): Login {
   return login;
 }
 
+/** Returns whether a known application may run other code, or have other settings than its variables. */
+export function isCustomized({ built, command, mounts = [] }: ProgramHost['spec']): boolean {
+  return (
+    built !== undefined ||
+    command.length > 0 ||
+    mounts.some(({ path }) => path.includes('wp-config'))
+  );
+}
+
 /** Returns the login that a container was given for the server in one of its variables. */
 export function clientLogin(variable: string, host: ProgramHost): Login | undefined {
   const { spec, image } = host;
@@ -81,13 +90,9 @@ export function clientLogin(variable: string, host: ProgramHost): Login | undefi
           password: decodePercent(password),
           variables: { password: variable },
         };
-  const isCustomized =
-    spec.built !== undefined ||
-    spec.command.length > 0 ||
-    spec.mounts?.some(({ path }) => path.includes('wp-config'));
   if (PLACEHOLDER.test(login.password ?? '')) return undefined;
   if (
-    isCustomized ||
+    isCustomized(spec) ||
     !KNOWN_CLIENTS.some(([name, own]) => own === prefix && name.test(image.repository))
   )
     return login.password ? { ...login, isGuessed: true } : undefined;

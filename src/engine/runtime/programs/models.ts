@@ -15,6 +15,7 @@ import { guestbook } from './guestbook.ts';
 import { helloWorld, interpreter, perl, python } from './interpreters.ts';
 import { netcat } from './netcat.ts';
 import { healthCheck, plainServer } from './plainServer.ts';
+import { podinfo } from './podinfo.ts';
 import type { Model } from './Program.ts';
 import { redis } from './redis/redis.ts';
 import { SAMPLE_MODELS } from './samples.ts';
@@ -46,6 +47,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   'echo-basic': echoBasic,
   fortio: fortioServer,
   'gb-frontend': guestbook,
+  podinfo,
   nc: netcat,
   'argocd-password': argocdPassword,
   hello: helloWorld,

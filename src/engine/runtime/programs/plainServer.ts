@@ -11,6 +11,7 @@ import { hasUnknownPorts } from './listenSettings.ts';
 import { missingConfig } from './missingConfig.ts';
 import { isNodeAgent } from './standIn.ts';
 import { builtPage, placeName } from './builtPage.ts';
+import { wordPressDatabase, wordPressReply } from './wordPress.ts';
 
 /** Variables that the kubelet sets for Services. */
 const SERVICE_VARIABLE = /_SERVICE_|_PORT_\d+_|=(tcp|udp):/;
@@ -67,7 +68,7 @@ export const plainServer: Model<CallSettings> = {
     const assumedPorts = portsIn(settings).filter((port) => !sockets.some((s) => s.port === port));
     const anyPort = hasUnknownPorts(host.image) && !isNodeAgent(host);
     const ports = sockets.map((s) => s.port).join(', ');
-    const config = host.image.callsHosts && readCalls(host);
+    const config = host.image.callsHosts && readCalls(host, wordPressDatabase(host));
     return bind(host, {
       stdout: `${host.spec.image} is running${ports && ` on port ${ports}`}. Its work and its log are not modelled.\n`,
       onTerm: GRACEFUL,
@@ -87,7 +88,7 @@ export const plainServer: Model<CallSettings> = {
       ? ''
       : `Port ${request.port} is assumed: the server's configuration is not read.\n`;
     const page = `${host.spec.image} in ${placeName(host)}. Its pages are not modelled.\n${builtPage(host) ?? ''}${assumed}`;
-    return replyAfterCalls(request, config, host, page);
+    return wordPressReply(request, config, host) ?? replyAfterCalls(request, config, host, page);
   },
   grpcHealth: () => 'SERVING',
 };

@@ -15,7 +15,6 @@ import {
   requestLine,
   socketOf,
   text,
-  versionOf,
 } from './common.ts';
 import type { Command, Launch, Model, ProgramHost, Reply, ServerRequest } from './Program.ts';
 import { atListenAddresses } from './listenAddresses.ts';
@@ -153,18 +152,6 @@ const SAMPLES: Readonly<Record<string, Sample>> = {
       if (path === '/ip') return json({ origin });
       if (path === '/headers') return json({ headers });
       return testPath(c, json({ headers, origin, url: `http://${headerOf(c, 'host')}${path}` }));
-    },
-  },
-  podinfo: {
-    address: ({ argv }) => flagOf(argv, 'port'),
-    onTerm: GRACEFUL,
-    reply(c) {
-      if (/^\/(healthz|readyz)$/.test(c.path)) return json({ status: 'OK' });
-      if (/^\/(?:token|cache|store)\b/.test(c.path))
-        return text(`not modelled: ${c.path} of podinfo\n`, 501);
-      const version = versionOf(c.host, '6.9.2');
-      const message = c.env['PODINFO_UI_MESSAGE'] ?? `greetings from podinfo v${version}`;
-      return testPath(c, json({ hostname: c.hostname, version, message }));
     },
   },
   'hello-kubernetes': {

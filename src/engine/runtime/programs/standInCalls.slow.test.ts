@@ -69,8 +69,8 @@ describe('[KU101] an application of the catalogue', () => {
       'blog',
       '{ image: wordpress, env: [{ name: WORDPRESS_DB_HOST, value: posts }, { name: WORDPRESS_DB_USER, value: root }, { name: WORDPRESS_DB_PASSWORD, value: a }, { name: WORDPRESS_DB_NAME, value: mysql }] }',
     );
-    expect(await lab.get('blog')).toMatch(/^502 .*cannot call posts:3306 \(WORDPRESS_DB_HOST\)/s);
+    expect(await lab.get('blog')).toMatch(/^500 .*cannot call posts:3306 \(WORDPRESS_DB_HOST\)/s);
     await lab.start('posts', '{ image: mysql:8, env: [{ name: MYSQL_ROOT_PASSWORD, value: a }] }');
-    expect(await lab.get('blog')).toMatch(/^200 .*called posts:3306/s);
+    expect(await lab.get('blog')).toBe('302');
   });
 });

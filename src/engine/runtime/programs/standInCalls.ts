@@ -15,11 +15,16 @@ import type { Login } from './Login.ts';
 import { clientLogin } from './clientLogin.ts';
 import type { Endpoints } from '../../api/core/endpoints/fields.ts';
 
+/** A backend that a program calls. */
+export type Call = Pick<NamedHost, 'host' | 'calledPort' | 'scheme' | 'path' | 'where' | 'service'>;
+
 /** What a stand-in has read from its configuration at its start. */
 export interface CallSettings {
   /** Is the same for all replicas of its container. */
   readonly id: string;
   readonly mentions: readonly Mention[];
+  /** It is called even if nothing in the cluster resembles its name. */
+  readonly required?: Call;
   /** Its logins, by the variable that names the server. */
   readonly logins?: Readonly<Record<string, Login>>;
 }
@@ -45,17 +50,17 @@ const REASONS: Readonly<Partial<Record<Outcome, string>>> = {
 };
 
 /** Derived: the calls of each stand-in while the objects stay the same. */
-const planned = new WeakMap<ObjectLookup, Map<CallSettings, readonly NamedHost[]>>();
+const planned = new WeakMap<ObjectLookup, Map<CallSettings, readonly Call[]>>();
 
 /** Returns the hosts that a container names, or undefined without any. */
-export function readCalls(host: ProgramHost): CallSettings | undefined {
+export function readCalls(host: ProgramHost, required?: Call): CallSettings | undefined {
   const { objects, podKey, spec } = host;
   const pod = objects?.().get(`Pod/${podKey}`) as Pod | undefined;
   if (!objects || !pod) return undefined;
   const { namespace = '', name, labels, ownerReferences } = pod.metadata ?? {};
   const reader = { ...objects(), describedImage: () => spec.description };
   const mentions = mentionsOf(reader, namespace, pod).filter((m) => m.container === spec.name);
-  if (mentions.length === 0) return undefined;
+  if (mentions.length === 0 && !required) return undefined;
   const owner = ownerReferences?.find((r) => r.controller)?.name ?? name ?? '';
   const workload = owner.replace(`-${labels?.['pod-template-hash']}`, '');
   const likely = mentions.toSorted((a, b) => Number(b.certain) - Number(a.certain));
@@ -67,16 +72,17 @@ export function readCalls(host: ProgramHost): CallSettings | undefined {
   return {
     id: `${namespace}/${workload}/${spec.name}`,
     mentions: kept,
+    ...(required && { required }),
     ...(logins.length > 0 && { logins: Object.fromEntries(logins) }),
   };
 }
 
-const targetOf = ({ host, calledPort }: NamedHost): string => `${host}:${calledPort}`;
+const targetOf = ({ host, calledPort }: Call): string => `${host}:${calledPort}`;
 
 function callsOf(
   settings: CallSettings,
   { objects: read, podKey, spec }: ProgramHost,
-): readonly NamedHost[] {
+): readonly Call[] {
   const objects = read?.();
   if (!objects) return [];
   let known = planned.get(objects);
@@ -86,9 +92,11 @@ function callsOf(
       metadata: { labels: spec.labels },
     };
     const caller = { objects, namespace: podKey.split('/')[0]!, template };
-    const all = settings.mentions
+    const all: Call[] = settings.mentions
       .flatMap((m) => judgeHost(caller, m) ?? [])
       .filter((c) => c.calledPort > 0);
+    const { required } = settings;
+    if (required && !all.some(({ where }) => where === required.where)) all.push(required);
     known.set(
       settings,
       all.filter((c, i) => all.findIndex((d) => targetOf(d) === targetOf(c)) === i),
@@ -99,7 +107,7 @@ function callsOf(
 
 /** Returns why a call has failed. Only a URL with `http://` needs a server that speaks HTTP. */
 function failureOf(
-  { scheme, calledPort }: NamedHost,
+  { scheme, calledPort }: Call,
   { outcome, response }: Finding,
 ): string | undefined {
   if (response) return response.status >= 500 ? `it answers ${response.status}` : undefined;
@@ -113,18 +121,18 @@ function failureOf(
  * Returns whether a `GET` to a host without a scheme was cut off. A server of another protocol does
  * that, but so does a userspace kube-proxy without endpoints. A greeting tells them apart.
  */
-function isCutOff({ scheme, calledPort }: NamedHost, { outcome }: Finding): boolean {
+function isCutOff({ scheme, calledPort }: Call, { outcome }: Finding): boolean {
   const isGuess = scheme === '' && isHttp(scheme, calledPort);
   return isGuess && (outcome === 'closed' || outcome === 'reset');
 }
 
 /** A handshake is not enough, because in userspace mode kube-proxy completes it by itself. */
-function greetingOf({ host, calledPort: port }: NamedHost): NonNullable<Reply['dial']> {
+function greetingOf({ host, calledPort: port }: Call): NonNullable<Reply['dial']> {
   const greeting = { maxTimeUs: ANSWER_US };
   return { kind: 'dial', host, port, connectTimeoutUs: CONNECT_US, keep: true, greeting };
 }
 
-function dialOf(call: NamedHost, visited: string): NonNullable<Reply['dial']> {
+function dialOf(call: Call, visited: string): NonNullable<Reply['dial']> {
   const { host, calledPort: port, scheme, path } = call;
   if (!isHttp(scheme, port)) return greetingOf(call);
   const headers = { 'User-Agent': 'stand-in', [VISITED]: visited };
@@ -133,7 +141,7 @@ function dialOf(call: NamedHost, visited: string): NonNullable<Reply['dial']> {
 
 /** Returns the Pod that a call has reached. A userspace kube-proxy hides it, so any Pod of the Service is used. */
 function serverAddress(
-  { service }: NamedHost,
+  { service }: Call,
   { endpoint = '' }: Finding,
   { objects }: ProgramHost,
 ): string {
@@ -196,7 +204,7 @@ function nextCall(
 }
 
 /** The kubelet's own requests arrive at no address. A script that waits for a server asks for its health. */
-function isProbe(request: ServerRequest): boolean {
+export function isProbe(request: ServerRequest): boolean {
   if (request.to === undefined || HEALTH_PATH.test(request.path)) return true;
   return (headerOf(request, 'user-agent') ?? '').startsWith('kube-probe');
 }

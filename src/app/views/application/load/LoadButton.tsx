@@ -6,9 +6,9 @@ import { stopLoad } from '../../../base/session/actions.ts';
 import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { parseAddress, urlOf } from '../request/address.ts';
+import { isForwarded, parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
-import { coverBrowser, showRepeated } from '../request/requestStore.ts';
+import { coverBrowser, showRepeated, showVisited } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
 import { BrowserStatus, LoadMeter } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
@@ -19,6 +19,8 @@ const COVER = { Page: LoadMeter, Status: BrowserStatus };
 /** An address that cannot be opened is visited once, so that the browser says why. */
 async function startLoad(typed: string): Promise<void> {
   const address = parseAddress(typed);
+  if (typeof address !== 'string' && isForwarded(address))
+    return showVisited({ problem: 'forwardLimit', host: address.host });
   if (typeof address === 'string' || !(await curlArguments(address))) return visit(typed);
   player.clear();
   const curl = ['curl', urlOf(address)];

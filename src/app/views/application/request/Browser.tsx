@@ -1,5 +1,5 @@
 import { ArrowRight, Globe } from 'lucide-react';
-import { useEffect, useId } from 'react';
+import { useEffect, useId, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
@@ -13,8 +13,16 @@ import { LoadButton } from '../load/LoadButton.tsx';
 import { BrowserPage } from './BrowserPage.tsx';
 import { followTerminal } from './followTerminal.ts';
 import { player } from './JourneyPlayer.ts';
+import { pageColors } from './pageColors.ts';
 import type { Visited } from './requestStore.ts';
-import { addressIn, isUnderWay, typeAddress, useRequest, whyPast } from './requestStore.ts';
+import {
+  addressIn,
+  isUnderWay,
+  resultOf,
+  typeAddress,
+  useRequest,
+  whyPast,
+} from './requestStore.ts';
 import { markOf } from './results.ts';
 import { SecurityButton, SecurityDetails } from './Security.tsx';
 import { visit } from './sending.ts';
@@ -76,8 +84,8 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
   const past = useRequest(whyPast);
   const inLesson = useLessonOpen();
   if (waits) return <div className="browser-skeleton" />;
-  if (past && visited && 'journey' in visited) {
-    const { answer, outcome } = visited.journey;
+  if (past && visited && 'address' in visited) {
+    const { answer, outcome } = resultOf(visited)!;
     return (
       <>
         <p className="dim">
@@ -113,15 +121,19 @@ function Status({ visited, waits }: { visited: Visited | undefined; waits: boole
       </>
     );
   }
-  if (past || !visited || !('journey' in visited)) return null;
-  const { answer, us } = visited.journey;
-  const time = us < 10e6 ? duration(us) : t('seconds', { n: Math.round(us / 1e6) });
-  const mark = markOf(visited.journey);
+  const result = resultOf(visited);
+  if (past || !visited || !result) return null;
+  const { answer } = result;
+  const time = (us: number) =>
+    us < 10e6 ? duration(us) : t('seconds', { n: Math.round(us / 1e6) });
+  const mark = markOf(result);
   return (
     <>
       <Mark name={mark} />
       <b className={mark}>{answer?.status ?? t('failed')}</b>
-      {answer && <span className="dim cut">{time}</span>}
+      {answer && 'journey' in visited && (
+        <span className="dim cut">{time(visited.journey.us)}</span>
+      )}
     </>
   );
 }
@@ -136,6 +148,8 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
   const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
   const isCurrent = !useRequest(whyPast) && !waits && !cover;
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
+  const body = (isCurrent && resultOf(visited)?.answer?.body) || '';
+  const colors = useMemo(() => pageColors(body), [body]);
   const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
   // It stays mounted while hidden, because it also follows the requests of Pods.
   const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
@@ -165,8 +179,14 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
         <AddressBar journey={shown?.address === address ? shown.journey : undefined} />
       </header>
       {shown?.address === address && <SecurityDetails {...shown} />}
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls */}
-      <div className="browser-page" aria-busy={waits} tabIndex={visited ? 0 : undefined}>
+      <div
+        className="browser-page"
+        style={colors}
+        data-colored={colors && ''}
+        aria-busy={waits}
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls
+        tabIndex={visited ? 0 : undefined}
+      >
         {cover ? <cover.Page /> : <Page visited={visited} waits={waits} />}
       </div>
       <footer>

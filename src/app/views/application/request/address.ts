@@ -1,3 +1,5 @@
+import { objectAddress } from '../../../../protocol/objectAddress.ts';
+
 /** An address for HTTP or HTTPS. `path` includes the query. */
 export interface Address {
   readonly host: string;
@@ -7,12 +9,14 @@ export interface Address {
 }
 
 /** Why a text is no address that the browser can open. */
-export type AddressProblem = 'empty' | 'invalid' | 'scheme' | 'localhost';
+export type AddressProblem = 'empty' | 'invalid' | 'scheme';
 
 /** Parses what was typed into an address bar, with or without its scheme. */
 export function parseAddress(typed: string): Address | AddressProblem {
   const text = typed.trim();
   if (text === '') return 'empty';
+  const object = objectAddress(text);
+  if (object) return object;
   const scheme = /^([a-z][a-z\d+.-]*):\/\//i.exec(text)?.[1]?.toLowerCase();
   const tls = scheme === 'https';
   if (scheme && scheme !== 'http' && !tls) return 'scheme';
@@ -20,7 +24,6 @@ export function parseAddress(typed: string): Address | AddressProblem {
   try {
     const { hostname: host, port, pathname, search } = new URL(scheme ? text : `http://${text}`);
     if (!/^[a-z\d][\w.-]*$/.test(host) || port === '0') return 'invalid';
-    if (/^(?:localhost$|127\.)/.test(host)) return 'localhost';
     return {
       host,
       port: Number(port || (tls ? 443 : 80)),
@@ -32,9 +35,21 @@ export function parseAddress(typed: string): Address | AddressProblem {
   }
 }
 
+/** Returns whether an address names an object, as a lesson's `visit` can. */
+export function isObject({ host }: Address): boolean {
+  return host.includes('/');
+}
+
+/** Returns whether only a port-forward leads to an address. */
+export function isForwarded(address: Address): boolean {
+  return isObject(address) || /^(?:localhost|127\.[\d.]+)$/.test(address.host);
+}
+
 /** Formats an address as the address bar shows it. */
-export function addressText({ host, port, path, tls }: Address): string {
-  return `${tls ? 'https://' : ''}${host}${port === (tls ? 443 : 80) ? '' : `:${port}`}${path}`;
+export function addressText(address: Address): string {
+  const { host, port, path, tls } = address;
+  const isUsual = port === (tls ? 443 : 80) && !isObject(address);
+  return `${tls ? 'https://' : ''}${host}${isUsual ? '' : `:${port}`}${path}`;
 }
 
 /** Returns an address with its scheme. */

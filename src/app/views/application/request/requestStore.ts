@@ -1,11 +1,23 @@
 import type { ComponentType } from 'react';
-import type { Journey, OutsideAddress } from '../../../../protocol/journey.ts';
+import type { Journey, JourneyAnswer, OutsideAddress } from '../../../../protocol/journey.ts';
 import { createPinnable } from '../../../base/kit/pinnable.ts';
+
+/** How a request of the browser ended. One through a port-forward has no stops, and so no journey. */
+export interface Result extends Pick<Journey, 'root' | 'outcome'> {
+  readonly answer?: Pick<JourneyAnswer, 'status' | 'body' | 'location'> | undefined;
+}
 
 /** What the browser's page shows: an answer, or why nothing was sent. */
 export type Visited =
   | { readonly journey: Journey; readonly address: string }
-  | { readonly problem: string; readonly host: string };
+  | { readonly forwarded: Result; readonly address: string }
+  | { readonly problem: string; readonly host: string; readonly port?: number };
+
+/** Returns the result of a visit whose request was sent. */
+export function resultOf(visited: Visited | undefined): Result | undefined {
+  if (!visited || 'problem' in visited) return undefined;
+  return 'journey' in visited ? visited.journey : visited.forwarded;
+}
 
 interface RequestState {
   /** The text of the address bar; undefined until the user types or sends. */
@@ -64,8 +76,8 @@ export function whyPast({
   journey,
   changed,
 }: RequestState): 'changed' | 'other' | undefined {
-  if (!visited || !('journey' in visited)) return undefined;
-  const { root } = visited.journey;
+  const root = resultOf(visited)?.root;
+  if (root === undefined) return undefined;
   if (root < changed) return 'changed';
   return journey && journey.root > root ? 'other' : undefined;
 }

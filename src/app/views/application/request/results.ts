@@ -1,16 +1,17 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { verdictOf } from '../../../../protocol/outcome.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import type { Result } from './requestStore.ts';
 
 /** Returns whether a client got what it asked for. */
-export function isGood({ outcome, answer }: Journey): boolean {
+export function isGood({ outcome, answer }: Result): boolean {
   return verdictOf(outcome, answer?.status) === 'good';
 }
 
 /** Returns the status mark of a request's result. */
-export function markOf(journey: Journey): 'ready' | 'creating' | 'error' {
-  if (journey.outcome === 'pending') return 'creating';
-  return isGood(journey) ? 'ready' : 'error';
+export function markOf(result: Result): 'ready' | 'creating' | 'error' {
+  if (result.outcome === 'pending') return 'creating';
+  return isGood(result) ? 'ready' : 'error';
 }
 
 /** Returns whether policies dropped a request on purpose: no problem names them and its caller. */

@@ -6,11 +6,12 @@ import { session, SessionError } from '../../../base/session/session.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';
 import type { Address, AddressProblem } from './address.ts';
-import { addressText, parseAddress, redirected, urlOf } from './address.ts';
+import { addressText, isForwarded, parseAddress, redirected, urlOf } from './address.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
+import { openForwarded, USER_AGENT } from './openForwarded.ts';
 import type { Visited } from './requestStore.ts';
-import { setSending, showVisited, typeAddress, useRequest } from './requestStore.ts';
+import { resultOf, setSending, showVisited, typeAddress, useRequest } from './requestStore.ts';
 import { showPackets } from './showPackets.ts';
 import { isNumericHost } from '../../../../go/ip.ts';
 
@@ -71,20 +72,26 @@ async function load({ tls }: Address, args: readonly string[]): Promise<Journey 
   return isPassed ? curl({ at: 'outside' }, args, { ...trust, insecure: true }) : journey;
 }
 
+async function openDirectly(address: Address): Promise<Visited> {
+  const { host } = address;
+  const args = await curlArguments(address);
+  if (!args) return { problem: 'unknown', host };
+  const journey = await load(address, ['-A', USER_AGENT, ...args]);
+  return journey ? { journey, address: addressText(address) } : { problem: 'invalid', host };
+}
+
 /** Opens an address and follows its redirects. */
 async function open(address: Address | AddressProblem, redirects = 0): Promise<Visited> {
   if (typeof address === 'string') return { problem: address, host: '' };
   const { host } = address;
   typeAddress(addressText(address));
   if (redirects > REDIRECTS_MAX) return { problem: 'loop', host };
-  const args = await curlArguments(address);
-  if (!args) return { problem: 'unknown', host };
-  const journey = await load(address, args);
-  if (!journey) return { problem: 'invalid', host };
-  const { status = 0, location = '' } = journey.answer ?? {};
-  if (status < 300 || status >= 400 || location === '')
-    return { journey, address: addressText(address) };
-  player.record(journey);
+  const visited = await (isForwarded(address) ? openForwarded : openDirectly)(address);
+  // The API request that carries it is a POST, which would otherwise count as a later change.
+  if ('forwarded' in visited) player.expect(visited.forwarded.root);
+  const { status = 0, location = '' } = resultOf(visited)?.answer ?? {};
+  if (status < 300 || status >= 400 || location === '') return visited;
+  if ('journey' in visited) player.record(visited.journey);
   return open(redirected(address, location), redirects + 1);
 }
 

@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useForwards } from '../../../base/stores/forwardStore.ts';
 import { setAddresses } from './requestStore.ts';
 
-/** Reads the addresses that the browser can open, again whenever an entrance or a Service changes. */
+/** Reads the addresses that the browser can open, again whenever an entrance, a Service or a port-forward changes. */
 export function useAddresses(): void {
   const version = useApplication(({ facts }) =>
     JSON.stringify(
@@ -15,7 +16,12 @@ export function useAddresses(): void {
     ),
   );
   const { value } = useAsked({ ask: 'outsideAddresses' }, version);
+  const forwards = useForwards();
   useEffect(() => {
-    if (value) setAddresses(value);
-  }, [value]);
+    const local = forwards.map(({ localPort, pod }) => ({
+      address: `localhost:${localPort}/`,
+      object: pod,
+    }));
+    if (value) setAddresses([...value, ...local]);
+  }, [value, forwards]);
 }

@@ -43,8 +43,14 @@ const DEFAULTS: Settings = {
 const EMPTY: RedisState = { settings: DEFAULTS, entries: [] };
 
 /** Returns the request that carries a command to a Redis server. */
-export function redisRequest(host: string, argv: readonly string[], port = 6379): Upstream {
-  return { host, port, path: JSON.stringify(argv), headers: { Protocol: 'redis' } };
+export function redisRequest(
+  host: string,
+  argv: readonly string[],
+  port = 6379,
+  password?: string,
+): Upstream {
+  const headers = { Protocol: 'redis', ...(password !== undefined && { Password: password }) };
+  return { host, port, path: JSON.stringify(argv), headers };
 }
 
 function parseSettings(lines: readonly string[]): Settings {
@@ -116,9 +122,8 @@ function replicaRead({ path, upstream }: ServerRequest, settings: Settings): Rep
   if (typeof upstream === 'object') return { response: upstream };
   if (upstream) return reply({ error: 'MASTERDOWN Link with MASTER is down' });
   const [host = '', port] = settings['replicaof']!.split(/\s+/);
-  const request = redisRequest(host, parseStrings(path), socketOf(port)?.port);
-  const headers = { ...request.headers, Password: settings['masterauth'] ?? '' };
-  return { upstream: { ...request, headers } };
+  const password = settings['masterauth'] ?? '';
+  return { upstream: redisRequest(host, parseStrings(path), socketOf(port)?.port, password) };
 }
 
 function rejects({ settings: { requirepass } }: RedisState, password: string | undefined): boolean {

@@ -1,0 +1,65 @@
+import { escapeHtml } from '../../../go/escapeHtml.ts';
+import { splitTarget } from '../../network/sockets/requestTarget.ts';
+import { isCustomized } from './clientLogin.ts';
+import { placeName } from './builtPage.ts';
+import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
+import type { Call, CallSettings } from './standInCalls.ts';
+import { isProbe, replyAfterCalls } from './standInCalls.ts';
+
+// The statuses follow `wp_not_installed`, `dead_db` and wp-load.php in the source of WordPress 6.1.
+
+const HOST_VARIABLE = 'WORDPRESS_DB_HOST';
+
+function isWordPress({ image, spec }: ProgramHost): boolean {
+  return image.repository.endsWith('/library/wordpress') && !isCustomized(spec);
+}
+
+/** Returns the database that WordPress cannot do without. A name with dots may be outside of the cluster. */
+export function wordPressDatabase(container: ProgramHost): Call | undefined {
+  const [, host, port = 3306] =
+    /^([\w-]+)(?::(\d+))?$/.exec(container.spec.env[HOST_VARIABLE] ?? 'mysql') ?? [];
+  if (!host || host === 'localhost' || !isWordPress(container) || !isConfigured(container))
+    return undefined;
+  if (container.spec.env[`${HOST_VARIABLE}_FILE`]) return undefined;
+  return {
+    host,
+    calledPort: Number(port),
+    where: HOST_VARIABLE,
+    scheme: 'mysql',
+    path: '',
+    service: '',
+  };
+}
+
+function isConfigured({ spec }: ProgramHost): boolean {
+  return Object.keys(spec.env).some((name) => name.startsWith('WORDPRESS_DB_'));
+}
+
+/** Returns the reply of a WordPress that is not installed yet; undefined for another image, a probe or a static file. */
+export function wordPressReply(
+  request: ServerRequest,
+  settings: CallSettings | undefined,
+  host: ProgramHost,
+): Reply | undefined {
+  const [path] = splitTarget(request.path);
+  if (!isWordPress(host) || isProbe(request) || /\.(?!php$)\w+$/.test(path)) return undefined;
+  const reply = replyAfterCalls(request, settings, host, '');
+  const { response } = reply;
+  if (!response) return reply;
+  const headers = { ...response.headers, 'Content-Type': 'text/html; charset=utf-8' };
+  const page = (status: number, heading: string, text: string): Reply => {
+    const body = `<h1>${heading}</h1>\n<p>${escapeHtml(text.replace(`${heading}: `, '').trim())}</p>\n`;
+    return { ...reply, response: { ...response, status, headers, body } };
+  };
+  if (response.status !== 200)
+    return page(500, 'Error establishing a database connection', response.body);
+  const [Location, heading] = isConfigured(host)
+    ? ['/wp-admin/install.php', 'Install WordPress']
+    : ['/wp-admin/setup-config.php', 'WordPress needs a database'];
+  return path === Location
+    ? page(200, heading, `${placeName(host)}. The form is not modelled.`)
+    : {
+        ...reply,
+        response: { ...response, status: 302, headers: { ...headers, Location }, body: '' },
+      };
+}

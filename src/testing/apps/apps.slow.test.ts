@@ -1,0 +1,104 @@
+import { readFileSync } from 'node:fs';
+import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { evaluate } from '../../lessons/checks.ts';
+import { LessonWorld } from '../LessonWorld.ts';
+
+const PAGE = '-A Mozilla/5.0 shop.example.com';
+const CART = 'shop.example.com/cache/cart';
+const DATABASE_ERROR = /^500 <h1>Error establishing a database connection<\/h1>/;
+
+const world = new LessonWorld();
+
+async function change(line: string): Promise<void> {
+  expect(await world.run(line)).toMatchObject({ ok: true });
+  await world.advance(40);
+}
+
+async function curl(words: string): Promise<string> {
+  const { output } = await world.run(`curl -s -w '%{http_code}' ${words}`);
+  return `${output.slice(-3)} ${output.slice(0, -3)}`.trim();
+}
+
+async function check(request: string) {
+  const { order } = world;
+  const scene = await order({ ask: 'inventory', kinds: [] });
+  const { signal } = new AbortController();
+  return evaluate({ request }, { order, scene, vars: {}, commandsBefore: 0, signal });
+}
+
+const problems = async () => (await world.order({ ask: 'problems' })).map(({ id }) => id);
+
+beforeAll(() => {
+  for (const name of ['shop.yaml', 'blog.yaml'])
+    world.files.write(name, readFileSync(new URL(name, import.meta.url), 'utf8'));
+});
+
+beforeEach(async () => {
+  world.boot({ cluster: 'small', seed: 1 });
+  await change(
+    'minikube addons enable ingress && minikube addons enable metrics-server && kubectl apply -f shop.yaml -f blog.yaml',
+  );
+});
+
+it('the shop shows its message on its color, and both stay data', async () => {
+  expect(await curl(PAGE)).toMatch(
+    /^200 .*#08735a.*<h1>Corner Books is open<.*v6.14.1 · Pod web-/s,
+  );
+  expect(await problems()).toEqual([]);
+  await change(`kubectl set env deploy/web 'PODINFO_UI_MESSAGE=<i>&' 'PODINFO_UI_COLOR=red"><p>'`);
+  expect(await curl(PAGE)).toContain(
+    '<body style="background: #34577c;">\n<h1>&lt;i&gt;&amp;</h1>',
+  );
+});
+
+it('a probe on a misspelled path fails', async () => {
+  await change('sed s/readyz/redy/ shop.yaml | kubectl apply -f -');
+  expect((await world.run('kubectl get events')).output).toContain(
+    'Readiness probe failed: HTTP probe failed with statuscode: 404',
+  );
+});
+
+it('the cart survives its Pod, and needs the right password', async () => {
+  expect(await curl(`-d book ${CART}`)).toBe('202');
+  await change('kubectl delete pod -l app=cart --wait=false');
+  expect(await curl(`-i ${CART}`)).toMatch(/^200 .*application\/octet-stream.*book$/s);
+  await change('kubectl set env deploy/web PODINFO_CACHE_SERVER=tcp://:wrong@cart:6379');
+  expect(await curl(`-d pen ${CART}`)).toMatch(/^200 .*"code": 500/s);
+  expect(await curl(CART)).toBe('404');
+  expect(await problems()).toEqual(['login-fails']);
+});
+
+it('a policy that blocks the cart leaves the page working', async () => {
+  await change(`kubectl patch netpol cart -p '{"spec":{"ingress":[{"ports":[{"port":1}]}]}}'`);
+  expect(await curl(`-d book ${CART}`)).toMatch(/^502/);
+  expect(await curl(PAGE)).toMatch(/^200/);
+  expect(await problems()).toContain('policy-drops-call');
+});
+
+it('the blog shows its installer only with a database', async () => {
+  expect(await curl('blog.example.com')).toBe('302');
+  expect(await curl('-L blog.example.com')).toMatch(/^200 <h1>Install WordPress/);
+  for (const mistake of [
+    'set env deploy/blog WORDPRESS_DB_USER=other',
+    'delete deploy,svc db --wait=false',
+    'set env deploy/blog WORDPRESS_DB_HOST-',
+  ]) {
+    await change(`kubectl ${mistake}`);
+    expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
+  }
+});
+
+it("a check reaches an object's port as a port-forward does", async () => {
+  const { output: pod } = await world.run('kubectl get pods -l app=web -o name | head -1');
+  for (const address of ['deployment/web:9898', 'service/web:80/api/info', `${pod}:9898`])
+    expect(await check(address)).toEqual({
+      passed: true,
+      value: expect.stringContaining('Corner Books'),
+    });
+  expect((await check('deployment/web:80')).finding).toEqual({ code: 'refused' });
+  expect((await check('service/web:80/redy')).finding?.values).toEqual({ status: '404' });
+  expect((await check('service/web:9898')).value).toContain('does not have a service port 9898');
+  expect((await check('deployment/shop:9898')).value).toContain('not found');
+  await change('kubectl scale deploy/web --replicas=0');
+  expect((await check('deployment/web:9898')).passed).toBe(false);
+});
