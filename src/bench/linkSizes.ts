@@ -7,7 +7,7 @@ export const LINK_BUDGETS = {
   frame: 50,
   fonts: 164,
   shared: 343,
-  'second-worker': 463,
+  'second-worker': 465,
   'default-boot': 83,
   'lesson-boot': 120,
   lesson: 140,

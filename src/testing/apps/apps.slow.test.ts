@@ -41,9 +41,7 @@ beforeEach(async () => {
 });
 
 it('the shop shows its message on its color, and both stay data', async () => {
-  expect(await curl(PAGE)).toMatch(
-    /^200 .*#08735a.*<h1>Corner Books is open<.*v6.14.1 · Pod web-/s,
-  );
+  expect(await curl(PAGE)).toMatch(/^200 .*#08735a.*<h1>Corner Books is open<.*Pod web-.*v6.14.1/s);
   expect(await problems()).toEqual([]);
   await change(`kubectl set env deploy/web 'PODINFO_UI_MESSAGE=<i>&' 'PODINFO_UI_COLOR=red"><p>'`);
   expect(await curl(PAGE)).toContain(

@@ -102,7 +102,7 @@ function pageAt(
     return json({ hostname: host.hostname, version, color, message });
   return goText(`<body style="background: ${COLOR.test(color) ? color : USUAL_COLOR};">
 <h1>${escapeHtml(message)}</h1>
-<p>${escapeHtml(`v${version} · ${placeName(host)}`)}</p>
+<p>${escapeHtml(`${placeName(host)} (v${version})`)}</p>
 </body>
 `);
 }

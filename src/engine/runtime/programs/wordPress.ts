@@ -1,7 +1,6 @@
 import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
 import { isCustomized } from './clientLogin.ts';
-import { placeName } from './builtPage.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { Call, CallSettings } from './standInCalls.ts';
 import { isProbe, replyAfterCalls } from './standInCalls.ts';
@@ -57,7 +56,7 @@ export function wordPressReply(
     ? ['/wp-admin/install.php', 'Install WordPress']
     : ['/wp-admin/setup-config.php', 'WordPress needs a database'];
   return path === Location
-    ? page(200, heading, `${placeName(host)}. The form is not modelled.`)
+    ? page(200, heading, 'The form is not modelled.')
     : {
         ...reply,
         response: { ...response, status: 302, headers: { ...headers, Location }, body: '' },

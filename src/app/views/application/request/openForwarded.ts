@@ -5,7 +5,7 @@ import type { Address } from './address.ts';
 import { addressText, isObject } from './address.ts';
 import type { Visited } from './requestStore.ts';
 
-/** Some servers send a page only to what begins like a browser's. */
+/** Some servers send their page only to a browser. */
 export const USER_AGENT = 'Mozilla/5.0';
 
 /** As much of a body as a journey has. */
