@@ -282,7 +282,7 @@ printf 'FROM node:22\nCOPY . /app\nENTRYPOINT ["/app/app.sh"]\n' > Dockerfile; d
     expect(await lab.type('kubectl exec password -- curl -si localhost')).toMatch(
       / 500 .*Error establishing/s,
     );
-    expect(await lab.type('kubectl exec blog -- curl -si localhost')).toContain(' 200 ');
+    expect(await lab.type('kubectl exec blog -- curl -siL localhost')).toContain(' 200 ');
     await lab.type(`kubectl exec shared -- mysql -p${SECRET}s -e 'select 1'`);
     expect(sentenceOf('shared')).toContain('ends with a newline');
   });
