@@ -19,7 +19,7 @@ import { newerApisPlugin } from './src/build/newerApis.ts';
 import { previewPlugin } from './src/build/previewPlugin.ts';
 import { standalonePlugin } from './src/build/standalonePlugin.ts';
 import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
-import { retryStylesPlugin } from './src/build/retryStylesPlugin.ts';
+import { importHelperPlugin } from './src/build/importHelperPlugin.ts';
 import { revisionPlugin } from './src/build/revisionPlugin.ts';
 import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
 import { searchPlugin } from './src/build/search/searchPlugin.ts';
@@ -136,7 +136,7 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
           preloadPlugin(),
           standalonePlugin(),
           newerApisPlugin(),
-          retryStylesPlugin(),
+          importHelperPlugin(),
           trimFlowPlugin(),
         ],
   ],

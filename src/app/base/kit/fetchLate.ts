@@ -106,7 +106,7 @@ export function closeUnloaded(error: string): void {
   if (fault?.error === error) fault.answer(false);
 }
 
-/** Explains a failed import that did not go through `fetchLate`: Vite reports them all. */
+/** Explains a failed import that did not go through `fetchLate`: `importWithFiles` reports them all. */
 export function onPreloadError(event: Event): void {
   if (fetching === 0) reportUnloaded((event as Event & { payload?: unknown }).payload);
 }

@@ -19,6 +19,14 @@ function faceRules(rules: CSSRuleList): readonly CSSFontFaceRule[] {
   });
 }
 
+const faces = new WeakMap<CSSStyleSheet, readonly CSSFontFaceRule[]>();
+
+/** The page has thousands of rules, and a chapter's page asks for each of its pictures. */
+function facesOf(sheet: CSSStyleSheet): readonly CSSFontFaceRule[] {
+  if (!faces.has(sheet)) faces.set(sheet, faceRules(sheet.cssRules));
+  return faces.get(sheet)!;
+}
+
 /** Returns a rule with its font's data. Without that it is left out, and a system font is used. */
 async function withData({ cssText, parentStyleSheet }: CSSFontFaceRule): Promise<string> {
   const [source, address] = /url\("?([^")]+)"?\)/.exec(cssText) ?? [];
@@ -38,7 +46,7 @@ export async function fontsInUse(text: string, families?: string): Promise<strin
   );
   const keys = new Set(loaded.map((face) => faceKey(face.family, face.unicodeRange)));
   const rules = ownSheets()
-    .flatMap((sheet) => faceRules(sheet.cssRules))
+    .flatMap(facesOf)
     .filter(({ style }) => {
       const range = style.getPropertyValue('unicode-range');
       return (

@@ -1,5 +1,6 @@
 // What the running page downloads before it is needed: the item of a link, the next item, and then the rest.
 import { isFetching, fetchLate } from '../../../base/kit/fetchLate.ts';
+import { isStyle, linkFile } from '../../../base/kit/linkFile.ts';
 import { savesData, storeForOffline } from '../../../base/kit/offline.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { whenIdle } from '../../../base/kit/whenIdle.ts';
@@ -128,38 +129,11 @@ async function fillCache(file: string): Promise<boolean> {
   }
 }
 
-const isStyle = (file: string): boolean => file.endsWith('.css');
-
-/** Returns a `<link>` that fetches a stylesheet, or a script without running it. */
-function linkTo(file: string): HTMLLinkElement {
-  const link = document.createElement('link');
-  link.rel = isStyle(file) ? 'stylesheet' : 'modulepreload';
-  link.crossOrigin = '';
-  link.fetchPriority = 'low';
-  link.href = new URL(file, document.baseURI).href;
-  return link;
-}
-
-function hasStylesheet(url: string): boolean {
-  const links = document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]');
-  return [...links].some(({ href }) => href === url);
-}
-
 /** Fetches a part so that its first use needs no server; resolves to whether it loaded. */
-async function fetchPart(file: string): Promise<boolean> {
-  const link = linkTo(file);
-  // Once a stylesheet is linked twice, Chromium restyles the page and reloads its fonts for every new link.
-  if (isStyle(file) && hasStylesheet(link.href)) return true;
+function fetchPart(file: string): Promise<boolean> {
   // Safari before 17 fetches no scripts ahead.
-  if (!link.relList.supports(link.rel)) return fillCache(file);
-  return new Promise((resolve) => {
-    link.addEventListener('load', () => resolve(true));
-    link.addEventListener('error', () => {
-      link.remove();
-      resolve(false);
-    });
-    document.head.append(link);
-  });
+  const canLink = isStyle(file) || document.createElement('link').relList.supports('modulepreload');
+  return canLink ? linkFile(new URL(file, document.baseURI).href, 'low') : fillCache(file);
 }
 
 /** Splits parts into what is fetched together. Styles are one group: each arrival restyles the page. */
