@@ -14,20 +14,10 @@ const PICTURE = '[data-id="reader/picture"]';
 /** A reader who only skims stays this long at a paragraph, ms. */
 const SKIM_MS = 1000;
 
-/** Release 1.2.0 has no course, so it opens its Lessons page, or a slide of its lecture. */
 const LINKS = {
-  page: {
-    own: ['?panel=lessons', '[data-id="course/start"]'],
-    released: ['?panel=lessons', '.lessons-page'],
-  },
-  text: {
-    own: ['?lecture=chapter-controllers&read=1', PASSAGE],
-    released: ['?lecture=core-concepts', '[data-step]'],
-  },
-  picture: {
-    own: ['?lecture=chapter-controllers&read=1&step=number', `${PICTURE}[data-step="number.1"]`],
-    released: ['?lecture=core-concepts&step=election', '[data-step="election.1"][aria-busy=false]'],
-  },
+  page: ['?panel=lessons', '[data-id="course/start"]'],
+  text: ['?lecture=chapter-controllers&read=1', PASSAGE],
+  picture: ['?lecture=chapter-controllers&read=1&step=number', `${PICTURE}[data-step="number.1"]`],
 } as const;
 
 const FIGURES = {
@@ -36,9 +26,9 @@ const FIGURES = {
   picture: "a chapter's first live picture is drawn",
 };
 
-async function timeLinks(browser: Browser, server: SlowServer, locale: string, isOwn: boolean) {
+async function timeLinks(browser: Browser, server: SlowServer, locale: string) {
   const time = async (name: keyof typeof LINKS): Promise<number> => {
-    const [query, selector] = LINKS[name][isOwn ? 'own' : 'released'];
+    const [query, selector] = LINKS[name];
     const page = await browser.newPage({ locale });
     await page.addInitScript(markShown, selector);
     await page.goto(server.url + query, { waitUntil: 'commit' });
@@ -51,9 +41,7 @@ async function timeLinks(browser: Browser, server: SlowServer, locale: string, i
 
 for (const locale of ['en-US', 'ko-KR'])
   test(`course links ${locale}`, async ({ browser }) => {
-    await measureByTurns('course', locale, FIGURES, (server, isOwn) =>
-      timeLinks(browser, server, locale, isOwn),
-    );
+    await measureByTurns('course', locale, FIGURES, (server) => timeLinks(browser, server, locale));
   });
 
 /** Runs in the page: goes to the next paragraph, and returns the ms until its picture is drawn. */

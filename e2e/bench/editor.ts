@@ -99,9 +99,9 @@ async function openPlainMonaco(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-async function throttledKeys(page: Page): Promise<number[]> {
+async function throttledKeys(page: Page, rate = THROTTLING): Promise<number[]> {
   const session = await page.context().newCDPSession(page);
-  await session.send('Emulation.setCPUThrottlingRate', { rate: THROTTLING });
+  await session.send('Emulation.setCPUThrottlingRate', { rate });
   return timeKeys(page, CONTAINER);
 }
 
@@ -125,17 +125,22 @@ test('editor keys', async ({ browser, baseURL }) => {
   }
 });
 
-test('editor keys beside the diagram', async ({ browser }) => {
-  test.slow();
-  const what = `from a key to its paint beside the diagram of five objects, CPU throttled ${THROTTLING} times: median`;
-  await reportBesideOther({ id: 'editor-key-draft', what, target: '' }, async (url) => {
-    const { page } = await open(browser, url, deployments(5), '&view=application');
-    await untilIdle(page);
-    const times = await throttledKeys(page);
-    await page.close();
-    return median(times);
+// Throttling keeps a core busy, so on two cores it also makes the page wait for the draft's worker.
+for (const [id, rate, cpu] of [
+  ['editor-key-draft-unthrottled', 1, 'at full speed'],
+  ['editor-key-draft', THROTTLING, `throttled ${THROTTLING} times`],
+] as const)
+  test(`editor keys beside the diagram, CPU ${cpu}`, async ({ browser }) => {
+    test.slow();
+    const what = `from a key to its paint beside the diagram of five objects, CPU ${cpu}: median`;
+    await reportBesideOther({ id, what, target: '' }, async (url) => {
+      const { page } = await open(browser, url, deployments(5), '&view=application');
+      await untilIdle(page);
+      const times = await throttledKeys(page, rate);
+      await page.close();
+      return median(times);
+    });
   });
-});
 
 test('editor marks', async ({ browser, baseURL }) => {
   const { page, editor } = await open(browser, baseURL!, USUAL_FILE);

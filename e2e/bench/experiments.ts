@@ -5,11 +5,11 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '@playwright/test';
 import { figure, median } from '../../src/bench/Figure.ts';
 import { heaps } from './heaps.ts';
-import { report } from './shared.ts';
-import { serveSlowly } from './slowLink.ts';
+import { report, timeOfMark } from './shared.ts';
+import type { SlowServer } from './slowLink.ts';
+import { measureByTurns } from './slowRounds.ts';
 
 const DRAWN = '.experiment[aria-busy="false"]';
-const COLD_ROUNDS = 3;
 
 /** Changes before the first reading of the heaps, during which code is still being compiled. */
 const WARM_UP = 20;
@@ -76,35 +76,21 @@ function markParts(selectors: Readonly<Record<string, string>>): void {
 }
 
 test('experiments open from a cold link', async ({ browser }) => {
-  const server = await serveSlowly('dist/page');
-  const times = { question: [] as number[], picture: [] as number[] };
-  const names = ['question', 'picture'] as const;
-  for (let round = 0; round < COLD_ROUNDS; round++) {
-    // Korean needs one more font.
-    const page = await browser.newPage({ locale: 'ko-KR', serviceWorkers: 'allow' });
+  // Korean needs one more font.
+  const locale = 'ko-KR';
+  const visit = async ({ url }: SlowServer) => {
+    const page = await browser.newPage({ locale, serviceWorkers: 'allow' });
     await page.addInitScript(markParts, { question: '.experiment-question', picture: DRAWN });
-    await page.goto(`${server.url}?experiment=deploy`);
-    for (const name of names) {
-      const mark = await page.waitForFunction(
-        (of) => performance.getEntriesByName(of)[0]?.startTime ?? 0,
-        name,
-        { polling: 250, timeout: 60_000 },
-      );
-      times[name].push(await mark.jsonValue());
-    }
+    await page.goto(`${url}?experiment=deploy`);
+    const question = await timeOfMark(page, 'question');
+    const picture = await timeOfMark(page, 'picture');
     await page.close();
-  }
-  server.close();
+    return { question, picture };
+  };
+  const shows = '?experiment=deploy shows its';
+  const figures = { question: `${shows} question`, picture: `${shows} picture` };
   const targets = { question: '<= 1500', picture: '<= 6000' };
-  for (const name of names) {
-    const what = `5 Mbit/s, 40 ms, ko-KR, median of ${COLD_ROUNDS}: ?experiment=deploy shows its ${name}`;
-    report(
-      figure(`experiments-${name}`, what, median(times[name]), {
-        unit: 'ms',
-        target: targets[name],
-      }),
-    );
-  }
+  await measureByTurns('experiments', locale, figures, visit, targets);
 });
 
 test('experiments keep their memory', async ({ page, context }) => {

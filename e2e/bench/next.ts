@@ -8,8 +8,8 @@ import { heaps } from './heaps.ts';
 import { BUILDS } from './page.config.ts';
 import { report, wait } from './shared.ts';
 
-/** Every n-th move is timed. With 1, two builds take half an hour. */
-const EVERY = Number(process.env['KUBARIUM_EVERY'] ?? 9);
+/** Every n-th chapter is timed. With 1, two builds take 25 minutes. */
+const EVERY = Number(process.env['KUBARIUM_EVERY'] ?? 4);
 const STAY_MS = 5000;
 const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
 
@@ -107,16 +107,11 @@ test('next memory', async ({ page }) => {
     );
 });
 
-/** Returns the queries of the course's items, without the optional ones. */
-function courseQueries(): readonly string[] {
+function timedChapters(): readonly string[] {
   const { chapters } = parse(readFileSync('src/scenarios/course.yaml', 'utf8')) as {
-    chapters: Record<string, string[]>[];
+    chapters: { id: string }[];
   };
-  return chapters
-    .flatMap((chapter) =>
-      ['understand', 'predict', 'practice', 'fix'].flatMap((phase) => chapter[phase] ?? []),
-    )
-    .map((key) => `?lang=en&${key.replace('/', '=')}${key.startsWith('lecture') ? '&read=1' : ''}`);
+  return chapters.filter((_, index) => index % EVERY === 0).map(({ id }) => id);
 }
 
 test('next time', async ({ browser }) => {
@@ -128,20 +123,13 @@ test('next time', async ({ browser }) => {
     await tab.goto('about:blank');
     builds.push({ url, tab, times: [] as number[] });
   }
-  // Each item is reached from the one before it, as a learner does.
-  for (const earlier of courseQueries()
-    .slice(0, -1)
-    .filter((_, index) => index % EVERY === 0))
+  for (const chapter of timedChapters())
     for (const { url, tab, times } of builds) {
-      await tab.goto(url + earlier);
-      await tab.waitForFunction(shownAt, url);
-      do await pressNext(tab);
-      while (tab.url().includes('chapter='));
-      await wait(STAY_MS);
-      let time = await pressNext(tab);
-      // A chapter's page is no item, so the move from there counts.
-      if (tab.url().includes('chapter=')) time = await wait(STAY_MS).then(() => pressNext(tab));
-      times.push(time);
+      await tab.goto(`${url}?panel=lessons&chapter=${chapter}&lang=en`);
+      await tab.locator(NEXT).waitFor();
+      // The last item leads to the next chapter's page, which is no item.
+      do times.push(await wait(STAY_MS).then(() => pressNext(tab)));
+      while (!(await tab.locator(NEXT).getAttribute('href'))!.includes('panel=lessons'));
       await tab.goto('about:blank');
     }
   const [value = 0, other] = builds.map(({ times }) => median(times));
