@@ -103,10 +103,12 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
-/** Scrolls a phone to the open rule. A lesson leaves so little room that it also follows each action. */
-function ScrolledIntoView({ rule, subject }: Record<'rule' | 'subject', Subject | undefined>) {
+type Subjects = Record<'rule' | 'written' | 'subject', Subject | undefined>;
+
+/** Scrolls a phone to the open rule, or to what is being written. In a lesson it also follows each action. */
+function ScrolledIntoView({ rule, written, subject }: Subjects) {
   const inLesson = useLessonOpen();
-  const shown = rule ?? (inLesson ? subject : undefined);
+  const shown = rule ?? written ?? (inLesson ? subject : undefined);
   if (!shown) return null;
   const { id, box } = shown;
   return <span key={`${id} ${box.y}`} ref={reveal} className="dg-subject" style={rectStyle(box)} />;
@@ -156,7 +158,9 @@ const Drawing = memo(function Drawing({
   if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
   const scrolls = panel.height === Infinity;
   const isOnPhone = scrolls && !panel.alone;
-  const drawnSubject = subjectIn(frames, [useWritten(draft)]) ?? subjectIn(frames, subject);
+  const written = subjectIn(frames, [useWritten(draft)]);
+  const drawnSubject = written ?? subjectIn(frames, subject);
+  const problem = subjectIn(frames, [draft?.findings[0]?.at ?? '']);
   useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
   useSought(root, frames);
   useKeptFocus(root, hasFocus ? current : undefined);
@@ -199,7 +203,9 @@ const Drawing = memo(function Drawing({
         isDraft={draft !== undefined}
       />
       {draft && code && <code.DraftNumbers {...{ draft, places }} />}
-      {isOnPhone && <ScrolledIntoView rule={rule} subject={drawnSubject} />}
+      {isOnPhone && (
+        <ScrolledIntoView rule={rule} written={problem ?? written} subject={drawnSubject} />
+      )}
       {(isNarrowed || (isOnPhone && !rule && selected !== '')) && root && (
         <SelectionInView root={root} />
       )}
