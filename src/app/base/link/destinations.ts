@@ -5,6 +5,8 @@ import { queryParameters, fragmentParameters } from './address.ts';
 export interface Destination {
   /** Matches the query and the fragment of its URLs. */
   readonly url: RegExp;
+  /** The parameters that describe its item, and that the next item does not inherit. The first names it. */
+  readonly parameters: readonly string[];
   /** The files below `app/page` and the texts with which it begins. */
   readonly sources: readonly string[];
   readonly texts: readonly string[];
@@ -33,6 +35,7 @@ export type DestinationName =
 export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   experiment: {
     url: /[?&#;]experiment(?:[=&#]|$)/,
+    parameters: ['experiment', 'case', 'values', 'predict'],
     sources: ['frame/moves/destinations/experiment.tsx'],
     laterSources: ['experimentFiles/loadLinkedExperiment.ts', 'experiments/ExperimentView.tsx'],
     texts: [],
@@ -43,6 +46,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   article: {
     url: /^(?=.*[?&#;]lecture=).*[?&#;]read=1(?:[&#]|$)/,
+    parameters: ['lecture', 'step', 'read'],
     sources: ['frame/moves/destinations/article.ts', 'frame/reader/ReaderPage.tsx'],
     texts: ['reader', 'guess', 'courseBar'],
     cluster: 'later',
@@ -53,6 +57,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   slides: {
     url: /[?&#;]lecture=/,
+    parameters: ['lecture', 'step'],
     sources: ['frame/moves/destinations/slides.ts', 'recorder/RecordableLectureView.tsx'],
     texts: ['lecture', 'notes', 'keys', 'presenter', 'lessons'],
     cluster: 'first',
@@ -63,6 +68,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   lesson: {
     url: /^(?!.*#(?:.*&)?course=\d+\.).*[?&#;](?:lesson|course|exam)=/,
+    parameters: ['lesson', 'course', 'exam'],
     sources: ['frame/moves/destinations/lesson.ts', 'lessons/strip/TaskStrip.tsx'],
     texts: ['lessons', 'courseBar'],
     cluster: 'first',
@@ -73,6 +79,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   course: {
     url: /[?&#;](?:panel=lessons|course=)/,
+    parameters: [],
     sources: ['frame/moves/destinations/course.ts', 'course/Lessons.tsx'],
     texts: ['lessons', 'coursePage'],
     cluster: 'later',
@@ -82,6 +89,7 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   playground: {
     url: /^/,
+    parameters: [],
     sources: [],
     texts: [],
     cluster: 'first',
@@ -90,6 +98,9 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     heading: 'main',
   },
 };
+
+/** The parameters of all kinds of items. */
+export const ITEM_PARAMETERS = Object.values(DESTINATIONS).flatMap(({ parameters }) => parameters);
 
 /** Returns where a URL leads. An embed that names an experiment has its own start, or else ignores it. */
 export function destinationOf({ search, hash }: Address): DestinationName {
@@ -102,7 +113,9 @@ export function destinationOf({ search, hash }: Address): DestinationName {
 /** Returns the experiment, lecture or lesson that a URL names, or '' for the user's own cluster. */
 export function itemOf({ search, hash }: Address): string {
   const all = new Map([...queryParameters(search), ...fragmentParameters(hash)]);
-  const kind = ['experiment', 'lecture', 'lesson'].find((name) => all.has(name));
+  const kind = Object.values(DESTINATIONS)
+    .flatMap(({ parameters }) => parameters[0] ?? [])
+    .find((name) => all.has(name));
   return kind ? `${kind}/${all.get(kind)}` : '';
 }
 

@@ -96,7 +96,12 @@ function Keys() {
 
 function SavedWork() {
   const open = useVisit((v) => v.isListOpen);
-  return open ? <SavedWorkDialog onClose={() => setWorkListOpen(false)} /> : <CopyNotice />;
+  return (
+    <>
+      {open ? <SavedWorkDialog onClose={() => setWorkListOpen(false)} /> : <CopyNotice />}
+      <StorageNotice onOpenSavedWork={() => setWorkListOpen(true)} />
+    </>
+  );
 }
 
 /** Renders the layout: all panels, one panel at a time, or the presentation. */
@@ -144,10 +149,8 @@ function WithCluster({ settings }: { settings: Settings }) {
       <EditedNode />
       <Keys />
       <SearchOverlay />
-      {!embed && <SavedWork />}
       <DownloadConsent />
       <LateNotice />
-      {!embed && <StorageNotice onOpenSavedWork={() => setWorkListOpen(true)} />}
     </>
   );
 }
@@ -155,5 +158,10 @@ function WithCluster({ settings }: { settings: Settings }) {
 /** Renders the open item. */
 export function App() {
   const { own, settings } = usePage();
-  return <Guard what="page">{own ?? (settings && <WithCluster settings={settings} />)}</Guard>;
+  return (
+    <Guard what="page" about={own ? 'own' : 'frame'}>
+      {own ?? (settings && <WithCluster settings={settings} />)}
+      {settings ? settings.embed === '' && <SavedWork /> : own && <CopyNotice />}
+    </Guard>
+  );
 }

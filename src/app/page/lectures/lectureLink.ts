@@ -1,4 +1,5 @@
 import { queryParameters, STEP_NAMES } from '../../base/link/address.ts';
+import { ITEM_PARAMETERS } from '../../base/link/destinations.ts';
 import { LINK_MAX } from '../../base/link/linkLimit.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
@@ -30,8 +31,7 @@ export async function lectureFragment(source: string): Promise<string | undefine
 /** Returns the page's URL with a lecture and its step, or with none. */
 export function lectureAddress(parameters: Readonly<Record<string, string>>): string {
   const query = queryParameters(withoutScreen(window.location.href).search);
-  for (const name of ['lecture', 'read', 'step', 'lesson', 'course', 'exam', ...STEP_NAMES])
-    query.delete(name);
+  for (const name of [...ITEM_PARAMETERS, ...STEP_NAMES]) query.delete(name);
   for (const [name, value] of Object.entries(parameters)) query.set(name, value);
   const url = new URL(window.location.pathname, window.location.href);
   url.search = String(query).replace(/%(2F|3A)/g, (escape) => decodeURIComponent(escape));

@@ -9,7 +9,7 @@ import { sessionTransport } from '../../base/session/transport.ts';
 import { useContextOf, setOpenProfile } from '../../base/stores/contextStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
-import { scripted } from '../../base/stores/workStore.ts';
+import { scripted, workIn } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile, clearForProfile } from './spareProfile.ts';
@@ -47,11 +47,11 @@ export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Prom
   endHidden(hidden);
 }
 
-/** Leaves a cluster whose lesson is gone, as after a reload in the middle of a move. It may hold work, so it is kept. */
+/** Leaves a cluster whose lesson is gone, as after a reload in the middle of a move. It is kept if it holds work. */
 export async function openHomeCluster(): Promise<void> {
   const { profile } = usePlayer.getState().home;
-  if (inLessonCluster() && (await clusters.list()).some(({ name }) => name === profile))
-    await clusters.open(profile);
+  if (!inLessonCluster() || !(await clusters.list()).some(({ name }) => name === profile)) return;
+  await (workIn(LESSON_PROFILE) ? clusters.open(profile) : leaveLessonCluster());
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

@@ -70,7 +70,12 @@ export async function resetTask(): Promise<boolean> {
     usePlayer.getState().opened.map((file) => (file.isUsers ? { ...file, text: '' } : file)),
   );
   const { name, text } = activeFile(useEditor.getState());
-  if (!(await prepareAgain(entry, status.index))) return false;
+  if (!(await prepareAgain(entry, status.index))) {
+    // The learner's cluster is gone even if the new one could not be set up.
+    const now = usePlayer.getState();
+    if (now.entry === entry && now.error !== '') offerUndoReset(undo);
+    return false;
+  }
   // A task without a file of its own goes on with that of an earlier one.
   if (!entry.lesson.tasks[status.index]!.open && text !== '') {
     if (isInFolder(name)) activateFileNamed(name);

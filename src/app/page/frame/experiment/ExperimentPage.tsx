@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { CopyNotice } from '../../../panels/keep/copies/CopyNotice.tsx';
 import { useCopies } from '../../../base/documents/copyStore.ts';
 import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
@@ -96,7 +95,6 @@ export function ExperimentPage({ loaded }: { loaded: LoadedExperiment | undefine
       {isSharing && entry && <Share entry={entry} onClose={() => setSharing(false)} />}
       <SearchOverlay />
       <DownloadConsent />
-      <CopyNotice />
       <LateNotice />
     </>
   );

@@ -1,20 +1,7 @@
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
-import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
+import { DESTINATIONS, destinationOf, ITEM_PARAMETERS } from '../../../base/link/destinations.ts';
 import type { Way } from '../../../base/stores/moveStore.ts';
 import { withoutScreen } from '../../../base/link/screenUrl.ts';
-
-const OF_ITEM = [
-  'experiment',
-  'case',
-  'values',
-  'predict',
-  'lecture',
-  'read',
-  'step',
-  'lesson',
-  'course',
-  'exam',
-];
 
 const isInFrame = (url: URL): boolean => DESTINATIONS[destinationOf(url)].keeps.includes('frame');
 
@@ -23,7 +10,7 @@ export function movedUrl(asked: URL, from: URL, way: Way): URL {
   const url = new URL(asked);
   const query = queryParameters(url.search);
   const dropItem = (parameters: URLSearchParams): void => {
-    for (const name of OF_ITEM) parameters.delete(name);
+    for (const name of ITEM_PARAMETERS) parameters.delete(name);
   };
   // The query still names the item that was open when the fragment was entered.
   if (way === 'fragment') dropItem(query);

@@ -1,12 +1,14 @@
 import { endSpareWorker } from '../../../../base/experiment/experimentWorker.ts';
 import { queryParameters } from '../../../../base/link/address.ts';
+import { director } from '../../../../base/stores/Director.ts';
+import { usePlayback } from '../../../../base/stores/playback.ts';
 import { setPresenting } from '../../../../base/stores/viewStore.ts';
 import { parseChoices } from '../../../experiments/linkedChoices.ts';
 import { ExperimentPage } from '../../experiment/ExperimentPage.tsx';
 import { CourseBar, BackgroundLink } from '../../experiment/lateCourse.ts';
 import type { LoadedExperiment } from '../../experiment/downloadExperiment.ts';
 import { downloadExperiment } from '../../experiment/downloadExperiment.ts';
-import { setPage } from '../pageStore.ts';
+import { setPage, usePage } from '../pageStore.ts';
 import type { Item, Preparation } from '../Item.ts';
 
 let opened = 0;
@@ -31,7 +33,11 @@ export async function prepare(preparation: Preparation): Promise<Item> {
   return {
     show() {
       setPage({ own: <ExperimentPage key={++opened} loaded={loaded} /> });
+      // The user's cluster would age unseen, and slow the experiment down.
+      const isRunning = usePage.getState().settings && usePlayback.getState().playing;
+      if (isRunning) director.pause();
       signal.addEventListener('abort', () => {
+        if (isRunning) director.play();
         setPresenting(false);
         setPage({ own: undefined });
       });
