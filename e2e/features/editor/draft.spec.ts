@@ -89,6 +89,17 @@ test('nothing runs ahead on the home page or in a lesson', async ({ page, editor
   await expect(byId(page, 'caption')).toContainText('Pod web would be rejected.');
   expect(await drafts()).toBeGreaterThan(0);
 
+  await test.step('a phone shows the problem without scrolling', async () => {
+    const size = page.viewportSize()!;
+    const pods = ['a', 'b', 'c', 'd'].map((name) => POD.replaceAll('web', name));
+    await page.setViewportSize({ width: 390, height: 664 });
+    await editor.paste([...pods, POD.replace('nginx', 'ngnix')].join('---\n'));
+    await expect(editor.diagnostics).toContainText('ngnix');
+    await page.getByRole('button', { name: 'Show the diagram' }).click();
+    await expect(byId(page, 'problem/1')).toBeInViewport();
+    await page.setViewportSize(size);
+  });
+
   await page.goto('/?lang=en&lesson=first-deployment');
   await page.evaluate(() => window.kubarium.ready);
   await byId(page, 'tab/application').click();

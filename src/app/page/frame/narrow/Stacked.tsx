@@ -251,7 +251,8 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
           data-id="button/show-map"
           onClick={() => (isDraft ? wantPicture() : setTouched(false))}
         >
-          <ChevronDown size={16} aria-hidden /> {t('showMap')}
+          <ChevronDown size={16} aria-hidden />{' '}
+          {t(view === 'application' ? 'showDiagram' : 'showMap')}
         </button>
       )}
       <div className="panel stacked-map" id={`panel-${domName(view)}`} inert={covered}>

@@ -103,6 +103,14 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
+/** The editor and the picture take turns in having the phone's height. */
+function keepRevealed(mark: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => reveal(mark));
+  observer.observe(mark.closest('.application-page') ?? mark);
+  reveal(mark);
+  return () => observer.disconnect();
+}
+
 type Subjects = Record<'rule' | 'written' | 'subject', Subject | undefined>;
 
 /** Scrolls a phone to the open rule, or to what is being written. In a lesson it also follows each action. */
@@ -111,7 +119,9 @@ function ScrolledIntoView({ rule, written, subject }: Subjects) {
   const shown = rule ?? written ?? (inLesson ? subject : undefined);
   if (!shown) return null;
   const { id, box } = shown;
-  return <span key={`${id} ${box.y}`} ref={reveal} className="dg-subject" style={rectStyle(box)} />;
+  return (
+    <span key={`${id} ${box.y}`} ref={keepRevealed} className="dg-subject" style={rectStyle(box)} />
+  );
 }
 
 /** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */

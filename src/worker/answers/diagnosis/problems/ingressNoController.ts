@@ -12,6 +12,15 @@ const INSTALL: Action = {
   remedy: { do: 'install', addon: 'ingress' },
 };
 
+const NEEDS_CLASS = {
+  en: '**No Ingress controller** handles an Ingress without a class.',
+  ko: '클래스가 없는 Ingress를 처리할 **Ingress 컨트롤러가 없습니다.**',
+};
+const NEEDS_CONTROLLER = {
+  en: '**No Ingress controller** is available, so these rules have no effect.',
+  ko: '**Ingress 컨트롤러가 없어서** 이 규칙은 동작하지 않습니다.',
+};
+
 function servesWithoutClass({ controllers }: IngressSubject): boolean {
   return controllers
     .flatMap(({ containers }) => containers.flatMap((c) => c.container.args ?? []))
@@ -41,12 +50,11 @@ export const ingressNoController: Rule<'ingress'> = {
     if (ingress.evidence.isReal && mayBeServed(ingress)) return [];
     const served = ingress.servedClasses();
     if (name === undefined ? servesWithoutClass(ingress) : served.includes(name)) return [];
+    // Naming a class would not help while no class is served.
+    const withoutClass = served.length > 0 ? NEEDS_CLASS : NEEDS_CONTROLLER;
     const lead =
       name === undefined
-        ? {
-            en: '**No Ingress controller** handles an Ingress without a class.',
-            ko: '클래스가 없는 Ingress를 처리할 **Ingress 컨트롤러가 없습니다.**',
-          }
+        ? withoutClass
         : {
             en: `**No Ingress controller** handles the class ${code(name)}.`,
             ko: `${code(name)} 클래스를 처리할 **Ingress 컨트롤러가 없습니다.**`,

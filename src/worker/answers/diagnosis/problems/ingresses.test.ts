@@ -38,10 +38,14 @@ const annotated = (seconds: number) =>
     },
   );
 const NO_CLASS = {
-  says: 'No Ingress controller handles an Ingress without a class.',
+  says: 'No Ingress controller is available, so these rules have no effect.',
   identity: '',
 };
-const USE_NGINX = { ...NO_CLASS, identity: undefined, fix: 'Use nginx: set "nginx"' };
+const USE_NGINX = {
+  says: 'No Ingress controller handles an Ingress without a class.',
+  identity: undefined,
+  fix: 'Use nginx: set "nginx"',
+};
 
 describeRule('ingress-no-controller', {
   usual: {
