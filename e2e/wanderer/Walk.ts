@@ -59,7 +59,7 @@ const MOVES: readonly Move[] = [
       'lesson/hint',
       'lesson/causes',
       'lesson/option',
-      'button/unfold-plane',
+      'button/more-controls',
       'lesson/leave',
       'button/my-cluster',
     ),

@@ -9,7 +9,7 @@ const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
 const DRAWN = {
   experiment: '.experiment[aria-busy=false]',
   lecture: '.reader-picture[aria-busy=false]',
-  lesson: '.task-strip:not([data-phase=preparing])',
+  lesson: '.task-pane:not([data-phase=preparing])',
 };
 const KINDS = ['experiment', 'lecture', 'lesson'] as const;
 const CHAPTERS = sweep(['why', 'pods', 'controllers'], ['why']);
@@ -43,7 +43,7 @@ async function readItem(page: Page) {
   if (kind === 'lecture') return { title, text: await texts('article :is(h1, h2)') };
   return {
     title,
-    text: await texts('.task-strip h2, .task-goal'),
+    text: await texts('.task-pane h2, .task-goal'),
     start: await page.evaluate(
       () => sessionStorage.getItem('start') ?? Promise.reject(new Error('no hash')),
     ),
@@ -174,7 +174,7 @@ test.describe(() => {
     const expectOwnWork = await beginWithWork(page, editor);
     const dot = (name: string) => page.locator(`.course-bar-dots a[href*="=${name}"]`);
     await page.locator('a[href*="lesson=first-pod"]').first().click();
-    await expect(page.locator('.task-strip h2')).toBeFocused();
+    await expect(page.locator('.task-pane h2')).toBeFocused();
     await dot('chapter-why').click();
     await expect(page.locator('.fault')).toBeVisible();
     await expect(page).toHaveURL(/lesson=first-pod/);

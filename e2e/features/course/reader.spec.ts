@@ -47,6 +47,11 @@ test('an article is read before the engine arrives, pauses at a question, and is
 
   await byId(page, 'reader/live').click();
   await expect(byId(page, 'lecture/return')).toContainText('Back to the article');
+  await expect(byId(page, 'reader/tried')).toContainText('Follow the owners');
+  await expect(byId(page, 'region/terminal')).toContainText('$ kubectl describe pod web-');
+  await expect(byId(page, 'region/terminal')).not.toContainText('ReplicaSet/web-');
+  await page.keyboard.press('Enter');
+  await expect(byId(page, 'region/terminal')).toContainText('ReplicaSet/web-');
   await page.goBack();
   await expectStep(page, 'owners.1');
   await byId(page, 'button/present').click();

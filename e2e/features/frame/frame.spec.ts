@@ -232,19 +232,19 @@ test('a phone has one layout, starts a new cluster and reaches every panel', asy
   await expect(cluster.region.locator('[data-id^="Node/"]')).toHaveCount(2);
 });
 
-test('a phone folds the control plane for a file, and the map for the keyboard @release', async ({
+test('a phone shows one pane of a lesson, also above its keyboard @release', async ({
   page,
   cluster,
   editor,
 }) => {
-  const scheduler = cluster.component('kube-scheduler', 'cp-1');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lang=en&theme=dark&lesson=first-deployment');
-  await expect(byId(page, 'button/unfold-plane')).toContainText('cp-1');
-  await expect(cluster.node('worker-1')).toBeInViewport({ ratio: 1 });
-  await expect(scheduler).toHaveCount(0);
-  await byId(page, 'button/unfold-plane').click();
-  await expect(scheduler).toBeVisible();
+  await expect(byId(page, 'lesson/reset')).toBeInViewport({ ratio: 1 });
+  await expect(cluster.region).toBeHidden();
+  await byId(page, 'tab/picture').click();
+  await expect(cluster.node('worker-1')).toBeInViewport({ ratio: 0.99 });
+  await expect(byId(page, 'lesson/reset')).toBeHidden();
+  await byId(page, 'tab/editor').click();
 
   const leaveHeight = (height: number) =>
     page.evaluate((value) => {
@@ -252,10 +252,11 @@ test('a phone folds the control plane for a file, and the map for the keyboard @
       visualViewport!.dispatchEvent(new Event('resize'));
     }, height);
   await editor.text.focus();
-  await leaveHeight(480);
-  await expect(cluster.region).toBeHidden();
+  await leaveHeight(360);
+  await expect(byId(page, 'button/settings')).toBeHidden();
+  await expect(byId(page, 'lesson/condition').first()).toBeVisible();
   const apply = (await editor.apply.boundingBox())!;
-  expect(apply.y + apply.height).toBeLessThanOrEqual(480);
+  expect(apply.y + apply.height).toBeLessThanOrEqual(360);
   await leaveHeight(844);
 
   await byId(page, 'button/settings').click();

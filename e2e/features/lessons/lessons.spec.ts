@@ -42,53 +42,35 @@ test('the offers and Help lead into the course, whose first lesson is done by it
   await editor.apply.click();
   await strip.expectPhase('done');
   await expect(byId(page, 'caption')).toContainText('Pods: 1 Running');
+  const places = () =>
+    page
+      .locator('.lesson-task, .lesson-editor, .lesson-picture .map-area > .panel')
+      .evaluateAll((panes) => panes.map((pane) => JSON.stringify(pane.getBoundingClientRect())));
+  const first = await places();
+  expect(first).toHaveLength(3);
+  await expect(page.locator('.xterm, .apply-line')).toHaveCount(0);
+  await expect(page.locator('[data-id^="Node/"]').last()).toBeInViewport({ ratio: 0.99 });
   for (const printed of ['start worker processes', 'deleted']) {
     await strip.press('continue');
     await strip.expectPhase('open');
+    expect(await places()).toEqual(first);
     if (printed === 'deleted') {
       await page.getByRole('tab', { name: 'Terminal' }).click();
       await terminal.enter('kubectl delete pod web');
     } else await strip.press('run');
     await expect(byId(page, 'region/terminal')).toContainText(printed);
     await strip.expectPhase('done');
+    expect(await places()).toEqual(first);
   }
+  await expect(byId(page, 'tab/history')).toHaveCount(0);
+  await byId(page, 'button/more-controls').click();
+  await byId(page, 'tab/history').click();
+  await expect(byId(page, 'region/timeline')).toBeVisible();
   await strip.press('leave');
   await byId(page, 'button/help').click();
   await byId(page, 'help/start-course').click();
   await expect(page).toHaveURL(/lesson=first-deployment/);
   await strip.expectPhase('open');
-});
-
-test('a phone begins each task with the Browser in view @release', async ({ page }) => {
-  const strip = new TaskStrip(page);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/?lang=en&lesson=first-way-in&pace=10');
-  await strip.solve();
-  await strip.press('continue');
-  await expect(byId(page, 'visit/open')).toBeInViewport({ ratio: 1 });
-  await byId(page, 'visit/open').click();
-  await strip.press('next');
-  await byId(page, 'lesson/help').waitFor();
-  await expect(page.getByRole('button', { name: 'Add load' })).toBeInViewport({ ratio: 1 });
-});
-
-test('a phone opens the terminal that a task needs, and scrolls to each hint @release', async ({
-  page,
-  terminal,
-}) => {
-  const strip = new TaskStrip(page);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/?lang=en&lesson=jobs&pace=10');
-  await strip.solve();
-  await strip.press('continue');
-  await expect(terminal.region).toBeVisible();
-  for (const index of [0, 1]) {
-    await strip.press('hint');
-    await expect(strip.part('hint-text').nth(index)).toBeInViewport({ ratio: 0.9 });
-  }
-  // A check that ends late adds its result above the hint.
-  await page.locator('.task-main').evaluate((main) => void (main.style.paddingBottom = '60px'));
-  await expect(strip.part('hint-text').last()).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a task hides the causes until it is done, and the whole shop is in view @release', async ({
@@ -151,7 +133,7 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   editor,
 }) => {
   const strip = new TaskStrip(page);
-  await page.goto('/?lang=en&pace=10');
+  await page.goto('/?lang=en&pace=10&view=traffic');
   await kubectl(page, 'create configmap mine');
   await openPlace(page, 'lessons');
   await byId(page, 'chapter/scheduling').click();
@@ -180,10 +162,12 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await strip.press('menu');
   await strip.press('restart');
   await expect(byId(page, 'task/scheduler.pending')).toHaveAttribute('aria-current', 'true');
-  expect((await new AxeBuilder({ page }).include('.task-strip').analyze()).violations).toEqual([]);
+  expect((await new AxeBuilder({ page }).include('.task-pane').analyze()).violations).toEqual([]);
   await strip.press('leave');
   await expect.poll(() => kubectl(page, 'get configmaps')).toContain('mine');
   expect(page.url()).not.toContain('lesson');
+  await expect(byId(page, 'region/traffic-view')).toBeVisible();
+  await expect(byId(page, 'region/terminal')).toHaveCount(0);
 });
 
 test('a teacher writes a lesson, and it opens from a link, a folder and a dropped file', async ({
@@ -290,7 +274,7 @@ test('an unmet condition names what it found, and a command of the solution runs
   await expect(strip.part('condition').last()).toContainText('The image is nginx:1.28');
   await expect(strip.part('condition').first()).toHaveAttribute('data-state', 'met');
   for (let i = 0; i < 3; i++) await strip.press('hint');
-  expect((await new AxeBuilder({ page }).include('.task-strip').analyze()).violations).toEqual([]);
+  expect((await new AxeBuilder({ page }).include('.task-pane').analyze()).violations).toEqual([]);
   await strip.part('solution').locator(strip.part('run')).press('Enter');
   await expect(byId(page, 'region/terminal')).toContainText('image updated');
   await strip.expectPhase('done');

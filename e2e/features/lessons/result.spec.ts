@@ -11,16 +11,15 @@ test('a fault that is fixed by hand ends on After, with its cause in Before, als
   const strip = new TaskStrip(page);
   const result = page.getByRole('region', { name: 'Before and after the task' });
   const choice = (name: string) => strip.region.getByRole('radio', { name });
-  const widthOfTerminal = async () => (await terminal.region.boundingBox())?.width;
   await page.goto('/?lang=en&lesson=wrong-selector&pace=10');
   await strip.expectPhase('open');
   await expect(choice('Before')).toHaveCount(0);
-  await expect.poll(widthOfTerminal).toBeGreaterThan(700);
+  await terminal.enter('echo ' + 'x'.repeat(80));
+  await expect(terminal.region.getByText('x'.repeat(80), { exact: true }).first()).toBeVisible();
   await terminal.enter('kubectl set selector service web app=web');
   await strip.expectPhase('done');
   await expect(choice('After')).toBeChecked();
   await expect(result).toContainText('web');
-  await expect.poll(widthOfTerminal).toBeLessThan(600);
   expect((await result.boundingBox())!.height).toBeGreaterThan(400);
   await expect(terminal.line).toBeFocused();
 

@@ -200,3 +200,5 @@ export type LectureFigure = v.InferOutput<typeof figure>;
 export type HopName = v.InferOutput<typeof hop>;
 /** A fact of the engine that answers a question. */
 export type Measure = v.InferOutput<typeof measure>;
+/** A step that runs on its chapter's cluster. */
+export type ActingStep = Extract<LectureStep, { do: unknown }>;

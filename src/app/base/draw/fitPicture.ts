@@ -15,6 +15,7 @@ const PX_PER_POINT = 96 / 72;
 /** `page` includes phones and embeds. A slide is measured at 1280 × 720. */
 export const PLACES = {
   page: { leastText: 12, scrolls: true },
+  lesson: { leastText: 12, scrolls: false },
   slide: { leastText: 20, scrolls: false },
   uprightSlide: { leastText: 12, scrolls: false },
   print: { leastText: 8 * PX_PER_POINT, scrolls: false },

@@ -10,9 +10,6 @@ export const NARROW = '(max-width: 900px)';
 export const LOW_WINDOW =
   '(orientation: landscape) and (max-width: 1100px) and (max-height: 559px)';
 
-/** Wide windows in which a task and a dock leave too little height for a picture between them. */
-export const LAPTOP = '(min-width: 1240px) and (max-height: 700px)';
-
 /** Whether a media query holds, live. */
 export function useMedia(query: string): boolean {
   return useSyncExternalStore(

@@ -63,13 +63,17 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
   },
   lesson: {
     url: /^(?!.*#(?:.*&)?course=\d+\.).*[?&#;](?:lesson|course|exam)=/,
-    sources: ['frame/moves/destinations/lesson.ts', 'lessons/strip/TaskStrip.tsx'],
+    sources: [
+      'frame/moves/destinations/lesson.ts',
+      'frame/lesson/LessonRoom.tsx',
+      'lessons/task/TaskPane.tsx',
+    ],
     texts: ['lessons', 'courseBar'],
     cluster: 'first',
     boot: 'lesson',
     keeps: ['frame', 'lesson'],
-    drawn: '.task-strip:not([data-phase=preparing])',
-    heading: '.task-strip h2',
+    drawn: '.task-pane:not([data-phase=preparing])',
+    heading: '.task-pane h2',
   },
   course: {
     url: /[?&#;](?:panel=lessons|course=)/,

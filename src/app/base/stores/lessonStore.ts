@@ -4,10 +4,10 @@ import { createPinnable } from '../kit/pinnable.ts';
 /** The minikube profile in which lessons run, beside the visitor's own clusters. */
 export const LESSON_PROFILE = 'lesson-lab';
 
-/** Whether the task strip is shown. All other state of lessons loads with their first use. */
+/** Whether a lesson is open. All other state of lessons loads with their first use. */
 export const useLessonOpen = create<boolean>(() => false);
 
-/** Shows or removes the task strip. */
+/** Shows or removes the lesson screen. */
 export function setLessonOpen(open: boolean): void {
   useLessonOpen.setState(open, true);
   if (!open) setNamedNamespace('');
@@ -19,14 +19,6 @@ export const useNamedNamespace = create<string>(() => '');
 /** Records the Namespace of the task that begins. */
 export function setNamedNamespace(name: string): void {
   useNamedNamespace.setState(name, true);
-}
-
-/** Whether a task needs no editor, so that a phone folds it and a low window gives its place to the terminal. */
-export const useWithoutEditor = create<boolean>(() => false);
-
-/** Gives away the editor's place, or takes it back. */
-export function setWithoutEditor(isWithout: boolean): void {
-  useWithoutEditor.setState(isWithout, true);
 }
 
 /** The element over the live cluster in which a finished task draws Before and After. */

@@ -3,8 +3,6 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../base/kit/typeScale.ts';
-import { LAPTOP, useMedia } from '../../base/kit/useMedia.ts';
-import { useWithoutEditor } from '../../base/stores/lessonStore.ts';
 import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { EditorRail, EditorSide } from './EditorSide.tsx';
 import { DOCK_FOLDED, firstSizes, foldedWidth, rememberWidth } from './panelSizes.ts';
@@ -59,41 +57,28 @@ function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
   );
 }
 
-/** The job Build: the task above editor and map, and the dock below the map. A lesson's terminal can take the editor's place. */
-export function BuildRoom({ machines, task, dock }: RoomProps) {
-  const hasTerminal = useView((s) => s.dockOpen && s.tab === 'terminal');
-  const isBeside = [useWithoutEditor(), useMedia(LAPTOP), hasTerminal].every(Boolean);
-  const folded = useEditorFolded() || isBeside;
+/** The job Build: editor and map, and the dock below the map. */
+export function BuildRoom({ machines, dock }: RoomProps) {
+  const folded = useEditorFolded();
   return (
-    <div className="room flex-column">
-      <Place part={task} />
-      <div
-        className="sides"
-        style={folded && !isBeside ? pxProperties({ folded: foldedWidth() }) : {}}
+    <div className="sides" style={folded ? pxProperties({ folded: foldedWidth() }) : {}}>
+      {folded && <EditorRail />}
+      <Group
+        className="panels"
+        orientation="horizontal"
+        id="sides"
+        onLayoutChanged={rememberWidth('editor', 'sides')}
       >
-        {folded && <EditorRail />}
-        {isBeside && (
-          <div className="panel dock-beside">
-            <Place part={dock} />
-          </div>
-        )}
-        <Group
-          className="panels"
-          orientation="horizontal"
-          id="sides"
-          onLayoutChanged={rememberWidth('editor', 'sides')}
-        >
-          {!folded && <EditorSide />}
-          <Panel id="middle" minSize={500}>
-            <Group orientation="vertical" id="frame" style={{ height: '100%' }}>
-              <Panel id="upper" minSize={200}>
-                <MapArea machines={machines} />
-              </Panel>
-              {!isBeside && <DockBelow dock={dock} />}
-            </Group>
-          </Panel>
-        </Group>
-      </div>
+        {!folded && <EditorSide />}
+        <Panel id="middle" minSize={500}>
+          <Group orientation="vertical" id="frame" style={{ height: '100%' }}>
+            <Panel id="upper" minSize={200}>
+              <MapArea machines={machines} />
+            </Panel>
+            <DockBelow dock={dock} />
+          </Group>
+        </Panel>
+      </Group>
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { late } from '../../base/kit/late.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { LateCompare } from '../../panels/editor/compose/lateCompose.ts';
-import { LessonSlot } from '../lessons/LessonSlot.tsx';
+import { LateLessonRoom, useLessonRoom } from './lesson/lateLessonRoom.ts';
 import { editorShown } from '../../base/stores/editorStore.ts';
 import { returnToMap, setJob, useView } from '../../base/stores/viewStore.ts';
 import { Bar } from './Bar.tsx';
@@ -36,10 +36,11 @@ function showBuildRoom(): void {
 
 /** The bar, the layout of the present job, and the caption. */
 export function Desktop({ machines }: { machines: ExpectedMachines }) {
-  const [task] = useState(movablePart);
   const [dock] = useState(movablePart);
   const job = useView((s) => (s.inPlace === 'lessons' ? 'choose' : s.job));
   const Room = useLectureMode() === 'live' && job === 'type' ? LectureRoom : ROOMS[job];
+  const hasCluster = job !== 'choose' && job !== 'compare';
+  const isLesson = useLessonRoom() && hasCluster;
   const inPlace = useView((s) => s.inPlace);
   // Scenes play over the control plane, but the page Lessons hides them.
   useEscape(inPlace && returnToMap, inPlace === 'lessons' ? 'front' : 'view');
@@ -51,15 +52,15 @@ export function Desktop({ machines }: { machines: ExpectedMachines }) {
       <Guard what="strip">
         <Bar />
       </Guard>
-      <Room machines={machines} task={task} dock={dock} />
-      {createPortal(<LessonSlot />, task)}
-      {createPortal(
-        <Guard what="panel">
-          <Dock />
-        </Guard>,
-        dock,
-      )}
-      {job !== 'choose' && job !== 'compare' && (
+      {isLesson ? <LateLessonRoom machines={machines} /> : <Room machines={machines} dock={dock} />}
+      {!isLesson &&
+        createPortal(
+          <Guard what="panel">
+            <Dock />
+          </Guard>,
+          dock,
+        )}
+      {hasCluster && !isLesson && (
         <Guard what="strip">
           <Caption />
         </Guard>

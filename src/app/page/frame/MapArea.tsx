@@ -14,7 +14,6 @@ import { domName } from '../../base/stores/views.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { returnToMap, select, useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
-import { ResultPlace } from '../lessons/LessonSlot.tsx';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { MapView } from './MapView.tsx';
 import { PanelBody } from './PanelBody.tsx';
@@ -84,8 +83,10 @@ function ControlPlane() {
   );
 }
 
-function Shown({ machines }: { machines: ExpectedMachines }) {
+/** The chosen view, or the control plane in its place. */
+export function Shown({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
+  if (useView((s) => s.inPlace === 'controlplane')) return <ControlPlane />;
   return (
     <>
       <MapView machines={machines} />
@@ -117,7 +118,6 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
           </Guard>
         </div>
       )}
-      <ResultPlace />
     </div>
   );
 }
@@ -141,11 +141,10 @@ export function MapArea({ machines }: { machines: ExpectedMachines }) {
         onLayoutChanged={rememberWidth('inspector', 'map-area')}
       >
         <Panel id={`panel-${domName(view)}`} className="panel" minSize={280}>
-          {isInside ? <ControlPlane /> : <Shown machines={machines} />}
+          <Shown machines={machines} />
         </Panel>
         {inspecting && <InspectorPanel />}
       </Group>
-      <ResultPlace />
     </div>
   );
 }

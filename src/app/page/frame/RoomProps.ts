@@ -1,8 +1,7 @@
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 
-/** What the layout of a job arranges. The task strip and the dock are movable parts. */
+/** What the layout of a job arranges. The dock is a movable part. */
 export interface RoomProps {
   readonly machines: ExpectedMachines;
-  readonly task: HTMLElement;
   readonly dock: HTMLElement;
 }

@@ -2,7 +2,6 @@ import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMedia } from '../../base/kit/useMedia.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { setJob } from '../../base/stores/viewStore.ts';
 import { ClusterNotes } from './ClusterNotes.tsx';
 import { SmallMapArea } from './MapArea.tsx';
@@ -14,10 +13,8 @@ import { ViewBar } from './ViewBar.tsx';
 
 /** Windows without room for 100 characters beside the column. */
 const NO_COLUMN = '(max-width: 1139px)';
-/** Windows with that room beside a column that has only the task. */
-const SLIM_COLUMN = '(min-width: 1020px)';
 
-function BesideColumn({ machines, task, dock }: RoomProps) {
+function BesideColumn({ machines, dock }: RoomProps) {
   const { t } = useTranslation('frame');
   const [width] = useState(columnWidth);
   const column = usePanelRef();
@@ -36,8 +33,7 @@ function BesideColumn({ machines, task, dock }: RoomProps) {
         minSize={360}
         groupResizeBehavior="preserve-pixel-size"
       >
-        <div className="room flex-column task-column">
-          <Place part={task} />
+        <div className="room flex-column map-column">
           <SmallMapArea machines={machines} />
         </div>
       </Panel>
@@ -49,19 +45,14 @@ function BesideColumn({ machines, task, dock }: RoomProps) {
   );
 }
 
-/** The job Type: the dock beside a column with task and map. In a narrow window the map is only its tabs. */
+/** The job Type: the dock beside a column with the map. In a narrow window the map is only its tabs. */
 export function TypeRoom(props: RoomProps) {
-  const hasRoom = useMedia(SLIM_COLUMN);
-  const isBeside = useLessonOpen() && hasRoom;
   if (!useMedia(NO_COLUMN)) return <BesideColumn {...props} />;
   return (
-    <div className={isBeside ? 'slim-typing' : 'room flex-column'}>
-      <div className={isBeside ? 'room flex-column task-column' : 'movable'}>
-        <Place part={props.task} />
-        <div className="folded-map">
-          <ViewBar isFolded onChosen={() => setJob('build')} />
-          <ClusterNotes />
-        </div>
+    <div className="room flex-column">
+      <div className="folded-map">
+        <ViewBar isFolded onChosen={() => setJob('build')} />
+        <ClusterNotes />
       </div>
       <div className="panel">
         <Place part={props.dock} />

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
@@ -19,11 +20,12 @@ interface Props {
   /** No view is shown below the row. */
   readonly isFolded?: boolean;
   readonly hasPicture?: boolean;
+  readonly children?: ReactNode;
   readonly onChosen?: () => void;
 }
 
 /** The row above the map: its views and the switch Details. */
-export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen }: Props) {
+export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: Props) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
   const hidden = useCausesHidden();
@@ -54,6 +56,7 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen }: Props) {
         {hasPicture && view !== 'cluster' && <ViewManualLink />}
         <DetailsSwitch />
       </div>
+      {children}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 
 /** The rows of buttons that are pressed between two commands. */
-const BETWEEN = ':is(.dock > .tabs, .task-actions, .transport, .caption) > button';
+const BETWEEN = ':is(.dock > .tabs, .lesson-tabs, .task-actions, .transport, .caption) > button';
 
 /**
  * Keeps a clicked button from taking the focus, so that the spaces and the Enter of the next command

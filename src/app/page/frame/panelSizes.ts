@@ -42,7 +42,7 @@ export function foldedWidth(): number {
 /** The width of a terminal with 100 characters in its large type, px. */
 const TERMINAL_WIDTH = 866;
 
-/** Returns the width of the column with task and map in the job Type. */
+/** Returns the width of the column with the map in the job Type. */
 export function columnWidth(): number {
   const left = window.innerWidth - withType(TERMINAL_WIDTH);
   return rememberedSizes.read().column ?? Math.max(400, Math.min(500, left));

@@ -2,7 +2,6 @@ import type { RefObject } from 'react';
 import { useCallback, useEffect, useRef } from 'react';
 import type { PanelImperativeHandle } from 'react-resizable-panels';
 import { withType } from '../../base/kit/typeScale.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { DOCK_FOLDED } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
@@ -16,17 +15,14 @@ const VIEW_LEAST = { cluster: 356, application: 520, traffic: 460 };
 const DOCK_LEAST = 190;
 /** Up to this height the dock shows only its tabs. */
 const FOLDED = 60;
-/** The task strip grows by this much when it shows hints. */
-const HINTS = 44;
 
 /** Returns the height of an enlarged dock. Sequence gets half of the room, and the terminal at most a third. */
 function tall(): number {
   const both = document.getElementById('frame')?.clientHeight ?? Infinity;
   if (useView.getState().tab === 'sequence' && both < Infinity) return Math.round(both / 2);
-  const reserve = useLessonOpen.getState() ? HINTS : 0;
   const least = VIEW_LEAST[useView.getState().view];
   const share = useView.getState().tab === 'terminal' ? Math.round(both / 3) : both;
-  return Math.max(DOCK_LEAST, Math.min(withType(TALL), share, both - least - reserve));
+  return Math.max(DOCK_LEAST, Math.min(withType(TALL), share, both - least));
 }
 
 function needsTall({ dockOpen, tab, messageOpen }: View): boolean {

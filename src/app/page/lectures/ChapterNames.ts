@@ -1,11 +1,10 @@
 import type { Counterparts, Mention } from '../../../engine/api/counterparts.ts';
 import { withCounterparts, wordsIn } from '../../../engine/api/counterparts.ts';
-import type { LectureStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
+import type { ActingStep,  PicturedStep } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
 
-type ActingStep = Extract<LectureStep, { do: unknown }>;
 
 /** A command with one of these words can succeed for a Pod that is gone. */
 const ABOUT_THE_PAST = ['delete', 'events', 'event', 'grep', 'echo'];

@@ -2,7 +2,7 @@ import revision from 'virtual:engine-revision';
 import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { CheckResult } from '../../../lessons/checks.ts';
 import { evaluate, kindsRead } from '../../../lessons/checks.ts';
-import type {
+import type { ActingStep,
   Chapter,
   HopName,
   Lecture,
@@ -64,7 +64,6 @@ export interface RehearsalPort extends Omit<LessonPort, 'transport' | 'files'> {
   readonly pause?: () => Promise<void>;
 }
 
-type ActingStep = Extract<LectureStep, { do: unknown }>;
 
 /** What a step's actions have led to. */
 type Result = Required<Pick<Slide, 'at' | 'output' | 'requests'>>;

@@ -19,7 +19,7 @@ import {
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
-import { select, setDockOpen, setPresenting, useView } from '../../base/stores/viewStore.ts';
+import { select, setPresenting } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { closeArticle, setRehearsed, useArticle, useRehearsed } from './articleStore.ts';
 import { readClassName } from './class/className.ts';
@@ -44,6 +44,7 @@ import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
 import { readAhead } from './readAhead.ts';
 import { isDrawn } from './pictures/isDrawn.ts';
+import type { Slide } from './Slide.ts';
 import type { SlowCommand } from './Rehearsal.ts';
 import { Rehearsals } from './Rehearsals.ts';
 import type { Move, Place, Shown } from './Walk.ts';
@@ -289,8 +290,16 @@ async function runOnSlide(playing: Playing) {
   return run;
 }
 
+interface LiveUse {
+  readonly paused?: boolean;
+  /** Returns whether the cluster goes back to before the step. */
+  readonly startsBefore?: (slide: Slide) => boolean;
+  /** Is not called when an earlier demo goes on. */
+  readonly onReady?: (slide: Slide) => Promise<void>;
+}
+
 /** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
-export async function goLive({ paused = false } = {}): Promise<void> {
+export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): Promise<void> {
   const playing = current;
   if (!playing || useOpenLecture.getState()!.handout || useLectureMode.getState() !== 'script')
     return;
@@ -322,7 +331,11 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
   const { scene, at: end } = slide;
-  const at = run?.moment.input.until.at ?? scene?.beats[scene.beat]!.at ?? end;
+  const isRead = showsArticle();
+  const before = startsBefore?.(slide) ? slide.previousAt : undefined;
+  // A reader repeats the step's command, so the rest of the step must have run.
+  const beat = isRead ? undefined : scene?.beats[scene.beat]!.at;
+  const at = run?.moment.input.until.at ?? before ?? beat ?? end;
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
@@ -332,7 +345,7 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   // After a reload, the selection of the visitor's own cluster may have been restored.
   select('');
   // The dock would finish opening later, and then replace the slide's own panel.
-  if (!screen.panel) beginTyping();
+  if (!screen.panel && !isRead) beginTyping();
   navigate(screen);
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the step.
@@ -344,9 +357,11 @@ export async function goLive({ paused = false } = {}): Promise<void> {
   walk.keepDemo();
   // The subject of an experiment exists only now.
   if (run) navigate(screen);
-  showRequestOf(slide);
-  choosePace('story');
+  if (before === undefined) showRequestOf(slide);
+  // Scenes play only at Story pace.
+  choosePace(isRead && !scene ? 1 : 'story');
   if (!paused) director.play();
+  await onReady?.(slide);
 }
 
 /** Returns from live use to the slide that was left, where the demo waits until the slide changes. */
@@ -483,7 +498,6 @@ export function leaveLecture(): Promise<unknown> {
     takeBack();
     await leaveLectureCluster().finally(() => {
       if (current) return;
-      if (useView.getState().job === 'type') setDockOpen(false);
       restoreView?.();
       restoreView = undefined;
       setLectureMode('off');

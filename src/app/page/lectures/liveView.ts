@@ -10,6 +10,7 @@ import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
+import { readOwnScreen } from '../lessons/ownScreen.ts';
 import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
 
 /** Returns the screen of the page that has the subject of a step's picture, or of its experiment's run. */
@@ -47,7 +48,7 @@ export function showRequestOf({ journey, isBefore }: Slide): void {
 
 /** Returns a function that gives the user back what the page shows now. */
 export function rememberView(): () => void {
-  const screen = viewFields(currentScreen());
+  const screen = { ...viewFields(currentScreen()), ...readOwnScreen() };
   return () => navigate(screen);
 }
 

@@ -1,13 +1,7 @@
 import { setReading, useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { openArticle, useArticle } from './articleStore.ts';
-import {
-  closeHandout,
-  moveLecture,
-  returnToScript,
-  useOpenLecture,
-  goLive,
-} from './lecturePlayer.ts';
+import { closeHandout, moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
 import { replacePage } from './replacePage.ts';
 
 function showArticle(): void {
@@ -31,11 +25,6 @@ export function showAsSlides(): void {
     setReading('slides');
     moveLecture(useArticle.getState()!.place);
   });
-}
-
-/** Goes from the article to the whole page, with the cluster of its picture. */
-export function tryLive(): void {
-  void replacePage('playground', goLive);
 }
 
 /** Returns from live use to the article or the slide. */

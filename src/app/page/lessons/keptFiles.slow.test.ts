@@ -32,7 +32,7 @@ async function loadPage() {
     ...(await import('../../base/stores/editorStore.ts')),
     ...(await import('../../base/stores/lessonStore.ts')),
     ...(await import('./playerStore.ts')),
-    ...(await import('./arrangePage.ts')),
+    ...(await import('./lessonFiles.ts')),
     trash: async () => (await listTrash()).flatMap(({ files }) => files),
   };
 }

@@ -13,33 +13,26 @@ import { reopenLessonWork, setLessonWorkAside } from '../../panels/keep/setAside
 import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
-import { resetUnfolded, showSubview, useApplication } from '../../base/stores/applicationStore.ts';
+import { resetUnfolded } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, setLessonOpen, setWithoutEditor } from '../../base/stores/lessonStore.ts';
+import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
-import {
-  returnToMap,
-  setDockOpen,
-  setJob,
-  showView,
-  useView,
-} from '../../base/stores/viewStore.ts';
+import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
-import {
-  arrangePage,
-  chooseJob,
-  closeLessonFiles,
-  showTaskView,
-  unfoldSubject,
-  visitAfter,
-} from './arrangePage.ts';
+import { showTask, arrangeLesson, showTaskView, unfoldSubject, visitAfter } from './showTask.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { addressWith } from '../curriculum/coursePage.ts';
 import { DRAFT, listCourseOf, parametersOf, taskKeys } from '../curriculum/catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
+import { closeLessonFiles } from './lessonFiles.ts';
+import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
+import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
+import { pageClock } from '../../base/kit/pageClock.ts';
+import { Timer } from '../../base/kit/Timer.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
 import { lessonKey } from './lessonKey.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
@@ -54,6 +47,7 @@ import {
   recordGuess,
   recordHelp,
   recordReveal,
+  rememberScreen,
   save,
   setForwarding,
   showEndless,
@@ -88,7 +82,7 @@ let waiting: ReturnType<typeof readSaved>;
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
 
-/** Returns the attempt whose task the strip shows. */
+/** Returns the attempt whose task is shown. */
 export function currentAttempt(): Attempt | undefined {
   return current;
 }
@@ -215,7 +209,7 @@ function prepare(
     // The hops of the preparation appear at once, as after any change of pace.
     if (pace) director.paceChanged(useView.getState().pace);
     director.play();
-    await arrangePage(attempt, show(attempt, await attempt.unchecked()));
+    await showTask(attempt, show(attempt, await attempt.unchecked()));
     if (files && attempt === current) takeWorkBack(left, files);
     store(attempt);
     void watch(attempt);
@@ -242,11 +236,13 @@ export function openLesson(
   continues = false,
 ): Promise<void> {
   const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
+  if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
   putLessonAway();
   if (isRestart) forgetUnfinished(entry);
   const left = continues ? findUnfinished(entry) : undefined;
   chooseLesson(entry, exam);
   setDockOpen(false);
+  arrangeLesson(entry.lesson, task);
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
   const paceIsChosen = queryParameters(window.location.search).has('pace');
   return prepare(entry, task, paceIsChosen ? undefined : entry.lesson.start.pace, left);
@@ -286,6 +282,7 @@ export function resumeLesson(): boolean {
   const hasScreen = /[?&](lesson|exam|view|panel)=/.test(window.location.search);
   replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
   beginAttempt(entry, saved.lasting);
+  arrangeLesson(entry.lesson, saved.records.at(-1)?.index ?? 0);
   setLessonOpen(true);
   void act(async (attempt) => {
     // Only a listed lesson has a URL.
@@ -296,10 +293,7 @@ export function resumeLesson(): boolean {
     }
     const { index } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
-    if (useView.getState().inPlace !== 'lessons') {
-      if (!hasScreen) showTaskView(attempt, index);
-      chooseJob(entry.lesson, index);
-    }
+    if (useView.getState().inPlace !== 'lessons' && !hasScreen) showTaskView(attempt, index);
     unfoldSubject(entry.lesson, index);
     void watch(attempt);
   });
@@ -325,29 +319,26 @@ export function returnToLesson(): void {
   setAddress(parametersOf(entry));
   if (!current || !status) return;
   showTaskView(current, status.index);
-  chooseJob(entry.lesson, status.index);
 }
 
-function closeStrip(): void {
+function closeTask(): void {
   replaceAttempt(undefined);
   endAttempt();
   setLessonOpen(false);
-  setWithoutEditor(false);
-  setJob('build');
 }
 
 /** Lets the lesson wait in its profile, with its files, until `resumeLesson`. */
 export function suspendLesson(): void {
   if (!current) return;
   const saved = save(current.records);
-  closeStrip();
+  closeTask();
   waiting = saved;
 }
 
 function close(): void {
-  closeStrip();
-  // The subject of a subview exists only in the lesson's cluster.
-  if (useApplication.getState().subject) showSubview('diagram');
+  closeTask();
+  // The objects on the user's screen exist only once their cluster is back.
+  showOwnScreen({ ...usePlayer.getState().ownScreen, ...NO_OBJECTS });
   takeOwnFilesBack();
   setAddress({});
 }
@@ -357,7 +348,11 @@ export function leaveLesson(): Promise<void> {
   putLessonAway();
   close();
   save([]);
-  const left = switching.then(leaveLessonCluster);
+  const left = switching.then(async () => {
+    await leaveLessonCluster();
+    const { show: subview = 'diagram', subject = '' } = usePlayer.getState().ownScreen ?? {};
+    if (!current) showOwnScreen({ show: subview, subject });
+  });
   switching = left.catch(() => undefined);
   return left;
 }
@@ -406,7 +401,7 @@ export function nextTask(): Promise<void> {
     const status = show(attempt, await attempt.unchecked());
     const { question } = attempt.lesson.tasks[status.index]!;
     if (isWatched(attempt, status.index) && !question) director.play();
-    await arrangePage(attempt, status);
+    await showTask(attempt, status);
     store(attempt);
     await refresh(attempt);
   });
@@ -449,3 +444,20 @@ export function fastForward(): Promise<void> {
     setForwarding(false);
   });
 }
+
+/** A wait is watched for this long, and the rest of it is skipped, ms. */
+const WATCHED_MS = 8000;
+const skipping = new Timer(pageClock);
+
+function skipWait(): void {
+  const { status, forwarding, solving } = usePlayer.getState();
+  if (!current || !status || forwarding || isWatched(current, status.index)) return;
+  const isRunning = usePlayback.getState().playing && !readCluster().past?.inPast;
+  if (isRunning && !solving && useView.getState().pace === 1) void fastForward();
+  else skipping.set(skipWait, WATCHED_MS);
+}
+
+usePlayer.subscribe(({ status }) => {
+  if (status?.phase !== 'waiting' && status?.phase !== 'holding') skipping.clear();
+  else if (!skipping.running) skipping.set(skipWait, WATCHED_MS);
+});

@@ -14,6 +14,7 @@ import {
   setInExam,
   setPredicting,
 } from '../../base/stores/lessonStore.ts';
+import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
 import { ATTEMPTS_KEY, isOfCurrentLearner } from '../curriculum/progress.ts';
@@ -22,6 +23,8 @@ import type { Home } from './spareProfile.ts';
 /** The part of the player's state that survives a reload. */
 export interface Lasting {
   readonly home: Home;
+  /** What the user saw of their own cluster. Earlier releases did not store it. */
+  readonly ownScreen?: Partial<Screen> | undefined;
   /** Files that the lesson added to the editor, with their text at that time. */
   readonly opened: readonly {
     readonly id: number;
@@ -187,9 +190,9 @@ function saveAgain(): void {
 /** Stores the open lesson for this tab's visit, or that there is none. Returns what it stores. */
 export function save(records: TaskRecord[]): Saved | undefined {
   const visit = visitId() ?? '';
-  const { entry, home, opened, guesses, firstGuesses, helped, revealed, exam } =
+  const { entry, home, ownScreen, opened, guesses, firstGuesses, helped, revealed, exam } =
     usePlayer.getState();
-  const lasting = { home, opened, guesses, firstGuesses, helped, revealed, exam };
+  const lasting = { home, ownScreen, opened, guesses, firstGuesses, helped, revealed, exam };
   lastSaved = entry && {
     visit,
     course: entry.course,
@@ -238,6 +241,11 @@ export function endAttempt(): void {
 /** Records where the visitor returns to. */
 export function rememberHome(home: Home): void {
   usePlayer.setState({ home });
+}
+
+/** Records the screen that the visitor returns to. */
+export function rememberScreen(ownScreen: Partial<Screen>): void {
+  usePlayer.setState({ ownScreen });
 }
 
 /** Records the editor's files that belong to the lesson. */

@@ -4,7 +4,7 @@ import type { Outcome } from '../../../lessons/runCommand.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import { session } from '../../base/session/session.ts';
 import { setVerdicts, showEditor } from '../../base/stores/editorStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { usePanes } from '../../base/stores/paneStore.ts';
 import { markApplied } from '../../panels/editor/apply/applying.ts';
 import { changedLines } from '../../panels/editor/change/changeManifest.ts';
 import { followUndo } from '../../panels/editor/change/followUndo.ts';
@@ -33,8 +33,8 @@ export async function showSolution(attempt: Attempt, index: number): Promise<Out
   const changed = files.findLast(({ file, text }) => file.text !== text);
   if (!changed) return translateOutcome(outcome);
   const lines = changedLines(changed.file.text, changed.text);
-  // The editor must not take the place of the terminal, or of the picture on a phone.
-  const hasRoom = useView.getState().job === 'build' && !window.matchMedia(NARROW).matches;
+  // The editor must not take the place of the terminal, or of the task on a phone.
+  const hasRoom = usePanes.getState().tool === 'editor' && !window.matchMedia(NARROW).matches;
   // The solution's own commands write the files in the lesson's folder.
   if (hasRoom && !isInFolder(changed.file.name)) noteCommand('', 'editor:solved');
   if (hasRoom) showEditor();

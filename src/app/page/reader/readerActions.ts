@@ -5,7 +5,7 @@ export async function openSlides(): Promise<void> {
   (await fetchClicked(() => import('../lectures/switchReading.ts')))?.showAsSlides();
 }
 
-/** Opens the whole page with the cluster of the picture. */
+/** Opens the lesson screen with the cluster of the picture. */
 export async function openLiveCluster(): Promise<void> {
-  (await fetchClicked(() => import('../lectures/switchReading.ts')))?.tryLive();
+  await (await fetchClicked(() => import('./tryPassage.ts')))?.tryPassage();
 }

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'react';
+import { use, useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roomIn } from '../../base/graph/focus.ts';
 import { NARROW_BELOW } from '../../base/graph/grid.ts';
@@ -8,7 +8,7 @@ import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { PicturePlace } from '../../base/draw/useFit.ts';
 import { usePlain } from '../../base/stores/motion.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { can } from '../../base/stores/realStore.ts';
@@ -59,9 +59,8 @@ function roomFor(level: Level, { width, height }: Room, plenty: Room): Room {
 }
 
 /** Returns the zoom below which the map is not fitted; the rest is then reached by dragging. */
-function leastZoom(layout: Layout, width: number, lesson: boolean): number | undefined {
-  if (layout.narrow && layout.rows.length > WHOLE_ROWS) return width / layout.width;
-  return lesson && layout.level === 'card' && layout.width <= width ? 1 : undefined;
+function leastZoom(layout: Layout, width: number): number | undefined {
+  return layout.narrow && layout.rows.length > WHOLE_ROWS ? width / layout.width : undefined;
 }
 
 /** Tells a phone's frame how high the map needs to be. */
@@ -93,14 +92,15 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   );
   const levels = fullTanks || hasBars;
   const strip = legend || levels;
-  const plenty = useLectureMode() === 'live' ? IN_LECTURE : PLENTY;
+  const { scrolls } = use(PicturePlace);
+  const plenty = [useLectureMode() === 'live', scrolls].every(Boolean) ? IN_LECTURE : PLENTY;
   const hasColumn = details && !strip && width - TOOLS_WIDTH >= NARROW_BELOW;
   const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
   const room = roomFor(level, { width: mapWidth, height: height - (strip ? STRIP_PX : 0) }, plenty);
   const layout = useLayout(machines, level, { ...room, fullTanks });
   useHeightRequest(section, layout);
   const camera = useCamera(layout, {
-    leastZoom: leastZoom(layout, mapWidth, useLessonOpen()),
+    leastZoom: scrolls ? leastZoom(layout, mapWidth) : undefined,
     look,
     forget,
     carryOver: anchored,
@@ -148,7 +148,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
         </CameraTools>
       )}
       {levels && <LevelChoice chosen={chosen} choose={choose} />}
-      {diagram && section && !camera.moved && !layout.narrow && (
+      {diagram && section && scrolls && !camera.moved && !layout.narrow && (
         <ApplyLine map={section} layout={layout} />
       )}
       {section && <Explainer map={section} layout={layout} />}

@@ -1,8 +1,9 @@
-import { type ComponentProps, type ComponentType, useEffect, useState } from 'react';
+import { type ComponentProps, type ComponentType, use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { can } from '../../base/stores/realStore.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
+import { PicturePlace } from '../../base/draw/useFit.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
@@ -183,9 +184,10 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const hasTiers = useApplication(
     ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
   );
-  const scrolls = width < SCROLLS_BELOW;
+  const isWhole = !use(PicturePlace).scrolls;
+  const scrolls = width < SCROLLS_BELOW && !isWhole;
   const hasBrowser = shows === 'diagram' && can('request');
-  const stacked = scrolls || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
+  const stacked = width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
   const isShort = height < STRIP_FROM || inLesson;
   const strip =
     hidden || shows === 'time' || width === 0 || !can('seeInside')
@@ -199,6 +201,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     <div
       className={stacked ? 'application in-rows' : 'application'}
       data-alone={alone || undefined}
+      data-whole={isWhole || undefined}
       data-draft={isDraft || undefined}
       ref={setElement}
     >
@@ -222,7 +225,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
             <Body
               {...{ stacked, scrolls, alone, drafting }}
               hasRollouts={!hidden && !isDraft}
-              isLow={scrolls ? isDraft || drafting?.is === 'hidden' : height < BROWSER_FROM}
+              isLow={
+                scrolls ? isDraft || drafting?.is === 'hidden' : isWhole || height < BROWSER_FROM
+              }
             />
           )}
         </div>

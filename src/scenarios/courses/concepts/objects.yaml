@@ -10,7 +10,6 @@ about:
   ko: 세 종류의 워크로드가 Pod를 만드는 방식을 비교합니다.
 start:
   cluster: lesson
-  pace: story
 tasks:
   - id: daemonset
     text:

@@ -15,6 +15,7 @@ import { Clock } from '../clock/Clock.tsx';
 import { ClusterMenu } from '../ClusterMenu.tsx';
 import { HelpButton } from '../help/HelpButton.tsx';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
+import { useLessonRoom } from '../lesson/lateLessonRoom.ts';
 import { LessonsButton } from '../LessonsButton.tsx';
 import { PaceMenu } from '../PaceMenu.tsx';
 import { PageButtons } from '../PageButtons.tsx';
@@ -37,9 +38,11 @@ const PLACES = ['lessons', 'terminal', 'history'] as const;
 
 function PanelButtons({ onOpened }: { onOpened: () => void }) {
   const { t, i18n } = useTranslation('frame');
+  // The lesson screen has tabs for the others.
+  const places = useLessonRoom() ? PLACES.slice(0, 1) : PLACES;
   return (
     <nav aria-label={t('panels')}>
-      {PLACES.map((id) => (
+      {places.map((id) => (
         <button
           key={id}
           type="button"

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LateCompare } from '../../../panels/editor/compose/lateCompose.ts';
 import { Headline } from '../../../panels/editor/Headline.tsx';
-import { LessonSlot } from '../../lessons/LessonSlot.tsx';
+import { LateLessonRoom, useLessonRoom } from '../lesson/lateLessonRoom.ts';
 import { editorShown } from '../../../base/stores/editorStore.ts';
 import { returnToMap, useView } from '../../../base/stores/viewStore.ts';
 import { ChooseRoom } from '../ChooseRoom.tsx';
@@ -18,6 +18,7 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
   const height = useHeightAboveKeys();
   const compares = useView((s) => s.job === 'compare' && !s.inPlace);
   const isCourse = useView((s) => s.inPlace === 'lessons');
+  const isLesson = useLessonRoom();
   useEffect(() => {
     return isCourse ? editorShown.subscribe(returnToMap) : undefined;
   }, [isCourse]);
@@ -31,11 +32,16 @@ export function Narrow({ machines }: { machines: ExpectedMachines }) {
   return (
     <main className={height ? 'narrow keys-up' : 'narrow'} style={{ height }}>
       <Head />
-      <LessonSlot />
-      <Headline />
-      <ViewBar onChosen={uncoverMap} />
-      <ClusterNotes />
-      <Stacked machines={machines} />
+      {isLesson ? (
+        <LateLessonRoom machines={machines} />
+      ) : (
+        <>
+          <Headline />
+          <ViewBar onChosen={uncoverMap} />
+          <ClusterNotes />
+          <Stacked machines={machines} />
+        </>
+      )}
     </main>
   );
 }

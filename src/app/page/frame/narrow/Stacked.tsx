@@ -4,10 +4,8 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { create } from 'zustand';
 import { IconButton } from '../../../base/kit/Button.tsx';
-import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
-import { ControlPlaneFolded } from '../../../panels/canvas/useLayout.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { pictureWanted, wantPicture } from '../../../panels/editor/apply/besideApply.ts';
@@ -16,13 +14,11 @@ import { WhyOverlay } from '../../../views/inspector/why/WhyOverlay.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { editorShown, lastEdit } from '../../../base/stores/editorStore.ts';
-import { useLessonOpen, useWithoutEditor } from '../../../base/stores/lessonStore.ts';
 import type { PanelId } from '../../../base/stores/panels.ts';
 import { hasDraftCaption, useDraft } from '../../../base/stores/draftStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { domName } from '../../../base/stores/views.ts';
 import { frontPanel, select, setDockOpen, useView } from '../../../base/stores/viewStore.ts';
-import { ResultPlace } from '../../lessons/LessonSlot.tsx';
 import { Caption } from '../Caption.tsx';
 import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
 import { MapView } from '../MapView.tsx';
@@ -31,7 +27,6 @@ import { panelName } from '../panels.ts';
 import { useBegun } from '../useBegun.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { useEditorFolded } from '../../../base/stores/useEditorFolded.ts';
-import { useFoldedControlPlane } from './useFoldedControlPlane.ts';
 
 /** Panels that fit below the map, which shows their effects. The others take its place too. */
 const SHORT: ReadonlySet<PanelId> = new Set(['terminal', 'timeline']);
@@ -124,27 +119,6 @@ function OpenPanel({ panel }: { panel: PanelId }) {
   );
 }
 
-function FoldedControlPlane({ onUnfold }: { onUnfold: () => void }) {
-  const { t } = useTranslation('canvas');
-  const names = useCluster((s) => s.machines.filter((m) => s.nodes[m]?.controlPlane).join(', '));
-  return (
-    <button
-      type="button"
-      className="folded-plane"
-      data-id="button/unfold-plane"
-      aria-expanded={false}
-      onClick={onUnfold}
-    >
-      <Mark name="n-ready" size={16} />
-      <b>{t('controlPlane')}</b>
-      <span className="cut grow" title={names}>
-        {names}
-      </span>
-      <ChevronDown size={16} aria-hidden />
-    </button>
-  );
-}
-
 /** Gives the place below the map to what was asked for last: the inspector or the editor. */
 function followRequests(): () => void {
   const stops = [
@@ -179,9 +153,7 @@ function useEditing(): readonly [boolean, (editing: boolean) => void] {
  */
 function EditorFold({ editing, isCovered }: { editing: boolean; isCovered: boolean }) {
   const { t } = useTranslation('frame');
-  const [isOpen, setOpen] = useState(
-    () => useLessonOpen.getState() && !useWithoutEditor.getState(),
-  );
+  const [isOpen, setOpen] = useState(false);
   if (editing && !isOpen) setOpen(true);
   useEffect(() => {
     return editorShown.subscribe((shown) => {
@@ -239,11 +211,9 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
   // A scene that covers the map needs the editor's room too.
   const hasCover = useScene(({ scene }) => !!scene?.Large && scene.kind !== 'schedule') && !touched;
   const folded = (useEditorFolded() || hasCover) && !panel && selected === '';
-  const [mayFold, unfold] = useFoldedControlPlane(panel === 'terminal');
-  const isLow = mayFold && view === 'cluster' && (panel ? panel === 'terminal' : selected === '');
   const state = covered ? 'covered' : folded ? 'folded' : editing ? 'editing' : '';
   return (
-    <div className={`stacked ${state} ${isLow ? 'low-map' : ''} ${isDraft ? 'drafting' : ''}`}>
+    <div className={`stacked ${state} ${isDraft ? 'drafting' : ''}`}>
       {editing && (
         <button
           type="button"
@@ -255,13 +225,9 @@ export function Stacked({ machines }: { machines: ExpectedMachines }) {
         </button>
       )}
       <div className="panel stacked-map" id={`panel-${domName(view)}`} inert={covered}>
-        {isLow && <FoldedControlPlane onUnfold={unfold} />}
         <div className="body">
-          <ControlPlaneFolded value={isLow}>
-            <MapView machines={machines} />
-          </ControlPlaneFolded>
+          <MapView machines={machines} />
         </div>
-        <ResultPlace />
       </div>
       {(begun || isDraft || view === 'traffic') && <Caption />}
       {view === 'application' && (

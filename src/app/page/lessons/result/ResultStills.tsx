@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import type { Attempt } from '../../../../lessons/Attempt.ts';
 import type { Side } from '../../../base/kit/BeforeAfter.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { useRunSentence } from '../../pictures/loadPicture.ts';
@@ -23,7 +22,6 @@ export function ResultStills({ attempt, index, side }: Props) {
   const { result, error } = useResult(attempt, index);
   const [room, setRoom] = useState<HTMLElement | null>(null);
   const box = useSize(room);
-  const size = useMedia(NARROW) ? 'phone' : 'page';
   const sentence = useRunSentence(result?.[side]);
   // A scene explains its own decision. The sentences of other pictures know nothing of the task.
   const isGoal = side === 'after' && !(result && 'scene' in result.after.picture);
@@ -43,7 +41,7 @@ export function ResultStills({ attempt, index, side }: Props) {
   const other = result?.[side === 'after' ? 'before' : 'after'];
   return (
     <div ref={setRoom} data-side={side}>
-      {result ? <RunPicture facts={result[side]} {...{ other, box, size }} /> : <Loading />}
+      {result ? <RunPicture facts={result[side]} {...{ other, box }} size="page" /> : <Loading />}
     </div>
   );
 }

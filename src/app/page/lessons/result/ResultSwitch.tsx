@@ -18,7 +18,6 @@ import { useHistoryVersion } from '../../../base/stores/terminalHistory.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useWork } from '../../../base/stores/workStore.ts';
 import { wantPicture } from '../../../panels/editor/apply/besideApply.ts';
-import { giveRoom, lowerTerminal, whenTerminalIdle } from './giveRoom.ts';
 import { liveResult, namedPicture } from './resultPictures.ts';
 import '../../../base/kit/beforeAfter.css';
 import './result.css';
@@ -35,17 +34,12 @@ interface Props {
 /** A task that ends while the learner looks through the history leaves the page as it is, and so does one in an embed. */
 const keepsPage = (): boolean => readCluster().past?.inPast === true || handedIn().isBlock;
 
-/** Arranges the page for the end of a task. Returns how to stop waiting for the terminal. */
-function arrangeEnd({ lesson }: Attempt, index: number, vars: TaskStatus['vars']) {
-  const task = lesson.tasks[index]!;
-  const isLast = index === lesson.tasks.length - 1;
+/** Opens a result that has both moments on its axis. */
+function showLiveResult({ lesson }: Attempt, index: number, vars: TaskStatus['vars']): void {
+  const live = liveResult(lesson.tasks[index]!);
   // A task can end by itself while the page Lessons is open, which stays.
-  if (useView.getState().inPlace === 'lessons' || !(task.result ?? isLast)) return undefined;
-  if (keepsPage()) return undefined;
-  const live = liveResult(task);
-  if (live) navigate({ view: 'application', show: live.show, subject: fill(live.subject, vars) });
-  wantPicture();
-  return whenTerminalIdle((task.result ?? task.visit) ? giveRoom : lowerTerminal);
+  if (live && useView.getState().inPlace !== 'lessons' && !keepsPage())
+    navigate({ view: 'application', show: live.show, subject: fill(live.subject, vars) });
 }
 
 /** Calls a function whenever the learner acts on the live cluster or goes to a part of it. Returns how to stop. */
@@ -53,8 +47,8 @@ function followUse(onUse: () => void): () => void {
   const stops = [
     useHistoryVersion.subscribe(onUse),
     useWork.subscribe((now, was) => now.clusters !== was.clusters && onUse()),
-    useView.subscribe(({ view, inPlace }, was) => {
-      if (view !== was.view || (inPlace && !was.inPlace)) onUse();
+    useView.subscribe(({ view, viewClicks, inPlace }, was) => {
+      if (view !== was.view || viewClicks !== was.viewClicks || (inPlace && !was.inPlace)) onUse();
     }),
   ];
   return () => stops.forEach((stop) => stop());
@@ -64,13 +58,12 @@ function followUse(onUse: () => void): () => void {
 export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
   const { t } = useTranslation(['taskResult', 'beforeAfter']);
   const place = useResultPlace();
-  const isTyping = useView((s) => s.job === 'type');
   const [side, setSide] = useState<Side | undefined>(() =>
     namedPicture(attempt.lesson.tasks[index]!) && !keepsPage() ? 'after' : undefined,
   );
   const close = (): void => setSide(undefined);
   useEffect(() => {
-    return arrangeEnd(attempt, index, vars);
+    showLiveResult(attempt, index, vars);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a finished task's variables stay
   }, [attempt, index]);
   useEffect(() => {
@@ -80,12 +73,11 @@ export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
   useEscape(isShown && close, 'front');
   useRootClass('shows-result', isShown);
   const choose = (choice: (typeof CHOICES)[number]): void => {
-    if (choice === 'live') return close();
-    giveRoom();
-    setSide(choice);
+    wantPicture();
+    setSide(choice === 'live' ? undefined : choice);
   };
   // Embeds and presentations have no place for the stills.
-  if (!place && !isTyping) return null;
+  if (!place) return null;
   return (
     <>
       <Segmented
@@ -93,12 +85,11 @@ export function ResultSwitch({ attempt, status: { index, vars } }: Props) {
         idPrefix="result"
         label={t('beforeAfter:label')}
         values={CHOICES}
-        value={(place && side) ?? 'live'}
+        value={side ?? 'live'}
         textOf={(choice) => (choice === 'live' ? t('live') : t(`beforeAfter:${choice}`))}
         onChoose={choose}
       />
-      {place &&
-        side &&
+      {side &&
         createPortal(
           <section className="task-result" aria-label={t('region')} data-id="region/result">
             <Guard what="panel">

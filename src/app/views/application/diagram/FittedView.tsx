@@ -1,5 +1,14 @@
 import { ViewportPortal } from '@xyflow/react';
-import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react';
+import {
+  type FocusEvent,
+  type ReactNode,
+  use,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useRef,
+} from 'react';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
@@ -24,6 +33,8 @@ interface Props extends Size {
 /** A subject that takes more than this share of the panel's height only has to begin in view. */
 const SUBJECT_SHARE_MAX = 0.7;
 const SUBJECT_START = 120;
+/** Where pictures are shown whole, the drawing shrinks to this scale. */
+const WHOLE_LEAST = 0.6;
 
 /** Returns what must be in view of a subject. A drawing that does not fit has the scale `LEGIBLE`. */
 function startOf(subject: Subject, { height }: Size): Subject {
@@ -57,7 +68,8 @@ export function FittedView({ width, height, panel, isNarrowed, children, ...layo
   const zoom = Math.min(panel.width / width, panel.height / height);
   // A drawing that is too high to stay legible is dragged, except in a presentation or a wide block.
   const isDragged = !panel.alone || panel.stacked;
-  const leastZoom = isDragged ? Math.min(LEGIBLE, panel.width / width) : undefined;
+  const least = use(PicturePlace).scrolls ? LEGIBLE : WHOLE_LEAST;
+  const leastZoom = isDragged ? Math.min(least, panel.width / width) : undefined;
   const camera = useCamera(picture, { leastZoom, forget: refit });
   const { setBox, reveal } = camera;
   const fit = useEffectEvent(() => camera.moved && camera.fit());
@@ -83,7 +95,7 @@ export function FittedView({ width, height, panel, isNarrowed, children, ...layo
           </ViewportPortal>
         </CameraView>
       </div>
-      {(camera.moved || zoom < LEGIBLE || canGrow) && <CameraTools camera={camera} />}
+      {(camera.moved || zoom < least || canGrow) && <CameraTools camera={camera} />}
     </>
   );
 }

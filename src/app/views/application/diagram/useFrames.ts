@@ -1,12 +1,14 @@
-import { useEffect, useMemo, useReducer, useState } from 'react';
+import { use, useEffect, useMemo, useReducer, useState } from 'react';
 import type { AppNamespace } from '../../../../protocol/application.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { usePanes } from '../../../base/stores/paneStore.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
 import { withGonePods } from './changes/withGonePods.ts';
 import { useDiagram } from './diagramStore.ts';
@@ -190,7 +192,14 @@ export function useFrames(
   const own = useSetting(now, draft, kept, holding || pointed !== undefined);
   const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);
   const { open, essential } = useOpen(now, draft, found);
-  const all = useNamespaces(now, drafting);
+  const known = useNamespaces(now, drafting);
+  const inLesson = useLessonOpen();
+  // A lesson gives the room of the cluster's own folded Namespaces to its subject.
+  const isBrief = usePanes((panes) => inLesson && !panes.hasAllControls && !alone);
+  const all = useMemo(() => {
+    const own = known.filter(({ ns }) => !ns.system || open.has(ns.name));
+    return isBrief && own.length > 0 ? own : known;
+  }, [known, isBrief, open]);
   const chip = unapplied?.draft.chip;
   const setting = useMemo(() => {
     const whole = {
@@ -203,6 +212,7 @@ export function useFrames(
     return draft ? withRoomFor(whole, draft) : whole;
   }, [own, stacked, staysFull, draft, kept, chip]);
   const sheetsIn = useMemo(() => sheetsByRoom(setting), [setting]);
+  const isWhole = !use(PicturePlace).scrolls;
   const usual = useTypeScale();
   // Callouts and open rules need the room that a larger drawing would take, and so does what is still to be written.
   const growth =
@@ -221,7 +231,7 @@ export function useFrames(
     const room = { width, height };
     if (height === Infinity) return { frames: drawing(open)(room), room, scale: 1, canGrow: false };
     const fit = (names: ReadonlySet<string>, ceiling: number): Scaled =>
-      largestScaled(room, { usual, most: Math.min(most, ceiling) }, drawing(names));
+      largestScaled(room, { usual, most: Math.min(most, ceiling), isWhole }, drawing(names));
     const whole = fit(open, kept.scale);
     const names = essential.size < open.size && hides(whole, subject) ? essential : open;
     const scaled = names === open ? whole : fit(names, kept.scale);
@@ -235,6 +245,7 @@ export function useFrames(
     width,
     height,
     usual,
+    isWhole,
     most,
     kept,
     sheetsIn,

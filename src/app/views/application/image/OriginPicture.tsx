@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageOrigin } from '../../../../protocol/imageOrigin.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { clamp, rectAt, rectStyle, type Size } from '../../../base/kit/geometry.ts';
@@ -132,6 +133,7 @@ function Planned({ plan, content, controls, head }: PlannedProps) {
 /** Where an image comes from: the computer, the registry, and each node's cache and Pods. */
 export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }: Props) {
   const { t } = useTranslation('origin');
+  const { scrolls } = use(PicturePlace);
   const content = contentOf(origin, t);
   const head = <Head {...{ origin, controls }} />;
   const layoutOf = (name: keyof typeof LABELS, plan: Plan, above = 0) => {
@@ -143,7 +145,7 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     const plans = [tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t)];
     // The short plan cannot show how a loaded image reached the nodes.
     if (isOnSlide && !content.computer?.isLoaded) plans.push(shortPlan(content, t));
-    const height = isOnSlide ? room.height - TALL_HEAD_MAX : Infinity;
+    const height = isOnSlide || !scrolls ? room.height - TALL_HEAD_MAX : Infinity;
     return (
       <div className="origin-picture" data-layout="tall">
         {head}

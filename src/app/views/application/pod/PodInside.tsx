@@ -1,8 +1,11 @@
-import { type MouseEvent, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { PodInside as Inside } from '../../../../protocol/podInside.ts';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -90,11 +93,7 @@ function Opened({ id }: { id: string }) {
           </div>
         )}
         {pod && size.width > 0 && (
-          <Drawing
-            pod={pod}
-            size={size}
-            workload={workloadNamed(pod.namespace, nameInKey(workload))}
-          />
+<Fitted size={size} about={id}>{(fitted) => <Drawing pod={pod} size={fitted} workload={workloadNamed(pod.namespace, nameInKey(workload))} />}</Fitted>
         )}
         {pod && hidden && <HiddenNote about="details" />}
         {gone && (
@@ -106,6 +105,19 @@ function Opened({ id }: { id: string }) {
         )}
       </div>
     </SubviewFrame>
+  );
+}
+
+const SHRINKS = [{ width: 0, height: 0, smallestText: 12, scaleMax: 1, fills: 'content' }] as const;
+
+/** Shrinks the drawing to its room where pictures are shown whole. */
+function Fitted(props: { size: Size; about: string; children: (room: Size) => ReactNode }) {
+  const { size, about, children } = props;
+  if (use(PicturePlace).scrolls) return children(size);
+  return (
+    <PictureFrame box={{ ...size, height: size.height - 1 }} layouts={SHRINKS} about={about}>
+      {({ room }) => <div>{children(room)}</div>}
+    </PictureFrame>
   );
 }
 

@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import type { Finding } from '../../../../protocol/problems.ts';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { Callout } from './Callout.tsx';
@@ -32,10 +33,11 @@ interface Props {
 /** Draws who can reach a Service. Its controls appear only within `Actions`. */
 export function ServicePicture({ access, problems, room, way, tools, isOnSlide }: Props) {
   const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
+  const isWhole = !use(PicturePlace).scrolls || isOnSlide;
   if (way) {
     const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
     const narrow = narrowSizes(access, way).map((one) => ({ ...one, ...LABELS, scaleMax }));
-    const height = isOnSlide ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
+    const height = isWhole ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>
         {callout}

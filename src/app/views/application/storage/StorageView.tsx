@@ -1,7 +1,8 @@
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { WhatIfEvent } from '../../../../protocol/storage.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { Select } from '../../../base/kit/choices.tsx';
@@ -78,6 +79,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
   const [path, setPath] = useState<string>();
   const { key, facts, isAsking, hasTried, tryIt } = useStorage(subject, path);
   const [{ width, height }, setElement, element] = useRoom();
+  const { scrolls } = use(PicturePlace);
   const isWide = width >= WIDE_FROM;
   const pending = facts && boardRow(facts, path);
   const offered = (!pending && facts?.whatIf) || [];
@@ -108,7 +110,7 @@ function OpenedStorage({ subject }: { readonly subject: string }) {
         {telling && width > 0 && (
           <StoragePicture
             {...{ telling, path }}
-            room={{ width, height: isWide ? height : Infinity }}
+            room={{ width, height: isWide || !scrolls ? height : Infinity }}
             callout={pending && isWide && callout}
             isLive
           />

@@ -95,6 +95,7 @@ export function PathTab({ size, isBlock }: { size: PathSize; isBlock: boolean })
   return (
     <div
       className={`fills path-tab ${large ? 'large' : 'small'} ${isUpright && leg !== 'service' ? 'follows' : ''}`}
+      data-leg={leg}
     >
       {hasLegs && !isUpright && <Comparison />}
       {large || (isUpright && !isBlock) ? (

@@ -2,10 +2,11 @@ import { fetchLate } from '../../../../base/kit/fetchLate.ts';
 import { queryParameters } from '../../../../base/link/address.ts';
 import { director } from '../../../../base/stores/Director.ts';
 import { findLesson, listCourseOf } from '../../../curriculum/catalogue.ts';
-import { TaskStrip, LessonBar } from '../../../lessons/LessonSlot.tsx';
+import { TaskPane, LessonBar } from '../../../lessons/LessonSlot.tsx';
 import { openLink } from '../../../lessons/openLink.ts';
 import { lessonPrepared } from '../../../lessons/player.ts';
 import { setUpAhead } from '../../../lessons/setUpAhead.ts';
+import { LateLessonRoom } from '../../lesson/lateLessonRoom.ts';
 import { usePage } from '../pageStore.ts';
 import type { Item, Preparation } from '../Item.ts';
 
@@ -20,7 +21,12 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
   const query = queryParameters(url.search);
   const name = query.get('lesson') ?? '';
   const parts = fetchLate(() =>
-    Promise.all([TaskStrip.prepare(), LessonBar.prepare(), listCourseOf(name)]),
+    Promise.all([
+      LateLessonRoom.prepare(),
+      TaskPane.prepare(),
+      LessonBar.prepare(),
+      listCourseOf(name),
+    ]),
   );
   // The first lesson is set up while they download, and the first use of each reports its failure.
   if (isFirst) parts.catch(() => undefined);

@@ -56,6 +56,14 @@ function laidOut(room: Size, draw: (room: Size) => readonly Placed[]): Omit<Scal
   return { frames: keepsForms ? lower : frames, room };
 }
 
+/** The scales that are tried for a drawing that must be whole, and does not fit. */
+const WIDER = [LEGIBLE, 0.82, 0.72];
+
+/** Returns the scale at which all frames are in view. */
+function wholeScale({ frames, room, scale }: Scaled): number {
+  return scale * Math.min(1, room.height / heightOf(frames));
+}
+
 /** Returns the scale that leaves a panel room for three columns. */
 export const roomyScale = (width: number, usual: number): number =>
   Math.min(usual, width / THREE_COLUMNS);
@@ -66,7 +74,7 @@ export const roomyScale = (width: number, usual: number): number =>
  */
 export function largestScaled(
   panel: Size,
-  { usual, most }: { readonly usual: number; readonly most: number },
+  { usual, most, isWhole }: { readonly usual: number; readonly most: number; readonly isWhole?: boolean },
   draw: (room: Size) => readonly Placed[],
 ): Scaled {
   const at = (scale: number): Scaled => {
@@ -78,6 +86,11 @@ export function largestScaled(
   };
   const least = Math.max(LEGIBLE, Math.min(most, roomyScale(panel.width, usual)));
   const first = at(least);
+  if (isWhole && (isCramped(first) || wholeScale(first) < LEGIBLE)) {
+    // A wider layout is lower, so it may have to shrink less.
+    const tried = [first, ...WIDER.map(at)].sort((a, b) => wholeScale(b) - wholeScale(a));
+    return tried.find((one) => !isCramped(one) && wholeScale(one) >= WIDER.at(-1)!) ?? tried[0]!;
+  }
   if (isCramped(first) && !isCramped(at(LEGIBLE))) {
     for (let scale = least / STEP; scale > LEGIBLE; scale /= STEP) {
       const scaled = at(scale);

@@ -1,5 +1,5 @@
 import { Eye, WandSparkles } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
@@ -117,16 +117,6 @@ function SolveButton({ onSolve }: { onSolve: () => void }) {
   );
 }
 
-/** Scrolls a box back from a hint to its beginning when it gets another text. */
-function useTopOn(textId: string) {
-  const box = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    box.current?.scrollTo({ top: 0 });
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the ID changes with the content
-  }, [textId]);
-  return box;
-}
-
 /** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
 export function TaskBody({ entry, status }: Props) {
   const { t } = useTranslation('lessons');
@@ -141,7 +131,6 @@ export function TaskBody({ entry, status }: Props) {
   const hasSolution = task.solution.length > 0;
   const mayWait =
     status.hasActed === true || status.phase !== 'open' || task.solution.every((step) => step.wait);
-  const textBox = useTopOn(`${index} ${done}`);
   const printed = outcome?.output;
   const say = (text: Text | undefined) => (
     <LessonText text={text} vars={vars} language={lesson.language} AsCode={TaskCode} />
@@ -161,8 +150,10 @@ export function TaskBody({ entry, status }: Props) {
     needsReset ? setAsked({ index, times: (asked?.times ?? 0) + 1 }) : void solveTask();
   return (
     <>
-      <div className="task-text grow" ref={textBox}>
-        <div aria-live="polite">
+<div className="task-live" aria-live="polite">
+{/* A new box starts at its top. */}
+<div className="task-text" key={`${index} ${done}`}>
+        <div>
           <UndoReset />
           <ChangeLink />
           <div className="task-main">
@@ -187,7 +178,7 @@ export function TaskBody({ entry, status }: Props) {
           {!done && <Note entry={entry} status={status} />}
         </div>
         {printed && (
-          <Verbatim className="code-block" data-id="lesson/output">
+          <Verbatim className="code-block" aria-live="off" data-id="lesson/output">
             {printed}
           </Verbatim>
         )}
@@ -198,7 +189,7 @@ export function TaskBody({ entry, status }: Props) {
         )}
         {isAsking && <SolveOffer key={asked.times} onChosen={() => setAsked(undefined)} />}
       </div>
-      <div className="task-actions">
+</div><div className="task-actions">
         {done && !exam && <TaskResult status={status} />}
         {hint && !isHintMain && (
           <Button look="bare" data-id="lesson/hint" onClick={showHint}>

@@ -6,7 +6,6 @@ import type { KeyAfter } from '../../../base/kit/translate.ts';
 import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
@@ -20,13 +19,14 @@ import { openLesson } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { resetTask } from '../resetTask.ts';
 import { ExamHead } from './ExamHead.tsx';
+import { UndoReset } from './Reset.tsx';
 import { TaskBody } from './TaskBody.tsx';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { siblingUrl } from '../../../base/link/experimentUrl.ts';
 import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import '../lessons.css';
-import './strip.css';
+import './task.css';
 
 function LessonHead({ entry }: { entry: Entry }) {
   const { lesson } = entry;
@@ -65,7 +65,7 @@ function LessonHead({ entry }: { entry: Entry }) {
   );
 }
 
-function StripMenu({ entry }: { entry: Entry }) {
+function TaskMenu({ entry }: { entry: Entry }) {
   const { t } = useTranslation('lessons');
   const inExam = usePlayer((p) => p.exam !== undefined);
   const item = (id: KeyAfter<'lessons:menu.'>, act: () => unknown): MenuEntry => ({
@@ -98,39 +98,27 @@ function StripMenu({ entry }: { entry: Entry }) {
   );
 }
 
-/** Returns whether the picture can spare width for finding a fault. The map, the inspector and a Browser under load cannot. */
-function useWideTerminal(entry: Entry | undefined): boolean {
-  const isDiagram = useView(({ view, selected }) => view === 'application' && selected === '');
-  return useCausesHidden() && isDiagram && !entry?.lesson.start.steps.some((step) => step.load);
-}
-
-/** The current task with its help and progress, above whatever panel is open. */
-export function TaskStrip() {
+/** The current task with its help and progress. */
+export function TaskPane() {
   const { t } = useTranslation('lessons');
   const { entry, status, error, exam } = usePlayer();
-  const isWide = useWideTerminal(entry);
   const isCovered = useView(({ inPlace }) => inPlace === 'lessons');
   usePageTitle(entry && !exam && !isCovered ? plainTitle(entry.lesson.title) : undefined);
   if (!entry) return null;
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   return (
-    <section
-      className="task-strip flex-row"
-      aria-label={t('strip')}
-      data-id="region/task"
-      data-phase={phase}
-      data-wide-terminal={isWide || undefined}
-    >
+    <section className="task-pane" aria-label={t('strip')} data-id="region/task" data-phase={phase}>
       {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}
+      <TaskMenu entry={entry} />
       {phase === 'preparing' && <output className="task-text dim grow">{t('preparing')}</output>}
       {error && (
         <div className="task-text grow" role="alert">
           <p className="task-warning">{t('failed')}</p>
           <Verbatim className="code-block">{error}</Verbatim>
+<UndoReset />
         </div>
       )}
       {!error && status && <TaskBody entry={entry} status={status} />}
-      <StripMenu entry={entry} />
     </section>
   );
 }

@@ -1,0 +1,143 @@
+import { Ellipsis } from 'lucide-react';
+import { memo, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { PLACES } from '../../../base/draw/fitPicture.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { IconButton } from '../../../base/kit/Button.tsx';
+import { Guard } from '../../../base/kit/Guard.tsx';
+import { late } from '../../../base/kit/late.tsx';
+import { Loading } from '../../../base/kit/Loading.tsx';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { setResultPlace, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { toggleChoice, usePanes } from '../../../base/stores/paneStore.ts';
+import { domName } from '../../../base/stores/views.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { Editor } from '../../../panels/editor/Editor.tsx';
+import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
+import { Inspector } from '../../../views/inspector/Inspector.tsx';
+import { LessonSlot } from '../../lessons/LessonSlot.tsx';
+import { Caption } from '../Caption.tsx';
+import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
+import { Shown } from '../MapArea.tsx';
+import { PanelBody } from '../PanelBody.tsx';
+import type { RoomProps } from '../RoomProps.ts';
+import { ViewBar } from '../ViewBar.tsx';
+import { followRequests } from './followRequests.ts';
+import { PaneTabs } from './PaneTabs.tsx';
+import './lessonRoom.css';
+
+const TriedPassage = late(
+  async () => (await import('../../reader/TriedPassage.tsx')).TriedPassage,
+  Loading,
+);
+
+/** Windows with room for twenty lines of a file above the terminal. */
+const TALL = '(min-height: 860px)';
+
+type Props = Pick<RoomProps, 'machines'>;
+
+const Picture = memo(function Picture({ machines }: Props) {
+  const { t } = useTranslation('frame');
+  const view = useView((s) => s.view);
+  const isInside = useView((s) => s.inPlace === 'controlplane');
+  const hasAllControls = usePanes((panes) => panes.hasAllControls);
+  return (
+    <>
+      <div className="map-area">
+        <div>
+          <ViewBar hasPicture={hasAllControls} hasSlots isFolded={isInside}>
+            <IconButton
+              icon={Ellipsis}
+              label={t('moreControls')}
+              data-id="button/more-controls"
+              aria-expanded={hasAllControls}
+              onClick={() => toggleChoice('hasAllControls')}
+            />
+          </ViewBar>
+        </div>
+        <div id={`panel-${domName(view)}`} className="panel">
+          <Shown machines={machines} />
+        </div>
+        <div className="movable" ref={setResultPlace} />
+      </div>
+      <Guard what="strip">
+        <Caption />
+      </Guard>
+    </>
+  );
+});
+
+/** The editor appears when it is first needed, and then keeps its caret behind the other tabs. */
+const EditorPane = memo(function EditorPane({ isShown }: { isShown: boolean }) {
+  const [wasShown, setWasShown] = useState(isShown);
+  if (isShown && !wasShown) setWasShown(true);
+  return (
+    <div id="panel-editor" className="panel lesson-editor" inert={!isShown}>
+      <Guard what="panel">{wasShown && <Editor />}</Guard>
+    </div>
+  );
+});
+
+function HistoryPane() {
+  const form = useView((s) => historyFormOf(s.tab)) ?? 'timeline';
+  return (
+    <div id="panel-history" className="panel lesson-tool dock dock-body flex-column">
+      <header className="flex-spread">
+        <HistoryForms form={form} />
+        <LateScrubber />
+      </header>
+      <PanelBody tab={form} />
+    </div>
+  );
+}
+
+function InspectorPane() {
+  const selected = useView((s) => s.selected);
+  return (
+    <div id="panel-inspector" className="panel lesson-tool inspector-panel">
+      <Guard what="panel" about={selected}>
+        <Inspector />
+      </Guard>
+    </div>
+  );
+}
+
+/** The task, the tools and the picture. Every arrangement has the same elements, and the stylesheet places them. */
+export function LessonRoom({ machines }: Props) {
+  const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
+  const inLesson = useLessonOpen();
+  const isPhone = useMedia(NARROW);
+  const isSplit = (useMedia(TALL) || !inLesson) && arrangement === 'both' && !isPhone;
+  const shown = isPhone ? front : isSplit && tool === 'editor' ? 'terminal' : tool;
+  useEffect(() => {
+    return followRequests();
+  }, []);
+  return (
+    <div
+      className="lesson-room"
+      data-arrangement={arrangement}
+      data-shown={shown}
+      data-split={isSplit || undefined}
+      data-enlarged={isEnlarged || undefined}
+      data-all-controls={hasAllControls || undefined}
+    >
+      <PicturePlace value={PLACES.lesson}>
+        <div id="panel-task" className="panel lesson-task">
+          {inLesson ? <LessonSlot /> : <TriedPassage />}
+        </div>
+        <PaneTabs {...{ shown, isPhone, isSplit }} />
+        <EditorPane isShown={isSplit || shown === 'editor'} />
+        {shown === 'terminal' && (
+          <div className="panel lesson-tool">
+            <PanelBody tab="terminal" />
+          </div>
+        )}
+        {shown === 'history' && <HistoryPane />}
+        {shown === 'inspector' && <InspectorPane />}
+        <div id="panel-picture" className="lesson-picture" inert={isPhone && shown !== 'picture'}>
+          <Picture machines={machines} />
+        </div>
+      </PicturePlace>
+    </div>
+  );
+}

@@ -1,0 +1,129 @@
+import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
+import type { Lesson } from '../../../lessons/Lesson.ts';
+import { isInFolder } from '../../../lessons/lessonFolder.ts';
+import { fill } from '../../../lessons/variables.ts';
+import { resetUnfolded } from '../../base/stores/applicationStore.ts';
+import { panelNamed } from '../../base/stores/panels.ts';
+import {
+  activateFile,
+  activateFileNamed,
+  openFile,
+  showEditor,
+  useEditor,
+} from '../../base/stores/editorStore.ts';
+import type { EditorFile } from '../../base/stores/editorStore.ts';
+import { setTaskLine } from '../../base/stores/taskLine.ts';
+import { setNamedNamespace } from '../../base/stores/lessonStore.ts';
+import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
+import { arrangePanes, beginWith, type Tool } from '../../base/stores/paneStore.ts';
+import { showView, useView } from '../../base/stores/viewStore.ts';
+import { scripted } from '../../base/stores/workStore.ts';
+import { dropBlankFile } from './ownFiles.ts';
+import { usePlayer, taskView } from './playerStore.ts';
+import { newClusterDrawn } from './spareProfile.ts';
+import { arrangementOf, panelOf, toolOf } from './arrangement.ts';
+import { navigate } from '../../base/screen/navigate.ts';
+import { currentScreen } from '../../base/screen/currentScreen.ts';
+import type { Screen } from '../../base/screen/Screen.ts';
+import { oneSpelling } from '../../base/picture/oneSpelling.ts';
+
+/** Returns the view that a task or an earlier one names. Without one, a lesson begins on the map. */
+function viewOfTask({ lesson, records }: Attempt, index: number): Partial<Screen> {
+  const named = taskView(lesson, index);
+  if (!named && records.length > 1) return {};
+  const { show } = currentScreen();
+  // A subview that the learner has opened stays until a task names a view itself.
+  const isNew = lesson.tasks[index]!.view !== undefined || records.length === 1;
+  return {
+    view: named === 'race' ? 'traffic' : (named ?? 'cluster'),
+    tab: named === 'race' ? 'race' : 'path',
+    leg: lesson.tasks.slice(0, index + 1).findLast((task) => task.leg)?.leg ?? 'service',
+    ...((show === 'access' || (isNew && show !== 'matrix')) && { show: 'diagram' }),
+  };
+}
+
+/** Returns to the view that the text of a resumed task describes. */
+export function showTaskView(attempt: Attempt, index: number): void {
+  navigate(viewOfTask(attempt, index));
+}
+
+/** Returns the screen with which a task begins, apart from its panel and selection. */
+function screenOfTask(
+  attempt: Attempt,
+  { index, vars }: Pick<TaskStatus, 'index' | 'vars'>,
+): Partial<Screen> {
+  // A task's `namespace` is for the diagram.
+  const { namespace: _, ...task } = attempt.lesson.tasks[index]!;
+  const { show, subject = '' } = oneSpelling(task);
+  return {
+    ...viewOfTask(attempt, index),
+    ...(show && { view: 'application', show, subject: fill(subject, vars), select: '' }),
+  };
+}
+
+/** Gives the diagram to the Namespace that a task or an earlier one names. */
+export function unfoldSubject({ tasks }: Lesson, index: number): void {
+  const named = tasks.slice(0, index + 1).findLast((task) => task.namespace)?.namespace;
+  setNamedNamespace(named ?? '');
+  if (named) resetUnfolded({ default: false, [named]: true });
+}
+
+/** Returns the id of the file that a task or an earlier one has opened; 0 if it is closed. */
+function fileOf({ tasks }: Lesson, index: number): number {
+  const name = tasks.slice(0, index + 1).findLast((t) => t.open)?.open;
+  // Another file may have had its name: `web-2.yaml`.
+  const isNamed = (f: EditorFile): boolean =>
+    [f.name, f.name.replace(/\.yaml$/, ''), f.name.replace(/-\d+\.yaml$/, '')].includes(name ?? '');
+  return useEditor.getState().files.findLast(isNamed)?.id ?? 0;
+}
+
+usePlayer.subscribe(({ entry, status }) => {
+  if (!entry || !status || status.phase === 'done') return setTaskLine(0, 0);
+  setTaskLine(fileOf(entry.lesson, status.index), entry.lesson.tasks[status.index]?.line ?? 0);
+});
+
+/** Opens the address that a finished task names in the Browser of the Application view. */
+export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
+  const address = lesson.tasks[index]!.visit;
+  // A task can end by itself while the page Lessons is open, which stays.
+  if (!address || useView.getState().inPlace === 'lessons') return;
+  const { visit } = await import('../../views/application/request/sending.ts');
+  showView('application');
+  await visit(fill(address, vars));
+}
+
+/** An exam has the terminal, unless the task opens a file. */
+function firstTool(lesson: Lesson, index: number): Tool | undefined {
+  const tool = toolOf(lesson, index);
+  return usePlayer.getState().exam && !lesson.tasks[index]!.open ? 'terminal' : tool;
+}
+
+/** Arranges the screen for a lesson that opens at a task. All tasks of an exam have the same arrangement. */
+export function arrangeLesson(lesson: Lesson, index: number): void {
+  const arrangement = usePlayer.getState().exam ? 'terminal' : arrangementOf(lesson);
+  const fallback = arrangement === 'picture' ? undefined : 'terminal';
+  arrangePanes(arrangement, firstTool(lesson, index) ?? fallback);
+}
+
+/** Opens the view, the file and the tool of a task, and selects its object. */
+export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
+  const { lesson, records } = attempt;
+  const { open, line, select = '' } = lesson.tasks[index]!;
+  navigate(screenOfTask(attempt, { index, vars }));
+  unfoldSubject(lesson, index);
+  if (open && isInFolder(open)) activateFileNamed(open);
+  else if (open) {
+    const text = await attempt.manifest(open);
+    scripted(() => openFile(open, text));
+  } else if (records.length === 1) openFile('scratch', '');
+  if (records.length === 1) dropBlankFile();
+  if (line) activateFile(fileOf(lesson, index));
+  const panel = panelNamed(panelOf(lesson, index));
+  if (panel) navigate({ panel });
+  if (open ?? line) showEditor();
+  beginWith(firstTool(lesson, index), fill(select, vars));
+  // A new cluster starts without a selection; one that was made while it was prepared stays.
+  const hasChosen = records.length === 1 && useView.getState().selected !== '';
+  // The previous lesson or lecture may have had an object of the same name.
+  if (select && !hasChosen) void newClusterDrawn().then(() => selectWhenThere(fill(select, vars)));
+}

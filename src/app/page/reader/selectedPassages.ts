@@ -1,0 +1,11 @@
+import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import type { Article } from '../lectures/articleStore.ts';
+import { useRehearsed } from '../lectures/articleStore.ts';
+import { passagesOf, picturedBy } from './passages.ts';
+
+/** Returns the passage that is being read, and the one whose picture it has. */
+export function selectedPassages({ entry, place }: Article) {
+  const all = passagesOf(lectureOutline(entry.lecture), useRehearsed.getState());
+  const index = all.findLastIndex(({ step, slide }) => step === place.step && slide <= place.slide);
+  return { read: all[index]!, pictured: picturedBy(all, index) };
+}

@@ -1,0 +1,21 @@
+import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
+import { fill } from '../../../lessons/variables.ts';
+import { applyLine, commandsOf } from '../lectures/commandsOf.ts';
+import type { Slide } from '../lectures/Slide.ts';
+
+/** Commands that fail when they are repeated. */
+const WORKS_ONCE =
+  /^(kubectl( -n \S+)? (create|run|expose|delete|autoscale|taint|debug)|helm (un)?install) /;
+
+/**
+ * Returns the command that a reader gets at the prompt. One that can be repeated is preferred, because
+ * the other kind needs the cluster as it was before the picture.
+ */
+export function triedCommand(step: ActingStep, slide: Pick<Slide, 'vars' | 'isBefore'>) {
+  const commands = commandsOf(step, slide).map((line) => line.trim());
+  const named = 'command' in step && step.command ? [fill(step.command, slide.vars)] : [];
+  const repeatable = [...named, ...commands].find((line) => !WORKS_ONCE.test(line));
+  const ofFile = 'file' in step && step.file ? applyLine(step.file) : '';
+  const line = (slide.isBefore ? undefined : repeatable) ?? commands[0] ?? ofFile;
+  return { line, worksOnce: !slide.isBefore && WORKS_ONCE.test(line) };
+}

@@ -1,0 +1,37 @@
+import { navigate } from '../../base/screen/navigate.ts';
+import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
+import { arrangePanes, beginWith } from '../../base/stores/paneStore.ts';
+import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { proposeLine } from '../../base/stores/terminalLines.ts';
+import { useArticle } from '../lectures/articleStore.ts';
+import { goLive } from '../lectures/lecturePlayer.ts';
+import { replacePage } from '../lectures/replacePage.ts';
+import { arrangementFor } from '../lessons/arrangement.ts';
+import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
+import { selectedPassages } from './selectedPassages.ts';
+import { triedCommand } from './triedCommand.ts';
+
+/** Goes from the article to the lesson screen, with the selected passage, its picture and its command. */
+export function tryPassage(): Promise<void> {
+  return replacePage('playground', async () => {
+    const { pictured } = selectedPassages(useArticle.getState()!);
+    if (!pictured || !('do' in pictured.written)) return;
+    const step = pictured.written;
+    const isAboutFile = ('file' in step && !!step.file) || step.do.some(({ apply }) => apply);
+    const tools = ['terminal', isAboutFile ? 'editor' : undefined] as const;
+    // The terminal itself takes the place of a picture of commands.
+    const pictures = traitsOf(step).drawsCommands ? [] : [step];
+    arrangePanes(arrangementFor(tools, pictures), 'terminal');
+    await goLive({
+      startsBefore: (slide) => triedCommand(step, slide).worksOnce,
+      async onReady(slide) {
+        const { line, worksOnce } = triedCommand(step, slide);
+        proposeLine(line);
+        const { scene, about = '' } = await screenOfPicture(step, slide.vars);
+        if (!scene || !slide.scene || worksOnce) return;
+        navigate({ scene, about, beat: uniqueBeatNames(slide.scene.beats)[slide.scene.beat]! });
+      },
+    });
+    if (useLectureMode.getState() === 'live') beginWith('terminal');
+  });
+}
