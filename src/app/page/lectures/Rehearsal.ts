@@ -2,7 +2,8 @@ import revision from 'virtual:engine-revision';
 import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { CheckResult } from '../../../lessons/checks.ts';
 import { evaluate, kindsRead } from '../../../lessons/checks.ts';
-import type { ActingStep,
+import type {
+  ActingStep,
   Chapter,
   HopName,
   Lecture,
@@ -63,7 +64,6 @@ export interface RehearsalPort extends Omit<LessonPort, 'transport' | 'files'> {
   /** Is awaited wherever the rehearsal can stand still for any length of time. */
   readonly pause?: () => Promise<void>;
 }
-
 
 /** What a step's actions have led to. */
 type Result = Required<Pick<Slide, 'at' | 'output' | 'requests'>>;

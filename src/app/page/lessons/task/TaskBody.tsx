@@ -150,46 +150,47 @@ export function TaskBody({ entry, status }: Props) {
     needsReset ? setAsked({ index, times: (asked?.times ?? 0) + 1 }) : void solveTask();
   return (
     <>
-<div className="task-live" aria-live="polite">
-{/* A new box starts at its top. */}
-<div className="task-text" key={`${index} ${done}`}>
-        <div>
-          <UndoReset />
-          <ChangeLink />
-          <div className="task-main">
-            <div>
-              <p className="task-goal">
-                {done && (
-                  <b className="task-done">
-                    {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
-                  </b>
-                )}
-                {say(done && !exam ? task.after : task.text)}
-              </p>
-              {!exam && <Prediction lesson={lesson} status={status} />}
+      <div className="task-live" aria-live="polite">
+        {/* A new box starts at its top. */}
+        <div className="task-text" key={`${index} ${done}`}>
+          <div>
+            <UndoReset />
+            <ChangeLink />
+            <div className="task-main">
+              <div>
+                <p className="task-goal">
+                  {done && (
+                    <b className="task-done">
+                      {t(exam || lesson.tasks[index + 1] ? 'done' : 'finished')}{' '}
+                    </b>
+                  )}
+                  {say(done && !exam ? task.after : task.text)}
+                </p>
+                {!exam && <Prediction lesson={lesson} status={status} />}
+              </div>
+              {!done && <Conditions lesson={lesson} status={status} />}
             </div>
-            {!done && <Conditions lesson={lesson} status={status} />}
+            {task.hints.slice(0, hints).map((text, i) => (
+              <p key={i} ref={i === hints - 1 ? keepInView : null} data-id="lesson/hint-text">
+                <b>{t('hint.label', { n: i + 1 })}</b> {say(text)}
+              </p>
+            ))}
+            {!done && <Note entry={entry} status={status} />}
           </div>
-          {task.hints.slice(0, hints).map((text, i) => (
-            <p key={i} ref={i === hints - 1 ? keepInView : null} data-id="lesson/hint-text">
-              <b>{t('hint.label', { n: i + 1 })}</b> {say(text)}
-            </p>
-          ))}
-          {!done && <Note entry={entry} status={status} />}
+          {printed && (
+            <Verbatim className="code-block" aria-live="off" data-id="lesson/output">
+              {printed}
+            </Verbatim>
+          )}
+          {!printed && hints > task.hints.length && (
+            <Solution lesson={lesson} status={status}>
+              {needsReset && !isAsking && <ResetOffer />}
+            </Solution>
+          )}
+          {isAsking && <SolveOffer key={asked.times} onChosen={() => setAsked(undefined)} />}
         </div>
-        {printed && (
-          <Verbatim className="code-block" aria-live="off" data-id="lesson/output">
-            {printed}
-          </Verbatim>
-        )}
-        {!printed && hints > task.hints.length && (
-          <Solution lesson={lesson} status={status}>
-            {needsReset && !isAsking && <ResetOffer />}
-          </Solution>
-        )}
-        {isAsking && <SolveOffer key={asked.times} onChosen={() => setAsked(undefined)} />}
       </div>
-</div><div className="task-actions">
+      <div className="task-actions">
         {done && !exam && <TaskResult status={status} />}
         {hint && !isHintMain && (
           <Button look="bare" data-id="lesson/hint" onClick={showHint}>

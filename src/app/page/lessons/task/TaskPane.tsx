@@ -115,7 +115,7 @@ export function TaskPane() {
         <div className="task-text grow" role="alert">
           <p className="task-warning">{t('failed')}</p>
           <Verbatim className="code-block">{error}</Verbatim>
-<UndoReset />
+          <UndoReset />
         </div>
       )}
       {!error && status && <TaskBody entry={entry} status={status} />}

@@ -93,7 +93,15 @@ function Opened({ id }: { id: string }) {
           </div>
         )}
         {pod && size.width > 0 && (
-<Fitted size={size} about={id}>{(fitted) => <Drawing pod={pod} size={fitted} workload={workloadNamed(pod.namespace, nameInKey(workload))} />}</Fitted>
+          <Fitted size={size} about={id}>
+            {(fitted) => (
+              <Drawing
+                pod={pod}
+                size={fitted}
+                workload={workloadNamed(pod.namespace, nameInKey(workload))}
+              />
+            )}
+          </Fitted>
         )}
         {pod && hidden && <HiddenNote about="details" />}
         {gone && (

@@ -74,7 +74,11 @@ export const roomyScale = (width: number, usual: number): number =>
  */
 export function largestScaled(
   panel: Size,
-  { usual, most, isWhole }: { readonly usual: number; readonly most: number; readonly isWhole?: boolean },
+  {
+    usual,
+    most,
+    isWhole,
+  }: { readonly usual: number; readonly most: number; readonly isWhole?: boolean },
   draw: (room: Size) => readonly Placed[],
 ): Scaled {
   const at = (scale: number): Scaled => {
