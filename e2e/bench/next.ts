@@ -26,7 +26,7 @@ function shownAt(left: string): number | false {
     chapter: '[data-id="course/start"]',
     experiment: '.experiment[aria-busy=false]',
     lecture: '.reader-picture[aria-busy=false]',
-    lesson: `.task-pane:not([data-phase=preparing]) [data-id^="task/${query.get('lesson')}."]`,
+    lesson: `[data-id="region/task"]:not([data-phase=preparing]) [data-id^="task/${query.get('lesson')}."]`,
   }[name ?? ''];
   return has(drawn ?? '.lessons') && Date.now();
 }

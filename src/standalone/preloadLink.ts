@@ -48,7 +48,6 @@ function preloadFile(file: string): Promise<unknown> {
   if (isStyle) link.as = 'style';
   link.crossOrigin = '';
   link.fetchPriority = 'low';
-  // Vite recognizes an existing preload by its absolute URL.
   link.href = new URL(file, document.baseURI).href;
   document.head.append(link);
   return new Promise((resolve) => {

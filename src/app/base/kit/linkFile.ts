@@ -5,7 +5,7 @@ let linked: Map<string, Promise<boolean>> | undefined;
 export const isStyle = (file: string): boolean => file.endsWith('.css');
 
 function linkedByPage(): Map<string, Promise<boolean>> {
-  const links = document.querySelectorAll<HTMLLinkElement>('[rel=stylesheet], [rel=modulepreload]');
+  const links = document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]');
   return new Map([...links].map(({ href }) => [href, Promise.resolve(true)]));
 }
 

@@ -51,7 +51,8 @@ export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Prom
 export async function openHomeCluster(): Promise<void> {
   const { profile } = usePlayer.getState().home;
   if (!inLessonCluster() || !(await clusters.list()).some(({ name }) => name === profile)) return;
-  await (workIn(LESSON_PROFILE) ? clusters.open(profile) : leaveLessonCluster());
+  await clusters.open(profile);
+  if (!workIn(LESSON_PROFILE)) await clusters.remove(LESSON_PROFILE);
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

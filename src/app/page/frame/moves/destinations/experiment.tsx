@@ -1,8 +1,9 @@
+import { isFast } from '../../../../../protocol/Pace.ts';
 import { endSpareWorker } from '../../../../base/experiment/experimentWorker.ts';
 import { queryParameters } from '../../../../base/link/address.ts';
 import { director } from '../../../../base/stores/Director.ts';
 import { usePlayback } from '../../../../base/stores/playback.ts';
-import { setPresenting } from '../../../../base/stores/viewStore.ts';
+import { setPresenting, useView } from '../../../../base/stores/viewStore.ts';
 import { parseChoices } from '../../../experiments/linkedChoices.ts';
 import { ExperimentPage } from '../../experiment/ExperimentPage.tsx';
 import { CourseBar, BackgroundLink } from '../../experiment/lateCourse.ts';
@@ -33,11 +34,12 @@ export async function prepare(preparation: Preparation): Promise<Item> {
   return {
     show() {
       setPage({ own: <ExperimentPage key={++opened} loaded={loaded} /> });
-      // The user's cluster would age unseen, and slow the experiment down.
+      // A pause outlasts a reload, so it is only for a cluster that would slow the experiment down.
       const isRunning = usePage.getState().settings && usePlayback.getState().playing;
-      if (isRunning) director.pause();
+      const isRacing = isRunning && isFast(useView.getState().pace);
+      if (isRacing) director.pause();
       signal.addEventListener('abort', () => {
-        if (isRunning) director.play();
+        if (isRacing) director.play();
         setPresenting(false);
         setPage({ own: undefined });
       });
