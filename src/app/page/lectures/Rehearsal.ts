@@ -3,6 +3,7 @@ import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { CheckResult } from '../../../lessons/checks.ts';
 import { evaluate, kindsRead } from '../../../lessons/checks.ts';
 import type {
+  ActingStep,
   Chapter,
   HopName,
   Lecture,
@@ -63,8 +64,6 @@ export interface RehearsalPort extends Omit<LessonPort, 'transport' | 'files'> {
   /** Is awaited wherever the rehearsal can stand still for any length of time. */
   readonly pause?: () => Promise<void>;
 }
-
-type ActingStep = Extract<LectureStep, { do: unknown }>;
 
 /** What a step's actions have led to. */
 type Result = Required<Pick<Slide, 'at' | 'output' | 'requests'>>;
