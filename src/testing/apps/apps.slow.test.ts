@@ -78,8 +78,8 @@ it('the blog shows its installer only with a database', async () => {
   expect(await curl('-L blog.example.com')).toMatch(/^200 <h1>Install WordPress/);
   for (const mistake of [
     'set env deploy/blog WORDPRESS_DB_USER=other',
-    'delete deploy,svc db --wait=false',
-    'set env deploy/blog WORDPRESS_DB_HOST-',
+    'rollout undo deploy/blog && kubectl set env deploy/blog WORDPRESS_DB_HOST-',
+    'set env deploy/blog WORDPRESS_DB_HOST=db && kubectl delete deploy,svc db --wait=false',
   ]) {
     await change(`kubectl ${mistake}`);
     expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
