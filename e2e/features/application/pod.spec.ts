@@ -98,7 +98,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   await expect(byId(page, 'region/terminal')).toContainText('exit code 7');
   await expectNoCause();
 
-  await byId(page, 'button/job').click();
+  await byId(page, 'button/more-controls').click();
   await tab(page, 'Cluster').click();
   await openPlace(page, 'timeline');
   for (const name of ['unset', 'huge', 'unready']) {
@@ -131,7 +131,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
 test('the exam hides the causes and has no button for them @release', async ({ page }) => {
   const strip = new TaskStrip(page);
   await page.goto('/?lang=en&exam=104');
-  await expect(page.locator('#column [data-id="region/task"]')).toBeVisible();
+  await expect(byId(page, 'region/terminal')).toBeVisible();
   await strip.expectPhase('open');
   await expect(byId(page, 'hidden/bar')).toBeVisible();
   await expect(strip.part('causes')).toHaveCount(0);

@@ -139,7 +139,7 @@ test('in a lesson at 1280 × 720 the map is whole and legible, and a node is pow
   await expect(details).toContainText('worker-1');
   const node = byId(page, 'Node/worker-3');
   await expect(node).toHaveAccessibleName(/Ready/);
-  for (const tab of ['', 'history', 'terminal']) {
+  for (const tab of ['', 'terminal']) {
     if (tab !== '') await byId(page, `tab/${tab}`).click();
     await expect(node).toBeInViewport({ ratio: 1 });
     await expect.poll(() => smallestText(page)).toBeGreaterThanOrEqual(11);

@@ -206,7 +206,7 @@ test.describe('on a small laptop', () => {
     await expect(editor.answers.getByRole('listitem')).toHaveCount(13);
   });
 
-  test('a lesson leaves 15 lines beside the terminal, and no files behind @release', async ({
+  test('a lesson leaves 15 lines of its file, and no files behind @release', async ({
     page,
     editor,
   }) => {
@@ -214,9 +214,10 @@ test.describe('on a small laptop', () => {
     await page.goto('/?lang=en&lesson=canary');
     await expect(files).toHaveText(['shop.yaml']);
     const line = page.getByRole('textbox', { name: 'Command line' });
-    await line.press('ControlOrMeta+Enter');
+    await page.keyboard.press('ControlOrMeta+Enter');
     await expect(editor.region).toContainText('3 objects unchanged');
     await expect.poll(() => lines(page)).toBeGreaterThan(15);
+    await page.getByRole('tab', { name: 'Terminal' }).click();
     await line.pressSequentially('vi notes.txt\n');
     await expect(page.getByRole('textbox', { name: 'File notes.txt' })).toBeFocused();
     await page.keyboard.type('ia');
@@ -255,6 +256,8 @@ test("values.yaml is saved and not checked, and a task's line is in sight on a p
 
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lang=en&lesson=first-rollout');
+  await new TaskStrip(page).expectPhase('open');
+  await page.getByRole('tab', { name: 'Editor' }).click();
   const line = editor.region.locator('.task-line');
   await expect(line).toContainText('image: nginx:1.27');
   await expect(line).toBeInViewport();

@@ -65,40 +65,32 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await expect(editor.apply).toBeInViewport({ ratio: 1 });
 
-  await page.evaluate(() => window.kubarium.keep());
-  await page.goto('/?lang=en&lesson=broken-kubelet');
-  await expect.poll(widthOf(strip.region)).toBe(500);
-  await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
-  await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 1 });
-  const room = await terminal.region.boundingBox();
-  await expect(strip.region.getByText('Do it for me')).toBeVisible();
-  await terminal.enter('kubectl get nodes');
-  await expect(terminal.region).toContainText('NotReady');
-  await strip.press('hint');
-  await expect(terminal.line).toBeFocused();
-  expect(await terminal.region.boundingBox()).toEqual(room);
+  const column = page.locator('#column');
+  await page.getByRole('button', { name: 'Enlarge the terminal' }).click();
+  await expect.poll(widthOf(column)).toBe(500);
   await expectLargeTerminal();
-  await page.setViewportSize({ width: 1140, height: 768 });
-  await expect.poll(widthOf(strip.region)).toBe(400);
-  await expectLargeTerminal();
+  await page.getByRole('separator', { name: 'Width of the map' }).press('ArrowRight');
+  await expect.poll(widthOf(column)).toBe(568);
+  await page.waitForFunction(() => localStorage.getItem('kubarium.panels')?.includes('column'));
   await page.setViewportSize({ width: 1024, height: 768 });
   await expect(cluster.region).toHaveCount(0);
   await expectLargeTerminal();
-  await tab(page, 'Cluster').click();
-  await expect(cluster.region).toBeVisible();
-  await expect(strip.part('hint-text')).toHaveCount(1);
-  await strip.press('hint');
-  await expect(strip.region.getByText(/^(Solution|Do it for me)$/)).toHaveCount(2);
-  await expect(strip.part('forward')).toHaveCount(0);
 
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await page.getByRole('button', { name: 'Enlarge the terminal' }).click();
-  await page.getByRole('separator', { name: 'Width of the task and the map' }).press('ArrowRight');
-  await expect.poll(widthOf(strip.region)).toBe(568);
-  await page.waitForFunction(() => localStorage.getItem('kubarium.panels')?.includes('column'));
   await page.evaluate(() => window.kubarium.keep());
-  await page.reload();
-  await expect.poll(widthOf(strip.region)).toBe(568);
+  await page.goto('/?lang=en&lesson=broken-kubelet');
+  await strip.expectPhase('open');
+  await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
+  const room = await terminal.region.boundingBox();
+  await terminal.enter('ssh worker-1');
+  await expect(terminal.region).toContainText('root@worker-1');
+  await strip.press('hint');
+  await expect(strip.part('hint-text')).toBeInViewport({ ratio: 0.9 });
+  await expect(terminal.line).toBeFocused();
+  expect(await terminal.region.boundingBox()).toEqual(room);
+  expect((await strip.region.boundingBox())!.x).toBe((await cluster.region.boundingBox())!.x);
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await expect.poll(widthOf(strip.region)).toBe(300);
+  await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 0.99 });
 });
 
 test('every panel opens at its place, by a press and by its address', async ({ page, cluster }) => {
@@ -138,7 +130,7 @@ test('every panel opens at its place, by a press and by its address', async ({ p
   await expect(region('Terminal')).toBeVisible();
   await byId(page, 'button/lessons-page').click();
   await button('Lessons').click();
-  await expect(button('Editor')).toBeVisible();
+  await expect(region('Terminal')).toBeVisible();
   await byId(page, 'lesson/leave').click();
   await tab(page, 'Cluster').click();
   await expect(cluster.node('cp-3')).toBeVisible();
@@ -207,7 +199,6 @@ test('a lesson shows its subject, and the browser only once something is exposed
     'kubectl set env deployment/web --from=configmap/settings',
   );
   await expect(byId(page, 'ConfigMap/default/settings')).toBeInViewport({ ratio: 0.99 });
-  expect(await widthOf(page.locator('.application'))()).toBeGreaterThan(1200);
   await expect(byId(page, 'browser')).toBeHidden();
   await terminal.enter('kubectl expose deployment web --port=80 --type=NodePort');
   await expect(byId(page, 'browser')).toBeVisible();

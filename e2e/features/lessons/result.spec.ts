@@ -14,7 +14,7 @@ test('a fault that is fixed by hand ends on After, with its cause in Before, als
   await page.goto('/?lang=en&lesson=wrong-selector&pace=10');
   await strip.expectPhase('open');
   await expect(choice('Before')).toHaveCount(0);
-  await terminal.enter('echo ' + 'x'.repeat(80));
+  await terminal.enter(`echo ${'x'.repeat(80)}`);
   await expect(terminal.region.getByText('x'.repeat(80), { exact: true }).first()).toBeVisible();
   await terminal.enter('kubectl set selector service web app=web');
   await strip.expectPhase('done');

@@ -36,6 +36,8 @@ export interface PictureTraits {
   readonly room: 'narrow' | 'medium' | 'wide' | 'whole';
   /** How two runs are placed, by default as `columns`. `bands` are rows whose headings a slide puts at the side. */
   readonly pair?: 'columns' | 'rows' | 'bands';
+  /** No view of the page draws it, but it can follow the page's cluster. */
+  readonly hasNoView?: boolean;
   /** It plays a run itself, and reports the end. */
   readonly hasPlayback?: boolean;
   /** It has a control that a copy of its drawing would lack. */

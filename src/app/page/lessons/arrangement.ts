@@ -56,7 +56,9 @@ export function arrangementFor(
   const hasTerminal = tools.includes('terminal');
   if (tools.includes('editor')) return hasTerminal ? 'both' : 'editor';
   if (!tools.some(Boolean)) return 'picture';
-  if (pictures.some(isWide) && !tools.includes('inspector')) return 'wide';
+  // A picture that only gets harder to read in a column must not take the height of all the others.
+  const needsWidth = pictures.some((one) => traitsOf(one).room === 'whole') || (pictures.length > 0 && pictures.every(isWide));
+  if (needsWidth && !tools.includes('inspector')) return 'wide';
   return hasTerminal ? 'terminal' : 'editor';
 }
 
@@ -66,5 +68,6 @@ export function arrangementOf(lesson: Lesson): Arrangement {
     toolOf(lesson, index),
     panel && TOOLS[panel],
   ]);
-  return arrangementFor(tools, lesson.tasks.flatMap(picturesOf));
+  const [first, ...later] = lesson.tasks.map(picturesOf);
+  return arrangementFor(tools, [first![0] ? first! : PICTURES.cluster!, ...later].flat());
 }

@@ -1,22 +1,36 @@
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useResultPlace } from '../../base/stores/lessonStore.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
 import { useArticle } from '../lectures/articleStore.ts';
+import { traitsOf } from '../pictures/pictureTable.ts';
 import { PassageView } from './PassageView.tsx';
 import { selectedPassages } from './selectedPassages.ts';
+import { TriedFigure } from './TriedFigure.tsx';
 import './triedPassage.css';
 
 /** The passage that its reader tries, in the place of a lesson's task. */
 export function TriedPassage() {
   const article = useArticle();
+  const place = useResultPlace();
+  const clicks = useView((s) => s.viewClicks);
+  const [firstClicks] = useState(clicks);
   if (!article) return null;
+  const { language } = article.entry.lecture;
+  const { read, pictured = read } = selectedPassages(article);
+  const { written: step, run } = pictured;
+  const figure = run && 'view' in step && traitsOf(step).hasNoView && <TriedFigure {...{ step, run, language }} />;
   return (
     <article className="tried-passage" data-id="reader/tried">
       <PassageView
-        passage={selectedPassages(article).read}
-        language={article.entry.lecture.language}
+        passage={read}
+        language={language}
         itemKey={itemKeyOf('lecture', article.entry.name)}
         isSelected={false}
         isAsking={false}
       />
-    </article>
+{place && clicks === firstClicks && createPortal(figure, place)}
+</article>
   );
 }

@@ -2,6 +2,8 @@ import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import { arrangePanes, beginWith } from '../../base/stores/paneStore.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
+import { select } from '../../base/stores/viewStore.ts';
 import { proposeLine } from '../../base/stores/terminalLines.ts';
 import { useArticle } from '../lectures/articleStore.ts';
 import { goLive } from '../lectures/lecturePlayer.ts';
@@ -26,6 +28,9 @@ export function tryPassage(): Promise<void> {
       startsBefore: (slide) => triedCommand(step, slide).worksOnce,
       async onReady(slide) {
         const { line, worksOnce } = triedCommand(step, slide);
+        // The inspector would cover the prompt.
+        selectWhenThere('');
+        select('');
         proposeLine(line);
         const { scene, about = '' } = await screenOfPicture(step, slide.vars);
         if (!scene || !slide.scene || worksOnce) return;

@@ -14,8 +14,7 @@ import type { PodChanges } from '../objects/PodChanges.ts';
 export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefined, PodChanges> = {
   texts: ['runPicture', 'lecture', 'canvas', 'tags', 'ruleMarks', 'change'],
   open({ view, select = '', namespace = '', details, system = false }) {
-    if (view === 'objects' || view === 'profiles')
-      return { view: 'application', select, unfold: namespace };
+    if (view === 'objects') return { view: 'application', select, unfold: namespace };
     return { view: 'cluster', select, namespace, system, ...(details && { details }) };
   },
   current: ({ select, namespace, details, system }) => ({

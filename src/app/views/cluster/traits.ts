@@ -28,9 +28,10 @@ export const traits = {
   'view:objects': {
     parameters: ['light', 'remarks', 'select', 'namespace'],
     room: 'wide',
+    hasNoView: true,
     pair: 'rows',
   },
-  'view:profiles': { parameters: ['remarks'], room: 'whole', pair: 'rows' },
+  'view:profiles': { parameters: ['remarks'], room: 'whole', hasNoView: true, pair: 'rows' },
 } satisfies DeclaredPictures;
 
 export type ClusterFields = DeclaredFields<typeof traits>;

@@ -197,8 +197,6 @@ export function TaskBody({ entry, status }: Props) {
             {hint.label}
           </Button>
         )}
-        {isHintMain && <SolveButton onSolve={solve} />}
-        {!exam && <RevealButton index={index} />}
         {done && !exam && !lesson.tasks[index + 1] && entry.course !== DRAFT && <HandIn />}
         {mayWait && (exam ? !done : status.phase === 'open') && (
           <Button
@@ -211,6 +209,8 @@ export function TaskBody({ entry, status }: Props) {
             {t('do.forward')}
           </Button>
         )}
+        {!exam && <RevealButton index={index} />}
+        {isHintMain && <SolveButton onSolve={solve} />}
         {!done && status.phase !== 'stuck' && <ResetButton />}
         <MainButton
           onSolve={solve}

@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react';
+import type { PicturedStep } from '../../../lessons/lecture/Lecture.ts';
+import { useRoom } from '../../base/draw/useRoom.ts';
+import { useRootClass } from '../../base/kit/useRootClass.ts';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
+import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
+import { useCommandsRun } from '../../base/stores/useCommandsRun.ts';
+import { StepPicture } from '../lectures/pictures/StepPicture.tsx';
+import type { Slide } from '../lectures/Slide.ts';
+import { readSlide } from '../lectures/slideFacts.ts';
+import '../lessons/result/result.css';
+
+interface Props {
+  readonly step: PicturedStep;
+  readonly run: Slide;
+  readonly language: string;
+}
+
+/** Covers the view with a figure that no view has. It draws the page's rows, and reads the rest after each command. */
+export function TriedFigure({ step, run, language }: Props) {
+  const [box, setRoom] = useRoom();
+  const [slide, setSlide] = useState(run);
+  const cluster = useCluster();
+  const commands = useCommandsRun();
+  const { objects } = cluster;
+  useRootClass('shows-result');
+  useEffect(() => {
+    const fresh = { at: run.at, vars: run.vars };
+    const source = { cluster: readCluster(), order: orderWithCauses };
+    void readSlide(fresh, { step, parts: [] }, source).then(() => setSlide(fresh));
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- they tell when the cluster has changed
+  }, [step, run, commands, objects]);
+  return (
+    <div className="task-result" data-id="reader/figure">
+      <div ref={setRoom}>
+        <StepPicture {...{ step, slide, language, box }} moment={{ cluster }} isUpright />
+      </div>
+    </div>
+  );
+}
