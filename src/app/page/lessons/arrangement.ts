@@ -57,7 +57,9 @@ export function arrangementFor(
   if (tools.includes('editor')) return hasTerminal ? 'both' : 'editor';
   if (!tools.some(Boolean)) return 'picture';
   // A picture that only gets harder to read in a column must not take the height of all the others.
-  const needsWidth = pictures.some((one) => traitsOf(one).room === 'whole') || (pictures.length > 0 && pictures.every(isWide));
+  const needsWidth =
+    pictures.some((one) => traitsOf(one).room === 'whole') ||
+    (pictures.length > 0 && pictures.every(isWide));
   if (needsWidth && !tools.includes('inspector')) return 'wide';
   return hasTerminal ? 'terminal' : 'editor';
 }

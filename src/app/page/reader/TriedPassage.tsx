@@ -20,7 +20,9 @@ export function TriedPassage() {
   const { language } = article.entry.lecture;
   const { read, pictured = read } = selectedPassages(article);
   const { written: step, run } = pictured;
-  const figure = run && 'view' in step && traitsOf(step).hasNoView && <TriedFigure {...{ step, run, language }} />;
+  const figure = run && 'view' in step && traitsOf(step).hasNoView && (
+    <TriedFigure {...{ step, run, language }} />
+  );
   return (
     <article className="tried-passage" data-id="reader/tried">
       <PassageView
@@ -30,7 +32,7 @@ export function TriedPassage() {
         isSelected={false}
         isAsking={false}
       />
-{place && clicks === firstClicks && createPortal(figure, place)}
-</article>
+      {place && clicks === firstClicks && createPortal(figure, place)}
+    </article>
   );
 }
