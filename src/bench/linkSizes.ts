@@ -58,7 +58,10 @@ export function linkDownloads(): Record<keyof typeof LINK_BUDGETS, number> {
     Math.max(...sources(pattern).map((source) => added([source], before)));
 
   const common = sources(/runLink/, /textFiles/, /\/lessons\.ko/, /switchViews/, /copyNames/);
-  const lesson = [...common, ...sources(/destinations\/lesson/, /TaskPane/, /\/Messages\.tsx/)];
+  const lesson = [
+    ...common,
+    ...sources(/destinations\/lesson/, /\/LessonRoom\.tsx/, /TaskPane/, /\/Messages\.tsx/),
+  ];
   const lecture = [
     ...common,
     ...sources(

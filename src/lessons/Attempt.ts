@@ -240,12 +240,12 @@ export class Attempt {
   }
 
   /** Runs the clock as fast as possible until the current task is done, at most for its `within`. */
-  async fastForward(): Promise<TaskStatus> {
+  async fastForward(goesOn?: (status: TaskStatus) => boolean): Promise<TaskStatus> {
     let status = await this.check(Infinity, 'verdict');
     const { index } = status;
     const { within } = this.#task(status);
     for (let passed = 0; status.index === index && status.phase !== 'done' && passed <= within;) {
-      if (endlessOf(status)) break;
+      if (endlessOf(status) || goesOn?.(status) === false) break;
       // The steps of a running solution must keep up with the clock.
       const seconds = this.#solving ? 0.25 : Math.min(1 + Math.floor(passed / 8), 5);
       await this.#order({ ask: 'advance', us: seconds * SECOND });

@@ -75,6 +75,7 @@ test('a task that hides causes shows the picture only once they are revealed @re
 }) => {
   await page.goto('/?lang=en&lesson=out-of-memory');
   await expect(byId(page, 'Deployment/default/cache')).toBeVisible();
+  await byId(page, 'button/more-controls').click();
   await expect(page.getByRole('tab', { name: 'Over time' })).toBeHidden();
   await expect(byId(page, 'region/time')).toBeHidden();
   await page.getByRole('button', { name: 'Show the causes' }).click();

@@ -235,6 +235,9 @@ test('a phone shows one pane of a lesson, also above its keyboard @release', asy
   await byId(page, 'tab/picture').click();
   await expect(cluster.node('worker-1')).toBeInViewport({ ratio: 0.99 });
   await expect(byId(page, 'lesson/reset')).toBeHidden();
+  await cluster.node('worker-1').getByRole('button').first().click();
+  await byId(page, 'button/close-inspector').click();
+  await expect(cluster.region).toBeVisible();
   await byId(page, 'tab/editor').click();
 
   const leaveHeight = (height: number) =>
@@ -249,6 +252,8 @@ test('a phone shows one pane of a lesson, also above its keyboard @release', asy
   const apply = (await editor.apply.boundingBox())!;
   expect(apply.y + apply.height).toBeLessThanOrEqual(360);
   await leaveHeight(844);
+  await editor.apply.click();
+  await expect(cluster.region).toBeVisible();
 
   await byId(page, 'button/settings').click();
   await byId(page, 'tab/lessons').click();

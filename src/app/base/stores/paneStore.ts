@@ -16,6 +16,8 @@ interface Panes {
   readonly tool: Tool | undefined;
   /** The one pane that a phone shows. */
   readonly front: Pane;
+  /** The panes that can be seen. An embed and a presentation have none. */
+  readonly visible: readonly (Pane | undefined)[];
   /** The key of what the task selects by itself, which does not bring the inspector to the front. */
   readonly subject: string;
   /** The learner has given the tools more room. */
@@ -29,6 +31,7 @@ export const usePanes = create<Panes>(() => ({
   arrangement: 'editor',
   tool: undefined,
   front: 'task',
+  visible: [],
   subject: '',
   isEnlarged: false,
   hasAllControls: false,
@@ -36,7 +39,22 @@ export const usePanes = create<Panes>(() => ({
 
 /** Chooses the arrangement of a lesson that opens. */
 export function arrangePanes(arrangement: Arrangement, tool: Tool | undefined): void {
-  usePanes.setState({ ...usePanes.getInitialState(), arrangement, tool });
+  usePanes.setState(({ visible }) => ({
+    ...usePanes.getInitialState(),
+    visible,
+    arrangement,
+    tool,
+  }));
+}
+
+/** Records the panes that can be seen. */
+export function setVisiblePanes(visible: Panes['visible']): void {
+  usePanes.setState({ visible });
+}
+
+/** Records what the task is about to select; '' once it has. */
+export function expectSelection(subject: string): void {
+  usePanes.setState({ subject });
 }
 
 /** Brings a pane to the front. */
@@ -51,8 +69,7 @@ export function showPane(front: Pane): void {
 }
 
 /** Shows a task that begins, with its tool if it needs one. */
-export function beginWith(tool: Tool | undefined, subject = ''): void {
-  usePanes.setState({ subject });
+export function beginWith(tool: Tool | undefined): void {
   if (tool) showPane(tool);
   showPane('task');
 }

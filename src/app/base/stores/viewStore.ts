@@ -14,6 +14,8 @@ export type Job = 'build' | 'type' | 'compare';
 interface View {
   /** Key of the selected thing: a Pod's uid, `Node/worker-1`, `cp-1/etcd`, an object's uid; or ''. */
   readonly selected: string;
+  /** Counts the selections, because a thing may be selected again. */
+  readonly selections: number;
   readonly pace: Pace;
   /** Counters, addresses, system Pods and the clock are shown. */
   readonly details: boolean;
@@ -46,6 +48,7 @@ interface View {
 
 export const useView = createPinnable<View>(() => ({
   selected: '',
+  selections: 0,
   pace: 'story',
   details: false,
   view: 'cluster',
@@ -92,7 +95,7 @@ export function setDetails(details: boolean): void {
 
 /** Selects a thing for the inspector; '' for none. */
 export function select(selected: string): void {
-  useView.setState({ selected });
+  useView.setState((v) => ({ selected, selections: v.selections + 1 }));
 }
 
 /** Records the thing under the pointer; '' for none. */

@@ -18,6 +18,7 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
+import { usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
@@ -419,8 +420,7 @@ export function solveTask(): Promise<void> {
     if (readCluster().past?.inPast) await PORT.hurried.request({ method: 'GET', path: '/version' });
     director.play();
     const outcome = await code.showSolution(attempt, index);
-    const { dockOpen, tab } = useView.getState();
-    const inTerminal = dockOpen && tab === 'terminal';
+    const inTerminal = usePanes.getState().visible.includes('terminal');
     if (inTerminal && outcome.output) {
       const shell = await fetchClicked(loadShell);
       shell?.useTerminals.getState().shown.print(`${outcome.output}\n`);
@@ -433,11 +433,11 @@ export function solveTask(): Promise<void> {
 }
 
 /** Runs the clock as fast as possible until the current task is done. */
-export function fastForward(): Promise<void> {
+export function fastForward(goesOn?: (status: TaskStatus) => boolean): Promise<void> {
   return act(async (attempt) => {
     setForwarding(true);
     // A seek or Undo meanwhile ends it.
-    await attempt.fastForward().catch((error: unknown) => {
+    await attempt.fastForward(goesOn).catch((error: unknown) => {
       if (attempt === current) reportFailure(error);
     });
     await refresh(attempt);
@@ -449,15 +449,18 @@ export function fastForward(): Promise<void> {
 const WATCHED_MS = 8000;
 const skipping = new Timer(pageClock);
 
+const isWait = ({ phase }: TaskStatus): boolean => phase === 'waiting' || phase === 'holding';
+
 function skipWait(): void {
   const { status, forwarding, solving } = usePlayer.getState();
   if (!current || !status || forwarding || isWatched(current, status.index)) return;
   const isRunning = usePlayback.getState().playing && !readCluster().past?.inPast;
-  if (isRunning && !solving && useView.getState().pace === 1) void fastForward();
+  if (isRunning && !solving && useView.getState().pace === 1)
+    void fastForward((now) => isWait(now) && usePlayback.getState().playing);
   else skipping.set(skipWait, WATCHED_MS);
 }
 
 usePlayer.subscribe(({ status }) => {
-  if (status?.phase !== 'waiting' && status?.phase !== 'holding') skipping.clear();
+  if (!status || !isWait(status)) skipping.clear();
   else if (!skipping.running) skipping.set(skipWait, WATCHED_MS);
 });

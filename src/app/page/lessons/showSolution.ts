@@ -2,6 +2,7 @@ import type { Attempt } from '../../../lessons/Attempt.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import type { Outcome } from '../../../lessons/runCommand.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { session } from '../../base/session/session.ts';
 import { setVerdicts, showEditor } from '../../base/stores/editorStore.ts';
 import { usePanes } from '../../base/stores/paneStore.ts';
@@ -34,7 +35,9 @@ export async function showSolution(attempt: Attempt, index: number): Promise<Out
   if (!changed) return translateOutcome(outcome);
   const lines = changedLines(changed.file.text, changed.text);
   // The editor must not take the place of the terminal, or of the task on a phone.
-  const hasRoom = usePanes.getState().tool === 'editor' && !window.matchMedia(NARROW).matches;
+  const hasRoom = handedIn().isBlock
+    ? !window.matchMedia(NARROW).matches
+    : usePanes.getState().visible.includes('editor');
   // The solution's own commands write the files in the lesson's folder.
   if (hasRoom && !isInFolder(changed.file.name)) noteCommand('', 'editor:solved');
   if (hasRoom) showEditor();

@@ -3,6 +3,8 @@ import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
+import { NARROW } from '../../base/kit/useMedia.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { panelNamed } from '../../base/stores/panels.ts';
 import {
   activateFile,
@@ -15,7 +17,12 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { setTaskLine } from '../../base/stores/taskLine.ts';
 import { setNamedNamespace } from '../../base/stores/lessonStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
-import { arrangePanes, beginWith, type Tool } from '../../base/stores/paneStore.ts';
+import {
+  arrangePanes,
+  beginWith,
+  expectSelection,
+  type Tool,
+} from '../../base/stores/paneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { scripted } from '../../base/stores/workStore.ts';
 import { dropBlankFile } from './ownFiles.ts';
@@ -103,6 +110,7 @@ export function arrangeLesson(lesson: Lesson, index: number): void {
   const arrangement = usePlayer.getState().exam ? 'terminal' : arrangementOf(lesson);
   const fallback = arrangement === 'picture' ? undefined : 'terminal';
   arrangePanes(arrangement, firstTool(lesson, index) ?? fallback);
+  expectSelection(lesson.tasks[index]!.select ?? '');
 }
 
 /** Opens the view, the file and the tool of a task, and selects its object. */
@@ -119,11 +127,15 @@ export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): P
   if (records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(lesson, index));
   const panel = panelNamed(panelOf(lesson, index));
-  if (panel) navigate({ panel });
+  // A narrow embed has room for one panel, which neither the terminal nor the inspector may take from a file.
+  const isTight = handedIn().isBlock && window.matchMedia(NARROW).matches;
+  if (panel && !(isTight && (open ?? line))) navigate({ panel });
   if (open ?? line) showEditor();
-  beginWith(firstTool(lesson, index), fill(select, vars));
+  beginWith(firstTool(lesson, index));
+  expectSelection(fill(select, vars));
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = records.length === 1 && useView.getState().selected !== '';
   // The previous lesson or lecture may have had an object of the same name.
-  if (select && !hasChosen) void newClusterDrawn().then(() => selectWhenThere(fill(select, vars)));
+  if (select && !hasChosen && !isTight)
+    void newClusterDrawn().then(() => selectWhenThere(fill(select, vars)));
 }

@@ -102,11 +102,6 @@ export class TerminalSession {
     return this.#running !== undefined;
   }
 
-  /** A command runs, a file is open, or a line is being typed. */
-  get isInUse(): boolean {
-    return this.prompt === undefined || this.#draft !== '';
-  }
-
   /** A command runs without asking for a line, and the user has begun or entered the next one. */
   get isTypingAhead(): boolean {
     if (this.prompt !== undefined) return false;

@@ -3,7 +3,11 @@
  * the editor or the map. In an embedded page, taking the focus would scroll the host page.
  */
 export function mayTakeFocus(): boolean {
-  if (document.activeElement?.closest('[role="menu"], .editor-text, .stage, .node-editor'))
+  if (
+    document.activeElement?.closest(
+      '[role="menu"], .editor-text, .stage, .node-editor, .lesson-tabs :focus-visible',
+    )
+  )
     return false;
   return window.top === window || document.hasFocus();
 }

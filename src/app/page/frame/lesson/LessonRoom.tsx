@@ -1,18 +1,24 @@
 import { Ellipsis } from 'lucide-react';
-import { memo, useEffect, useState } from 'react';
+import { memo, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PLACES } from '../../../base/draw/fitPicture.ts';
 import { PicturePlace } from '../../../base/draw/useFit.ts';
-import { IconButton } from '../../../base/kit/Button.tsx';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { setResultPlace, useLessonOpen } from '../../../base/stores/lessonStore.ts';
-import { toggleChoice, usePanes } from '../../../base/stores/paneStore.ts';
+import {
+  setVisiblePanes,
+  showPane,
+  toggleChoice,
+  usePanes,
+} from '../../../base/stores/paneStore.ts';
 import { domName } from '../../../base/stores/views.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { Editor } from '../../../panels/editor/Editor.tsx';
+import { mayTakeFocus } from '../../../panels/terminal/mayTakeFocus.ts';
 import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
@@ -67,10 +73,29 @@ const Picture = memo(function Picture({ machines }: Props) {
   );
 });
 
-/** The editor appears when it is first needed, and then keeps its caret behind the other tabs. */
-const EditorPane = memo(function EditorPane({ isShown }: { isShown: boolean }) {
+/** A tool loads when it is first needed, and then keeps its state behind the other tabs. */
+function useWasShown(isShown: boolean): boolean {
   const [wasShown, setWasShown] = useState(isShown);
   if (isShown && !wasShown) setWasShown(true);
+  return wasShown;
+}
+
+const TerminalPane = memo(function TerminalPane({ isShown }: { isShown: boolean }) {
+  const wasShown = useWasShown(isShown);
+  const pane = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isShown && mayTakeFocus())
+      pane.current!.querySelector('textarea')?.focus({ preventScroll: true });
+  }, [isShown]);
+  return (
+    <div className="panel lesson-tool" ref={pane} inert={!isShown}>
+      {wasShown && <PanelBody tab="terminal" />}
+    </div>
+  );
+});
+
+const EditorPane = memo(function EditorPane({ isShown }: { isShown: boolean }) {
+  const wasShown = useWasShown(isShown);
   return (
     <div id="panel-editor" className="panel lesson-editor" inert={!isShown}>
       <Guard what="panel">{wasShown && <Editor />}</Guard>
@@ -104,6 +129,7 @@ function InspectorPane() {
 
 /** The task, the tools and the picture. Every arrangement has the same elements, and the stylesheet places them. */
 export function LessonRoom({ machines }: Props) {
+  const { t } = useTranslation('frame');
   const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
   const inLesson = useLessonOpen();
   const isPhone = useMedia(NARROW);
@@ -112,6 +138,12 @@ export function LessonRoom({ machines }: Props) {
   useEffect(() => {
     return followRequests();
   }, []);
+  useEffect(() => {
+    setVisiblePanes(isSplit ? ['editor', shown] : [shown]);
+    if (document.activeElement?.closest('.lesson-room > [inert]'))
+      document.getElementById(`tab-${shown}`)?.focus();
+    return () => setVisiblePanes([]);
+  }, [shown, isSplit]);
   return (
     <div
       className="lesson-room"
@@ -124,14 +156,19 @@ export function LessonRoom({ machines }: Props) {
       <PicturePlace value={PLACES.lesson}>
         <div id="panel-task" className="panel lesson-task">
           {inLesson ? <LessonSlot /> : <TriedPassage />}
+          {isPhone && shown !== 'task' && (
+            <Button
+              look="plain"
+              className="overlay"
+              label={t(inLesson ? 'pane.task' : 'pane.passage')}
+              tabIndex={-1}
+              onClick={() => showPane('task')}
+            />
+          )}
         </div>
         <PaneTabs {...{ shown, isPhone, isSplit }} />
         <EditorPane isShown={isSplit || shown === 'editor'} />
-        {shown === 'terminal' && (
-          <div className="panel lesson-tool">
-            <PanelBody tab="terminal" />
-          </div>
-        )}
+        <TerminalPane isShown={shown === 'terminal'} />
         {shown === 'history' && <HistoryPane />}
         {shown === 'inspector' && <InspectorPane />}
         <div id="panel-picture" className="lesson-picture" inert={isPhone && shown !== 'picture'}>

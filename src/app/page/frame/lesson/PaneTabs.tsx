@@ -11,6 +11,8 @@ import { UndoButton } from '../UndoButton.tsx';
 
 function choose(pane: Pane): void {
   showPane(pane);
+  // Opening the dock would close the control plane, which has its own pane here.
+  if (useView.getState().inPlace) return;
   if (pane === 'terminal') openTab(pane);
   if (pane === 'history') openTab('timeline');
 }

@@ -1,5 +1,6 @@
-import { editorShown } from '../../../base/stores/editorStore.ts';
-import { foldTools, showPane, usePanes } from '../../../base/stores/paneStore.ts';
+import { currentScreen, watchScreen } from '../../../base/screen/currentScreen.ts';
+import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
+import { expectSelection, foldTools, showPane, usePanes } from '../../../base/stores/paneStore.ts';
 import { findSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
@@ -7,20 +8,34 @@ import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
 /** Shows the inspector for what the learner selects, and afterwards what it has covered. */
 function followSelection(): () => void {
   let covered: ReturnType<typeof usePanes.getState> | undefined;
-  return useView.subscribe(({ selected }, was) => {
-    if (selected === was.selected) return;
+  return useView.subscribe(({ selected, selections }, was) => {
+    if (selections === was.selections) return;
     const panes = usePanes.getState();
     if (selected !== '') {
-      if (selected === findSelection(panes.subject)) return;
+      if (selected === findSelection(panes.subject)) return expectSelection('');
       if (panes.tool !== 'inspector') covered = panes;
       return showPane('inspector');
     }
     const before = covered;
     covered = undefined;
-    if (panes.tool !== 'inspector' || before?.subject !== panes.subject) return;
-    if (before.tool) showPane(before.tool);
-    else foldTools();
-    showPane(panes.front === 'inspector' ? before.front : panes.front);
+    if (panes.tool !== 'inspector' || was.selected === '') return;
+    if (panes.arrangement === 'picture' && !before?.tool) foldTools();
+    else showPane(before?.tool ?? 'terminal');
+    showPane(panes.front === 'inspector' ? 'picture' : panes.front);
+  });
+}
+
+/** On a phone, what the inspector opens in the picture would stay behind it. */
+function followPicture(): () => void {
+  const read = (): string => {
+    const { view, show, subject, why, scene, panel } = currentScreen();
+    return [view, show, subject, why, scene, panel === 'controlplane'].join();
+  };
+  let last = read();
+  return watchScreen(() => {
+    const before = last;
+    last = read();
+    if (last !== before && usePanes.getState().front === 'inspector') showPane('picture');
   });
 }
 
@@ -36,6 +51,11 @@ export function followRequests(): () => void {
       if (dockOpen !== was.dockOpen || tab !== was.tab) showDock();
     }),
     followSelection(),
+    followPicture(),
+    useEditor.subscribe(({ applied }, was) => {
+      if (applied !== '' && applied !== was.applied && usePanes.getState().front === 'editor')
+        showPane('picture');
+    }),
     editorShown.subscribe((shown) => shown?.isOptional || showPane('editor')),
     pictureWanted.subscribe(() => showPane('picture')),
   ];

@@ -3,18 +3,15 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamResult } from '../../../../lessons/Progress.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
-import { finishExam, openExamTask, secondsLeft } from '../exam.ts';
+import { openExamTask, secondsLeft } from '../exam.ts';
 
-/** The exam's clock, which ends it at zero, and a button for each task. */
+/** The exam's clock, and a button for each task. */
 export function ExamHead({ exam, lesson }: { exam: ExamResult; lesson: string }) {
   const { t } = useTranslation('lessons');
   const [left, setLeft] = useState(() => secondsLeft(exam));
   useEffect(() => {
     return pageClock.every(500, () => setLeft(secondsLeft(exam)));
   }, [exam]);
-  useEffect(() => {
-    if (left === 0) void finishExam();
-  }, [left]);
   const time = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`;
   return (
     <header className="exam">

@@ -26,7 +26,6 @@ export function ResetButton() {
     <Button
       look="bare"
       icon={RotateCcw}
-      className="task-reset"
       data-id="lesson/reset"
       title={t('reset.about')}
       onClick={() => void keepingFocus(resetTask)}

@@ -19,7 +19,7 @@ export function Solution({ lesson, status, children }: Props) {
   const { t } = useTranslation('lessons');
   const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
   return (
-    <div ref={keepInView}>
+    <div ref={keepInView} aria-live="off">
       <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
         {lines.map((line, i) => (
           <li key={i}>
