@@ -41,6 +41,13 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(unchecked.map(({ id }) => id)).toEqual([]);
   });
 
+  it('is summed up beside a picture of the cluster, because the cover only asks', () => {
+    const last = steps.at(-1)!;
+    expect(steps.find(({ id }) => last.kind === 'recap' && id === last.recalls)).toHaveProperty(
+      'do',
+    );
+  });
+
   it('ends with links to kubernetes.io', () => {
     const last = steps.at(-1)!;
     expect(JSON.stringify(last.kind === 'recap' && last.reading)).toContain(

@@ -147,6 +147,8 @@ const step = v.variant('kind', [
     kind: v.literal('recap'),
     ...common,
     points: between(text, 1, LECTURE_LIMITS.points),
+    /** The earlier step whose picture an article shows again. */
+    recalls: v.optional(id),
     link: v.optional(v.pipe(v.string(), v.regex(/^[?#]\S+$/, 'expected ?lesson=…'))),
     reading: v.optional(between(webPage, 1, LECTURE_LIMITS.points)),
   }),

@@ -14,6 +14,7 @@ const reference = {
   of: v.optional(words),
   at: v.optional(MOMENT),
   lines: v.optional(between(whole(1, 99_999), 1, LINES_MAX)),
+  slide: v.optional(v.boolean()),
 };
 
 /** Returns the schema of an object that can also be written as `true`, or as `false` for none. */

@@ -380,6 +380,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: values
         text:
           en: What to remember
           ko: 이것만 기억하세요

@@ -155,10 +155,6 @@ chapters:
 
       - id: slow-member
         kind: question
-        light: [etcd, cp-3]
-        parts: [kube-apiserver]
-        remarks:
-          cp-3: { en: messages take 0.3 s longer, ko: 메시지가 0.3초씩 지연 }
         do:
           - fault: { kind: link, target: cp-3, latencyMs: 300 }
           - wait: 1s
@@ -167,16 +163,18 @@ chapters:
         observe:
           run: '{ time kubectl create configmap again; } 2>&1'
           cel: output.matches('real\\s+0m0\\.0')
-        output: { lines: [3] }
+        output: { lines: [3], slide: false }
+        view: controlplane
+        light: [etcd]
         text:
-          en: Does a write wait for the slowest etcd member?
-          ko: 가장 느린 etcd 멤버까지 기록해야 쓰기가 끝날까요?
+          en: Messages to the etcd member on `cp-3` take 0.3 seconds. How long does a write take?
+          ko: '`cp-3`의 etcd 멤버만 0.3초씩 느립니다. 쓰기는 얼마나 걸릴까요?'
         prose:
           en: Every change is copied to all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale. Does kubectl have to wait for `cp-3`?
           ko: 변경 내용은 멤버 3개에 모두 복사됩니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 세일에 쓸 ConfigMap을 만들어 보겠습니다. kubectl은 `cp-3`을 기다려야 할까요?
         options:
-          - { value: 'true', text: { en: 'No, it returns at once', ko: 바로 끝남 } }
-          - { value: 'false', text: { en: 'Yes, it waits', ko: 기다려야 함 } }
+          - { value: 'true', text: { en: Far less, ko: 훨씬 짧게 } }
+          - { value: 'false', text: { en: At least as long, ko: 0.3초 이상 } }
         after:
           en: The write finishes before it even reaches `cp-3`.
           ko: '`cp-3`에 전해지기도 전에 쓰기가 끝납니다.'
@@ -256,6 +254,7 @@ chapters:
         observe:
           run: kubectl create configmap test >/dev/null 2>&1 && echo both || { kubectl get configmap sale >/dev/null 2>&1 && echo read || echo neither; }
         output: true
+        light: [etcd]
         text:
           en: What can kubectl still do when etcd loses quorum?
           ko: etcd가 과반수를 잃으면 kubectl로 무엇을 할 수 있을까요?
@@ -429,6 +428,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: leaders
         text:
           en: What to remember
           ko: 이것만 기억하세요

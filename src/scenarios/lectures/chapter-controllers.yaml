@@ -415,6 +415,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: replace
         text:
           en: What to remember
           ko: 이것만 기억하세요

@@ -432,6 +432,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: controller
         text:
           en: What to remember
           ko: 이것만 기억하세요

@@ -421,6 +421,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: drain
         text:
           en: What to remember
           ko: 이것만 기억하세요

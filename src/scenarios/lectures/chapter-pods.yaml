@@ -411,6 +411,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: running
         text:
           en: What to remember
           ko: 이것만 기억하세요

@@ -410,6 +410,7 @@ chapters:
       - id: recap
         kind: recap
         takes: 90s
+        recalls: dnat
         text:
           en: What to remember
           ko: 이것만 기억하세요

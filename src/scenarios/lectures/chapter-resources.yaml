@@ -469,6 +469,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: formula
         text:
           en: What to remember
           ko: 이것만 기억하세요

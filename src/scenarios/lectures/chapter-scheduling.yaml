@@ -297,15 +297,16 @@ chapters:
 
       - id: too-strict
         kind: question
-        show: workers
+        view: application
         do:
           - run: kubectl scale deployment shop --replicas=4
           - wait: 10s
         until: { get: pods, cel: 'items.exists_one(p, !has(p.spec.nodeName))' }
         observe: { get: deployment/shop, cel: object.status.readyReplicas }
+        yaml: { of: apply, lines: [18, 21] }
         text:
-          en: With anti-affinity, we scale to four replicas. How many run?
-          ko: 안티 어피니티를 둔 채 4개로 늘리면 몇 개가 실행될까요?
+          en: With anti-affinity, we scale to four replicas on three workers. How many run?
+          ko: 워커는 3대입니다. 안티 어피니티를 둔 채 4개로 늘리면 몇 개가 실행될까요?
         prose:
           en: Two of the three workers have a `shop` Pod so far, and all have CPUs to spare. We keep the required rule, and ask for two more replicas.
           ko: 지금은 워커 3대 중 2대에 `shop`이 있습니다. CPU는 어디나 넉넉합니다. 필수 조건은 그대로 두고 레플리카를 2개 더 요청하겠습니다.
@@ -401,6 +402,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: score
         text:
           en: What to remember
           ko: 이것만 기억하세요
@@ -584,18 +586,25 @@ files:
   apart: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: shop
     spec:
       replicas: 2
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: shop
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: shop
         spec:
           affinity:
             podAntiAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
                 - topologyKey: kubernetes.io/hostname
-                  labelSelector: {matchLabels: {app: shop}}
+                  labelSelector:
+                    matchLabels:
+                      app: shop
           containers:
             - name: shop
               image: nginx:1.27

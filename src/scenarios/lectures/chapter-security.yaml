@@ -393,6 +393,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: both-ends
         text:
           en: What to remember
           ko: 이것만 기억하세요

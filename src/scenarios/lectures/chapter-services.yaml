@@ -454,6 +454,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: endpoints
         text:
           en: What to remember
           ko: 이것만 기억하세요

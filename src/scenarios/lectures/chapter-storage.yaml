@@ -491,6 +491,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: bound
         text:
           en: What to remember
           ko: 이것만 기억하세요

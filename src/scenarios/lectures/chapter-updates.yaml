@@ -447,6 +447,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: pre-stop
         text:
           en: What to remember
           ko: 이것만 기억하세요

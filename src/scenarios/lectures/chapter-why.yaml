@@ -192,6 +192,7 @@ chapters:
 
       - id: recap
         kind: recap
+        recalls: again
         text:
           en: What to remember
           ko: 이것만 기억하세요

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../lessons/lecture/Lecture.ts';
@@ -39,7 +39,6 @@ const PictureWithEvidence = late(
 /** The factors by which the type of a text shrinks, until it fits. */
 const SHRINKING = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 const COMMANDS_MAX = 2;
-const NO_CARDS = [] as const;
 /** The type size of the text below a heading, px, and its line height. */
 const BODY = { wide: 26, upright: 17, line: 1.32 };
 
@@ -136,6 +135,10 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   const { step: written } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
   const { step = written } = slide;
+  const cards = useMemo(
+    () => (slide.evidence ?? []).filter((card) => !hidesCards && !card.isOffSlide),
+    [slide.evidence, hidesCards],
+  );
   if (step.kind === 'title')
     return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
   if (step.kind === 'recap') return <RecapSlide step={step} language={language} />;
@@ -158,7 +161,6 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
         )}
       </div>
     );
-  const cards = (!hidesCards && slide.evidence) || NO_CARDS;
   const verbatim = slide.difference
     ? `${t('differs')} ${slide.difference}`
     : verbatimOf(step, slide, shown.slides.length === 1);

@@ -77,7 +77,7 @@ export function PicturePane({ lecture, passages, index, children }: Props) {
   const figure = drawn && figureOf(drawn);
   const isBusy = drawn?.id !== wanted?.id;
   const isOpen = useRehearsed((rehearsed) => rehearsed !== undefined);
-  const isLive = own !== undefined && 'do' in own.written;
+  const isLive = own !== undefined && 'do' in own.written && !('recalls' in selected.written);
   const isRequested = useWorkerRequested();
   return (
     <aside className="reader-pane" aria-label={t('picture')}>

@@ -34,11 +34,10 @@ export class ReadingLine {
     this.#aim = undefined;
     // The line starts at the top, or the first passages could never be selected.
     const line = scrollTop + Math.min(scrollTop, this.#depth);
-    const index = Math.max(
+    return Math.max(
       0,
       [...this.#passages].findLastIndex(({ offsetTop }) => offsetTop <= line),
     );
-    return this.#yieldsToQuestion(index, line) ? index + 1 : index;
   }
 
   /** Undoes any shift of the passage that is held, and then holds the one at an index. */
@@ -58,15 +57,6 @@ export class ReadingLine {
     const { offsetTop, offsetHeight } = this.#passages[index]!;
     const line = offsetTop + Math.min(offsetHeight * 0.7, this.#depth - MARGIN);
     this.#scrollTo(index === 0 ? 0 : Math.max(line / 2, line - this.#depth), isSmooth);
-  }
-
-  /** Readers stop scrolling as soon as they can answer, and the question needs its own picture by then. */
-  #yieldsToQuestion(index: number, line: number): boolean {
-    const skip = this.#passages[index + 1]?.querySelector('[data-id="guess/skip"]');
-    if (!skip) return false;
-    const { offsetTop, offsetHeight } = this.#passages[index]!;
-    if (line < offsetTop + offsetHeight / 2) return false;
-    return skip.getBoundingClientRect().top <= this.#scroller.getBoundingClientRect().bottom;
   }
 
   get #depth(): number {

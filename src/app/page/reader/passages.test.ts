@@ -37,6 +37,13 @@ it('quotes a command once, and lends pictures to titles and lists', () => {
   expect([0, 3].map((index) => picturedBy(passages, index)?.id)).toEqual(['run.1', 'run.2']);
 });
 
+it('shows a summary the end of the step that it recalls', async () => {
+  const lecture = await builtInLecture('chapter-services');
+  const steps = lecture && 'value' in lecture ? lectureOutline(lecture.value) : [];
+  const passages = passagesOf(steps, undefined);
+  expect(picturedBy(passages, passages.length - 1)?.id).toBe('endpoints.1');
+});
+
 it('shows a question its manifest, and keeps its output for the answer', async () => {
   const lecture = await builtInLecture('chapter-pods');
   const steps = lecture && 'value' in lecture ? lectureOutline(lecture.value) : [];

@@ -10,6 +10,7 @@ import { Quorum } from './Quorum.tsx';
 import { MemberRing, MemberRingLinks } from '../scenes/election/MemberRing.tsx';
 import { ringLayout, TOP_OF_THREE } from '../scenes/election/ringLayout.ts';
 import type { DrawingProps } from '../../base/picture/PictureEntry.ts';
+import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import './controlplane.css';
 import './runControlPlane.css';
 
@@ -66,15 +67,16 @@ function Ring({ view, members }: ControlPlaneState) {
 const BEFORE_MS = 2000;
 
 /** The members, and the seats that a majority needs. A slide with room for it has the panel's cards. */
-export function RunControlPlane(props: DrawingProps<ControlPlaneFacts>) {
-  const { facts, isAlone, box, plays = 0, onPlayEnd } = props;
+export function RunControlPlane(props: DrawingProps<ControlPlaneFacts, ViewFields>) {
+  const { picture, facts, isAlone, box, plays = 0, onPlayEnd } = props;
   const end = useEffectEvent(() => onPlayEnd?.());
   useEffect(() => {
     return plays > 0 ? pageClock.after(BEFORE_MS, () => end()) : undefined;
   }, [plays]);
   const { view, members } = plays > 0 ? facts.before : facts;
+  const hasCards = isAlone && !picture.light.includes('etcd');
   return (
-    <PictureFrame box={box} layouts={[...(isAlone ? cardLayouts(members.length) : []), ...RINGS]}>
+    <PictureFrame box={box} layouts={[...(hasCards ? cardLayouts(members.length) : []), ...RINGS]}>
       {({ layout: { parts } }) => (
         <div className="cplane run-cplane" data-parts={parts}>
           {parts === 'cards and leases' && <Leases view={view} />}

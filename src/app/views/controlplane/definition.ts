@@ -1,6 +1,7 @@
 import { quorumState, reachedVoters } from './isReached.ts';
 import { translate } from '../../base/kit/translate.ts';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
+import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { ControlPlaneFacts, ControlPlaneState } from './RunControlPlane.tsx';
 import { shownAt } from '../../base/picture/shownAt.ts';
@@ -18,7 +19,7 @@ function values({ view }: ControlPlaneFacts) {
 }
 
 /** The members of etcd, and whether they have a majority. */
-export const entry: PictureEntry<ControlPlaneFacts, object, ControlPlaneState> = {
+export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
   texts: ['controlplane'],
   ...shownAt({ panel: 'controlplane' }),
   begin: readState,

@@ -1,5 +1,5 @@
 import type { DeclaredPictures } from '../../base/picture/PictureTraits.ts';
 
 export const traits = {
-  'view:controlplane': { parameters: [], room: 'whole', hasPlayback: true },
+  'view:controlplane': { parameters: ['light'], room: 'whole', hasPlayback: true },
 } satisfies DeclaredPictures;

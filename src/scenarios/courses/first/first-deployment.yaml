@@ -119,6 +119,7 @@ tasks:
     result:
       view: application
       focus: [Deployment/default/web]
+      light: [Deployment/default/web]
 files:
   web: |
     apiVersion: apps/v1

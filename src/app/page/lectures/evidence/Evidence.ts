@@ -38,4 +38,6 @@ export interface Evidence {
   readonly brief?: readonly Row[];
   /** The slide comes before the command's result. The output keeps its room, but is not shown. */
   readonly isPending?: boolean;
+  /** Only the article and the handout show it, because a slide's picture needs the room. */
+  readonly isOffSlide?: boolean;
 }

@@ -44,7 +44,13 @@ export function findEvidence(fields: EvidenceFields & Subject, all: readonly Sou
         ? outputRows(source, reference)
         : yamlRows(changedLines(source, all), reference.lines);
     const brief = is === 'output' && !reference.lines ? briefRows(source, reference, names) : rows;
-    return rows.length > 0 ? { card: { is, rows, brief } satisfies Evidence, source } : [];
+    const card: Evidence = {
+      is,
+      rows,
+      brief,
+      ...(reference.slide === false && { isOffSlide: true }),
+    };
+    return rows.length > 0 ? { card, source } : [];
   });
 }
 

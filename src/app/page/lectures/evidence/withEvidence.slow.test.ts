@@ -39,6 +39,10 @@ it.each([
   expect(cards[1]!.rows.map(({ text }) => text)).toContain(line);
 });
 
+it('keeps a card for the article that slides omit', async () => {
+  expect((await play('yaml: { slide: false }'))[0]!.evidence).toMatchObject([{ isOffSlide: true }]);
+});
+
 it.each([
   ['yaml: { of: get nodes }', 'no matching action'],
   ['output: { lines: [2] }', 'no line 2; the last is 1'],

@@ -12,6 +12,7 @@ import { neededKeys, subjectKeys } from './applicationQuestions.ts';
 import { connectedKeys } from './focusedApplication.ts';
 import { isHidden, isOmitted } from './hiddenCallouts.ts';
 import type { Stills } from './layout/Stills.ts';
+import { withAddresses } from './withAddresses.ts';
 import { withMatchingLabels } from './withMatchingLabels.ts';
 import type { DiagramFields } from './traits.ts';
 
@@ -104,8 +105,12 @@ function isUsed(key: string, { application }: DiagramFacts, users: readonly stri
 
 /** Returns the states of a picture with their marks. Its subject is what it names, what has changed, and its problems. */
 export function stillsOf(step: DiagramFields, compared: Compared, namespace: string): Stills {
-  const { states, isWithheld } = compared;
-  const changes = changesOf(compared);
+  const { isWithheld } = compared;
+  const states = compared.states.map((state) => ({
+    ...state,
+    application: withAddresses(state.application, step.light),
+  }));
+  const changes = changesOf({ ...compared, states });
   const named = states.flatMap(({ journey }) => neededKeys(step, journey));
   const stills = states.map((state, i) => ({
     facts: withMatchingLabels(state.application, subjectKeys(step)),

@@ -1,0 +1,21 @@
+import { expect, it, vi } from 'vitest';
+import { ReadingLine } from './ReadingLine.ts';
+
+vi.mock('../../base/stores/motion.ts', () => ({ prefersLessMotion: () => true }));
+
+it('keeps a passage until the next reaches the line, even if that is a question in full view', () => {
+  const button = { getBoundingClientRect: () => ({ top: 400 }) };
+  const passages = [0, 600, 900, 1200].map((offsetTop, index) => ({
+    offsetTop,
+    offsetHeight: 240,
+    querySelector: () => (index === 3 ? button : null),
+  }));
+  const selectedAt = (scrollTop: number) =>
+    new ReadingLine({
+      scrollTop,
+      clientHeight: 500,
+      getElementsByClassName: () => passages,
+      getBoundingClientRect: () => ({ bottom: 500 }),
+    } as unknown as HTMLElement).scrolled();
+  expect([400, 699, 700, 999, 1000].map(selectedAt)).toEqual([1, 1, 2, 2, 3]);
+});
