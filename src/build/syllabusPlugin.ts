@@ -50,6 +50,7 @@ function indexCode(read: ReadYaml): string {
   );
   const data = {
     course: v.parse(CHAPTER_COURSE, read('course.yaml')),
+    firstEdition: v.parse(CHAPTER_COURSE, read('firstEdition.yaml')),
     formerCourses: FORMER_COURSES.map((id) =>
       formerCourse(read(`courses/${id}/course.yaml`) as Parameters<typeof formerCourse>[0]),
     ),

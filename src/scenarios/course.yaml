@@ -1,4 +1,5 @@
 id: kubernetes
+edition: 2
 title:
   en: Kubernetes
   ko: 쿠버네티스
@@ -101,8 +102,8 @@ chapters:
     understand: [lecture/chapter-services]
     predict: [experiment/service-unreachable]
     practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
-    fix: [lesson/wrong-selector, lesson/logs-and-debug]
-    optional: [lesson/wrong-port, lesson/broken-dns, lesson/page-not-found]
+    fix: [lesson/wrong-selector, lesson/logs-and-debug, lesson/page-not-found]
+    optional: [lesson/wrong-port, lesson/broken-dns]
 
   - id: updates
     part:
@@ -163,7 +164,6 @@ chapters:
       - experiment/private-image
       - lesson/config-files
       - lesson/kustomize
-      - lesson/nothing-changed
 
   - id: ingress
     title:
@@ -184,7 +184,7 @@ chapters:
     understand: [lecture/chapter-ingress]
     predict: [experiment/service-types, experiment/ingress]
     practice: [lesson/node-port, lesson/ingress]
-    fix: [lesson/wrong-class]
+    fix: [lesson/wrong-class, lesson/nothing-changed]
     optional: [lesson/gateway]
 
   - id: scheduling
@@ -283,8 +283,8 @@ chapters:
     understand: [lecture/chapter-security]
     predict: [experiment/access, experiment/network-policy]
     practice: [lesson/service-account, lesson/policy-ingress, lesson/security-context]
-    fix: [lesson/who-may]
-    optional: [lesson/pod-security, lesson/policy-egress, lesson/endless-spinner]
+    fix: [lesson/who-may, lesson/endless-spinner]
+    optional: [lesson/pod-security, lesson/policy-egress]
 
   - id: proxy
     part:

@@ -42,6 +42,8 @@ export const CHAPTER_COURSE = v.strictObject({
   id,
   title: text,
   about: v.optional(text),
+  /** The edition of the built-in course that `use` refers to. The files of 1.3 have none. */
+  edition: v.optional(v.picklist([1, 2])),
   chapters: list(chapter, 1),
   files: v.optional(v.record(v.pipe(v.string(), v.regex(OWN_FILE, 'fileName')), v.string())),
 });

@@ -46,6 +46,8 @@ export interface CourseChapter extends Readonly<Record<Phase, readonly CourseIte
   /** The IDs of the chapters that it builds on. */
   readonly needs: readonly string[];
   readonly misconceptions: readonly Text[];
+  /** The items that a built-in chapter had in 1.3. */
+  readonly firstEdition?: CourseChapter | undefined;
 }
 
 /** The chapters of a course. */

@@ -32,8 +32,9 @@ export function isItemDone({ key, tasks }: CourseItem, { done, seen }: Finished)
   return tasks ? tasks.every((task) => done.includes(task)) : seen.includes(key);
 }
 
-/** Returns whether a chapter has main items, and all of them are done. */
+/** Returns whether a chapter has main items, and all of them are done. New items do not reopen it. */
 export function isChapterDone(chapter: CourseChapter, progress: Finished): boolean {
+  if (chapter.firstEdition && isChapterDone(chapter.firstEdition, progress)) return true;
   const items = mainItems(chapter);
   return items.length > 0 && items.every((item) => isItemDone(item, progress));
 }
@@ -65,14 +66,16 @@ export function continueOf(
   progress: Finished & Pick<Progress, 'place'>,
 ): Destination | undefined {
   const stops = course.chapters.flatMap(stopsIn);
-  const isOpen = ({ item }: ItemDestination): boolean => !isItemDone(item, progress);
+  const isOpen = ({ chapter, item }: ItemDestination): boolean =>
+    !isItemDone(item, progress) && !isChapterDone(chapter, progress);
   const last = lastOpened(course, progress.place);
   if (last) {
+    if (!isItemDone(last.item, progress)) return last;
     const fromChapter = course.chapters.slice(course.chapters.indexOf(last.chapter));
     // An optional item has no index, so its whole chapter lies ahead.
     const passed = mainItems(last.chapter).indexOf(last.item) + 1;
     const ahead = fromChapter.flatMap(stopsIn).slice(passed);
-    return [last, ...ahead, ...stops].find(isOpen) ?? { kind: 'test' };
+    return [...ahead, ...stops].find(isOpen) ?? { kind: 'test' };
   }
   const hasBegun = course.chapters
     .flatMap((chapter) => [...mainItems(chapter), ...chapter.optional])

@@ -1,5 +1,6 @@
 import type { ChapterEntry, CourseFile } from './CourseFile.ts';
 import type { CourseChapter, CourseItem, ItemKind, Phase, Syllabus } from './Syllabus.ts';
+import { MAIN_PHASES } from './Syllabus.ts';
 
 /** What the names in a course file refer to. */
 interface Library {
@@ -13,10 +14,15 @@ function unavailable(key: string): CourseItem {
   return { key, kind, id, title: id, isUnavailable: true };
 }
 
-function resolveChapter(entry: ChapterEntry, { items, chapters }: Library): CourseChapter {
+function resolveChapter(
+  entry: ChapterEntry,
+  { items, chapters }: Library,
+  edition: number,
+): CourseChapter {
   const used = chapters.find(({ id }) => id === entry.use);
+  const lists = (edition === 1 && used?.firstEdition) || used;
   const itemsIn = (phase: Phase): readonly CourseItem[] =>
-    entry[phase]?.map((name) => items.get(name) ?? unavailable(name)) ?? used?.[phase] ?? [];
+    entry[phase]?.map((name) => items.get(name) ?? unavailable(name)) ?? lists?.[phase] ?? [];
   const { id = entry.use!, part, question = used?.question, about = used?.about } = entry;
   return {
     id,
@@ -31,6 +37,7 @@ function resolveChapter(entry: ChapterEntry, { items, chapters }: Library): Cour
     practice: itemsIn('practice'),
     fix: itemsIn('fix'),
     optional: itemsIn('optional'),
+    ...(MAIN_PHASES.every((phase) => !entry[phase]) && { firstEdition: lists?.firstEdition }),
   };
 }
 
@@ -49,10 +56,10 @@ function shownChapters(entries: readonly ChapterEntry[]): readonly ChapterEntry[
 
 /** Replaces the names in a course by the chapters and items that they refer to. */
 export function resolveCourse(
-  { id, title, about, chapters }: CourseFile,
+  { id, title, about, edition = 1, chapters }: CourseFile,
   library: Library,
 ): Syllabus {
-  const resolved = shownChapters(chapters).map((entry) => resolveChapter(entry, library));
+  const resolved = shownChapters(chapters).map((entry) => resolveChapter(entry, library, edition));
   return { id, title, ...(about && { about }), chapters: resolved };
 }
 

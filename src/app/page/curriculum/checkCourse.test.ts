@@ -64,14 +64,14 @@ it('reads a released list of lessons as one chapter in its order', () => {
 });
 
 it.each([
-  ['use: why', 'use: wyh', '4 noChapter'],
-  ['use: services', 'use: why', '5 twice'],
-  ['lesson/dns', 'dns', '6 courseItem'],
-  ['lesson/dns', '../lab.yaml', '6 courseItem'],
-  ['    title: Sharing a cluster\n', '', '7 missing'],
-  ['predict:', 'predicts:', '11 unknown'],
-  ['[lab.yaml]', '[lap.yaml]', '12 notInCourse'],
-  ['solution:', 'solutoin:', '22 unknown'],
+  ['use: why', 'use: wyh', '5 noChapter'],
+  ['use: services', 'use: why', '6 twice'],
+  ['lesson/dns', 'dns', '7 courseItem'],
+  ['lesson/dns', '../lab.yaml', '7 courseItem'],
+  ['    title: Sharing a cluster\n', '', '8 missing'],
+  ['predict:', 'predicts:', '12 unknown'],
+  ['[lab.yaml]', '[lap.yaml]', '13 notInCourse'],
+  ['solution:', 'solutoin:', '23 unknown'],
 ])('names the line if %j becomes %j', (from, to, problem) => {
   expect(problemsIn(EXAMPLE.replace(from, to))).toEqual([`course.yaml:${problem}`]);
 });

@@ -1,4 +1,4 @@
-import { formerCourses } from 'virtual:syllabus';
+import { course as builtIn, formerCourses } from 'virtual:syllabus';
 import { stringify } from 'yaml';
 import type { CourseFile } from '../../../lessons/course/CourseFile.ts';
 import { OWN } from '../../../lessons/course/Syllabus.ts';
@@ -22,7 +22,7 @@ export function courseFileOf(id: string): CourseFile {
     use,
     ...(part && { part }),
   }));
-  return formerCourses.find((file) => file.id === id) ?? { ...BUILT_IN_COURSE, chapters };
+  return formerCourses.find((file) => file.id === id) ?? { ...builtIn, chapters };
 }
 
 /** Returns the text of a course file. */

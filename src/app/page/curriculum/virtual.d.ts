@@ -22,6 +22,7 @@ declare module 'virtual:syllabus' {
   type Cover = import('../../../lessons/course/describeItem.ts').Cover;
 
   export const course: CourseFile;
+  export const firstEdition: CourseFile;
   /** The lists of lessons that earlier releases showed. */
   export const formerCourses: readonly CourseFile[];
   export const items: readonly import('../../../lessons/course/Syllabus.ts').CourseItem[];

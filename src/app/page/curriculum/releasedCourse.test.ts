@@ -1,0 +1,100 @@
+import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
+import { expect, it } from 'vitest';
+import { chapterOutlines } from '../../../lessons/class/chapterOutlines.ts';
+import { classTable } from '../../../lessons/class/classTable.ts';
+import { continueOf, isChapterDone, isItemDone } from '../../../lessons/course/itinerary.ts';
+import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
+import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
+import { PHASES } from '../../../lessons/course/Syllabus.ts';
+import { lectureOutline } from '../../../lessons/lecture/outline.ts';
+import { PROGRESS_FILE } from '../../../lessons/Progress.ts';
+import { findLecture } from '../lectures/findLecture.ts';
+import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from './builtInSyllabus.ts';
+
+/** The items of 1.3.0, each with its tasks or steps. */
+const RELEASED = readFileSync(
+  new URL('../../../../e2e/released/1.3.0.items.txt', import.meta.url),
+  'utf8',
+)
+  .trim()
+  .split(/\r?\n/)
+  .map((line) => {
+    const [chapter, phase, key = '', ...parts] = line.split(' ');
+    const [kind, id] = key.split('/');
+    return { place: `${chapter} ${phase} ${key}`, phase, key, kind, id, parts };
+  });
+
+function progressIn(items: typeof RELEASED) {
+  return v.parse(PROGRESS_FILE, {
+    seen: items.filter(({ kind }) => kind !== 'lesson').map(({ key }) => key),
+    done: items
+      .filter(({ kind }) => kind === 'lesson')
+      .flatMap(({ id, parts }) => parts.map((task) => `${id}.${task}`)),
+  });
+}
+
+const graduate = progressIn(RELEASED.filter(({ phase }) => phase !== 'optional'));
+
+const rewritten: Syllabus = {
+  ...BUILT_IN_COURSE,
+  chapters: BUILT_IN_COURSE.chapters.map((chapter) => ({
+    ...chapter,
+    practice: [{ key: 'lesson/new', kind: 'lesson', id: 'new', title: 'New', tasks: ['new.one'] }],
+    optional: [...chapter.practice, ...chapter.optional],
+  })),
+};
+
+const COURSES = [
+  ['today', BUILT_IN_COURSE],
+  ['after new lessons have made the old ones optional', rewritten],
+] as const;
+
+const placesIn = ({ chapters }: Syllabus): string[] =>
+  chapters.flatMap((chapter) =>
+    PHASES.flatMap((phase) => chapter[phase].map(({ key }) => `${chapter.id} ${phase} ${key}`)),
+  );
+
+it('keeps every finished item finished', () => {
+  const progress = progressIn(RELEASED);
+  expect(RELEASED.filter(({ key }) => !isItemDone(BUILT_IN_ITEMS.get(key)!, progress))).toEqual([]);
+});
+
+it.each(COURSES)('keeps finished chapters finished, and no others, %s', (_, course) => {
+  const openFor = (done: string[]) =>
+    course.chapters.filter((one) => !isChapterDone(one, { ...graduate, done })).map(({ id }) => id);
+  expect(openFor(graduate.done)).toEqual([]);
+  expect(openFor(graduate.done.filter((task) => task !== 'dns.across'))).toEqual(['services']);
+  expect(continueOf(course, graduate)).toEqual({ kind: 'test' });
+});
+
+it.each(COURSES)('gives a teacher’s course the items of its edition, %s', (_, course) => {
+  const file = {
+    id: 'own',
+    title: 'Own',
+    chapters: course.chapters.map(({ id }) => ({ use: id })),
+  };
+  const library = { items: BUILT_IN_ITEMS, chapters: course.chapters };
+  expect(placesIn(resolveCourse(file, library))).toEqual(RELEASED.map(({ place }) => place));
+  expect(placesIn(resolveCourse({ ...file, edition: 2 }, library))).toEqual(placesIn(course));
+});
+
+it.each(COURSES)('shows a class its finished lessons under their titles, %s', (_, course) => {
+  const columns = classTable([{ ...graduate, file: 'a.json' }], chapterOutlines(course, []));
+  const titled = columns.filter(({ lesson, counts }) => lesson.title !== lesson.id && counts.done);
+  expect(new Set(titled.map(({ key }) => key))).toEqual(new Set(graduate.done));
+  expect(columns.filter(({ counts }) => counts.stuck)).toEqual([]);
+});
+
+it.each(RELEASED.filter(({ kind }) => kind === 'lecture'))(
+  'opens each step of $id by its ID and by its number',
+  async ({ id, parts }) => {
+    const open = async (step: string | number) => {
+      const found = (await findLecture({ search: `?lecture=${id}&step=${step}`, hash: '' }))!;
+      if ('problems' in found) return found;
+      return lectureOutline(found.value.entry.lecture)[found.value.place.step]!.step.id;
+    };
+    expect(await Promise.all(parts.map(open))).toEqual(parts);
+    expect(await Promise.all(parts.map((_, index) => open(index + 1)))).toEqual(parts);
+  },
+);
