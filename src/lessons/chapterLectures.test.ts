@@ -29,6 +29,10 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(source).not.toMatch(/chapters? \d|\d장/i);
   });
 
+  it('does not stop to explain the shell', () => {
+    expect(source).not.toMatch(/`(\| )?(grep|&&|for|cut|head|uniq)[ `]/);
+  });
+
   it('goes at most five steps without a question or an experiment', () => {
     const marks = steps.map(({ kind }) => (['question', 'experiment'].includes(kind) ? '?' : '.'));
     expect(marks.join('')).not.toMatch(/\.{6}/);

@@ -79,7 +79,7 @@ chapters:
     predict: [experiment/controllers]
     practice: [lesson/controllers, lesson/jobs, lesson/init-and-sidecar]
     fix: [lesson/undeletable-pod]
-    optional: [experiment/cronjob, lesson/custom-resources]
+    optional: [lecture/more-controllers, experiment/cronjob, lesson/custom-resources]
 
   - id: services
     title:
@@ -103,7 +103,7 @@ chapters:
     predict: [experiment/service-unreachable]
     practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
     fix: [lesson/wrong-selector, lesson/logs-and-debug, lesson/page-not-found]
-    optional: [lesson/wrong-port, lesson/broken-dns]
+    optional: [lecture/more-services, lesson/wrong-port, lesson/broken-dns]
 
   - id: updates
     part:
@@ -161,6 +161,7 @@ chapters:
     practice: [lesson/config-variables, lesson/secrets, lesson/helm, lesson/helm-repository]
     fix: [lesson/missing-configmap]
     optional:
+      - lecture/more-config
       - experiment/private-image
       - lesson/config-files
       - lesson/kustomize

@@ -1,5 +1,6 @@
 # The items of each chapter in 1.3. Teachers' courses without an `edition` have these, and whoever has
 # finished the main ones has finished the chapter. Never remove or move an item here.
+# The lectures `more-*` were then parts of the chapters' own.
 id: kubernetes
 title: Kubernetes
 chapters:
@@ -29,13 +30,13 @@ chapters:
     predict: [experiment/controllers]
     practice: [lesson/controllers, lesson/jobs, lesson/init-and-sidecar]
     fix: [lesson/undeletable-pod]
-    optional: [experiment/cronjob, lesson/custom-resources]
+    optional: [lecture/more-controllers, experiment/cronjob, lesson/custom-resources]
   - use: services
     understand: [lecture/chapter-services]
     predict: [experiment/service-unreachable]
     practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
     fix: [lesson/wrong-selector, lesson/logs-and-debug]
-    optional: [lesson/wrong-port, lesson/broken-dns, lesson/page-not-found]
+    optional: [lecture/more-services, lesson/wrong-port, lesson/broken-dns, lesson/page-not-found]
   - use: updates
     understand: [lecture/chapter-updates]
     predict: [experiment/slow-start, experiment/deploy]
@@ -56,7 +57,13 @@ chapters:
     practice: [lesson/config-variables, lesson/secrets, lesson/helm, lesson/helm-repository]
     fix: [lesson/missing-configmap]
     optional:
-      [experiment/private-image, lesson/config-files, lesson/kustomize, lesson/nothing-changed]
+      [
+        lecture/more-config,
+        experiment/private-image,
+        lesson/config-files,
+        lesson/kustomize,
+        lesson/nothing-changed,
+      ]
   - use: ingress
     understand: [lecture/chapter-ingress]
     predict: [experiment/service-types, experiment/ingress]

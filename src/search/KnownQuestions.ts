@@ -123,7 +123,10 @@ export class KnownQuestions {
     paragraph: SearchEntry,
     { cases = [] }: SearchEntry,
     words: readonly AskedWord[],
+    isSymptom: boolean,
   ): boolean {
+    // Experiments reproduce symptoms, so a paragraph must then fit better than each of their phrases.
+    const margin = isSymptom ? 0 : PARAGRAPH.lead;
     const heading = Math.max(...cases.map((each) => this.#headlineOverlap(each, words)));
     const needed = Math.max(PARAGRAPH.from, heading + PARAGRAPH.lead);
     const listed = cases.flatMap(({ questions }) => questions.map(distinctTerms));
@@ -131,7 +134,7 @@ export class KnownQuestions {
     return (
       words.length > 1 &&
       this.#headlineOverlap(paragraph, words) >= needed &&
-      listed.every((terms) => coveredBy(words, new Set(terms)) < topic + PARAGRAPH.lead)
+      listed.every((terms) => coveredBy(words, new Set(terms)) < topic + margin)
     );
   }
 

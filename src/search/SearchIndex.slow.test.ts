@@ -20,7 +20,7 @@ function topThree(query: string): readonly string[] {
 /** Returns the first result's experiment, or else "none" and, for a paragraph, its chapter/step. */
 function firstLabels(query: string): readonly string[] {
   const [url = ''] = topThree(query);
-  const paragraph = /chapter-([^&]+)&read=1&step=([^.]+)/.exec(url)?.slice(1).join('/');
+  const paragraph = /(?:chapter|more)-([^&]+)&read=1&step=([^.]+)/.exec(url)?.slice(1).join('/');
   return [/experiment=([^&]+)/.exec(url)?.[1] ?? 'none', ...(paragraph ? [paragraph] : [])];
 }
 
@@ -189,6 +189,10 @@ describe('the search', () => {
     ['why does my pod with a toleration land on a normal node', 'case=affinity'],
     ['CrashLoopBackOff', 'case=crash-loop'],
     ['where is my data stored?', 'volume'],
+    ['파드에서 localhost로 DB 접속이 안돼요', 'chapter-services&read=1&step=localhost'],
+    ['도커 컴포즈 쓰면 되는데 쿠버네티스 왜 써요', 'chapter-why&read=1&step=by-hand'],
+    ['파드에서 클라이언트 IP가 안 보여요', 'chapter-proxy&read=1&step=source-address'],
+    ['my container keeps restarting', 'experiment=ubuntu'],
     ['job is stuck', '#why-a-job'],
     ['Job이 안 끝나요', '#why-a-job'],
   ])('answers %s with its first result', (query, url) => {

@@ -240,16 +240,23 @@ export class SearchIndex {
     const paragraph = ranked.find(({ entry }) => entry.kind === 'paragraph')?.entry;
     const best = bestOfPages(withVariety(ranked, paragraph), language);
     const isCloser =
-      paragraph && answers[0] && this.questions.isCloser(paragraph, answers[0], matches);
+      paragraph &&
+      answers[0] &&
+      this.questions.isCloser(paragraph, answers[0], matches, reportsSymptom(query));
     const first = [
       // Someone who types the whole title of a lesson is looking for that lesson.
       ...best.filter(({ kind, title }) => kind === 'lesson' && title[language] === query),
       ...this.definitions.find(this.matchAll(askedTerm(query) ?? '')),
-      ...(isCloser && !reportsSymptom(query) ? [paragraph] : []),
+      ...(isCloser ? [paragraph] : []),
       ...answers,
       ...(asksAboutProduct(query) ? [] : this.definitions.find(matches, EXACT)),
     ];
-    return [...new Set([...first, ...best])]
+    // An experiment that does not know the question only shares words with it.
+    const answering = paragraph && coveredShare(paragraph, matches) >= GOOD_FROM ? [paragraph] : [];
+    const rest = best.flatMap((entry) =>
+      entry.cases && !answers.includes(entry) ? [...answering, entry] : entry,
+    );
+    return [...new Set([...first, ...rest])]
       .map((entry) => ({
         ...present({ ...entry, ...this.questions.closestCase(entry, matches) }, language, terms),
         isWeak: !first.includes(entry) && coveredShare(entry, matches) < GOOD_FROM,

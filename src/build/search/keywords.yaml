@@ -6,6 +6,7 @@
 paragraph:
   why/image: image container difference
   why/container: container VM difference
+  why/by-hand: why use Kubernetes instead of Docker Compose, Compose Kubernetes difference, Kubernetes unnecessary
   why/cluster: orchestration, **master node**, **worker node**, Docker difference, same as Docker, need Docker, master worker node difference, node cluster difference
   why/desired-state: declarative imperative, Pod node difference
   pods/manifest: apiVersion kind metadata spec, YAML file structure
@@ -14,12 +15,13 @@ paragraph:
   pods/components: control plane components, parts, **CNI**
   pods/pod: multiple containers in one Pod, two containers share IP, READY column, **Pod**
   pods/crash-loop: restart delay backoff
-  pods/logs: fix CrashLoopBackOff, Pod logs, previous output
+  pods/env: fix CrashLoopBackOff
+  pods/logs: Pod logs, previous output
   pods/registry: Docker Hub, download image
   pods/tags: latest tag, imagePullPolicy
   pods/describe: describe Pod, troubleshooting Pod start
   pods/build: create image from code
-  pods/digest: tag digest, sha256
+  config/digest: tag digest, sha256
   controllers/number: desired **replicas**
   controllers/count: reconcile, control loop, self-healing, recreates Pod
   controllers/replace: Pod name changes
@@ -38,10 +40,10 @@ paragraph:
   services/service: Service Deployment difference, labels selectors, Service finds Pods
   services/endpoints: Service sends traffic to Pods
   services/labels: select by **label**
-  services/unlabel: label annotation difference
+  services/annotations: label annotation difference
   services/container-port: containerPort, targetPort
   services/debug: debug without shell, distroless
-  services/localhost: containers in same Pod communicate
+  services/localhost: connect to database on localhost, containers in same Pod communicate
   services/dns: Service discovery, call Service by name
   services/namespaces: default namespace, separate teams, delete namespace
   services/same-cluster: namespace cluster difference
@@ -87,6 +89,7 @@ paragraph:
   scheduling/rebalance: new node empty, move existing Pods to added node
   resources/usage: kubectl top, Pod memory, resource usage
   resources/units: Gi G, MB GB
+  resources/out-of-memory: exit code 137
   resources/eviction: node out of memory, killed first
   resources/quota: limit team resources, ResourceQuota LimitRange
   resources/autoscaler: autoscaling, scale automatically
@@ -111,7 +114,7 @@ paragraph:
   proxy/rules: ping Service
   proxy/random: Service load balancing
   proxy/affinity: sticky session
-  proxy/source-address: real client IP, externalTrafficPolicy
+  proxy/source-address: real client IP, Pod cannot see client IP, externalTrafficPolicy
   proxy/ebpf: Cilium
   control-plane/etcd: cluster state stored
   control-plane/power-off: master node fails, Service

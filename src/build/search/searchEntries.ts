@@ -216,7 +216,7 @@ function paragraphTexts(step: LectureStep, slide: number, keywords = '') {
 }
 
 function paragraphKey(lecture: string, step: LectureStep): string {
-  return `${lecture.replace(/^chapter-/, '')}/${step.id}`;
+  return `${lecture.replace(/^(chapter|more)-/, '')}/${step.id}`;
 }
 
 /** Returns the paragraphs of a chapter's article that have a picture of their own. A question opens at its answer. */

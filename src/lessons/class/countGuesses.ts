@@ -1,4 +1,6 @@
+import { movedTo } from '../lecture/movedTo.ts';
 import type { Guess, Progress } from '../Progress.ts';
+import { likelyFirstGuess, mergeGuesses } from '../Progress.ts';
 
 /** How a class has answered one question. */
 export interface GuessCount {
@@ -33,12 +35,23 @@ function countOf(key: string, guesses: readonly Guess[]): GuessCount {
   };
 }
 
+function byCurrentKey(guesses: Progress['guesses']): Progress['guesses'] {
+  const entries = Object.entries(guesses).map(([key, guess]) => {
+    const [item = '', step] = key.split('.');
+    const lecture = movedTo(item, step);
+    return [lecture ? `lecture/${lecture}.${step}` : key, guess] as const;
+  });
+  return mergeGuesses(entries, likelyFirstGuess);
+}
+
 /** Returns the questions that a class has answered, the one with the most common wrong guess first. */
 export function countGuesses(
   students: readonly Pick<Progress, 'guesses'>[],
 ): readonly GuessCount[] {
   const questions = new Map<string, Guess[]>();
-  for (const [key, guess] of students.flatMap(({ guesses }) => Object.entries(guesses))) {
+  for (const [key, guess] of students.flatMap(({ guesses }) =>
+    Object.entries(byCurrentKey(guesses)),
+  )) {
     if (!questions.has(key)) questions.set(key, []);
     questions.get(key)!.push(guess);
   }

@@ -6,6 +6,7 @@ topic: config
 search:
   en:
     - Multi-Attach error for volume
+    - Waiting for detach for volume
     - FailedAttachVolume with an EBS disk
     - volume node affinity conflict
     - out-of-service taint to detach a disk

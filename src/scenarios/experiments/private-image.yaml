@@ -3,7 +3,7 @@ question:
   en: Why can’t my Pods pull from a private registry?
   ko: 비공개 레지스트리의 이미지를 왜 받지 못할까요?
 topic: deploying
-background: chapter-config/pull-secret
+background: more-config/pull-secret
 search:
   en:
     - how do I use imagePullSecrets

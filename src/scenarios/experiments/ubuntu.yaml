@@ -6,6 +6,7 @@ topic: pods
 background: chapter-pods/restart
 search:
   en:
+    - my container keeps restarting
     - my Pod keeps restarting
     - container exits immediately with code 0
     - Pod shows Completed and then restarts

@@ -9,7 +9,7 @@ chapters:
   - title: { en: Settings, ko: 설정 }
     start:
       cluster: small
-      steps: [apply: shop, wait: 3s]
+      steps: [apply: web, wait: 3s]
     steps:
       - id: start
         kind: title
@@ -28,38 +28,36 @@ chapters:
 
       - id: variables
         kind: tour
-        inside: Pod/default/shop
+        inside: Pod/default/web
         yaml: true
         do:
-          - run: kubectl set env deployment/shop MODE=test
+          - run: kubectl set env deployment/web MODE=test
           - wait: 15s
-        until: { run: kubectl logs deploy/shop, equals: MODE is test }
+        until: { run: kubectl logs deploy/web, equals: MODE is test }
         text:
           en: '**Pass a setting as an environment variable.** List it under the container’s `env`.'
           ko: '**설정은 환경 변수로 넘깁니다.** 컨테이너의 `env`에 적습니다.'
         prose:
-          en: An **environment variable** is a name and a value that a process receives when it starts. We add one to the Deployment with `kubectl set env deployment/shop MODE=test`. Our shop prints it at startup, so its log says `MODE is test`. Values are always text, so put quotes around numbers and `true`.
-          ko: '**환경 변수**는 프로세스가 시작할 때 건네받는 이름과 값입니다. `kubectl set env deployment/shop MODE=test`로 Deployment에 변수를 추가했습니다. 이 쇼핑몰은 시작하면서 그 값을 출력하므로 로그에 `MODE is test`가 보입니다. 값은 언제나 문자열이어서 숫자나 `true`는 따옴표로 감싸야 합니다.'
+          en: An **environment variable** is a name and a value that a process receives when it starts. We add one to the Deployment with `kubectl set env deployment/web MODE=test`. Our shop prints it at startup, so its log says `MODE is test`. Values are always text, so put quotes around numbers and `true`. A value can include an earlier variable, as in `$(MODE)`.
+          ko: '**환경 변수**는 프로세스가 시작할 때 건네받는 이름과 값입니다. `kubectl set env deployment/web MODE=test`로 Deployment에 변수를 추가했습니다. 이 쇼핑몰은 시작하면서 그 값을 출력하므로 로그에 `MODE is test`가 보입니다. 값은 언제나 문자열이어서 숫자나 `true`는 따옴표로 감싸야 합니다. 앞에 적은 변수는 `$(MODE)`처럼 다른 값에 끼워 쓸 수 있습니다.'
 
       - id: configmap
         kind: tour
         view: application
         select: ConfigMap/default/settings
-        command: kubectl create configmap settings --from-literal=MODE=test
-        yaml: { lines: [18, 19, 20] }
+        yaml: { lines: [1, 2, 4, 6, 27] }
         do:
-          - run: kubectl delete deployment shop
+          - run: kubectl delete deployment web
           - wait: 10s
-          - run: kubectl create configmap settings --from-literal=MODE=test
           - apply: with-settings
           - wait: 15s
-        until: { run: kubectl logs deploy/shop, equals: MODE is test }
+        until: { run: kubectl logs deploy/web, equals: MODE is test }
         text:
           en: '**A ConfigMap keeps settings out of the Deployment.** `envFrom` turns the keys of `settings`, here `MODE`, into variables.'
           ko: '**ConfigMap으로 설정을 Deployment에서 분리합니다.** `envFrom`이 `settings`의 키 `MODE`를 환경 변수로 넣어 줍니다.'
         prose:
-          en: We move `MODE` into a **ConfigMap**, an object that holds values under names called **keys**. Create the ConfigMap with `kubectl create configmap`. The Deployment now only points to `settings`, so the same manifest works for both shops. `envFrom` imports every key. `valueFrom` picks just one, and `kubectl set env deployment/shop --from=configmap/settings` writes such an entry for each key. A ConfigMap holds about a megabyte (1 MiB) at most.
-          ko: '`MODE`를 **ConfigMap**(컨피그맵)으로 옮깁니다. 값마다 **키**라는 이름을 붙여 보관하는 오브젝트입니다. 컨피그맵을 만드는 명령은 `kubectl create configmap`입니다. Deployment는 그림의 `settings`를 가리키기만 하므로, 같은 매니페스트를 테스트와 운영에 모두 쓸 수 있습니다. `envFrom`은 키를 전부 가져오고, 하나만 고를 때는 `env`에 `valueFrom`을 적습니다. `kubectl set env deployment/shop --from=configmap/settings`를 쓰면 키마다 이 항목을 대신 적어 줍니다. 설정을 담는 용도여서 크기는 1MiB(약 1MB)까지입니다.'
+          en: We move `MODE` into a **ConfigMap**, an object that holds values under names called **keys**. Create the ConfigMap with `kubectl create configmap`, or from a manifest like this one. `envFrom` turns every key into a variable. The Deployment now only points to `settings`, so it works unchanged for both shops.
+          ko: '`MODE`를 **ConfigMap**(컨피그맵)으로 옮깁니다. 값마다 **키**라는 이름을 붙여 보관하는 오브젝트입니다. 컨피그맵을 만드는 명령은 `kubectl create configmap`이고, 이렇게 매니페스트로 적어도 됩니다. `envFrom`은 키를 모두 환경 변수로 넣어 줍니다. Deployment는 `settings`를 가리키기만 하므로 테스트와 운영에 그대로 쓸 수 있습니다.'
 
       - id: edit
         kind: question
@@ -78,13 +76,13 @@ chapters:
             jsonpath: '{.status.containerStatuses[0].restartCount}',
             equals: 0,
           }
-        observe: { run: kubectl exec deploy/shop -- printenv MODE }
+        observe: { run: kubectl exec deploy/web -- printenv MODE }
         text:
           en: Does editing a ConfigMap restart its Pods?
           ko: ConfigMap을 수정하면 Pod가 재시작될까요?
         prose:
-          en: It is opening day. The shop’s Pod takes `MODE` from the ConfigMap `settings`. We change it there from `test` to `live`, and wait 90 seconds.
-          ko: 드디어 개업하는 날입니다. 쇼핑몰의 Pod는 ConfigMap `settings`에서 `MODE`를 가져옵니다. 이 값을 `test`에서 `live`로 고치고 90초를 기다려 보겠습니다.
+          en: Testing is over. The shop’s Pod takes `MODE` from the ConfigMap `settings`. We change it there from `test` to `live`, and wait 90 seconds.
+          ko: 테스트가 끝났습니다. 쇼핑몰의 Pod는 ConfigMap `settings`에서 `MODE`를 가져옵니다. 이 값을 `test`에서 `live`로 고치고 90초를 기다려 보겠습니다.
         options:
           - { value: live, text: { en: 'Yes, with the new value', ko: 새 값으로 재시작됨 } }
           - { value: test, text: { en: 'No, the old value stays', ko: 이전 값 그대로 실행됨 } }
@@ -92,18 +90,18 @@ chapters:
           en: Variables are copied once, when the container starts.
           ko: 환경 변수는 컨테이너가 시작될 때 한 번만 복사됩니다.
         explanation:
-          en: The ConfigMap says `live`, but the same Pod keeps running, and its variable is still `test`. The Deployment’s template did not change, so there is no rollout. A bad edit can hide like this for weeks, until a container restarts or a Pod is replaced. (`kubectl patch` changes only the fields given after `-p`.)
-          ko: ConfigMap은 `live`가 되었지만 Pod는 재시작되지 않았고, 환경 변수도 여전히 `test`입니다. Deployment의 템플릿이 바뀌지 않았으니 롤아웃도 없습니다. 그래서 잘못 고친 설정이 몇 주 뒤 컨테이너가 재시작되거나 Pod가 교체될 때에야 드러나기도 합니다. 여기서 쓴 `kubectl patch`는 `-p` 뒤에 적은 필드만 고치는 명령입니다.
+          en: The ConfigMap says `live`, but the same Pod keeps running, and its variable is still `test`. The Deployment’s template did not change, so there is no rollout. A bad edit can hide like this for weeks, until a container restarts or a Pod is replaced.
+          ko: ConfigMap은 `live`가 되었지만 Pod는 재시작되지 않았고, 환경 변수도 여전히 `test`입니다. Deployment의 템플릿이 바뀌지 않았으니 롤아웃도 없습니다. 그래서 잘못 고친 설정이 몇 주 뒤 컨테이너가 재시작되거나 Pod가 교체될 때에야 드러나기도 합니다.
 
       - id: restart
         kind: do
         view: application
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
-          - run: kubectl rollout restart deployment shop
+          - run: kubectl rollout restart deployment web
           - wait: 40s
-        until: { run: kubectl logs deploy/shop, equals: MODE is live }
+        until: { run: kubectl logs deploy/web, equals: MODE is live }
         text:
           en: '**To apply a changed variable, replace the Pods.** `kubectl rollout restart` does that.'
           ko: '**바뀐 환경 변수를 반영하려면 Pod를 교체합니다.** `kubectl rollout restart`를 쓰면 됩니다.'
@@ -113,21 +111,20 @@ chapters:
 
       - id: files
         kind: tour
-        inside: Pod/default/shop
-        yaml: true
+        inside: Pod/default/web
+        yaml: { slide: false, lines: [6, 7, 8, 32, 33, 35, 37] }
         do:
-          - run: kubectl create configmap pages --from-literal=index.html=Welcome --from-literal=sale.html=Sale
           # Without this, the changed lines are read from the stored object, with its defaults.
           - apply: with-settings
           - apply: with-pages
           - wait: 15s
-        until: { run: kubectl exec deploy/shop -- ls /www, matches: '^index.html\s+sale.html$' }
+        until: { run: kubectl exec deploy/web -- ls /www, matches: '^index.html\s+sale.html$' }
         text:
           en: '**Mount a ConfigMap as files.** Each key becomes a file in the folder.'
           ko: '**ConfigMap을 파일로 마운트할 수도 있습니다.** 키 하나가 파일 하나가 됩니다.'
         prose:
-          en: Some programs read their settings from files. A **volume** is a folder that the Pod supplies, and to **mount** it is to make it appear at a path in the container. Here, the two keys of the ConfigMap `pages` appear as files in `/www`. The volume hides whatever the image had in that folder. To add one file and keep the rest, use `subPath`.
-          ko: 설정을 파일로 읽는 프로그램도 있습니다. Pod가 마련해 주는 폴더를 **볼륨**, 이를 컨테이너의 경로에 연결하는 것을 **마운트**라고 합니다. ConfigMap `pages`의 키 2개가 `/www`의 파일이 되었습니다. 그 경로에 원래 있던 파일은 가려지므로, 하나만 끼워 넣으려면 `subPath`를 씁니다.
+          en: Some programs read their settings from files. A **volume** is a folder that the Pod supplies, and to **mount** it is to make it appear at a path in the container. Here, the two keys of the ConfigMap `pages` appear as files in `/www`. The volume hides whatever the image had in that folder. In YAML, `|` starts a value of several lines.
+          ko: 설정을 파일로 읽는 프로그램도 있습니다. Pod가 마련해 주는 폴더를 **볼륨**, 이를 컨테이너의 경로에 연결하는 것을 **마운트**라고 합니다. ConfigMap `pages`의 키 2개가 `/www`의 파일이 되었습니다. 그 경로에 원래 있던 파일은 가려집니다. 여러 줄짜리 값은 `|` 다음 줄부터 들여 써서 적습니다.
 
   - title: { en: Secrets, ko: 비밀번호 }
     start:
@@ -139,18 +136,17 @@ chapters:
         kind: tour
         view: application
         whole: true
-        output: { columns: [STATUS] }
         do:
           - apply: db
           - wait: 15s
-          - run: kubectl get pods
         until: { run: kubectl get pods, contains: CreateContainerConfigError }
+        yaml: { lines: [26, 27] }
         text:
           en: '**CreateContainerConfigError: a setting is missing.** The container waits for its ConfigMap or Secret.'
           ko: '**설정이 없으면 CreateContainerConfigError가 납니다.** ConfigMap이나 Secret이 생길 때까지 기다립니다.'
         prose:
-          en: The shop’s database takes its password from a **Secret**, an object like a ConfigMap, but for confidential values. We forgot to create `db-login`, so the kubelet cannot fill in the variable. A missing ConfigMap or a misspelled key has the same effect. The object must also be in the Pod’s own namespace. If a volume needs it instead, the Pod waits in ContainerCreating.
-          ko: 쇼핑몰의 데이터베이스는 비밀번호를 **Secret**(시크릿)에서 가져옵니다. ConfigMap과 비슷하지만 비밀 값을 담는 오브젝트입니다. 그런데 `db-login`을 깜빡하고 만들지 않아 kubelet이 환경 변수를 채우지 못합니다. ConfigMap이 없거나, 키에 오타가 있거나, Pod와 다른 네임스페이스에 만들었을 때도 마찬가지입니다. 볼륨으로 쓰는 경우에는 ContainerCreating 상태로 기다립니다.
+          en: The shop’s database takes its password from a **Secret**, an object like a ConfigMap, but for confidential values. `secretKeyRef` picks one of its keys. We forgot to create `db-login`, so the kubelet cannot fill in the variable. A missing ConfigMap or a misspelled key has the same effect. The object must also be in the Pod’s own namespace.
+          ko: 쇼핑몰의 데이터베이스는 비밀번호를 **Secret**(시크릿)에서 가져옵니다. ConfigMap과 비슷하지만 비밀 값을 담는 오브젝트입니다. 키 하나를 고를 때는 `secretKeyRef`를 적습니다. 그런데 `db-login`을 깜빡하고 만들지 않아 kubelet이 환경 변수를 채우지 못합니다. ConfigMap이 없거나, 키에 오타가 있거나, Pod와 다른 네임스페이스에 만들었을 때도 마찬가지입니다.
 
       - id: secret
         kind: do
@@ -160,8 +156,9 @@ chapters:
         let:
           waiting: { get: pods }
         do:
-          - run: kubectl create secret generic db-login --from-literal=password=example
+          - apply: db-login
         until: { ready: 'pod/${{ waiting }}' }
+        yaml: { lines: [1, 2, 4, 6] }
         text:
           en: '**What is the difference between a ConfigMap and a Secret?** A Secret is for passwords, tokens, and private keys.'
           ko: '**ConfigMap과 Secret의 차이는 무엇일까요?** 비밀번호, 토큰, 개인 키는 Secret에 넣습니다.'
@@ -173,16 +170,16 @@ chapters:
         kind: do
         takes: 30s
         view: terminal
-        lines: [4]
+        lines: [2]
         do:
-          - run: kubectl get secret db-login -o yaml | head -4
+          - run: kubectl get secret db-login -o jsonpath={.data}
         until: { get: secret/db-login, jsonpath: '{.data.password}', equals: ZXhhbXBsZQ== }
         text:
           en: '**A Secret’s `data` is written in base64.** Our password now looks scrambled.'
           ko: '**Secret의 `data`는 base64로 적습니다.** 비밀번호가 알아볼 수 없게 바뀌었습니다.'
         prose:
-          en: We print the Secret as YAML, and `head -4` keeps the first four lines. We typed `example`, but the highlighted line says `ZXhhbXBsZQ==`. This form is called **base64**. In your own manifests, you can write plain text under `stringData`, and the API server converts it. Containers always get the original.
-          ko: Secret을 YAML로 출력하고 `head -4`로 처음 4줄만 남겼습니다. 입력한 값은 `example`인데 강조된 줄에는 `ZXhhbXBsZQ==`라고 나옵니다. 이 형식이 **base64**입니다. 매니페스트를 직접 쓸 때는 `stringData`에 그대로 적으면 API 서버가 변환해 줍니다. 컨테이너에는 언제나 원래 값이 전달됩니다.
+          en: We wrote `example` under `stringData`, but the API server stores it under `data`, as `ZXhhbXBsZQ==`. This form is called **base64**. Containers always get the original.
+          ko: '`stringData`에 적은 값은 `example`인데, API 서버는 이를 `ZXhhbXBsZQ==`로 바꿔 `data`에 저장했습니다. 이 형식이 **base64**입니다. 컨테이너에는 언제나 원래 값이 전달됩니다.'
 
       - id: base64
         kind: question
@@ -199,32 +196,15 @@ chapters:
           en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and passes it to the standard tool `base64 -d`.
           ko: 이 매니페스트가 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 기본 도구인 `base64 -d`에 넣어 봅니다.
         options:
-          - { value: example, text: { en: Anyone can read it, ko: 누구나 읽을 수 있음 } }
-          - { value: key, text: { en: It needs a key, ko: 키가 있어야 풀림 } }
-          - { value: noise, text: { en: It is irreversible, ko: 되돌릴 수 없음 } }
+          - { value: example, text: { en: 'No, anyone can read it', ko: 누구나 읽을 수 있음 } }
+          - { value: key, text: { en: 'Yes, it needs a key', ko: 키가 있어야 풀림 } }
+          - { value: noise, text: { en: 'Yes, it is irreversible', ko: 되돌릴 수 없음 } }
         after:
           en: Base64 is not encryption. Anyone can reverse it.
           ko: base64는 암호화가 아닙니다. 누구나 되돌릴 수 있습니다.
         explanation:
           en: There is our password. Base64 is only a way to write any bytes as text. So keep Secrets out of Git, and limit who may read them. Even in etcd, they are encrypted only if the cluster was set up for it.
           ko: 비밀번호가 그대로 나왔습니다. base64는 어떤 데이터든 글자로 적기 위한 표기법일 뿐입니다. Secret은 Git에 올리지 말고, 읽을 수 있는 사람을 제한하세요. etcd에 저장할 때도 클러스터에 따로 설정해야 암호화됩니다.
-
-      - id: pull-secret
-        kind: tour
-        show: image
-        subject: Pod/default/pay
-        yaml: { lines: [5, 6] }
-        do:
-          - run: echo FROM nginx:1.27 | docker build -t team/private:v1 - && docker login -u me -p example && docker push team/private:v1
-          - run: kubectl create secret docker-registry regcred --docker-username=me --docker-password=example
-          - apply: pay
-        until: { ready: pod/pay }
-        text:
-          en: '**A private registry needs a Secret too.** The Pod lists it under `imagePullSecrets`.'
-          ko: '**비공개(프라이빗) 레지스트리에도 Secret이 필요합니다.** Pod의 `imagePullSecrets`에 적습니다.'
-        prose:
-          en: The shop’s payment code is in a private registry, drawn with a lock. `docker login` unlocks it only for your own computer. So we store the login in `regcred`, a Secret made with `kubectl create secret docker-registry`, and list it under the Pod’s `imagePullSecrets`. The kubelet uses it to pull the image, and the container never sees it.
-          ko: 결제 프로그램의 이미지는 자물쇠가 그려진 비공개 레지스트리에 있습니다. `docker login`은 내 컴퓨터에만 적용되므로, `kubectl create secret docker-registry`로 로그인 정보를 `regcred`에 담고, Pod의 `imagePullSecrets`에 그 이름을 적었습니다. 이 Secret은 kubelet이 이미지를 받을 때만 쓰고 컨테이너에는 전달하지 않습니다.
 
   - title: { en: Helm charts, ko: Helm 차트 }
     start: { cluster: small }
@@ -294,8 +274,8 @@ chapters:
           en: Helm created everything in this picture. Now someone deletes the Deployment `live-shop` with kubectl, and we wait a minute.
           ko: 그림에 있는 것은 모두 Helm으로 설치했습니다. 누군가 kubectl로 Deployment `live-shop`을 지웠습니다. 1분 뒤에는 어떻게 되어 있을까요?
         options:
-          - { value: 'true', text: { en: It comes back, ko: 다시 생김 } }
-          - { value: 'false', text: { en: It stays deleted, ko: 지워진 그대로 } }
+          - { value: 'true', text: { en: 'Yes, it comes back', ko: 다시 생김 } }
+          - { value: 'false', text: { en: 'No, it stays deleted', ko: 지워진 그대로 } }
         after:
           en: Helm runs on your computer, and only when you call it.
           ko: Helm은 내 컴퓨터에서, 명령을 입력할 때만 실행됩니다.
@@ -337,47 +317,6 @@ chapters:
           en: We are back to the two Pods of revision 1, recorded as revision 3. How did Helm remember? It saves each revision’s manifests in a Secret in the cluster, so a colleague can roll back from another computer. Your app’s data is not part of that record.
           ko: 리비전 1처럼 Pod가 2개로 돌아왔고, 이 롤백은 리비전 3으로 기록됩니다. Helm은 리비전마다 매니페스트를 클러스터의 Secret에 저장해 둡니다. 그래서 동료의 컴퓨터에서도 롤백할 수 있습니다. 다만 앱의 데이터까지 되돌리지는 않습니다.
 
-      - id: repository
-        kind: do
-        view: terminal
-        lines: [6]
-        do:
-          - run: |-
-              helm repo add bitnami https://charts.bitnami.com/bitnami &&
-                helm search repo nginx --versions | cut -f1-3
-        until:
-          run: helm show chart oci://registry-1.docker.io/bitnamicharts/nginx --version 1.1.0
-          matches: 'appVersion: .?1\.28'
-        text:
-          en: '**A chart repository offers other people’s charts.** The chart and its app have separate versions.'
-          ko: '**공개된 차트는 차트 저장소에서 받습니다.** 차트 버전과 앱 버전은 별개입니다.'
-        prose:
-          en: 'For common software, someone has already published a chart in a **repository**. We add one, and then (`&&`) search it. `cut -f1-3` keeps the first three columns. Kubarium has small practice copies. Compare the versions: `CHART VERSION` numbers the templates, and `APP VERSION` is the nginx that they install. Helm’s `--version` option takes the first.'
-          ko: 널리 쓰는 소프트웨어는 이미 **저장소**에 차트가 공개되어 있습니다. 저장소를 추가하는 명령과 검색하는 명령을 `&&`로 잇고, `cut -f1-3`으로 앞의 3개 열만 남겼습니다. Kubarium에서는 연습용 차트가 대신 나옵니다. 두 버전을 비교해 보세요. `CHART VERSION`은 템플릿의 버전, `APP VERSION`은 설치되는 nginx의 버전입니다. `--version` 옵션에는 차트 버전을 적습니다.
-
-      - id: kustomize
-        kind: file
-        file: kustomization
-        lines: [1, 2, 3, 6]
-        remarks:
-          1: { en: the shared manifests, ko: 공통 매니페스트 }
-          3: { en: change the names, ko: 이름 바꾸기 }
-          6: { en: change the number, ko: 개수 바꾸기 }
-        until:
-          run: |-
-            mkdir base live
-            kubectl create deployment shop --image=nginx:1.27 --dry-run=client -o yaml > base/shop.yaml
-            echo 'resources: [shop.yaml]' > base/kustomization.yaml
-            echo '{resources: [../base], namePrefix: live-, replicas: [{name: shop, count: 2}]}' > live/kustomization.yaml
-            kubectl kustomize live
-          matches: '(?s)name: live-shop.*replicas: 2'
-        text:
-          en: '**Helm or Kustomize?** Kustomize changes plain manifests, without templates.'
-          ko: '**Helm 대신 Kustomize를 쓰기도 합니다.** 템플릿을 쓰지 않고, 달라지는 부분만 적습니다.'
-        prose:
-          en: '**Kustomize** solves the same problem without templates, and is built into kubectl as `kubectl apply -k`. You keep ordinary manifests in a **base**, and list each environment’s changes in an **overlay** like this one: a prefix for names, and two replicas. It keeps no releases or history. It suits your own apps, while charts suit apps that others install.'
-          ko: '**Kustomize**(커스터마이즈)는 같은 문제를 템플릿 없이 해결합니다. kubectl에 들어 있어 `kubectl apply -k`로 씁니다. 평범한 매니페스트를 **베이스**에 두고, 환경마다 다른 점만 이런 **오버레이**에 적습니다. 여기서는 이름의 접두사와 레플리카 수입니다. 릴리스나 이력은 남기지 않습니다. 우리 팀 앱에는 Kustomize가, 다른 사람이 설치할 앱에는 차트가 편합니다.'
-
       - id: recap
         kind: recap
         recalls: values
@@ -412,61 +351,78 @@ chapters:
               en: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
               ko: https://kubernetes.io/ko/docs/tasks/manage-kubernetes-objects/kustomization/
 files:
-  shop: |
+  web: |
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: shop
+      name: web
     spec:
       selector:
         matchLabels:
-          app: shop
+          app: web
       template:
         metadata:
           labels:
-            app: shop
+            app: web
         spec:
           containers:
-            - name: shop
+            - name: web
               image: busybox:1.36
               command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
   with-settings: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: settings
+    data:
+      MODE: test
+    ---
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: shop
+      name: web
     spec:
       selector:
         matchLabels:
-          app: shop
+          app: web
       template:
         metadata:
           labels:
-            app: shop
+            app: web
         spec:
           containers:
-            - name: shop
+            - name: web
               image: busybox:1.36
               command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
               envFrom:
                 - configMapRef:
                     name: settings
   with-pages: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: pages
+    data:
+      index.html: |
+        <h1>Welcome</h1>
+        <p>Come in.</p>
+      sale.html: Sale
+    ---
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: shop
+      name: web
     spec:
       selector:
         matchLabels:
-          app: shop
+          app: web
       template:
         metadata:
           labels:
-            app: shop
+            app: web
         spec:
           containers:
-            - name: shop
+            - name: web
               image: busybox:1.36
               command: [sh, -c, 'echo MODE is $MODE; trap "exit 0" TERM; sleep infinity & wait']
               envFrom:
@@ -482,11 +438,16 @@ files:
   db: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: db}
+    metadata:
+      name: db
     spec:
-      selector: {matchLabels: {app: db}}
+      selector:
+        matchLabels:
+          app: db
       template:
-        metadata: {labels: {app: db}}
+        metadata:
+          labels:
+            app: db
         spec:
           containers:
             - name: db
@@ -494,27 +455,21 @@ files:
               env:
                 - name: TZ
                   valueFrom:
-                    configMapKeyRef: {name: db-settings, key: timezone}
+                    configMapKeyRef:
+                      name: db-settings
+                      key: timezone
                 - name: POSTGRES_PASSWORD
                   valueFrom:
-                    secretKeyRef: {name: db-login, key: password}
-  pay: |
+                    secretKeyRef:
+                      name: db-login
+                      key: password
+  db-login: |
     apiVersion: v1
-    kind: Pod
-    metadata: {name: pay}
-    spec:
-      imagePullSecrets:
-        - name: regcred
-      containers:
-        - name: pay
-          image: team/private:v1
-  kustomization: |
-    resources:
-      - ../base
-    namePrefix: live-
-    replicas:
-      - name: shop
-        count: 2
+    kind: Secret
+    metadata:
+      name: db-login
+    stringData:
+      password: example
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -539,16 +494,16 @@ files:
       <path class="water" d="M8 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="184" cy="186" r="3.5"/><circle class="panel" cx="176" cy="177" r="2"/>
       <circle class="lit" cx="104" cy="112" r="4.5"/>
-      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">S</text>
-      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">shop</text>
+      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">W</text>
+      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">web</text>
       <path class="wire" d="M104 252v-30m-6 7 6-7 6 7"/>
       <rect class="lit" x="38" y="252" width="132" height="36" rx="18"/><text class="middle blue" x="104" y="276">MODE=test</text>
       <rect class="card" x="256" y="112" width="208" height="196" rx="12"/><text x="270" y="140">Live shop</text>
       <path class="water" d="M264 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
       <circle class="panel" cx="440" cy="186" r="3.5"/><circle class="panel" cx="432" cy="177" r="2"/>
       <circle class="lit" cx="360" cy="112" r="4.5"/>
-      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">S</text>
-      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">shop</text>
+      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">W</text>
+      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">web</text>
       <path class="wire" d="M360 252v-30m-6 7 6-7 6 7"/>
       <rect class="blue" x="294" y="252" width="132" height="36" rx="18"/><text class="middle panel" x="360" y="276">MODE=live</text>
     </svg>
@@ -576,16 +531,16 @@ files:
       <path class="water" d="M8 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="184" cy="186" r="3.5"/><circle class="panel" cx="176" cy="177" r="2"/>
       <circle class="lit" cx="104" cy="112" r="4.5"/>
-      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">S</text>
-      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">shop</text>
+      <rect class="running" x="47" y="182" width="114" height="36" rx="8"/><rect class="chip" x="54" y="189" width="22" height="22" rx="5"/><text class="middle" x="65" y="205" font-size="14">W</text>
+      <circle class="green" cx="145" cy="200" r="8"/><path class="tick" d="M141 200l3 3 5-6"/><text x="83" y="205">web</text>
       <path class="wire" d="M104 252v-30m-6 7 6-7 6 7"/>
       <rect class="lit" x="38" y="252" width="132" height="36" rx="18"/><text class="middle blue" x="104" y="276">MODE=test</text>
       <rect class="card" x="256" y="112" width="208" height="196" rx="12"/><text x="270" y="140">운영용</text>
       <path class="water" d="M264 162q16-9 32 0t32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H271q-7 0-7-7z"/>
       <circle class="panel" cx="440" cy="186" r="3.5"/><circle class="panel" cx="432" cy="177" r="2"/>
       <circle class="lit" cx="360" cy="112" r="4.5"/>
-      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">S</text>
-      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">shop</text>
+      <rect class="running" x="303" y="182" width="114" height="36" rx="8"/><rect class="chip" x="310" y="189" width="22" height="22" rx="5"/><text class="middle" x="321" y="205" font-size="14">W</text>
+      <circle class="green" cx="401" cy="200" r="8"/><path class="tick" d="M397 200l3 3 5-6"/><text x="339" y="205">web</text>
       <path class="wire" d="M360 252v-30m-6 7 6-7 6 7"/>
       <rect class="blue" x="294" y="252" width="132" height="36" rx="18"/><text class="middle panel" x="360" y="276">MODE=live</text>
     </svg>

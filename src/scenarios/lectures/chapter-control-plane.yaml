@@ -9,8 +9,8 @@ chapters:
   - title: { en: One machine, ko: 머신 1대 }
     start:
       steps:
-        - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
-        - run: kubectl expose deployment shop --port=80 --type=LoadBalancer
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
+        - run: kubectl expose deployment web --port=80 --type=LoadBalancer
         - wait: 10s
     steps:
       - id: start
@@ -22,8 +22,8 @@ chapters:
         figure:
           file: { en: cover-en, ko: cover-ko }
           alt:
-            en: The control plane’s power cord is unplugged. Below it, three workers each hold a shop Pod with a question mark.
-            ko: 컨트롤 플레인의 전원 플러그가 뽑혀 있고, 그 아래 워커 3대의 shop Pod에는 물음표가 붙어 있습니다.
+            en: The control plane’s power cord is unplugged. Below it, three workers each hold a web Pod with a question mark.
+            ko: 컨트롤 플레인의 전원 플러그가 뽑혀 있고, 그 아래 워커 3대의 web Pod에는 물음표가 붙어 있습니다.
         prose:
           en: So far, whenever we lost a Pod, the control plane replaced it. But the control plane runs on a machine too, and in this picture someone has pulled its plug. Let’s see what becomes of our shop, and then build a control plane that survives the accident.
           ko: 지금까지는 Pod가 사라지면 컨트롤 플레인이 다시 만들어 주었습니다. 하지만 컨트롤 플레인도 머신에서 실행됩니다. 그림처럼 누군가 그 플러그를 뽑으면 쇼핑몰은 어떻게 될까요? 직접 뽑아 본 뒤, 이런 사고를 견디는 컨트롤 플레인을 만들어 보겠습니다.
@@ -36,13 +36,13 @@ chapters:
             kubectl exec -n kube-system etcd-cp-1 -- etcdctl --cacert /etc/kubernetes/pki/etcd/ca.crt
             --cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key
             get /registry/deployments --prefix --keys-only
-          contains: /registry/deployments/default/shop
+          contains: /registry/deployments/default/web
         text:
           en: '**etcd stores every object in the cluster.** Only the API server talks to it.'
           ko: '**클러스터의 모든 오브젝트는 etcd에 저장됩니다.** etcd에는 API 서버만 접속합니다.'
         prose:
-          en: 'Our whole control plane is four programs on `cp-1`, which older guides call the master node. Only the highlighted one, **etcd**, keeps lasting data. It is a **key-value store**: a database that files each object under a name, such as `/registry/deployments/default/shop`. The other three can restart at any time, and read everything again.'
-          ko: 컨트롤 플레인은 `cp-1`에 있는 프로그램 4개가 전부입니다. 예전 자료에서는 이 머신을 마스터 노드라고 합니다. 데이터를 보관하는 것은 강조된 **etcd**뿐입니다. 오브젝트마다 `/registry/deployments/default/shop` 같은 이름을 붙여 두는 **키-값 저장소**입니다. 나머지 셋은 언제 재시작해도 기록을 다시 읽으면 그만입니다.
+          en: 'Our whole control plane is four programs on `cp-1`, which older guides call the master node. Only the highlighted one, **etcd**, keeps lasting data. It is a **key-value store**: a database that files each object under a name, such as `/registry/deployments/default/web`. The other three can restart at any time, and read everything again.'
+          ko: 컨트롤 플레인은 `cp-1`에 있는 프로그램 4개가 전부입니다. 예전 자료에서는 이 머신을 마스터 노드라고 합니다. 데이터를 보관하는 것은 강조된 **etcd**뿐입니다. 오브젝트마다 `/registry/deployments/default/web` 같은 이름을 붙여 두는 **키-값 저장소**입니다. 나머지 셋은 언제 재시작해도 기록을 다시 읽으면 그만입니다.
 
       - id: power-off
         kind: question
@@ -50,18 +50,18 @@ chapters:
         do:
           - fault: { kind: stop, target: cp-1, how: power }
           - wait: 60s
-          - run: curl -s 203.0.113.10 | grep h1
-        output: true
+          - run: curl -sI 203.0.113.10
+        output: { lines: [1] }
         until:
-          run: for n in 1 2 3; do ssh worker-$n sudo crictl ps; done | grep -c shop-
+          run: for n in 1 2 3; do ssh worker-$n sudo crictl ps; done | grep -c web-
           equals: 3
         observe: { request: 'http://203.0.113.10', cel: ok }
         text:
           en: If the control plane goes down, does my app go down too?
           ko: 컨트롤 플레인이 죽으면 내 앱도 같이 죽을까요?
         prose:
-          en: Each worker runs one `shop` Pod. We cut the power to `cp-1`, and a minute later a customer opens the shop.
-          ko: 워커마다 `shop` Pod가 하나씩 실행 중입니다. `cp-1`의 전원을 끄고 1분 뒤에 손님이 쇼핑몰에 접속합니다.
+          en: Each worker runs one `web` Pod. We cut the power to `cp-1`, and a minute later a customer opens the shop.
+          ko: 워커마다 `web` Pod가 하나씩 실행 중입니다. `cp-1`의 전원을 끄고 1분 뒤에 손님이 쇼핑몰에 접속합니다.
         options:
           - { value: 'false', text: { en: 'Yes, visitors get an error', ko: 접속 오류가 남 } }
           - { value: 'true', text: { en: 'No, it keeps serving', ko: 평소처럼 응답함 } }
@@ -69,8 +69,8 @@ chapters:
           en: Running Pods keep serving without the control plane.
           ko: 실행 중인 Pod는 컨트롤 플레인 없이도 계속 응답합니다.
         explanation:
-          en: Everything on `cp-1` is off, yet `curl` gets the welcome page from a `shop` Pod. A customer’s request never passes through the control plane. The workers carry on with the last instructions that they received. (`grep h1` keeps only the page’s heading.)
-          ko: '`cp-1`의 프로그램은 모두 중지되었지만 `curl`은 `shop` Pod에서 환영 페이지를 받았습니다. 손님의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다. 출력은 `grep h1`으로 페이지의 제목만 남긴 것입니다.'
+          en: Everything on `cp-1` is off, yet `curl` gets 200 OK from a `web` Pod. A customer’s request never passes through the control plane. The workers carry on with the last instructions that they received.
+          ko: '`cp-1`의 프로그램은 모두 중지되었지만 `curl`은 `web` Pod에서 200 OK를 받았습니다. 손님의 요청은 원래 컨트롤 플레인을 거치지 않습니다. 워커는 마지막으로 받은 지시대로 계속 일합니다.'
 
       - id: kubectl-fails
         kind: do
@@ -81,7 +81,7 @@ chapters:
           - run: kubectl get pods
             mayFail: true
         until:
-          run: kubectl get pods 2>&1 | grep refused && ! kubectl scale deployment shop --replicas=4
+          run: kubectl get pods 2>&1 | grep refused && ! kubectl scale deployment web --replicas=4
         text:
           en: '**kubectl cannot connect to the server.** You can neither see nor change anything.'
           ko: '**kubectl은 서버에 연결하지 못합니다.** 조회도 변경도 할 수 없습니다.'
@@ -132,7 +132,7 @@ chapters:
     start:
       cluster: default
       steps:
-        - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
         - wait: 5s
     steps:
       - id: high-availability
@@ -170,8 +170,8 @@ chapters:
           en: Messages to the etcd member on `cp-3` take 0.3 seconds. How long does a write take?
           ko: '`cp-3`의 etcd 멤버만 0.3초씩 느립니다. 쓰기는 얼마나 걸릴까요?'
         prose:
-          en: Every change is copied to all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale. Does kubectl have to wait for `cp-3`?
-          ko: 변경 내용은 멤버 3개에 모두 복사됩니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 세일에 쓸 ConfigMap을 만들어 보겠습니다. kubectl은 `cp-3`을 기다려야 할까요?
+          en: Every change is copied to all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale.
+          ko: 변경 내용은 멤버 3개에 모두 복사됩니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 세일에 쓸 ConfigMap을 만들어 보겠습니다.
         options:
           - { value: 'true', text: { en: Far less, ko: 훨씬 짧게 } }
           - { value: 'false', text: { en: At least as long, ko: 0.3초 이상 } }
@@ -179,8 +179,8 @@ chapters:
           en: The write finishes before it even reaches `cp-3`.
           ko: '`cp-3`에 전해지기도 전에 쓰기가 끝납니다.'
         explanation:
-          en: We put `time` before the command to measure it, and the `real` line is far below 0.3 seconds. Let’s replay that moment slowly.
-          ko: '`time`을 앞에 붙이면 명령에 걸린 시간이 `real` 줄에 나옵니다. `cp-3`에 걸어 둔 지연보다 훨씬 짧습니다. 이 순간을 천천히 다시 보겠습니다.'
+          en: The measured time, `real`, is far below 0.3 seconds. Let’s replay that moment slowly.
+          ko: '`real`이 실제로 걸린 시간입니다. `cp-3`에 걸어 둔 지연보다 훨씬 짧습니다. 이 순간을 천천히 다시 보겠습니다.'
 
       - id: raft
         kind: scene
@@ -207,7 +207,7 @@ chapters:
           ko: '**과반수가 기록하면 쓰기가 확정됩니다.** 절반을 넘기만 하면 됩니다.'
         prose:
           en: '`cp-1` confirms, which makes two of three. That is a majority, or **quorum**, so the write is **committed**: it is final, and kubectl gets its response. `cp-3` will catch up later. Whichever machine fails now, another one still has `sale`.'
-          ko: '`cp-1`이 기록을 마쳐 3개 중 2개, 즉 **과반수**(quorum)가 되었습니다. 이렇게 쓰기가 확정되는 것을 **커밋**이라고 하고, kubectl은 이때 응답을 받습니다. `cp-3`의 로그는 나중에 채우면 됩니다. 이제 어느 머신이 고장 나도 `sale`은 다른 머신에 남습니다.'
+          ko: '`cp-1`이 기록을 마쳐 3개 중 2개, 즉 **과반수**(쿼럼, quorum)가 되었습니다. 이렇게 쓰기가 확정되는 것을 **커밋**이라고 하고, kubectl은 이때 응답을 받습니다. `cp-3`의 로그는 나중에 채우면 됩니다. 이제 어느 머신이 고장 나도 `sale`은 다른 머신에 남습니다.'
 
       - id: heartbeats
         kind: scene
@@ -249,7 +249,7 @@ chapters:
           - run: kubectl get configmap sale
             mayFail: true
         until:
-          run: for n in 1 2 3; do ssh worker-$n sudo crictl ps; done | grep -c shop-
+          run: for n in 1 2 3; do ssh worker-$n sudo crictl ps; done | grep -c web-
           cel: output == '3' && !('etcd' in leaders)
         observe:
           run: kubectl create configmap test >/dev/null 2>&1 && echo both || { kubectl get configmap sale >/dev/null 2>&1 && echo read || echo neither; }
@@ -269,8 +269,8 @@ chapters:
           en: Without a majority, even `kubectl get` fails.
           ko: 과반수가 없으면 `kubectl get`도 실패합니다.
         explanation:
-          en: Every link between the members is broken, and the request times out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `shop` Pods keep running, and etcd recovers by itself once two members can talk.
-          ko: 멤버 사이의 연결이 모두 끊기고 요청은 타임아웃됩니다. 읽기는 왜 안 될까요? 연락이 끊긴 사이에 나머지 둘이 기록을 바꿨을 수도 있어서, `cp-3`은 자기 데이터가 최신이라고 장담하지 못합니다. `shop` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
+          en: Every link between the members is broken, and the request times out. Why not allow reads? `cp-3` cannot tell whether the other two are carrying on without it, so its copy may be out of date. The `web` Pods keep running, and etcd recovers by itself once two members can talk.
+          ko: 멤버 사이의 연결이 모두 끊기고 요청은 타임아웃됩니다. 읽기는 왜 안 될까요? 연락이 끊긴 사이에 나머지 둘이 기록을 바꿨을 수도 있어서, `cp-3`은 자기 데이터가 최신이라고 장담하지 못합니다. `web` Pod는 계속 실행되고, 멤버 둘이 다시 연결되면 etcd는 저절로 복구됩니다.
 
       - id: split-brain
         kind: scene
@@ -291,14 +291,14 @@ chapters:
         members: [1, 2]
         measure: { survives: 2 }
         text:
-          en: Are two control plane nodes safer than one?
-          ko: 컨트롤 플레인을 2대로 이중화하면 1대보다 안전할까요?
+          en: With two control plane nodes, how many can fail safely?
+          ko: 컨트롤 플레인을 2대로 이중화하면 몇 대의 고장까지 견딜까요?
         prose:
-          en: Three machines cost money, so two may look like a bargain. The first row is where we began, with one member and no failure to spare. Can two members survive the loss of one?
-          ko: 머신 3대가 부담스러우면 2대로 타협하고 싶어집니다. 표의 첫 줄은 처음에 본 멤버 1개짜리 클러스터로, 장애를 전혀 견디지 못합니다. 멤버가 2개라면 1대가 고장 나도 괜찮을까요?
+          en: Three machines cost money, so two may look like a bargain. The first row is where we began, with one member and no failure to spare.
+          ko: 머신 3대가 부담스러우면 2대로 타협하고 싶어집니다. 표의 첫 줄은 처음에 본 멤버 1개짜리 클러스터로, 장애를 전혀 견디지 못합니다.
         options:
-          - { value: 1, text: { en: 'Yes, one can fail', ko: 1대 고장은 견딤 } }
-          - { value: 0, text: { en: 'No, both are needed', ko: 1대 고장도 못 견딤 } }
+          - { value: 0, text: { en: None, ko: 0대 } }
+          - { value: 1, text: { en: One, ko: 1대 } }
         after:
           en: More members are not always safer.
           ko: 멤버가 많다고 꼭 안전한 것은 아닙니다.
@@ -311,7 +311,7 @@ chapters:
     start:
       cluster: default
       steps:
-        - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
         - wait: 5s
     steps:
       - id: three-schedulers
@@ -342,20 +342,20 @@ chapters:
         do:
           - fault: { kind: stop, target: cp-2, how: power }
           - wait: 4s
-          - run: kubectl scale deployment shop --replicas=3
+          - run: kubectl scale deployment web --replicas=3
           - wait: 2s
         until:
           cel: "!('kube-scheduler' in leaders)"
         observe: { get: pods, cel: 'items.exists_one(p, !has(p.spec.nodeName))' }
         text:
-          en: If the active scheduler fails, does a standby take over at once?
-          ko: 일하던 스케줄러가 죽으면 다른 스케줄러가 바로 이어받을까요?
+          en: The active scheduler has just failed. What happens to a new Pod?
+          ko: 일하던 스케줄러가 죽은 직후에 만든 Pod는 어떻게 될까요?
         prose:
           en: The shop has two Pods. We power off `cp-2`, whose scheduler has the key, and ask for a third Pod a few seconds later.
-          ko: 지금 `shop` Pod는 2개입니다. 열쇠를 가진 `cp-2`의 전원을 끄고, 몇 초 뒤에 3개로 늘려 보겠습니다.
+          ko: 지금 `web` Pod는 2개입니다. 열쇠를 가진 `cp-2`의 전원을 끄고, 몇 초 뒤에 3개로 늘려 보겠습니다.
         options:
-          - { value: 'false', text: { en: A new Pod gets a node, ko: 새 Pod가 바로 배정됨 } }
-          - { value: 'true', text: { en: A new Pod has to wait, ko: 새 Pod가 기다림 } }
+          - { value: 'false', text: { en: A standby places it at once, ko: 바로 배정됨 } }
+          - { value: 'true', text: { en: It has to wait, ko: 기다림 } }
         after:
           en: For a short while, no scheduler is working.
           ko: 잠시 동안은 일하는 스케줄러가 없습니다.
@@ -403,7 +403,7 @@ chapters:
         scene: lease
         beat: taken
         takes: 45s
-        until: { ready: deployment/shop, cel: "leaders['kube-scheduler'] == 'cp-1'" }
+        until: { ready: deployment/web, cel: "leaders['kube-scheduler'] == 'cp-1'" }
         text:
           en: '**The first standby to claim the Lease wins.** This leader election needs no vote.'
           ko: '**Lease에 먼저 이름을 적는 쪽이 리더가 됩니다.** 이 리더 선출에는 투표가 없습니다.'
@@ -491,17 +491,17 @@ files:
       <path class="water" d="M8 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="116" cy="241" r="3.5"/><circle class="panel" cx="106" cy="236" r="2"/>
       <rect class="lit" x="15" y="250" width="114" height="36" rx="8"/><rect class="chip" x="22" y="257" width="22" height="22" rx="5"/>
-      <text class="middle" x="33" y="273" font-size="14">S</text><text class="middle" x="70" y="273">shop</text><circle class="blue" cx="112" cy="268" r="11"/><text class="middle panel" x="112" y="274">?</text>
+      <text class="middle" x="33" y="273" font-size="14">W</text><text class="middle" x="70" y="273">web</text><circle class="blue" cx="112" cy="268" r="11"/><text class="middle panel" x="112" y="274">?</text>
       <rect class="card" x="160" y="174" width="144" height="134" rx="12"/><text class="middle" x="232" y="200">worker-2</text>
       <path class="water" d="M168 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="276" cy="229" r="3.5"/><circle class="panel" cx="266" cy="224" r="2"/>
       <rect class="lit" x="175" y="238" width="114" height="36" rx="8"/><rect class="chip" x="182" y="245" width="22" height="22" rx="5"/>
-      <text class="middle" x="193" y="261" font-size="14">S</text><text class="middle" x="230" y="261">shop</text><circle class="blue" cx="272" cy="256" r="11"/><text class="middle panel" x="272" y="262">?</text>
+      <text class="middle" x="193" y="261" font-size="14">W</text><text class="middle" x="230" y="261">web</text><circle class="blue" cx="272" cy="256" r="11"/><text class="middle panel" x="272" y="262">?</text>
       <rect class="card" x="320" y="174" width="144" height="134" rx="12"/><text class="middle" x="392" y="200">worker-3</text>
       <path class="water" d="M328 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="436" cy="245" r="3.5"/><circle class="panel" cx="426" cy="240" r="2"/>
       <rect class="lit" x="335" y="254" width="114" height="36" rx="8"/><rect class="chip" x="342" y="261" width="22" height="22" rx="5"/>
-      <text class="middle" x="353" y="277" font-size="14">S</text><text class="middle" x="390" y="277">shop</text><circle class="blue" cx="432" cy="272" r="11"/><text class="middle panel" x="432" y="278">?</text>
+      <text class="middle" x="353" y="277" font-size="14">W</text><text class="middle" x="390" y="277">web</text><circle class="blue" cx="432" cy="272" r="11"/><text class="middle panel" x="432" y="278">?</text>
     </svg>
   cover-ko: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -536,15 +536,15 @@ files:
       <path class="water" d="M8 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="116" cy="241" r="3.5"/><circle class="panel" cx="106" cy="236" r="2"/>
       <rect class="lit" x="15" y="250" width="114" height="36" rx="8"/><rect class="chip" x="22" y="257" width="22" height="22" rx="5"/>
-      <text class="middle" x="33" y="273" font-size="14">S</text><text class="middle" x="70" y="273">shop</text><circle class="blue" cx="112" cy="268" r="11"/><text class="middle panel" x="112" y="274">?</text>
+      <text class="middle" x="33" y="273" font-size="14">W</text><text class="middle" x="70" y="273">web</text><circle class="blue" cx="112" cy="268" r="11"/><text class="middle panel" x="112" y="274">?</text>
       <rect class="card" x="160" y="174" width="144" height="134" rx="12"/><text class="middle" x="232" y="200">worker-2</text>
       <path class="water" d="M168 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="276" cy="229" r="3.5"/><circle class="panel" cx="266" cy="224" r="2"/>
       <rect class="lit" x="175" y="238" width="114" height="36" rx="8"/><rect class="chip" x="182" y="245" width="22" height="22" rx="5"/>
-      <text class="middle" x="193" y="261" font-size="14">S</text><text class="middle" x="230" y="261">shop</text><circle class="blue" cx="272" cy="256" r="11"/><text class="middle panel" x="272" y="262">?</text>
+      <text class="middle" x="193" y="261" font-size="14">W</text><text class="middle" x="230" y="261">web</text><circle class="blue" cx="272" cy="256" r="11"/><text class="middle panel" x="272" y="262">?</text>
       <rect class="card" x="320" y="174" width="144" height="134" rx="12"/><text class="middle" x="392" y="200">worker-3</text>
       <path class="water" d="M328 218q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="436" cy="245" r="3.5"/><circle class="panel" cx="426" cy="240" r="2"/>
       <rect class="lit" x="335" y="254" width="114" height="36" rx="8"/><rect class="chip" x="342" y="261" width="22" height="22" rx="5"/>
-      <text class="middle" x="353" y="277" font-size="14">S</text><text class="middle" x="390" y="277">shop</text><circle class="blue" cx="432" cy="272" r="11"/><text class="middle panel" x="432" y="278">?</text>
+      <text class="middle" x="353" y="277" font-size="14">W</text><text class="middle" x="390" y="277">web</text><circle class="blue" cx="432" cy="272" r="11"/><text class="middle panel" x="432" y="278">?</text>
     </svg>

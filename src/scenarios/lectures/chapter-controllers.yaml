@@ -30,12 +30,13 @@ chapters:
         do:
           - apply: web
         until: { ready: deployment/web }
+        yaml: { lines: [1, 2, 4, 6, 9, 13, 16, 17] }
         text:
           en: '**You write down a number.** The Deployment gets a ReplicaSet to hold it.'
           ko: '**원하는 개수만 지정합니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
         prose:
-          en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server.'
-          ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다.'
+          en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server. Deployments belong to the API group `apps`, so the file says `apps/v1`. Core kinds, such as Pods and Services, say only `v1`.'
+          ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다. Deployment는 `apps`라는 API 그룹에 속해서 `apps/v1`이라고 적습니다. Pod나 Service 같은 기본 종류는 `v1`만 적습니다.'
 
       - id: count
         kind: scene
@@ -46,8 +47,8 @@ chapters:
           en: '**A controller counts.** It wanted three Pods and found none, so it created three.'
           ko: '**개수는 컨트롤러가 셉니다.** 3개가 있어야 하는데 하나도 없어서 3개를 만들었습니다.'
         prose:
-          en: 'A **controller** is a small program that keeps asking one question: does what exists match what you asked for? A thermostat does the same with the temperature of a room. The ReplicaSet controller wants three Pods and finds none, so it creates three. Now the numbers match, and it waits.'
-          ko: '**컨트롤러**는 “지금 상태가 원하는 상태와 같은가”만 계속 확인하는 작은 프로그램입니다. 설정 온도에 맞춰 보일러를 켜고 끄는 온도 조절기와 비슷합니다. 아래쪽의 ReplicaSet 컨트롤러는 3개가 있어야 하는데 하나도 없으니 Pod 3개를 만듭니다. 개수가 맞으면 다음 변화를 기다립니다.'
+          en: 'A **controller** is a small program that keeps asking one question: does what exists match what you asked for? The ReplicaSet controller wants three Pods and finds none, so it creates three. It counts the Pods that have the labels under `matchLabels`. Those must match the `labels` in `template`, or the API server rejects the Deployment.'
+          ko: '**컨트롤러**는 “지금 상태가 원하는 상태와 같은가”만 계속 확인하는 작은 프로그램입니다. 아래쪽의 ReplicaSet 컨트롤러는 3개가 있어야 하는데 하나도 없으니 Pod 3개를 만듭니다. 이때 세는 것은 `matchLabels`의 레이블이 붙은 Pod입니다. 그래서 `template`의 `labels`에도 같은 레이블을 적어야 하고, 다르면 API 서버가 거부합니다.'
 
       - id: delete
         kind: scene
@@ -132,8 +133,8 @@ chapters:
           en: '**Follow the owners to the top.** `Controlled By` names the next one.'
           ko: '**소유자를 따라 맨 위까지 올라갑니다.** `Controlled By`에 소유자가 적혀 있습니다.'
         prose:
-          en: 'You don’t need a diagram to find an owner. Read the two `Controlled By` lines that `grep` picks out of `kubectl describe`: the Pod names the ReplicaSet, and the ReplicaSet names the Deployment. Nothing owns the Deployment, so that is the place to make a change.'
-          ko: 소유자는 그림 없이도 찾을 수 있습니다. `kubectl describe`의 출력에서 `grep`으로 골라낸 `Controlled By` 두 줄을 보세요. Pod는 ReplicaSet을, ReplicaSet은 Deployment를 가리킵니다. Deployment 위에는 소유자가 없으니, 바꿀 것이 있으면 여기서 바꿉니다.
+          en: 'You don’t need a diagram to find an owner. Read the two `Controlled By` lines from `kubectl describe`: the Pod names the ReplicaSet, and the ReplicaSet names the Deployment. Nothing owns the Deployment, so that is the place to make a change.'
+          ko: 소유자는 그림 없이도 찾을 수 있습니다. `kubectl describe`의 출력에서 `Controlled By` 두 줄을 보세요. Pod는 ReplicaSet을, ReplicaSet은 Deployment를 가리킵니다. Deployment 위에는 소유자가 없으니, 바꿀 것이 있으면 여기서 바꿉니다.
 
       - id: scale
         kind: scene
@@ -180,25 +181,34 @@ chapters:
           ko: 세 번째 Pod가 생겼습니다. Pod를 만드는 것은 스케줄러가 아니라는 뜻입니다. 다만 노드를 골라 줄 프로그램이 없어, 워커에 들어가지 못하고 Pending 상태로 기다립니다.
 
       - id: placed
-        kind: do
+        kind: question
         takes: 30s
         parts: [kube-scheduler, kube-controller-manager]
         light: [kube-scheduler, kube-controller-manager, 'Pod/default/${{ waiting }}']
         remarks:
           kube-controller-manager: { en: how many, ko: 개수 결정 }
           kube-scheduler: { en: which node, ko: 노드 결정 }
-        hops: []
         let:
           waiting: { get: pods, cel: 'items.filter(p, !has(p.spec.nodeName))[0].metadata.name' }
         do:
           - fault: { kind: start, target: cp-1/kube-scheduler }
         until: { ready: deployment/web }
+        observe: { get: 'pod/${{ waiting }}', cel: has(object.spec.nodeName) }
         text:
-          en: '**Each program does one job.** The controller decides how many, and the scheduler decides where.'
-          ko: '**저마다 한 가지 일만 합니다.** 개수는 컨트롤러가, 자리는 스케줄러가 정합니다.'
+          en: We start the scheduler again. Does it place the Pod that it missed?
+          ko: 스케줄러를 다시 시작하면 그사이 생긴 Pod도 배정될까요?
         prose:
-          en: 'We start the scheduler again, and the third Pod lands on a worker. Nobody had to repeat the request. The scheduler runs a loop of its own: look for Pods without a node, and give them one.'
-          ko: 스케줄러를 다시 시작하자 세 번째 Pod가 워커에 자리를 잡았습니다. 다시 요청할 필요는 없었습니다. 스케줄러도 노드가 없는 Pod를 찾아 배정하는 일을 쉬지 않고 반복하기 때문입니다.
+          en: The third Pod was created while the scheduler was off, and nobody repeats the request.
+          ko: 세 번째 Pod는 스케줄러가 꺼져 있을 때 만들어졌습니다. 명령을 다시 입력하지는 않겠습니다.
+        options:
+          - { value: 'true', text: { en: 'Yes, by itself', ko: 저절로 배정됨 } }
+          - { value: 'false', text: { en: 'No, we must recreate it', ko: 다시 만들어야 함 } }
+        after:
+          en: The controller decides how many, and the scheduler decides where.
+          ko: 개수는 컨트롤러가, 자리는 스케줄러가 정합니다.
+        explanation:
+          en: 'The third Pod lands on a worker. The scheduler runs a loop of its own: look for Pods without a node, and give them one. It doesn’t matter when they appeared.'
+          ko: 세 번째 Pod가 워커에 자리를 잡았습니다. 스케줄러도 노드가 없는 Pod를 찾아 배정하는 일을 쉬지 않고 반복합니다. 언제 생긴 Pod인지는 상관없습니다.
 
       - id: rollout
         kind: scene
@@ -236,14 +246,14 @@ chapters:
         until: { ready: node/worker-3 }
         observe: { get: pods, cel: "items.exists(p, p.spec.nodeName == 'worker-3')" }
         text:
-          en: A Deployment runs two log collectors. If we power on a third worker, does it get one?
-          ko: 로그 수집기는 Deployment입니다. 꺼 둔 worker-3을 켜면 거기에도 생길까요?
+          en: A Deployment runs two log collectors. How many run after we power on a third worker?
+          ko: 로그 수집기 2개를 Deployment로 실행 중입니다. 세 번째 워커를 켜면 몇 개가 될까요?
         prose:
           en: Should everything be a Deployment? These `logs` Pods collect the logs of the node that they run on. Two workers are in use, so we made a Deployment with two replicas. Now we power on the spare, `worker-3`.
           ko: 무엇이든 Deployment로 만들면 될까요? 그림의 `logs` Pod는 자기 노드의 로그를 모으는 수집기입니다. 쓰고 있는 워커가 2대여서 레플리카가 2개인 Deployment로 만들었습니다. 이제 예비로 둔 `worker-3`의 전원을 켜 보겠습니다.
         options:
-          - { value: 'true', text: { en: It gets a collector, ko: 생김 } }
-          - { value: 'false', text: { en: The worker stays empty, ko: 생기지 않음 } }
+          - { value: 'false', text: { en: Two, ko: 2개 } }
+          - { value: 'true', text: { en: Three, ko: 3개 } }
         after:
           en: A Deployment counts Pods, not nodes.
           ko: Deployment는 Pod만 세고 노드는 세지 않습니다.
@@ -265,8 +275,8 @@ chapters:
           en: '**A DaemonSet runs one Pod on each node.** The loop is the same, but the rule is different.'
           ko: '**DaemonSet은 노드마다 Pod를 하나씩 둡니다.** 루프는 같고 규칙만 다릅니다.'
         prose:
-          en: 'We swap the Deployment for a **DaemonSet**, and all three workers have a collector. (The control plane’s node is normally off limits.) There is no number to write down. This controller asks a different question: is any node missing its Pod? You can even add a kind of your own, a **custom resource**, and write a controller that asks your question.'
-          ko: Deployment를 **DaemonSet**(데몬셋)으로 바꾸자 워커 3대 모두에 수집기가 생겼습니다. 컨트롤 플레인 노드는 보통 제외됩니다. 개수는 적지 않습니다. 이 컨트롤러는 Pod가 빠진 노드가 있는지를 확인하기 때문입니다. 원하는 규칙이 없다면 **커스텀 리소스**로 새로운 종류를 정의하고 컨트롤러를 직접 만들 수도 있습니다.
+          en: 'We swap the Deployment for a **DaemonSet**, and all three workers have a collector. (The control plane’s node is normally off limits.) There is no number to write down. This controller asks a different question: is any node missing its Pod? You can even add a kind of your own, a **custom resource**, with its own controller.'
+          ko: Deployment를 **DaemonSet**(데몬셋)으로 바꾸자 워커 3대 모두에 수집기가 생겼습니다. 컨트롤 플레인 노드는 보통 제외됩니다. 개수는 적지 않습니다. 이 컨트롤러는 Pod가 빠진 노드가 있는지를 확인하기 때문입니다. **커스텀 리소스**로 새 종류를 정의하고 컨트롤러를 직접 만들 수도 있습니다.
 
       - id: kinds
         kind: do
@@ -324,6 +334,7 @@ chapters:
         until:
           get: job/broken
           cel: object.status.failed == 2 && object.status.conditions.exists(c, c.type == 'Failed')
+        yaml: { lines: [6, 9] }
         text:
           en: '**After a failure, a Job tries again.** `backoffLimit` sets the number of retries.'
           ko: '**실패하면 Job은 다시 시도합니다.** 재시도 횟수는 `backoffLimit`으로 정합니다.'
@@ -349,70 +360,6 @@ chapters:
           en: 'These three runs started a minute apart. Each is a new Job, created by a **CronJob**. Its schedule has five fields: minute, hour, day, month, and weekday. A star means “every,” so ours runs every minute, and `0 3 * * *` would run daily at 3:00 (usually UTC). If a run lasts too long, the next one starts anyway, unless you change `concurrencyPolicy`.'
           ko: 막대 3개가 1분 간격으로 시작됩니다. 하나하나가 **CronJob**(크론잡)이 만든 Job입니다. 일정은 분, 시, 일, 월, 요일의 다섯 칸으로 적고, 별표는 “매번”을 뜻합니다. 모두 별표면 매분, `0 3 * * *`이면 매일 오전 3시(보통 UTC 기준)입니다. `concurrencyPolicy`를 바꾸지 않으면 앞의 Job이 끝나지 않았어도 다음 Job이 시작됩니다.
 
-  - title: { en: Helpers in a Pod, ko: 보조 컨테이너 }
-    start:
-      steps:
-        - apply: two-containers
-        - wait: 5s
-    steps:
-      - id: init
-        kind: do
-        view: application
-        inside: Pod/default/site
-        yaml: true
-        do:
-          - apply: site
-        until:
-          get: pod/site
-          cel: has(object.status.initContainerStatuses[0].state.running) && has(object.status.containerStatuses[0].state.waiting)
-        text:
-          en: '**An init container goes first.** The app waits until it has finished.'
-          ko: '**초기화 컨테이너가 먼저 실행됩니다.** 앱은 그 일이 끝날 때까지 기다립니다.'
-        prose:
-          en: A Pod can hold helpers as well as your app. Here, `prepare` is running while `nginx` waits. We listed it under `initContainers` instead of `containers`, which makes it an **init container**. It must finish successfully before the app starts, so it is the place to download files or wait for a database.
-          ko: Pod에는 앱을 돕는 컨테이너도 넣을 수 있습니다. 그림에서는 `prepare`가 실행 중이고 `nginx`는 기다립니다. `containers` 대신 `initContainers`에 적은 **초기화 컨테이너**이기 때문입니다. 이것이 성공해야 앱이 시작되므로, 파일을 내려받거나 데이터베이스를 기다리는 일에 알맞습니다.
-
-      - id: never-ends
-        kind: question
-        view: application
-        inside: Pod/default/export
-        do:
-          - wait: 60s
-        observe: { get: job/export, cel: has(object.status.completionTime) }
-        until: { run: kubectl get pods -l job-name=export, contains: 1/2 }
-        text:
-          en: Does a Job complete if a helper outlasts the work?
-          ko: 작업은 끝났는데 보조 컨테이너가 실행 중이면 Job은 완료될까요?
-        prose:
-          en: Other helpers must run beside the app. This Job’s Pod has two main containers. `work` will end soon, while `shipper`, which forwards its logs, never stops by itself.
-          ko: 앱과 나란히 실행해야 하는 보조 컨테이너도 있습니다. 이 Job의 Pod에는 메인 컨테이너가 2개 있습니다. `work`는 잠시 뒤에 끝나지만, 로그를 전송하는 `shipper`는 스스로 끝나지 않습니다.
-        options:
-          - { value: 'true', text: { en: The Job completes, ko: 완료됨 } }
-          - { value: 'false', text: { en: The Job keeps waiting, ko: 완료되지 않음 } }
-        after:
-          en: The helper counts as a main container, so the Pod keeps running.
-          ko: 보조 역할이어도 메인 컨테이너로 적었으므로 Pod가 끝나지 않습니다.
-        explanation:
-          en: A minute later, `work` has completed, but `shipper` keeps the Pod running. Kubernetes cannot tell that it is only a helper, so the Job would wait forever.
-          ko: 1분 뒤에도 `work`만 끝나고 `shipper`는 실행 중입니다. 쿠버네티스는 어느 쪽이 보조인지 모르므로 Job은 끝없이 기다립니다.
-
-      - id: sidecar
-        kind: do
-        view: application
-        inside: Pod/default/export
-        yaml: true
-        do:
-          - run: kubectl delete job export
-          - wait: 5s
-          - apply: with-sidecar
-        until: { ready: job/export }
-        text:
-          en: '**A sidecar leaves with the app.** It is an init container with `restartPolicy: Always`.'
-          ko: '**사이드카는 앱과 함께 끝납니다.** `restartPolicy: Always`를 적은 초기화 컨테이너입니다.'
-        prose:
-          en: 'We move `shipper` to `initContainers`, add `restartPolicy: Always`, and create the Job again. That makes it a **sidecar**: it starts first, runs beside the app, and is stopped when the app is done. Now both containers have ended, and the Job is complete.'
-          ko: '`shipper`를 `initContainers`로 옮기고 `restartPolicy: Always`를 적어 Job을 다시 만듭니다. 이것이 **사이드카**입니다. 앱보다 먼저 시작해 나란히 실행되다가, 앱이 끝나면 중지됩니다. 이제 두 컨테이너가 모두 끝났고 Job도 완료되었습니다.'
-
       - id: recap
         kind: recap
         recalls: replace
@@ -428,8 +375,6 @@ chapters:
             ko: '**Deployment**는 개수를, **StatefulSet**은 이름을, **DaemonSet**은 노드마다 1개를 지킵니다.'
           - en: A **Job** runs to completion, and a **CronJob** repeats it.
             ko: '**Job**은 일을 끝내고, **CronJob**은 그 일을 반복합니다.'
-          - en: An **init container** runs before the app, and a **sidecar** beside it.
-            ko: '**초기화 컨테이너**는 앱보다 먼저, **사이드카**는 앱 옆에서 실행됩니다.'
         prose:
           en: One case is left for you to predict. Nobody deletes a Deployment’s Pod, but the program inside it exits. Who steps in this time?
           ko: 한 가지 경우가 남았습니다. Deployment의 Pod를 아무도 지우지 않았는데 그 안의 프로그램이 끝나면 누가 나설까요? 배운 내용을 정리하고 직접 예측해 보세요.
@@ -450,12 +395,17 @@ files:
   web: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: web, labels: {app: web}}
+    metadata:
+      name: web
     spec:
       replicas: 3
-      selector: {matchLabels: {app: web}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: web}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
             - name: nginx
@@ -463,11 +413,16 @@ files:
   daemonset: |
     apiVersion: apps/v1
     kind: DaemonSet
-    metadata: {name: logs}
+    metadata:
+      name: logs
     spec:
-      selector: {matchLabels: {app: logs}}
+      selector:
+        matchLabels:
+          app: logs
       template:
-        metadata: {labels: {app: logs}}
+        metadata:
+          labels:
+            app: logs
         spec:
           containers:
             - name: logs
@@ -476,12 +431,17 @@ files:
   statefulset: |
     apiVersion: apps/v1
     kind: StatefulSet
-    metadata: {name: db}
+    metadata:
+      name: db
     spec:
       replicas: 2
-      selector: {matchLabels: {app: db}}
+      selector:
+        matchLabels:
+          app: db
       template:
-        metadata: {labels: {app: db}}
+        metadata:
+          labels:
+            app: db
         spec:
           containers:
             - name: db
@@ -489,7 +449,8 @@ files:
   broken: |
     apiVersion: batch/v1
     kind: Job
-    metadata: {name: broken}
+    metadata:
+      name: broken
     spec:
       backoffLimit: 1
       template:
@@ -499,53 +460,6 @@ files:
             - name: work
               image: busybox:1.36
               command: [sh, -c, 'sleep 5; exit 1']
-  site: |
-    apiVersion: v1
-    kind: Pod
-    metadata:
-      name: site
-    spec:
-      initContainers:
-        - name: prepare
-          image: busybox:1.36
-          command: [sleep, '10']
-      containers:
-        - name: nginx
-          image: nginx:1.27
-  two-containers: |
-    apiVersion: batch/v1
-    kind: Job
-    metadata:
-      name: export
-    spec:
-      template:
-        spec:
-          restartPolicy: Never
-          containers:
-            - name: shipper
-              image: busybox:1.36
-              command: [sh, -c, 'trap "exit 0" TERM; sleep infinity & wait']
-            - name: work
-              image: busybox:1.36
-              command: [sleep, '20']
-  with-sidecar: |
-    apiVersion: batch/v1
-    kind: Job
-    metadata:
-      name: export
-    spec:
-      template:
-        spec:
-          restartPolicy: Never
-          initContainers:
-            - name: shipper
-              restartPolicy: Always
-              image: busybox:1.36
-              command: [sh, -c, 'trap "exit 0" TERM; sleep infinity & wait']
-          containers:
-            - name: work
-              image: busybox:1.36
-              command: [sleep, '20']
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>

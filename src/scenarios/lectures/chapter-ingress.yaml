@@ -1,7 +1,7 @@
 id: chapter-ingress
 title:
-  en: A front door for the cluster
-  ko: 클러스터에 정문 내기
+  en: From the internet to a Pod
+  ko: 인터넷에서 Pod까지
 about:
   en: How to expose an app with a NodePort, a load balancer, or an Ingress, and when to use each.
   ko: NodePort, 로드 밸런서, Ingress로 앱을 공개하는 방법과 각각의 쓰임새를 알아봅니다.
@@ -9,7 +9,7 @@ chapters:
   - title: { en: Service types, ko: Service 타입 }
     start:
       steps:
-        - run: kubectl run front --image=nginx:1.27 --labels=app=front
+        - run: kubectl run web --image=nginx:1.27 --labels=app=web
         - apply: cluster-ip
         - run: kubectl run client --image=busybox:1.36 -- sleep infinity
         - wait: 8s
@@ -23,8 +23,8 @@ chapters:
         figure:
           file: { en: cover-en, ko: cover-ko }
           alt:
-            en: A browser asks for shop.example. A question mark stands at the edge of the cluster, between it and the apps front, cart, and blog.
-            ko: 브라우저가 shop.example을 요청합니다. front, cart, blog 앱으로 가는 클러스터 입구에 물음표가 있습니다.
+            en: A browser asks for shop.example.com. A question mark stands at the edge of the cluster, between it and the apps web, catalog, and blog.
+            ko: 브라우저가 shop.example.com을 요청합니다. web, catalog, blog 앱으로 가는 클러스터 입구에 물음표가 있습니다.
         prose:
           en: The shop’s Pods can find each other, but our customers are outside the cluster, with nothing but a browser. Let’s work out what belongs in place of the question mark.
           ko: 쇼핑몰의 Pod끼리는 서로를 잘 찾습니다. 하지만 손님은 클러스터 외부에 있고, 가진 것은 브라우저뿐입니다. 그림의 물음표 자리에 무엇을 놓아야 할지 알아보겠습니다.
@@ -33,37 +33,37 @@ chapters:
         kind: tour
         view: application
         show: service
-        subject: Service/default/front
+        subject: Service/default/web
         let:
-          inner: { get: service/front, jsonpath: '{.spec.clusterIP}' }
+          inner: { get: service/web, jsonpath: '{.spec.clusterIP}' }
         do:
-          - run: kubectl exec client -- wget -qO- front
+          - run: kubectl exec client -- wget -qO- web
         until: { request: 'http://${{ inner }}', fails: true }
         text:
           en: '**A ClusterIP Service works only inside the cluster.** Your browser cannot open it.'
           ko: '**ClusterIP는 클러스터 안에서만 쓸 수 있습니다.** 내 브라우저로는 접속하지 못합니다.'
         prose:
-          en: 'Three callers want the Service `front`: a visitor on the internet, you on the nodes’ network, and a Pod. Only the Pod gets 200 OK. A Service’s **type** decides which doors it has, and the default, **ClusterIP**, has none to the outside. That is just right for a database.'
-          ko: 인터넷의 방문자, 노드 네트워크에 있는 내 컴퓨터, 클러스터 안의 Pod가 Service `front`를 찾습니다. 200 OK를 받는 것은 Pod뿐입니다. 어디에 문을 낼지는 Service의 **타입**이 정하는데, 기본값인 **ClusterIP**에는 외부로 난 문이 없습니다. 데이터베이스에는 이 타입이 알맞습니다.
+          en: 'Three callers want the Service `web`: a visitor on the internet, you on the nodes’ network, and a Pod. Only the Pod gets 200 OK. A Service’s **type** decides who can reach it, and the default, **ClusterIP**, admits nobody from outside. That is just right for a database.'
+          ko: 인터넷의 방문자, 노드 네트워크에 있는 내 컴퓨터, 클러스터 안의 Pod가 Service `web`을 찾습니다. 200 OK를 받는 것은 Pod뿐입니다. 어디까지 공개할지는 Service의 **타입**이 정하는데, 기본값인 **ClusterIP**는 외부에 공개하지 않습니다. 데이터베이스에는 이 타입이 알맞습니다.
 
       - id: port-forward
         kind: tour
         view: application
         show: service
-        subject: Service/default/front
-        command: kubectl port-forward service/front 8080:80
+        subject: Service/default/web
+        command: kubectl port-forward service/web 8080:80
         choices:
           way: forward
-          forwards: [{ pod: Pod/default/front, localPort: 8080, podPort: 80 }]
+          forwards: [{ pod: Pod/default/web, localPort: 8080, podPort: 80 }]
         until:
-          run: kubectl port-forward service/front 8080:80 & sleep 1; curl -s localhost:8080; kill %1; ! curl -s localhost:8080
+          run: kubectl port-forward service/web 8080:80 & sleep 1; curl -s localhost:8080; kill %1; ! curl -s localhost:8080
           contains: Welcome to nginx
         text:
           en: '**For a quick test, use port-forward.** It connects your `localhost` to one Pod.'
           ko: '**잠깐 확인할 때는 port-forward를 씁니다.** 내 `localhost`를 Pod 하나에 이어 줍니다.'
         prose:
           en: Find the caller marked “Only you.” **Port forwarding** digs a tunnel from your computer, through the API server, to a single Pod. You can open `localhost:8080` for as long as the command runs. Customers need something more permanent.
-          ko: “나만 사용” 상자를 보세요. **포트 포워딩**은 내 컴퓨터에서 API 서버를 거쳐 Pod 하나까지 터널을 뚫습니다. 명령이 실행되는 동안에만 `localhost:8080`으로 접속할 수 있습니다. 손님을 받으려면 늘 열려 있는 문이 필요합니다.
+          ko: “나만 사용” 상자를 보세요. **포트 포워딩**은 내 컴퓨터에서 API 서버를 거쳐 Pod 하나까지 터널을 뚫습니다. 명령이 실행되는 동안에만 `localhost:8080`으로 접속할 수 있습니다. 손님을 받으려면 늘 접속되는 주소가 필요합니다.
 
       - id: node-port
         kind: figure
@@ -73,7 +73,7 @@ chapters:
             en: A request for 10.0.0.23:30080 enters worker-3 through the door marked nodePort 30080. The Service, with port 80, leads it to the Pod’s targetPort 80.
             ko: 10.0.0.23:30080으로 보낸 요청이 nodePort 30080이라고 적힌 문으로 worker-3에 들어옵니다. port가 80인 Service가 이 요청을 Pod의 targetPort 80으로 보냅니다.
         text:
-          en: '**A NodePort is a door at a node’s IP address.** Ours is port 30080.'
+          en: '**A NodePort opens a port on a node’s IP address.** Ours is port 30080.'
           ko: '**NodePort는 노드의 IP 주소에 포트를 엽니다.** 여기서는 30080번입니다.'
         prose:
           en: 'With the type **NodePort**, you can call 10.0.0.23, the address of the Pod’s node. The Service then has three ports: `nodePort` is on the node, `port` is on the cluster IP, and `targetPort` is on the Pod. We chose 30080. Otherwise, Kubernetes picks one between 30000 and 32767.'
@@ -83,34 +83,35 @@ chapters:
         kind: question
         show: workers
         parts: []
-        light: [worker-2, Pod/default/front]
+        light: [worker-2, Pod/default/web]
         takes: 90s
         do:
           - apply: node-port
           - wait: 3s
-          - run: for n in 1 2 3; do echo worker-$n $(curl -sI 10.0.0.2$n:30080 | grep HTTP); done
-        output: true
+          - run: curl -sI 10.0.0.22:30080
+        output: { lines: [1] }
         until:
           get: pods
-          cel: "items.all(p, p.status.hostIP != '10.0.0.22') && items.exists(p, p.metadata.name == 'front' && p.spec.nodeName == 'worker-3' && p.status.hostIP == '10.0.0.23')"
+          cel: "items.all(p, p.status.hostIP != '10.0.0.22') && items.exists(p, p.metadata.name == 'web' && p.spec.nodeName == 'worker-3' && p.status.hostIP == '10.0.0.23')"
         observe:
           run: curl -sf 10.0.0.21:30080 && curl -sf 10.0.0.23:30080 && curl -sf 10.0.0.22:30080
           cel: ok
+        yaml: true
         text:
           en: Does the NodePort work on `worker-2`, a node without the Pod?
           ko: Pod가 없는 `worker-2`에서도 NodePort로 접속될까요?
         prose:
-          en: The only `front` Pod runs on `worker-3`. This time we call the same port on each worker, including `worker-2` at 10.0.0.22.
-          ko: 하나뿐인 `front` Pod는 `worker-3`에 있습니다. 이번에는 `worker-2`(10.0.0.22)를 포함한 모든 워커에서 같은 포트를 호출해 보겠습니다.
+          en: The only `web` Pod runs on `worker-3`. This time we call the same port on `worker-2`, at 10.0.0.22.
+          ko: 하나뿐인 `web` Pod는 `worker-3`에 있습니다. 이번에는 `worker-2`(10.0.0.22)에서 같은 포트를 호출해 보겠습니다.
         options:
-          - { value: 'true', text: { en: The shop responds, ko: 쇼핑몰이 응답함 } }
-          - { value: 'false', text: { en: Connection refused, ko: 연결이 거부됨 } }
+          - { value: 'true', text: { en: 'Yes, it responds', ko: 쇼핑몰이 응답함 } }
+          - { value: 'false', text: { en: 'No, it is refused', ko: 연결이 거부됨 } }
         after:
           en: A NodePort opens on every node.
           ko: NodePort는 모든 노드에 열립니다.
         explanation:
-          en: All three workers accept the request, even the empty `worker-2`, and we get 200 OK from the Pod on `worker-3`. Callers never need to know where a Pod runs. (The `for` loop calls each worker and prints its name. `curl -sI` fetches only the headers, and `grep` keeps the status line.)
-          ko: 비어 있는 `worker-2`까지 세 워커가 모두 요청을 받아 주고, `worker-3`의 Pod가 200 OK로 응답합니다. 호출하는 쪽은 Pod가 어느 노드에 있는지 몰라도 됩니다. 명령의 `for`는 워커를 하나씩 호출하며 이름을 출력합니다. `curl -sI`로 헤더만 받고 `grep`으로 상태 줄만 남겼습니다.
+          en: Even the empty `worker-2` accepts the request, and we get 200 OK from the Pod on `worker-3`. Callers never need to know where a Pod runs.
+          ko: 비어 있는 `worker-2`도 요청을 받아 주고, `worker-3`의 Pod가 200 OK로 응답합니다. 호출하는 쪽은 Pod가 어느 노드에 있는지 몰라도 됩니다.
 
       - id: forwarded
         kind: scene
@@ -131,14 +132,15 @@ chapters:
       - id: pending
         kind: do
         view: application
-        focus: [Service/default/front]
+        focus: [Service/default/web]
         do:
           # Without a pause, the earlier requests to the NodePort are drawn as traffic.
           - wait: 11s
           - apply: load-balancer
-          - run: kubectl get service front
+          - run: kubectl get service web
         output: { columns: [NAME, TYPE, EXTERNAL-IP] }
-        until: { get: service/front, cel: '!has(object.status.loadBalancer.ingress)' }
+        until: { get: service/web, cel: '!has(object.status.loadBalancer.ingress)' }
+        yaml: true
         text:
           en: '**Why is EXTERNAL-IP pending?** Someone else has to supply the load balancer.'
           ko: '**EXTERNAL-IP는 왜 pending일까요?** 로드 밸런서는 다른 곳에서 만들어 줘야 합니다.'
@@ -150,31 +152,31 @@ chapters:
         kind: tour
         view: application
         show: service
-        subject: Service/default/front
+        subject: Service/default/web
         do:
           - wait: 10s
           - run: curl -sf 10.0.0.22:30080
-          - run: kubectl exec client -- wget -qO- front
+          - run: kubectl exec client -- wget -qO- web
         until: { request: 'http://203.0.113.10' }
         text:
           en: '**A LoadBalancer Service gets an external IP.** It keeps its NodePort and ClusterIP.'
           ko: '**LoadBalancer Service는 외부 IP를 받습니다.** NodePort와 ClusterIP도 그대로 있습니다.'
         prose:
-          en: 'Our simulated cloud delivers an **external IP**, and the visitor gets 200 OK on the web’s usual port, 80. Count the doors: LoadBalancer, NodePort, ClusterIP. The types build on each other, so the two earlier doors still work. The shop is open.'
-          ko: 시뮬레이션 속 클라우드가 **외부 IP**를 내주자, 방문자가 웹의 기본 포트인 80으로 들어와 200 OK를 받습니다. 문을 세어 보세요. LoadBalancer, NodePort, ClusterIP까지 모두 3개입니다. 타입마다 앞 타입에 문을 하나씩 더하는 것입니다. 드디어 쇼핑몰을 열었습니다.
+          en: Our simulated cloud delivers an **external IP**, and the visitor gets 200 OK on the web’s usual port, 80. The types build on each other, so the NodePort and the cluster IP still work. The shop is open.
+          ko: 시뮬레이션 속 클라우드가 **외부 IP**를 내주자, 방문자가 웹의 기본 포트인 80으로 들어와 200 OK를 받습니다. 앞 타입에 접속 방법을 하나씩 더하는 구조여서 NodePort와 클러스터 IP도 그대로 쓸 수 있습니다. 드디어 쇼핑몰을 열었습니다.
 
-  - title: { en: One door for many apps, ko: 여러 앱이 함께 쓰는 입구 }
+  - title: { en: One address for many apps, ko: 여러 앱이 함께 쓰는 주소 }
     start:
       steps:
-        - run: kubectl create deployment front --image=nginx:1.27
+        - run: kubectl create deployment web --image=nginx:1.27
         - run: kubectl create deployment blog --image=nginx:1.27
-        - run: kubectl expose deployment front blog --port=80 --type=LoadBalancer
+        - run: kubectl expose deployment web blog --port=80 --type=LoadBalancer
         - wait: 10s
     steps:
       - id: many
         kind: tour
         view: application
-        focus: [Service/default/front, Service/default/blog]
+        focus: [Service/default/web, Service/default/blog]
         takes: 30s
         until:
           get: services
@@ -187,40 +189,42 @@ chapters:
           ko: 블로그를 추가하니 Service도 2개, 외부 IP도 2개입니다. 클라우드 요금도 따로 나옵니다. 주소 하나를 함께 쓰려면 요청마다 URL을 읽고 나눠 보내야 하는데, Service는 URL을 읽지 못합니다.
 
       - id: rules
-        kind: file
-        file: shop
-        lines: [7, 10, 12]
+        kind: tour
         do:
-          - run: kubectl patch service front blog -p '{"spec":{"type":"ClusterIP"}}'
+          - run: kubectl patch service web blog -p '{"spec":{"type":"ClusterIP"}}'
           - apply: shop
           - wait: 5s
         until: { get: services, cel: "items.all(s, s.spec.type == 'ClusterIP')" }
+        view: application
+        focus: [Ingress/default/shop, Service/default/web]
+        hide: [ingress-no-controller]
+        yaml: { lines: [1, 2, 4, 6, 8, 11, 12, 15, 17] }
         text:
           en: '**An Ingress is a list of rules for web requests.** Each maps a host and a path to a Service.'
           ko: '**Ingress는 웹 요청을 나누는 규칙입니다.** 호스트와 경로마다 Service를 정합니다.'
         prose:
-          en: In the URL `shop.example/cart`, the **host** is `shop.example` and the **path** is `/cart`. An **Ingress** uses them to choose a Service, much as a Service uses labels to choose Pods. The highlighted lines send this host’s requests to the **backend** `front`.
-          ko: '`shop.example/cart`라는 URL에서 `shop.example`은 **호스트**, `/cart`는 **경로**입니다. Service가 Pod를 고른다면, **Ingress**(인그레스)는 그 앞에서 호스트와 경로로 Service를 고릅니다. 강조된 줄은 이 호스트의 요청을 **백엔드**인 `front`로 보내라는 뜻입니다.'
+          en: In the URL `shop.example.com/catalog`, the **host** is `shop.example.com` and the **path** is `/catalog`. An **Ingress** uses them to choose a Service, much as a Service uses labels to choose Pods. This one sends this host’s requests to the **backend** `web`.
+          ko: '`shop.example.com/catalog`라는 URL에서 `shop.example.com`은 **호스트**, `/catalog`는 **경로**입니다. Service가 Pod를 고른다면, **Ingress**(인그레스)는 그 앞에서 호스트와 경로로 Service를 고릅니다. 이 규칙은 이 호스트의 요청을 **백엔드**인 `web`으로 보내라는 뜻입니다.'
 
       - id: no-controller
         kind: question
         view: application
         stop: 99
-        focus: [Ingress/default/shop, Service/default/front]
+        focus: [Ingress/default/shop, Service/default/web]
         hide: [ingress-no-controller]
         takes: 90s
         do:
-          - run: curl -sS shop.example
+          - run: curl -sS shop.example.com
             mayFail: true
         observe:
-          run: curl -sSf shop.example 2>&1
+          run: curl -sSf shop.example.com 2>&1
           cel: "ok ? 'shop' : output.contains('Failed to connect') ? 'nothing' : 'error'"
         text:
           en: We have applied the Ingress. What does a visitor get?
           ko: Ingress를 적용했습니다. 방문자는 무엇을 보게 될까요?
         prose:
-          en: We have given up both load balancers, so `front` is a plain ClusterIP Service again. Its Pod is ready, and our rule is correct. Let’s open `shop.example`.
-          ko: 로드 밸런서는 모두 반납해서 `front`는 다시 ClusterIP Service입니다. Pod는 준비되어 있고 규칙에도 틀린 곳이 없습니다. `shop.example`을 열어 보겠습니다.
+          en: We have given up both load balancers, so `web` is a plain ClusterIP Service again. Its Pod is ready, and our rule is correct. Let’s open `shop.example.com`.
+          ko: 로드 밸런서는 모두 반납해서 `web`은 다시 ClusterIP Service입니다. Pod는 준비되어 있고 규칙에도 틀린 곳이 없습니다. `shop.example.com`을 열어 보겠습니다.
         options:
           - { value: shop, text: { en: The shop, ko: 쇼핑몰 } }
           - { value: error, text: { en: An error page, ko: 오류 페이지 } }
@@ -236,18 +240,18 @@ chapters:
         kind: tour
         view: application
         show: service
-        subject: Service/default/front
+        subject: Service/default/web
         do:
           - run: minikube addons enable ingress
           - run: kubectl -n ingress-nginx patch service ingress-nginx-controller -p '{"spec":{"type":"LoadBalancer","externalIPs":null}}'
           - wait: 25s
-        until: { run: curl -sf shop.example }
+        until: { run: curl -sf shop.example.com }
         text:
           en: '**The Ingress controller does the work.** All your apps share its load balancer.'
           ko: '**실제 일은 Ingress 컨트롤러가 합니다.** 모든 앱이 그 로드 밸런서를 함께 씁니다.'
         prose:
-          en: We install one, and the visitor who asks for `shop.example` gets 200 OK. Follow that line through the controller’s own LoadBalancer to its Pod. This Pod reads our rule and calls the app from inside the cluster, so `front` needs no outside door.
-          ko: 컨트롤러를 설치하자 `shop.example`을 연 방문자가 200 OK를 받습니다. 선을 따라가면 컨트롤러의 LoadBalancer를 지나 컨트롤러 Pod가 나옵니다. 이 Pod가 규칙을 읽고 클러스터 안에서 앱을 호출하므로, `front`에는 외부로 난 문이 없어도 됩니다.
+          en: We install one, and the visitor who asks for `shop.example.com` gets 200 OK. Follow that line through the controller’s own LoadBalancer to its Pod. This Pod reads our rule and calls the app from inside the cluster, so `web` can stay a ClusterIP Service. Ours is ingress-nginx, which is common but retired. On a real cluster, choose another, such as Traefik.
+          ko: 컨트롤러를 설치하자 `shop.example.com`을 연 방문자가 200 OK를 받습니다. 선을 따라가면 컨트롤러의 LoadBalancer를 지나 컨트롤러 Pod가 나옵니다. 이 Pod가 규칙을 읽고 클러스터 안에서 앱을 호출하므로, `web`은 ClusterIP로 두어도 됩니다. 여기서 쓴 ingress-nginx는 널리 쓰였지만 유지보수가 끝났으니, 실제 클러스터에는 Traefik 같은 다른 컨트롤러를 설치하세요.
 
       - id: class
         kind: tour
@@ -258,7 +262,7 @@ chapters:
           - wait: 5s
           - run: kubectl get ingressclass
         output: { columns: [NAME, CONTROLLER] }
-        until: { run: curl -s shop.example, contains: '404' }
+        until: { run: curl -s shop.example.com, contains: '404' }
         text:
           en: '**`ingressClassName` chooses the controller.** With the wrong class, the Ingress is ignored.'
           ko: '**컨트롤러는 `ingressClassName`으로 고릅니다.** 클래스가 틀린 Ingress는 무시됩니다.'
@@ -273,17 +277,17 @@ chapters:
         whole: true
         do:
           - run: kubectl delete ingress shop
-          - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule='blog.example/*=blog:80'
+          - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=web:80' --rule='blog.example.com/*=blog:80'
           - wait: 5s
-          - run: "curl -sf -H 'Host: blog.example' 203.0.113.10"
-        command: "curl -H 'Host: blog.example' 203.0.113.10"
+          - run: "curl -sf -H 'Host: blog.example.com' 203.0.113.10"
+        command: "curl -H 'Host: blog.example.com' 203.0.113.10"
         until: { run: kubectl logs deployment/blog, contains: 'GET / ' }
         text:
           en: '**Several domains can share one IP.** The host decides which Service gets the request.'
           ko: '**도메인 여러 개가 IP 하나를 함께 씁니다.** 어느 Service로 갈지는 호스트가 정합니다.'
         prose:
-          en: We restore the class and add a rule for `blog.example`. Browsers send the host with every request, so this one takes the line to `blog`. An Ingress doesn’t register domain names. On a real cluster, you point each name at the controller’s external IP in your DNS settings.
-          ko: 클래스를 되돌리고 `blog.example` 규칙을 추가합니다. 브라우저는 요청마다 호스트를 적어 보내므로, 이번 요청은 `blog`로 가는 선을 탑니다. Ingress가 도메인까지 등록해 주지는 않습니다. 실제 클러스터에서는 도메인의 DNS 설정에 컨트롤러의 외부 IP를 직접 적어야 합니다.
+          en: We restore the class and add a rule for `blog.example.com`. Browsers send the host with every request, so this one takes the line to `blog`. An Ingress doesn’t register domain names. On a real cluster, you point each name at the controller’s external IP in your DNS settings.
+          ko: 클래스를 되돌리고 `blog.example.com` 규칙을 추가합니다. 브라우저는 요청마다 호스트를 적어 보내므로, 이번 요청은 `blog`로 가는 선을 탑니다. Ingress가 도메인까지 등록해 주지는 않습니다. 실제 클러스터에서는 도메인의 DNS 설정에 컨트롤러의 외부 IP를 직접 적어야 합니다.
 
       - id: by-ip
         kind: question
@@ -313,57 +317,89 @@ chapters:
           en: No rule matches, so the controller returns 404.
           ko: 맞는 규칙이 없어 컨트롤러가 404로 응답합니다.
         explanation:
-          en: "The host is now the IP address, which no rule mentions, so the request stops at the Ingress. To test without DNS, add `-H 'Host: shop.example'` to `curl`."
-          ko: "호스트 자리에 IP 주소가 들어갔는데 그런 규칙은 없으므로 요청이 Ingress에서 끝납니다. DNS 없이 시험하려면 `curl`에 `-H 'Host: shop.example'`을 붙이세요."
+          en: "The host is now the IP address, which no rule mentions, so the request stops at the Ingress. To test without DNS, add `-H 'Host: shop.example.com'` to `curl`."
+          ko: "호스트 자리에 IP 주소가 들어갔는데 그런 규칙은 없으므로 요청이 Ingress에서 끝납니다. DNS 없이 시험하려면 `curl`에 `-H 'Host: shop.example.com'`을 붙이세요."
 
   - title: { en: Paths and HTTPS, ko: 경로와 HTTPS }
     start:
       steps:
-        - run: kubectl create deployment front --image=nginx:1.27
-        - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
-        - run: kubectl expose deployment front --port=80
-        - run: kubectl expose deployment cart --port=80 --target-port=8080
-        - run: kubectl create ingress shop --class=nginx --rule='shop.example/*=front:80' --rule=shop.example/cart=cart:80
+        - run: kubectl create deployment web --image=nginx:1.27
+        - run: kubectl create deployment catalog --image=gcr.io/google-samples/hello-app:1.0
+        - run: kubectl expose deployment web --port=80
+        - run: kubectl expose deployment catalog --port=80 --target-port=8080
+        - run: kubectl create ingress shop --class=nginx --rule='shop.example.com/*=web:80' --rule=shop.example.com/catalog=catalog:80
         - run: minikube addons enable ingress
         - wait: 25s
     steps:
+      - id: dry-run
+        kind: tour
+        view: application
+        focus: [Ingress/default/shop]
+        do:
+          - run: kubectl create ingress news --rule='news.example.com/*=web:80' --dry-run=client -o yaml
+        output: { lines: [1, 2, 3, 4, 5, 6, 7] }
+        until: { get: ingress/news, fails: true }
+        text:
+          en: '**`--dry-run=client -o yaml` writes a manifest for you.** It creates nothing.'
+          ko: '**`--dry-run=client -o yaml`로 매니페스트의 뼈대를 얻습니다.** 실제로 만들지는 않습니다.'
+        prose:
+          en: Nobody writes an Ingress from memory. With these two options, a `kubectl create` command only prints its manifest, so the picture has no Ingress `news`. Copy the output into a file, adjust it, and keep it in Git. The `*` stands for every path below `/`.
+          ko: Ingress를 외워서 쓰는 사람은 없습니다. `kubectl create`에 두 옵션을 붙이면 매니페스트만 출력됩니다. 그림에도 Ingress `news`는 생기지 않았습니다. 출력을 파일에 옮겨 다듬고 Git에 보관하세요. 규칙의 `*`는 `/` 아래의 모든 경로를 뜻합니다.
+
+      - id: explain
+        kind: do
+        view: terminal
+        do:
+          - run: kubectl explain ingress.spec.rules.http.paths.backend.service --recursive | grep -A4 FIELDS
+        until:
+          {
+            run: kubectl explain ingress.spec.rules.http.paths.backend.service,
+            contains: -required-,
+          }
+        text:
+          en: '**`kubectl explain` lists the fields of a manifest.** Join their names with dots.'
+          ko: '**매니페스트의 필드는 `kubectl explain`으로 찾아봅니다.** 이름을 점으로 이어 적습니다.'
+        prose:
+          en: What may go under `service`? Start with the kind, and follow the indentation, one dot for each level. kubectl lists the fields there, and marks the required ones. Leave out `--recursive` to read what each one means.
+          ko: '`service` 아래에는 무엇을 적을 수 있을까요? 종류에서 시작해 들여쓰기 단계마다 점을 찍어 내려가면, 그 자리에 쓸 수 있는 필드와 필수 여부가 나옵니다. `--recursive`를 빼면 필드마다 설명도 볼 수 있습니다.'
+
       - id: paths
         kind: tour
         view: application
         stop: 99
         whole: true
         do:
-          - run: curl -sf shop.example/cart
-        until: { run: curl -s shop.example/cart, contains: cart- }
+          - run: curl -sf shop.example.com/catalog
+        until: { run: curl -s shop.example.com/catalog, contains: catalog- }
         text:
           en: '**Paths split one site among Services.** `pathType` says how to compare them.'
           ko: '**한 사이트를 경로별로 나눠 맡깁니다.** 비교하는 방법은 `pathType`이 정합니다.'
         prose:
-          en: A new rule sends `/cart` to the Service `cart`. Its **pathType** is `Exact`, which compares the whole path. `Prefix` splits the path at its slashes, and compares the leading parts. When several rules match, the longest path wins, so `/cart` beats the rule for `/`.
-          ko: 새 규칙이 `/cart`를 Service `cart`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 슬래시(`/`) 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/cart` 규칙이 우선합니다.
+          en: Our Ingress now sends `/catalog` to the Service `catalog`. That rule’s **pathType** is `Exact`, which compares the whole path. `Prefix` splits the path at its slashes, and compares the leading parts. When several rules match, the longest path wins, so `/catalog` beats the rule for `/`.
+          ko: Ingress에 추가해 둔 규칙이 `/catalog`를 Service `catalog`로 보냅니다. 이 규칙의 **pathType**은 경로 전체를 비교하는 `Exact`입니다. `Prefix`는 경로를 슬래시(`/`) 단위로 끊어 앞부분을 비교합니다. 맞는 규칙이 여럿이면 경로가 가장 긴 쪽이 이기므로, `/`보다 `/catalog` 규칙이 우선합니다.
 
       - id: unavailable
         kind: tour
         view: application
         stop: 99
-        focus: [Service/default/cart]
+        focus: [Service/default/catalog]
         hide: [all, path]
         takes: 30s
-        command: kubectl scale deployment cart --replicas=0
+        command: kubectl scale deployment catalog --replicas=0
         do:
           - run: kubectl create deployment blog --image=nginx:1.27
           - run: kubectl expose deployment blog --port=80
-          - run: kubectl create ingress shop-blog --class=nginx --rule=shop.example/blog=blog:80
-          - run: kubectl scale deployment cart --replicas=0
+          - run: kubectl create ingress shop-blog --class=nginx --rule=shop.example.com/blog=blog:80
+          - run: kubectl scale deployment catalog --replicas=0
           - wait: 10s
-          - run: curl -s shop.example/cart
-        until: { run: curl -s shop.example/cart, contains: '503' }
+          - run: curl -s shop.example.com/catalog
+        until: { run: curl -s shop.example.com/catalog, contains: '503' }
         text:
           en: '**An Ingress returns 503 when no Pod is ready.** Check the Service behind the rule.'
           ko: '**준비된 Pod가 없으면 Ingress는 503으로 응답합니다.** 규칙 뒤의 Service를 확인하세요.'
         prose:
-          en: We scale the cart to zero. The rule still matches, but the line ends at a Service with no Pods. A 404 (Not Found) points to the host or path. For a 503 (Service Unavailable), check the Service’s name, port, and endpoints.
-          ko: '`cart`를 0개로 줄였습니다. 규칙은 여전히 맞지만 선이 Pod 없는 Service에서 끝납니다. 404가 나오면 호스트와 경로를, 503이 나오면 Service의 이름, 포트, 엔드포인트를 확인하세요.'
+          en: We scale the catalog to zero. The rule still matches, but the line ends at a Service with no Pods. A 404 (Not Found) points to the host or path. For a 503 (Service Unavailable), check the Service’s name, port, and endpoints.
+          ko: '`catalog`를 0개로 줄였습니다. 규칙은 여전히 맞지만 선이 Pod 없는 Service에서 끝납니다. 404가 나오면 호스트와 경로를, 503이 나오면 Service의 이름, 포트, 엔드포인트를 확인하세요.'
 
       - id: same-path
         kind: question
@@ -372,7 +408,7 @@ chapters:
         hide: [all]
         focus: [Ingress/default/shop-blog, Service/default/blog]
         do:
-          - run: curl -s shop.example/blog
+          - run: curl -s shop.example.com/blog
           - run: kubectl logs deployment/blog --tail=1 | grep -o 'GET [^ ]*'
         output: true
         until: { run: kubectl logs deployment/blog, contains: '404' }
@@ -380,8 +416,8 @@ chapters:
           run: kubectl logs deployment/blog
           cel: "output.contains('GET /blog ') ? 'kept' : 'removed'"
         text:
-          en: We open `shop.example/blog`. Which path does the app receive?
-          ko: '`shop.example/blog`를 열면 앱은 어떤 경로를 받을까요?'
+          en: We open `shop.example.com/blog`. Which path does the app receive?
+          ko: '`shop.example.com/blog`를 열면 앱은 어떤 경로를 받을까요?'
         prose:
           en: We want the blog under the shop’s host too, so the Ingress `shop-blog` sends `/blog` to its Service. The nginx in its Pod keeps its home page at `/`.
           ko: 블로그를 쇼핑몰 호스트에서도 열고 싶어서, `/blog`를 블로그의 Service로 보내는 Ingress `shop-blog`를 만들어 두었습니다. Pod에서 실행 중인 nginx의 첫 페이지는 `/`에 있습니다.
@@ -392,16 +428,16 @@ chapters:
           en: An Ingress passes the path on unchanged.
           ko: Ingress는 경로를 그대로 전달합니다.
         explanation:
-          en: 'This time the line reaches the Pod, whose log says `GET /blog`. (`grep -o` cuts that part out of the last entry.) The 404 comes from the blog itself, which has no such page. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.'
-          ko: 이번에는 선이 Pod까지 이어지고, 로그에 `GET /blog`가 남습니다(마지막 줄에서 `grep -o`로 잘라 낸 부분입니다). 그런 페이지가 없어서 블로그가 직접 404로 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
+          en: This time the line reaches the Pod, whose log says `GET /blog`. The 404 comes from the blog itself, which has no such page. Make the app serve that path, or use your controller’s **rewrite** setting to change it on the way.
+          ko: 이번에는 선이 Pod까지 이어지고, 로그에 `GET /blog`가 남습니다. 그런 페이지가 없어서 블로그가 직접 404로 응답한 것입니다. 앱이 그 경로를 처리하게 하거나, 컨트롤러의 **rewrite** 설정으로 도중에 경로를 바꿔야 합니다.
 
       - id: https
         kind: figure
         figure:
           file: { en: https-en, ko: https-ko }
           alt:
-            en: A visitor reaches the Ingress controller over encrypted HTTPS. The controller has its certificate from the Secret shop-tls, and calls front, cart, and blog over plain HTTP.
-            ko: 방문자가 암호화된 HTTPS로 Ingress 컨트롤러에 접속합니다. 컨트롤러는 Secret shop-tls의 인증서를 쓰고, front, cart, blog는 평문 HTTP로 호출합니다.
+            en: A visitor reaches the Ingress controller over encrypted HTTPS. The controller has its certificate from the Secret shop-tls, and calls web, catalog, and blog over plain HTTP.
+            ko: 방문자가 암호화된 HTTPS로 Ingress 컨트롤러에 접속합니다. 컨트롤러는 Secret shop-tls의 인증서를 쓰고, web, catalog, blog는 평문 HTTP로 호출합니다.
         text:
           en: '**Set up HTTPS once, at the Ingress.** The apps behind it keep using plain HTTP.'
           ko: '**HTTPS는 Ingress에서 한 번만 설정합니다.** 뒤쪽의 앱은 그대로 HTTP를 씁니다.'
@@ -413,8 +449,8 @@ chapters:
     start:
       steps:
         - run: minikube addons enable gateway
-        - run: kubectl create deployment front --image=nginx:1.27
-        - run: kubectl expose deployment front --port=80
+        - run: kubectl create deployment web --image=nginx:1.27
+        - run: kubectl expose deployment web --port=80
         - apply: edge
         - wait: 20s
     steps:
@@ -422,13 +458,14 @@ chapters:
         kind: tour
         view: application
         focus: [HTTPRoute/default/shop, Gateway/default/edge]
-        until: { run: curl -s shop.example, contains: Welcome to nginx }
+        until: { run: curl -s shop.example.com, contains: Welcome to nginx }
+        yaml: { slide: false, lines: [18, 20, 23, 24] }
         text:
-          en: '**The Gateway API is the successor to Ingress.** It separates the door from the rules.'
-          ko: '**Gateway API는 Ingress의 뒤를 잇습니다.** 입구와 규칙을 따로 관리합니다.'
+          en: '**The Gateway API is the successor to Ingress.** It separates the address from the rules.'
+          ko: '**Gateway API는 Ingress의 뒤를 잇습니다.** 주소와 규칙을 따로 관리합니다.'
         prose:
-          en: 'Here, two objects replace the Ingress. The cluster’s administrator owns the **Gateway**, with its address and ports, and each team attaches an **HTTPRoute** with its paths. They come as an add-on, and need a controller too. Prefer them for new projects: Ingress remains supported but gains no features, and ingress-nginx, the controller that we used, is retired.'
-          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 주소와 포트는 관리자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 따로 설치하는 애드온이고, 컨트롤러도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 늘지 않고, 앞에서 쓴 컨트롤러 ingress-nginx는 유지보수가 끝났습니다.
+          en: 'Here, two objects replace the Ingress. The cluster’s administrator owns the **Gateway**, with its address and ports, and each team attaches an **HTTPRoute** with its paths. They come as an add-on, and need a controller too. Prefer them for new projects: Ingress remains supported but gains no features.'
+          ko: Ingress 자리에 오브젝트 2개가 들어섰습니다. 주소와 포트는 관리자가 **Gateway**(게이트웨이)에, 경로는 각 팀이 **HTTPRoute**에 적습니다. 따로 설치하는 애드온이고, 컨트롤러도 필요합니다. 새 프로젝트에는 이쪽을 권합니다. Ingress는 계속 지원되지만 기능이 더 늘지 않습니다.
 
       - id: recap
         kind: recap
@@ -449,7 +486,7 @@ chapters:
             ko: '**Gateway**와 **HTTPRoute**는 같은 일을 하는 새 방식입니다.'
         prose:
           en: Now predict who gets in. Which of our three callers can connect when a Service has only a NodePort? And what happens when a visitor’s path is longer than the rule’s?
-          ko: 이제 어떤 요청이 문을 통과할지 맞혀 볼 차례입니다. 타입이 NodePort일 때는 인터넷, 노드 네트워크, Pod 중 어디서 접속할 수 있을까요? 방문자가 연 경로가 규칙의 경로보다 길면 어떻게 될까요?
+          ko: 이제 어떤 요청이 앱에 닿을지 맞혀 볼 차례입니다. 타입이 NodePort일 때는 인터넷, 노드 네트워크, Pod 중 어디서 접속할 수 있을까요? 방문자가 연 경로가 규칙의 경로보다 길면 어떻게 될까요?
         reading:
           - text: { en: Service, ko: 서비스 }
             url:
@@ -471,20 +508,26 @@ files:
   shop: |
     apiVersion: networking.k8s.io/v1
     kind: Ingress
-    metadata: {name: shop}
+    metadata:
+      name: shop
     spec:
       ingressClassName: nginx
       rules:
-      - host: shop.example
-        http:
-          paths:
-          - path: /
-            pathType: Prefix
-            backend: {service: {name: front, port: {number: 80}}}
+        - host: shop.example.com
+          http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port:
+                      number: 80
   edge: |
     apiVersion: gateway.networking.k8s.io/v1
     kind: Gateway
-    metadata: {name: edge}
+    metadata:
+      name: edge
     spec:
       gatewayClassName: kubarium
       listeners:
@@ -494,38 +537,49 @@ files:
     ---
     apiVersion: gateway.networking.k8s.io/v1
     kind: HTTPRoute
-    metadata: {name: shop}
+    metadata:
+      name: shop
     spec:
-      parentRefs: [{name: edge}]
-      hostnames: [shop.example]
+      parentRefs:
+        - name: edge
+      hostnames:
+        - shop.example.com
       rules:
-        - backendRefs: [{name: front, port: 80}]
+        - backendRefs:
+            - name: web
+              port: 80
   cluster-ip: |
     apiVersion: v1
     kind: Service
-    metadata: {name: front}
+    metadata:
+      name: web
     spec:
       type: ClusterIP
-      selector: {app: front}
+      selector:
+        app: web
       ports:
         - port: 80
   node-port: |
     apiVersion: v1
     kind: Service
-    metadata: {name: front}
+    metadata:
+      name: web
     spec:
       type: NodePort
-      selector: {app: front}
+      selector:
+        app: web
       ports:
         - port: 80
           nodePort: 30080
   load-balancer: |
     apiVersion: v1
     kind: Service
-    metadata: {name: front}
+    metadata:
+      name: web
     spec:
       type: LoadBalancer
-      selector: {app: front}
+      selector:
+        app: web
       ports:
         - port: 80
           nodePort: 30080
@@ -551,7 +605,7 @@ files:
       <rect class="lit" x="102" y="4" width="260" height="82" rx="12"/>
       <circle class="dim" cx="120" cy="23" r="3"/><circle class="dim" cx="131" cy="23" r="3"/><circle class="dim" cx="142" cy="23" r="3"/>
       <text class="middle dim" x="232" y="29">a visitor</text>
-      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example</text>
+      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example.com</text>
       <rect class="card" x="0" y="140" width="464" height="168" rx="12"/>
       <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <text class="dim" x="16" y="165">cluster</text>
@@ -559,9 +613,9 @@ files:
       <path class="wire" d="M232 86v26m-6-7 6 7 6-7"/>
       <path class="wire" stroke-dasharray="2 6" d="M232 168v60M232 202H92q-14 0-14 14v8M232 202h140q14 0 14 14v8"/>
       <path class="kernel" d="M208 168v-28a24 24 0 0 1 48 0v28z"/><text class="middle blue" x="232" y="155" font-size="26">?</text>
-      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">front</text>
+      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">web</text>
       <circle class="green" cx="78" cy="270" r="8"/><path class="tick" d="M74 270l3 3 5-6"/>
-      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">cart</text>
+      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">catalog</text>
       <circle class="green" cx="232" cy="274" r="8"/><path class="tick" d="M228 274l3 3 5-6"/>
       <rect class="running" x="330" y="226" width="112" height="62" rx="10"/><text class="middle" x="386" y="251">blog</text>
       <circle class="green" cx="386" cy="270" r="8"/><path class="tick" d="M382 270l3 3 5-6"/>
@@ -588,7 +642,7 @@ files:
       <rect class="lit" x="102" y="4" width="260" height="82" rx="12"/>
       <circle class="dim" cx="120" cy="23" r="3"/><circle class="dim" cx="131" cy="23" r="3"/><circle class="dim" cx="142" cy="23" r="3"/>
       <text class="middle dim" x="232" y="29">방문자</text>
-      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example</text>
+      <rect class="water" x="114" y="40" width="236" height="36" rx="18"/><text class="middle" x="232" y="64" font-size="18">shop.example.com</text>
       <rect class="card" x="0" y="140" width="464" height="168" rx="12"/>
       <path class="water" d="M8 184q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <text class="dim" x="16" y="165">클러스터</text>
@@ -596,9 +650,9 @@ files:
       <path class="wire" d="M232 86v26m-6-7 6 7 6-7"/>
       <path class="wire" stroke-dasharray="2 6" d="M232 168v60M232 202H92q-14 0-14 14v8M232 202h140q14 0 14 14v8"/>
       <path class="kernel" d="M208 168v-28a24 24 0 0 1 48 0v28z"/><text class="middle blue" x="232" y="155" font-size="26">?</text>
-      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">front</text>
+      <rect class="running" x="22" y="226" width="112" height="62" rx="10"/><text class="middle" x="78" y="251">web</text>
       <circle class="green" cx="78" cy="270" r="8"/><path class="tick" d="M74 270l3 3 5-6"/>
-      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">cart</text>
+      <rect class="running" x="176" y="230" width="112" height="62" rx="10"/><text class="middle" x="232" y="255">catalog</text>
       <circle class="green" cx="232" cy="274" r="8"/><path class="tick" d="M228 274l3 3 5-6"/>
       <rect class="running" x="330" y="226" width="112" height="62" rx="10"/><text class="middle" x="386" y="251">blog</text>
       <circle class="green" cx="386" cy="270" r="8"/><path class="tick" d="M382 270l3 3 5-6"/>
@@ -628,9 +682,9 @@ files:
       <path class="kernel" d="M60 186v-42a48 48 0 0 1 96 0v42z"/>
       <text class="middle blue" x="108" y="143">nodePort</text><text class="middle blue" x="108" y="170" font-size="22">30080</text>
       <rect class="card" x="28" y="220" width="160" height="68" rx="34"/>
-      <text class="middle" x="108" y="248">Service front</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
+      <text class="middle" x="108" y="248">Service web</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
       <rect class="running" x="284" y="220" width="160" height="68" rx="10"/>
-      <text class="middle" x="364" y="248">Pod front</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
+      <text class="middle" x="364" y="248">Pod web</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
     </svg>
   node-port-ko: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -657,9 +711,9 @@ files:
       <path class="kernel" d="M60 186v-42a48 48 0 0 1 96 0v42z"/>
       <text class="middle blue" x="108" y="143">nodePort</text><text class="middle blue" x="108" y="170" font-size="22">30080</text>
       <rect class="card" x="28" y="220" width="160" height="68" rx="34"/>
-      <text class="middle" x="108" y="248">Service front</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
+      <text class="middle" x="108" y="248">Service web</text><text class="middle blue" x="108" y="273" font-size="18">port 80</text>
       <rect class="running" x="284" y="220" width="160" height="68" rx="10"/>
-      <text class="middle" x="364" y="248">Pod front</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
+      <text class="middle" x="364" y="248">Pod web</text><text class="middle blue" x="364" y="273" font-size="18">targetPort 80</text>
     </svg>
   https-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -683,7 +737,7 @@ files:
       <rect class="card" x="0" y="116" width="464" height="192" rx="12"/>
       <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <path class="encrypted" stroke-width="8" d="M124 44v90"/>
-      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29" font-size="18">https://shop.example</text>
+      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29">https://shop.example.com</text>
       <circle class="running" cx="124" cy="80" r="23"/><path class="encrypted" stroke-width="3" d="M117 78v-5a7 7 0 0 1 14 0v5"/>
       <rect class="green" x="112" y="76" width="24" height="17" rx="3"/><path class="tick" d="M124 82v5"/>
       <text class="green" x="158" y="86" font-size="18">HTTPS, encrypted</text>
@@ -693,8 +747,8 @@ files:
       <path class="encrypted" stroke-width="2" d="M286 159h-68m7-6-7 6 7 6"/>
       <rect class="card" x="286" y="130" width="156" height="58" rx="10"/>
       <text class="middle" x="364" y="154">Secret shop-tls</text><text class="middle dim" x="364" y="176">certificate</text>
-      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">front</text>
-      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">cart</text>
+      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">web</text>
+      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">catalog</text>
       <rect class="running" x="330" y="252" width="112" height="40" rx="10"/><text class="middle" x="386" y="278">blog</text>
     </svg>
   https-ko: |
@@ -719,7 +773,7 @@ files:
       <rect class="card" x="0" y="116" width="464" height="192" rx="12"/>
       <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <path class="encrypted" stroke-width="8" d="M124 44v90"/>
-      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29" font-size="18">https://shop.example</text>
+      <rect class="lit" x="12" y="2" width="224" height="42" rx="21"/><text class="middle" x="124" y="29">https://shop.example.com</text>
       <circle class="running" cx="124" cy="80" r="23"/><path class="encrypted" stroke-width="3" d="M117 78v-5a7 7 0 0 1 14 0v5"/>
       <rect class="green" x="112" y="76" width="24" height="17" rx="3"/><path class="tick" d="M124 82v5"/>
       <text class="green" x="158" y="86" font-size="18">HTTPS(암호화)</text>
@@ -729,7 +783,7 @@ files:
       <path class="encrypted" stroke-width="2" d="M286 159h-68m7-6-7 6 7 6"/>
       <rect class="card" x="286" y="130" width="156" height="58" rx="10"/>
       <text class="middle" x="364" y="154">Secret shop-tls</text><text class="middle dim" x="364" y="176">인증서</text>
-      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">front</text>
-      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">cart</text>
+      <rect class="running" x="22" y="252" width="112" height="40" rx="10"/><text class="middle" x="78" y="278">web</text>
+      <rect class="running" x="176" y="252" width="112" height="40" rx="10"/><text class="middle" x="232" y="278">catalog</text>
       <rect class="running" x="330" y="252" width="112" height="40" rx="10"/><text class="middle" x="386" y="278">blog</text>
     </svg>

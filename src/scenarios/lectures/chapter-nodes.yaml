@@ -28,7 +28,7 @@ chapters:
         kind: tour
         light: [kubelet, kube-apiserver]
         do:
-          - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
           - run: for i in 1 2 3; do sleep 10; kubectl get lease worker-1 -n kube-node-lease -o yaml | grep -o 'renewTime.*'; done
         until: { ready: pods, cel: 'items.map(p, p.spec.nodeName).distinct().size() == 3' }
         output: true
@@ -36,8 +36,8 @@ chapters:
           en: '**A node stays Ready by sending heartbeats.** Its kubelet reports every 10 seconds.'
           ko: '**노드는 하트비트를 보내 Ready 상태를 유지합니다.** kubelet이 10초마다 보고합니다.'
         prose:
-          en: Follow the line from each worker’s kubelet to the API server. Each node has a Lease of its own, and its kubelet renews it every 10 seconds. Our `for` loop reads it three times, 10 seconds apart, and `grep` keeps only the `renewTime`. This **heartbeat** is how the control plane knows that the machine is still there.
-          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. 노드에도 저마다 Lease가 있고, kubelet이 이를 10초마다 갱신합니다. `for`로 10초마다 3번 읽고 `grep`으로 `renewTime`만 남겨 보니, 시각이 10초씩 늘어납니다. 컨트롤 플레인은 이 **하트비트**를 보고 머신이 살아 있다고 판단합니다.
+          en: Follow the line from each worker’s kubelet to the API server. Each node has a Lease of its own, and its kubelet renews it every 10 seconds. We read its `renewTime` three times. This **heartbeat** is how the control plane knows that the machine is still there.
+          ko: 각 워커의 kubelet에서 API 서버로 이어지는 선을 보세요. 노드에도 저마다 Lease가 있고, kubelet이 이를 10초마다 갱신합니다. `renewTime`을 3번 읽어 보니 시각이 10초씩 늘어납니다. 컨트롤 플레인은 이 **하트비트**를 보고 머신이 살아 있다고 판단합니다.
 
       - id: not-ready
         kind: question
@@ -49,16 +49,16 @@ chapters:
         do:
           - run: ssh worker-1 systemctl stop kubelet
           - wait: 60s
-          - run: ssh worker-1 curl -s ${{ ip }} | grep h1
-        output: true
+          - run: ssh worker-1 curl -sI ${{ ip }}
+        output: { lines: [1] }
         until: { run: kubectl get node worker-1, contains: NotReady }
         observe: { run: 'ssh worker-1 curl -s ${{ ip }}', cel: "output.contains('Welcome')" }
         text:
-          en: If a kubelet stops, do its containers stop too?
-          ko: kubelet이 중지되면 컨테이너도 중지될까요?
+          en: If a kubelet stops, what happens to its containers?
+          ko: kubelet이 중지되면 컨테이너는 어떻게 될까요?
         prose:
-          en: It is Monday, and someone is about to stop the kubelet on `worker-1`. A minute later, we will log in to that machine with `ssh` and call its `shop` Pod.
-          ko: 월요일, 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 `ssh`로 그 머신에 접속해 `shop` Pod를 호출해 보겠습니다.
+          en: It is Monday, and someone is about to stop the kubelet on `worker-1`. A minute later, we will log in to that machine with `ssh` and call its `web` Pod.
+          ko: 월요일, 누군가 `worker-1`의 kubelet을 중지하려고 합니다. 1분 뒤에 `ssh`로 그 머신에 접속해 `web` Pod를 호출해 보겠습니다.
         options:
           - { value: 'false', text: { en: They stop, ko: 함께 중지됨 } }
           - { value: 'true', text: { en: They keep running, ko: 계속 실행됨 } }
@@ -66,8 +66,8 @@ chapters:
           en: The node is NotReady, but its containers still run.
           ko: 노드는 NotReady이지만 컨테이너는 계속 실행됩니다.
         explanation:
-          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the highlighted container runtime is still up, and `curl` gets the page, which `grep` trims to its heading. The Pod says “node lost” because the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
-          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 강조된 컨테이너 런타임은 살아 있어서 `curl`에 응답이 옵니다(`grep`으로 제목만 남겼습니다). 컨트롤 플레인은 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 구별할 수 없어서 Pod에는 물음표가 붙었습니다.
+          en: After 50 seconds without a heartbeat, `worker-1` is marked **NotReady**, and Services stop using its Pods. Yet the highlighted container runtime is still up, and `curl` gets 200 OK. The Pod says “node lost” because the control plane cannot tell a stopped kubelet from a cut cable or a dead machine.
+          ko: 하트비트가 50초 동안 없으면 노드는 **NotReady**가 되고, 그 Pod는 Service에서 빠집니다. 그래도 강조된 컨테이너 런타임은 살아 있어서 `curl`에 응답이 옵니다. 컨트롤 플레인은 kubelet 문제인지, 선이 끊겼는지, 머신이 고장 났는지 구별할 수 없어서 Pod에는 물음표가 붙었습니다.
 
       - id: kubelet
         kind: tour
@@ -82,14 +82,13 @@ chapters:
           en: '**To fix a NotReady node, check its kubelet first.** It is a Linux service on the machine.'
           ko: '**노드가 NotReady이면 kubelet부터 확인합니다.** kubelet은 머신에 설치된 리눅스 서비스입니다.'
         prose:
-          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. On `worker-1`, the line that `grep` picks out says `inactive`. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
-          ko: kubelet은 Pod가 아니어서 리눅스의 도구로 관리합니다. 실행 중인지는 `systemctl status kubelet`으로 확인합니다. `worker-1`에서 `grep`으로 Active 줄만 보니 중지되었다는 뜻의 `inactive`가 나옵니다. 시작해도 자꾸 실패한다면 `journalctl -u kubelet`으로 로그를 읽어 보세요.
+          en: The kubelet runs outside any Pod, so you manage it with Linux’s own tools. `systemctl status kubelet` tells you whether it is running. On `worker-1`, it says `inactive`. If a kubelet keeps failing, `journalctl -u kubelet` shows its log.
+          ko: kubelet은 Pod가 아니어서 리눅스의 도구로 관리합니다. 실행 중인지는 `systemctl status kubelet`으로 확인합니다. `worker-1`에서는 중지되었다는 뜻의 `inactive`가 나옵니다. 시작해도 자꾸 실패한다면 `journalctl -u kubelet`으로 로그를 읽어 보세요.
 
       - id: ready-again
-        kind: do
+        kind: question
         takes: 20s
         show: workers
-        hops: []
         light: [worker-1]
         do:
           - run: ssh worker-1 systemctl start kubelet
@@ -97,10 +96,20 @@ chapters:
         until:
           run: kubectl get nodes,pods -o wide
           matches: (?s)worker-1 +Ready.*1/1 +Running +0 [^\n]*worker-1
+        observe: { ready: pods, cel: 'items.exists(p, p.status.podIP == vars.ip)' }
         text:
-          en: '**With its kubelet back, the node is Ready again.** The same Pod carries on.'
-          ko: '**kubelet을 시작하면 노드가 Ready로 돌아옵니다.** Pod도 그대로입니다.'
+          en: We start the kubelet again. Does the same Pod carry on?
+          ko: kubelet을 다시 시작하면 원래의 Pod를 그대로 쓸 수 있을까요?
         prose:
+          en: '`worker-1` has been silent for a minute, and its Pod is marked as lost.'
+          ko: '`worker-1`은 1분째 소식이 없고, Pod에는 물음표가 붙어 있습니다.'
+        options:
+          - { value: 'true', text: { en: 'Yes, untouched', ko: 그대로 실행됨 } }
+          - { value: 'false', text: { en: 'No, it is replaced', ko: 새 Pod로 교체됨 } }
+        after:
+          en: With its kubelet back, the node is Ready again.
+          ko: kubelet이 돌아오면 노드도 Ready로 돌아옵니다.
+        explanation:
           en: We start the kubelet, and the heartbeats resume. `worker-1` and its Pod have their green check marks again, and the container never restarted.
           ko: kubelet을 시작하자 하트비트가 다시 이어집니다. `worker-1`과 그 Pod에 초록색 체크가 돌아왔습니다. 컨테이너는 한 번도 재시작되지 않았습니다.
 
@@ -111,17 +120,17 @@ chapters:
         do:
           - fault: { kind: stop, target: worker-2, how: power }
           - wait: 2m
-        until: { get: deployment/shop, cel: object.status.readyReplicas == 2 }
+        until: { get: deployment/web, cel: object.status.readyReplicas == 2 }
         observe: { get: pods, cel: items.size() > 3 }
         text:
-          en: If a node loses power, is its Pod replaced within two minutes?
-          ko: 노드의 전원이 나가면 2분 안에 새 Pod가 생길까요?
+          en: A node loses power. When is its Pod replaced?
+          ko: 노드의 전원이 나가면 새 Pod는 언제 생길까요?
         prose:
           en: It is Tuesday, and `worker-2` is about to lose power. The Deployment wants three replicas, and both other workers have room.
           ko: 화요일, 이번에는 `worker-2`의 전원이 나갑니다. Deployment가 원하는 레플리카는 3개이고, 다른 두 워커에는 자리가 넉넉합니다.
         options:
-          - { value: 'false', text: { en: Not yet, ko: 아직 안 생김 } }
-          - { value: 'true', text: { en: 'Yes, on another node', ko: 다른 노드에 생김 } }
+          - { value: 'true', text: { en: Within two minutes, ko: 2분 안에 } }
+          - { value: 'false', text: { en: Later than that, ko: 그보다 나중에 } }
         after:
           en: Two minutes later, Kubernetes is still waiting for the node to return.
           ko: 노드가 돌아올지도 모르니 2분이 지나도 쿠버네티스는 기다립니다.
@@ -133,7 +142,7 @@ chapters:
         kind: tour
         takes: 90s
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
           - wait: 250s
         until:
@@ -157,8 +166,8 @@ chapters:
         until: { run: kubectl get pods -o wide, matches: Terminating.*worker-2 }
         observe: { get: pods, cel: items.size() == 4 }
         text:
-          en: Does a Terminating Pod on a dead node go away by itself?
-          ko: 고장 난 노드의 Terminating Pod는 저절로 사라질까요?
+          en: What happens to a Terminating Pod on a dead node?
+          ko: 고장 난 노드의 Terminating Pod는 어떻게 될까요?
         prose:
           en: The replacement is running, and the evicted Pod on `worker-2` has the usual grace period of 30 seconds. We let that run out.
           ko: 새 Pod는 실행 중이고, `worker-2`에서 축출된 Pod에는 평소처럼 유예 기간 30초가 주어졌습니다. 이 시간이 다 지날 때까지 기다려 보겠습니다.
@@ -194,7 +203,7 @@ chapters:
     start:
       cluster: spare
       steps:
-        - apply: shop
+        - apply: web
         - wait: 27s
     steps:
       - id: join
@@ -210,34 +219,34 @@ chapters:
           en: '**`kubeadm join` adds a node.** A token from the control plane lets `node-a` in.'
           ko: '**노드는 `kubeadm join`으로 추가합니다.** 컨트롤 플레인이 발급한 토큰으로 `node-a`가 합류했습니다.'
         prose:
-          en: On Wednesday, the only worker of a smaller cluster needs repairs, so we add another. While kubectl talks to a cluster, **kubeadm** builds one. Inside `$(…)`, `cp-1` prints a `kubeadm join` command with a **token**, a temporary password. `node-a` runs it, and its kubelet registers the new, empty node. The other spare machine, `node-b`, has not joined.
-          ko: 수요일, 작은 클러스터의 하나뿐인 워커를 점검해야 해서 노드부터 늘립니다. kubectl이 클러스터를 쓰는 도구라면 **kubeadm**은 클러스터를 만드는 도구입니다. `$(…)` 안에서는 `cp-1`이 임시 비밀번호인 **토큰**이 든 `kubeadm join` 명령을 만들어 줍니다. 이를 `node-a`에서 실행하자 kubelet이 빈 노드를 새로 등록했습니다. 또 다른 예비 머신 `node-b`는 아직 클러스터 밖에 있습니다.
+          en: On Wednesday, the only worker of a smaller cluster needs repairs, so we add another. While kubectl talks to a cluster, **kubeadm** builds one. `cp-1` prints a `kubeadm join` command with a **token**, a temporary password. `node-a` runs it, and its kubelet registers the new, empty node. The other spare machine, `node-b`, has not joined.
+          ko: 수요일, 작은 클러스터의 하나뿐인 워커를 점검해야 해서 노드부터 늘립니다. kubectl이 클러스터를 쓰는 도구라면 **kubeadm**은 클러스터를 만드는 도구입니다. `cp-1`이 임시 비밀번호인 **토큰**이 든 `kubeadm join` 명령을 만들어 줍니다. 이를 `node-a`에서 실행하자 kubelet이 빈 노드를 새로 등록했습니다. 또 다른 예비 머신 `node-b`는 아직 클러스터 밖에 있습니다.
 
       - id: budget
         kind: tour
         show: workers
-        command: kubectl create pdb shop --selector=app=shop --min-available=2
+        command: kubectl create pdb web --selector=app=web --min-available=2
         do:
-          - run: kubectl create pdb shop --selector=app=shop --min-available=2
+          - run: kubectl create pdb web --selector=app=web --min-available=2
           - wait: 2s
           - run: kubectl get pdb
           - run: kubectl drain worker-1 --ignore-daemonsets --timeout=2s
             mayFail: true
         until:
           run: kubectl get pdb,pods -o wide
-          cel: output.matches('(?s)shop +2 +N/A +0 (.*1/1 +Running[^\\n]*worker-1){2}') && output.matches('0/1 .*node-a')
+          cel: output.matches('(?s)web +2 +N/A +0 (.*1/1 +Running[^\\n]*worker-1){2}') && output.matches('0/1 .*node-a')
         text:
           en: '**A PodDisruptionBudget (PDB) limits evictions.** Two of our three Pods must stay ready.'
           ko: '**PodDisruptionBudget(PDB)은 축출을 제한합니다.** 3개 중 2개는 준비 상태여야 합니다.'
         prose:
-          en: 'A drain empties a node, and would evict all three `shop` Pods at once. So we first add a **PodDisruptionBudget** with `minAvailable: 2`, which says that two must stay ready. A few seconds into the drain, one Pod has been evicted, and its replacement is not ready yet. The API server rejects further evictions, so two Pods stay on `worker-1`.'
-          ko: '노드를 비우려고 이대로 드레인하면 `shop` Pod 3개가 한꺼번에 축출됩니다. 그래서 2개는 준비 상태로 남기라는 뜻으로 `minAvailable: 2`인 **PodDisruptionBudget**(Pod 중단 예산)부터 만듭니다. 그림은 드레인을 시작한 직후입니다. 하나가 축출되었고 새 Pod는 아직 준비 중입니다. API 서버가 추가 축출을 거부해 2개는 `worker-1`에 남았습니다.'
+          en: 'A drain empties a node, and would evict all three `web` Pods at once. So we first add a **PodDisruptionBudget** with `minAvailable: 2`, which says that two must stay ready. A few seconds into the drain, one Pod has been evicted, and its replacement is not ready yet. The API server rejects further evictions, so two Pods stay on `worker-1`.'
+          ko: '노드를 비우려고 이대로 드레인하면 `web` Pod 3개가 한꺼번에 축출됩니다. 그래서 2개는 준비 상태로 남기라는 뜻으로 `minAvailable: 2`인 **PodDisruptionBudget**(Pod 중단 예산)부터 만듭니다. 그림은 드레인을 시작한 직후입니다. 하나가 축출되었고 새 Pod는 아직 준비 중입니다. API 서버가 추가 축출을 거부해 2개는 `worker-1`에 남았습니다.'
 
       - id: drain
         kind: do
         view: application
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
           - run: kubectl drain worker-1 --ignore-daemonsets
           - wait: 26s
@@ -263,7 +272,7 @@ chapters:
         do:
           - fault: { kind: stop, target: node-a, how: power }
           - wait: 60s
-        observe: { get: pdb/shop, cel: object.status.currentHealthy }
+        observe: { get: pdb/web, cel: object.status.currentHealthy }
         output: { of: get pdb, columns: [NAME, MIN AVAILABLE] }
         text:
           en: The budget says two. How many Pods stay ready if their node fails?
@@ -330,8 +339,8 @@ chapters:
           en: '**To back up the cluster, save a snapshot of etcd.** One file holds every object.'
           ko: '**클러스터는 etcd 스냅샷으로 백업합니다.** 파일 하나에 모든 오브젝트가 담깁니다.'
         prose:
-          en: 'More etcd members won’t undo an accidental deletion, because they all copy it. For that, you need a **snapshot**: `etcdctl snapshot save` writes every object to one file, here `backup.db`. Keep it on another machine. To restore it, you stop the API server, unpack the file into a new folder, point etcd’s static Pod there, and start the API server again.'
-          ko: etcd 멤버가 많아도 실수로 지운 것은 되살릴 수 없습니다. 삭제까지 복제되기 때문입니다. 그래서 `etcdctl snapshot save`로 모든 오브젝트를 파일 하나에 담아 다른 머신에 보관합니다. 그림의 `backup.db`가 이 **스냅샷**입니다. 복원할 때는 API 서버를 중지하고 스냅샷을 새 폴더에 풉니다. etcd의 스태틱 Pod가 그 폴더를 쓰도록 고친 뒤 API 서버를 다시 시작합니다.
+          en: 'More etcd members won’t undo an accidental deletion, because they all copy it. For that, you need a **snapshot**: `etcdctl snapshot save` writes every object to one file. Keep it on another machine. To restore it, you stop the API server, unpack the file into a new folder, point etcd’s static Pod there, and start the API server. Then restart the scheduler, controller manager, and kubelets.'
+          ko: etcd 멤버가 많아도 실수로 지운 것은 되살릴 수 없습니다. 삭제까지 복제되기 때문입니다. 그래서 `etcdctl snapshot save`로 모든 오브젝트를 파일 하나에 담아 다른 머신에 보관합니다. 그림의 `backup.db`가 이 **스냅샷**입니다. 복원할 때는 API 서버를 중지하고 스냅샷을 새 폴더에 풉니다. etcd의 스태틱 Pod가 그 폴더를 쓰도록 고친 뒤 API 서버를 다시 시작합니다. 스케줄러, 컨트롤러 매니저, kubelet도 복원 전의 상태를 기억하고 있으니 재시작해 주세요.
 
       - id: restore
         kind: question
@@ -357,14 +366,14 @@ chapters:
           cel: "ok ? string(output.contains('orders.db')) : output"
         output: { of: snapshot restore, lines: [1] }
         text:
-          en: We delete this app and its volume’s data. Does an etcd backup restore both?
-          ko: 앱과 파일을 지운 뒤, etcd 백업으로 볼륨의 데이터도 되살릴 수 있을까요?
+          en: We delete this app and its volume’s data. What does an etcd backup restore?
+          ko: 앱과 볼륨의 데이터를 지운 뒤 etcd 백업을 복원하면 무엇이 돌아올까요?
         prose:
-          en: We take a snapshot while the file `orders.db` is on this volume. Then a bad script deletes both the file and the `orders` Deployment, and we restore the snapshot. Does the file come back too?
-          ko: 그림처럼 볼륨에 `orders.db`가 있을 때 스냅샷을 저장합니다. 그 뒤 잘못된 스크립트가 이 파일과 Deployment를 모두 지웁니다. 스냅샷을 복원하면 파일까지 돌아올까요?
+          en: We take a snapshot while the file `orders.db` is on this volume. Then a bad script deletes both the file and the `orders` Deployment, and we restore the snapshot.
+          ko: 그림처럼 볼륨에 `orders.db`가 있을 때 스냅샷을 저장합니다. 그 뒤 잘못된 스크립트가 이 파일과 Deployment를 모두 지워서 스냅샷을 복원합니다.
         options:
-          - { value: 'false', text: { en: 'No, only objects', ko: 오브젝트만 돌아옴 } }
-          - { value: 'true', text: { en: 'Yes, files too', ko: 파일도 돌아옴 } }
+          - { value: 'false', text: { en: Only the app, ko: 앱만 } }
+          - { value: 'true', text: { en: The app and its data, ko: 앱과 데이터 모두 } }
         after:
           en: The app is back, but the file stays deleted. Volumes need their own backup.
           ko: 앱은 돌아왔지만 지운 파일은 없습니다. 볼륨은 따로 백업해야 합니다.
@@ -376,7 +385,7 @@ chapters:
     start:
       cluster: old
       steps:
-        - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
         - run: for node in cp-1 worker-1; do ssh $node "sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list && apt-mark unhold kubeadm kubelet && apt-get update && apt-get install -y kubeadm='1.36.3-*'"; done
         - wait: 5s
     steps:
@@ -397,8 +406,8 @@ chapters:
           en: '**Upgrade the control plane first.** Go one minor version at a time, as from 1.35 to 1.36.'
           ko: '**업그레이드는 컨트롤 플레인부터 합니다.** 1.35에서 1.36처럼 마이너 버전을 하나씩 올립니다.'
         prose:
-          en: Friday is upgrade day, since each **minor version**, such as 1.35, gets fixes for only about a year. On `cp-1`, `kubeadm upgrade apply` rewrites the static Pods’ files, and then we update its kubelet. The workers still say v1.35.7. A kubelet may trail the API server by up to three minor versions, but must never be ahead.
-          ko: 금요일에는 업그레이드합니다. 1.35 같은 **마이너 버전**은 패치가 약 1년 동안만 나오기 때문입니다. `cp-1`에서 `kubeadm upgrade apply`로 스태틱 Pod의 파일을 바꾸고 kubelet도 올렸습니다. 워커는 아직 v1.35.7입니다. kubelet은 API 서버보다 마이너 버전 3개까지 낮아도 되지만, 높으면 안 됩니다.
+          en: Friday is upgrade day, since each **minor version**, such as 1.35, gets fixes for only about a year. On `cp-1`, we first install the new kubeadm. Its `kubeadm upgrade apply` rewrites the static Pods’ files. Then we drain the node and update its kubelet. The workers still say v1.35.7. A kubelet may trail the API server by up to three minor versions, but must never be ahead.
+          ko: 금요일에는 업그레이드합니다. 1.35 같은 **마이너 버전**은 패치가 약 1년 동안만 나오기 때문입니다. `cp-1`에 새 kubeadm부터 설치합니다. 그다음 `kubeadm upgrade apply`로 스태틱 Pod의 파일을 바꾸고, 드레인한 뒤 kubelet도 올렸습니다. 워커는 아직 v1.35.7입니다. kubelet은 API 서버보다 마이너 버전 3개까지 낮아도 되지만, 높으면 안 됩니다.
 
       - id: workers
         kind: tour
@@ -413,11 +422,11 @@ chapters:
           run: kubectl get nodes,pods -o wide
           matches: (?s)worker-1 +Ready,SchedulingDisabled[^\n]*v1.36.3(.*1/1 +Running[^\n]*worker-2){2}
         text:
-          en: '**Then upgrade the workers, one by one.** Drain, update the kubelet, and uncordon.'
-          ko: '**워커는 그다음에 하나씩 업그레이드합니다.** 드레인, kubelet 교체, uncordon 순서입니다.'
+          en: '**Then upgrade the workers, one by one.** kubeadm comes first, and then the kubelet.'
+          ko: '**워커는 그다음에 하나씩 업그레이드합니다.** kubeadm이 먼저, kubelet이 나중입니다.'
         prose:
-          en: '`worker-1` is drained and now says v1.36.3, while `worker-2` runs both `shop` Pods. Next, we would uncordon it and swap their roles. Managed services automate this, but they drain nodes too, so your replicas and budgets still matter.'
-          ko: 드레인한 `worker-1`이 v1.36.3이 되는 동안 `shop` Pod 2개는 `worker-2`가 맡았습니다. 이제 uncordon하고 역할을 바꾸면 됩니다. 관리형 서비스는 이 과정을 대신해 주지만, 노드를 드레인하기는 마찬가지여서 레플리카와 PDB는 직접 챙겨야 합니다.
+          en: On `worker-1`, we install the new kubeadm, run `kubeadm upgrade node`, drain the node, and update its kubelet. It now says v1.36.3, while `worker-2` runs both `web` Pods. Next, we would uncordon it and swap their roles. Managed services automate this, but they drain nodes too, so your replicas and budgets still matter.
+          ko: 워커에도 새 kubeadm을 설치해 `kubeadm upgrade node`를 실행하고, 드레인한 뒤 kubelet을 올립니다. `worker-1`이 v1.36.3이 되는 동안 `web` Pod 2개는 `worker-2`가 맡았습니다. 이제 uncordon하고 역할을 바꾸면 됩니다. 관리형 서비스는 이 과정을 대신해 주지만, 노드를 드레인하기는 마찬가지여서 레플리카와 PDB는 직접 챙겨야 합니다.
 
       - id: recap
         kind: recap
@@ -455,48 +464,65 @@ chapters:
               en: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
               ko: https://kubernetes.io/ko/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
 files:
-  shop: |
+  web: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
       replicas: 3
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
-            - name: shop
+            - name: web
               image: nginx:1.27
               readinessProbe:
-                httpGet: {port: 80}
+                httpGet:
+                  port: 80
                 initialDelaySeconds: 20
                 periodSeconds: 2
   orders: |
     apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: data}
+    metadata:
+      name: data
     spec:
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 1Gi}}
+      accessModes:
+        - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
     ---
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: orders}
+    metadata:
+      name: orders
     spec:
       replicas: 1
-      selector: {matchLabels: {app: orders}}
+      selector:
+        matchLabels:
+          app: orders
       template:
-        metadata: {labels: {app: orders}}
+        metadata:
+          labels:
+            app: orders
         spec:
           volumes:
             - name: data
-              persistentVolumeClaim: {claimName: data}
+              persistentVolumeClaim:
+                claimName: data
           containers:
             - name: orders
               image: nginx:1.27
               volumeMounts:
-                - {name: data, mountPath: /data}
+                - name: data
+                  mountPath: /data
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -529,8 +555,8 @@ files:
       <rect class="card" x="160" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="232" cy="112" r="4.5"/><text class="middle green" x="232" y="142">serving</text>
       <path class="pulse" d="M176 170h10l6-14 8 26 6-12h16l6-14 8 26 6-12h16l6-14 8 26 6-12h10"/>
       <path class="water" d="M168 200q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
-      <rect class="running" x="175" y="213" width="114" height="36" rx="8"/><text class="middle" x="220" y="236">shop</text><circle class="green" cx="273" cy="231" r="8"/><path class="tick" d="M269 231l3 3 5-6"/>
-      <rect class="running" x="175" y="256" width="114" height="36" rx="8"/><text class="middle" x="220" y="279">shop</text><circle class="green" cx="273" cy="274" r="8"/><path class="tick" d="M269 274l3 3 5-6"/>
+      <rect class="running" x="175" y="213" width="114" height="36" rx="8"/><text class="middle" x="220" y="236">web</text><circle class="green" cx="273" cy="231" r="8"/><path class="tick" d="M269 231l3 3 5-6"/>
+      <rect class="running" x="175" y="256" width="114" height="36" rx="8"/><text class="middle" x="220" y="279">web</text><circle class="green" cx="273" cy="274" r="8"/><path class="tick" d="M269 274l3 3 5-6"/>
       <rect class="card" x="320" y="112" width="144" height="196" rx="12"/><text class="middle blue" x="392" y="142">upgrading</text>
       <path class="water" d="M328 284q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <rect class="badge" x="352" y="160" width="80" height="32" rx="8"/><text class="middle blue" x="392" y="182">v1.36</text>
@@ -569,8 +595,8 @@ files:
       <rect class="card" x="160" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="232" cy="112" r="4.5"/><text class="middle green" x="232" y="142">서비스 중</text>
       <path class="pulse" d="M176 170h10l6-14 8 26 6-12h16l6-14 8 26 6-12h16l6-14 8 26 6-12h10"/>
       <path class="water" d="M168 200q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
-      <rect class="running" x="175" y="213" width="114" height="36" rx="8"/><text class="middle" x="220" y="236">shop</text><circle class="green" cx="273" cy="231" r="8"/><path class="tick" d="M269 231l3 3 5-6"/>
-      <rect class="running" x="175" y="256" width="114" height="36" rx="8"/><text class="middle" x="220" y="279">shop</text><circle class="green" cx="273" cy="274" r="8"/><path class="tick" d="M269 274l3 3 5-6"/>
+      <rect class="running" x="175" y="213" width="114" height="36" rx="8"/><text class="middle" x="220" y="236">web</text><circle class="green" cx="273" cy="231" r="8"/><path class="tick" d="M269 231l3 3 5-6"/>
+      <rect class="running" x="175" y="256" width="114" height="36" rx="8"/><text class="middle" x="220" y="279">web</text><circle class="green" cx="273" cy="274" r="8"/><path class="tick" d="M269 274l3 3 5-6"/>
       <rect class="card" x="320" y="112" width="144" height="196" rx="12"/><text class="middle blue" x="392" y="142">업그레이드 중</text>
       <path class="water" d="M328 284q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <rect class="badge" x="352" y="160" width="80" height="32" rx="8"/><text class="middle blue" x="392" y="182">v1.36</text>

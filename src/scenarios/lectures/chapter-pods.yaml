@@ -20,15 +20,15 @@ chapters:
         figure:
           file: { en: cover-en, ko: cover-ko }
           alt:
-            en: A path leads from the file shop.yaml, past three question marks, to a running Pod on a node.
-            ko: shop.yaml 파일에서 출발한 길이 물음표 3개를 지나 노드에서 실행 중인 Pod에 닿습니다.
+            en: A path leads from the file web.yaml, past three question marks, to a running Pod on a node.
+            ko: web.yaml 파일에서 출발한 길이 물음표 3개를 지나 노드에서 실행 중인 Pod에 닿습니다.
         prose:
           en: You apply a few lines of text, and seconds later your shop is running on another machine. Each question mark in the picture is a program that helps along the way. Once you know them, you can tell where a Pod got stuck.
           ko: 몇 줄짜리 파일을 적용했을 뿐인데 잠시 뒤 다른 머신에서 쇼핑몰이 실행됩니다. 그림의 물음표마다 일을 넘겨받는 프로그램이 하나씩 있습니다. 이들을 알고 나면 Pod가 뜨지 않을 때 어디서 막혔는지 찾을 수 있습니다.
 
       - id: manifest
         kind: file
-        file: shop
+        file: web
         lines: [1, 2, 3, 5]
         remarks:
           1: { en: the format’s version, ko: 형식의 버전 }
@@ -37,11 +37,11 @@ chapters:
           5: { en: what you want, ko: 원하는 상태 }
         until: { run: kubectl explain pod, matches: (?s)apiVersion.*kind.*metadata.*spec }
         text:
-          en: '**A YAML manifest describes what you want.** This one asks for a Pod named `shop`.'
-          ko: '**원하는 것을 YAML 매니페스트에 적습니다.** `shop`이라는 Pod를 요청하는 파일입니다.'
+          en: '**A YAML manifest describes what you want.** This one asks for a Pod named `web`.'
+          ko: '**원하는 것을 YAML 매니페스트에 적습니다.** `web`이라는 Pod를 요청하는 파일입니다.'
         prose:
-          en: Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. It is written in YAML, where indentation shows what belongs together and a dash starts a list item. Most manifests have the four highlighted fields. Notice that no line says where the Pod should run.
-          ko: Pod, Deployment, Service 같은 것을 통틀어 **오브젝트**, 이를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML이어서 들여쓰기로 소속을, `-`로 목록을 나타냅니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다. 어느 노드에서 실행할지는 어디에도 적지 않았습니다.
+          en: 'Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. In YAML, a field is `name: value`, with a space after the colon. Indent with two spaces, never tabs, to show what belongs to the field above. A dash starts a list item. Most manifests have the four highlighted fields.'
+          ko: 'Pod, Deployment, Service 같은 것을 통틀어 **오브젝트**, 이를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML입니다. 필드는 `이름: 값`으로 적고 콜론 뒤를 한 칸 띄웁니다. 하위 필드는 탭 대신 공백 2칸으로 들여 쓰고, 목록의 항목은 `-`로 시작합니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다.'
 
       - id: api-server
         kind: tour
@@ -54,38 +54,38 @@ chapters:
           en: '**kubectl talks to the API server.** It checks each object, and stores it in etcd.'
           ko: '**kubectl의 요청은 API 서버가 받습니다.** 오브젝트를 검사한 뒤 etcd에 저장합니다.'
         prose:
-          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. (`kubectl create` only creates, and fails if the object exists.) The request goes to the **API server** (`kube-apiserver`), the cluster’s front desk, which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object.'
-          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 반면 `kubectl create`는 만들기만 하므로 이미 있으면 오류가 납니다. 요청은 클러스터의 접수창구인 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다.
+          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. The request goes to the **API server** (`kube-apiserver`), which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object. The other components also coordinate only through the API server.'
+          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 요청은 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다. 다른 구성 요소들도 서로 직접 연락하지 않고 API 서버를 거쳐 일을 주고받습니다.
 
       - id: created
         kind: question
         takes: 90s
         parts: [kube-apiserver, etcd]
         do:
-          - apply: shop
+          - apply: web
         output: true
         hop: store
         observe:
           {
-            get: pod/shop,
+            get: pod/web,
             cel: "!has(object.spec.nodeName) ? 'stored' : object.status.phase == 'Running' ? 'running' : 'starting'",
           }
         text:
-          en: When kubectl prints “created”, is the Pod running?
-          ko: kubectl에 “created”가 나오면 Pod는 실행 중일까요?
+          en: kubectl prints “created”. How far has the Pod come?
+          ko: kubectl에 “created”가 나온 순간, Pod는 어디까지 와 있을까요?
         prose:
           en: The workers are empty. We apply the file, and stop the clock just as the API server responds.
           ko: 워커는 아직 비어 있습니다. 파일을 적용하고, API 서버가 응답하는 순간에 시간을 멈춰 보겠습니다.
         options:
-          - { value: running, text: { en: It is running, ko: 실행 중 } }
-          - { value: starting, text: { en: A node is starting it, ko: 노드에서 시작 중 } }
           - { value: stored, text: { en: It is only stored, ko: 저장만 됨 } }
+          - { value: starting, text: { en: A node is starting it, ko: 노드에서 시작 중 } }
+          - { value: running, text: { en: It is running, ko: 실행 중 } }
         after:
           en: '“Created” means that the object was stored in etcd.'
           ko: '“created”는 etcd에 저장했다는 뜻입니다.'
         explanation:
-          en: 'The highlighted message is all that it took: the API server wrote `shop` to etcd. The workers are still empty, and the Pod does not even have a node. Such a Pod is **Pending**: accepted, but not started.'
-          ko: 그사이 일어난 일은 강조된 메시지가 전부입니다. API 서버가 `shop`을 etcd에 기록했을 뿐, 워커는 여전히 비어 있고 노드도 정해지지 않았습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다.
+          en: 'The highlighted message is all that it took: the API server wrote `web` to etcd. The workers are still empty, and the Pod does not even have a node. Such a Pod is **Pending**: accepted, but not started.'
+          ko: 그사이 일어난 일은 강조된 메시지가 전부입니다. API 서버가 `web`을 etcd에 기록했을 뿐, 워커는 여전히 비어 있고 노드도 정해지지 않았습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다.
 
       - id: scheduler
         kind: tour
@@ -95,34 +95,34 @@ chapters:
         hop: bind
         until:
           {
-            run: kubectl describe pod shop,
-            matches: default-scheduler +Successfully assigned default/shop to worker-1,
+            run: kubectl describe pod web,
+            matches: default-scheduler +Successfully assigned default/web to worker-1,
           }
         text:
           en: '**The scheduler picks the node.** The API server only records its choice.'
           ko: '**노드는 스케줄러가 고릅니다.** API 서버는 그 결정을 기록할 뿐입니다.'
         prose:
-          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-1`, which has enough room. Its message, a **binding**, goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
-          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `shop`을 발견하고 자리가 넉넉한 `worker-1`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
+          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-1`, which has enough room. Its `binding` message goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
+          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `web`을 발견하고 자리가 넉넉한 `worker-1`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
 
       - id: kubelet
         kind: tour
         parts: [kubelet, containerd]
         hop: start
-        until: { run: kubectl describe pod shop, matches: 'Started .* kubelet' }
+        until: { run: kubectl describe pod web, matches: 'Started .* kubelet' }
         text:
           en: '**The kubelet starts the Pod on its node.** A container runtime does the work for it.'
           ko: '**그 노드의 kubelet이 Pod를 시작합니다.** 컨테이너 실행은 런타임에 맡깁니다.'
         prose:
-          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `shop`. It tells the **container runtime**, here containerd, to fetch the image and start the process. Meanwhile, kubectl shows **ContainerCreating**. Nodes don’t need Docker, because containerd runs the same images.
-          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `shop`을 맡은 kubelet이 **컨테이너 런타임**인 containerd에 이미지를 받아 실행하라고 요청합니다. 그동안 kubectl에는 **ContainerCreating**이 표시됩니다. Docker로 만든 이미지를 containerd가 그대로 실행하므로 노드에 Docker는 없어도 됩니다.
+          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `web`. It tells the **container runtime**, here containerd, to fetch the image and start the process. Meanwhile, kubectl shows ContainerCreating. Nodes don’t need Docker, because containerd runs the same images.
+          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `web`을 맡은 kubelet이 **컨테이너 런타임**인 containerd에 이미지를 받아 실행하라고 요청합니다. 그동안 kubectl에는 ContainerCreating이 표시됩니다. Docker로 만든 이미지를 containerd가 그대로 실행하므로 노드에 Docker는 없어도 됩니다.
 
       - id: running
         kind: tour
         takes: 30s
         parts: [kubelet, kube-apiserver]
         hop: running
-        until: { ready: pod/shop, jsonpath: '{.status.phase}', equals: Running }
+        until: { ready: pod/web, jsonpath: '{.status.phase}', equals: Running }
         text:
           en: '**Now the Pod is Running.** You write its `spec`, and the kubelet reports its `status`.'
           ko: '**이제야 Running입니다.** `spec`은 내가 적고, `status`는 kubelet이 보고합니다.'
@@ -147,8 +147,8 @@ chapters:
           en: '**Four more components complete the cluster’s architecture.** Each has one job.'
           ko: '**클러스터에는 구성 요소가 4개 더 있습니다.** 저마다 맡은 일이 다릅니다.'
         prose:
-          en: 'For now, you only need to recognize the highlighted ones. The **controller manager** creates and replaces a Deployment’s Pods. On each node, **kube-proxy** sets up the routes from Services to Pods. The other two are **add-ons**, which are installed separately: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
-          ko: 강조된 것들은 일단 이름만 익혀 두세요. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 개수를 유지합니다. **kube-proxy**는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 따로 설치하는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
+          en: 'For now, you only need to recognize the highlighted ones. The **controller manager** creates and replaces a Deployment’s Pods. On each node, kube-proxy sets up the routes from Services to Pods. The other two are **add-ons**, which run as ordinary Pods: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
+          ko: 강조된 것들은 일단 이름만 익혀 두세요. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 개수를 유지합니다. kube-proxy는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 일반 Pod로 실행되는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
 
   - title: { en: Inside the Pod, ko: Pod의 내부 }
     start:
@@ -159,12 +159,12 @@ chapters:
     steps:
       - id: pod
         kind: tour
-        inside: Pod/default/shop
+        inside: Pod/default/web
         let:
-          ip: { get: pod/shop, jsonpath: '{.status.podIP}' }
+          ip: { get: pod/web, jsonpath: '{.status.podIP}' }
         until:
           {
-            run: kubectl get pod shop && kubectl exec shop -c cache -- redis-cli -h localhost ping,
+            run: kubectl get pod web && kubectl exec web -c cache -- redis-cli -h localhost ping,
             matches: '(?s)2/2.*PONG',
           }
         text:
@@ -177,22 +177,22 @@ chapters:
       - id: restart
         kind: question
         takes: 90s
-        inside: Pod/default/shop
+        inside: Pod/default/web
         do:
-          - run: kubectl exec shop -c nginx -- sh -c 'kill 1'
+          - run: kubectl exec web -c nginx -- sh -c 'kill 1'
           - wait: 5s
-        until: { ready: pod/shop, cel: object.status.podIP == vars.ip }
+        until: { ready: pod/web, cel: object.status.podIP == vars.ip }
         observe:
           {
-            get: pod/shop,
+            get: pod/web,
             cel: 'object.status.containerStatuses.filter(c, c.restartCount == 1).size()',
           }
         text:
           en: The process in one container exits. What is restarted?
           ko: 한 컨테이너의 프로세스가 끝나면 무엇이 재시작될까요?
         prose:
-          en: A container lives as long as its **main process**, the program named in its image or in the manifest’s `command`. `kubectl exec` runs a command inside a container, and we use it to end the main process of `nginx`. This Pod has no Deployment to look after it.
-          ko: 컨테이너는 처음 실행한 프로그램인 **메인 프로세스**가 끝나면 함께 끝납니다. 어떤 프로그램인지는 이미지나 매니페스트의 `command`가 정합니다. 컨테이너 안에서 명령을 실행하는 `kubectl exec`로 `nginx`의 메인 프로세스를 종료해 보겠습니다. 이 Pod는 Deployment 없이 단독으로 만들었습니다.
+          en: A container lives as long as its **main process**, the program named in its image or in the manifest’s `command`. `kubectl exec` runs the command after `--` inside a container, and we use it to end the main process of `nginx`. This Pod has no Deployment to look after it.
+          ko: 컨테이너는 처음 실행한 프로그램인 **메인 프로세스**가 끝나면 함께 끝납니다. 어떤 프로그램인지는 이미지나 매니페스트의 `command`가 정합니다. `--` 뒤의 명령을 컨테이너 안에서 실행하는 `kubectl exec`로 `nginx`의 메인 프로세스를 종료해 보겠습니다. 이 Pod는 Deployment 없이 단독으로 만들었습니다.
         options:
           - { value: 0, text: { en: Nothing, ko: 재시작 없음 } }
           - { value: 1, text: { en: That container, ko: 그 컨테이너만 } }
@@ -201,8 +201,8 @@ chapters:
           en: The kubelet restarts that container, inside the same Pod.
           ko: kubelet이 같은 Pod 안에서 그 컨테이너만 재시작합니다.
         explanation:
-          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container no matter why it exited. Everything after `--` ran inside the container, where a shell (`sh -c`) ended process 1, the main one.'
-          ko: '`nginx`만 1번 재시작되었고 `cache`와 IP 주소는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다. 명령에서 `--` 뒤는 컨테이너 안에서 실행되는 부분입니다. 셸(`sh -c`)로 메인 프로세스인 1번을 종료했습니다.'
+          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container no matter why it exited.'
+          ko: '`nginx`만 1번 재시작되었고 `cache`와 IP 주소는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다.'
 
       - id: crash-loop
         kind: do
@@ -236,8 +236,26 @@ chapters:
           en: '**If a container crashes, read its logs.** `kubectl logs` shows what the program printed.'
           ko: '**컨테이너가 죽으면 로그를 읽습니다.** `kubectl logs`는 프로그램이 출력한 내용을 보여 줍니다.'
         prose:
-          en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, the text that it printed. The highlighted line gives the reason: the database needs a password, and no restart will supply one. To fix CrashLoopBackOff, remove its cause: here, recreate the Pod with a password. If the container is already running again, add `--previous` to read the run that crashed.'
-          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. CrashLoopBackOff는 원인을 없애야 해결됩니다. 여기서는 비밀번호를 넣어 Pod를 다시 만들면 됩니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+          en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, which the API server fetches from the kubelet, just as it relays `exec`. The highlighted line gives the reason: the database needs a password, and no restart will supply one. If the container is already running again, add `--previous` to read the run that crashed.'
+          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. 로그도 `exec`도 API 서버가 kubelet과의 사이에서 중계해 줍니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+
+      - id: env
+        kind: do
+        view: application
+        inside: Pod/default/db
+        do:
+          - run: kubectl delete pod db --wait=false
+          - wait: 3s
+          - apply: db
+          - wait: 15s
+        until: { ready: pod/db }
+        yaml: { lines: [1, 2, 4, 7, 8, 10, 12, 13] }
+        text:
+          en: '**To fix CrashLoopBackOff, remove its cause.** This Pod gets its password under `env`.'
+          ko: '**CrashLoopBackOff는 원인을 없애야 해결됩니다.** 비밀번호를 `env`에 적어 줍니다.'
+        prose:
+          en: 'Most fields of a Pod cannot be changed, so we delete it and apply this manifest. `env` lists environment variables: names and values that the program receives when it starts. `ports` notes the port that it uses. Now the database keeps running.'
+          ko: Pod의 필드는 대부분 나중에 고칠 수 없으므로, 지운 뒤 이 매니페스트로 다시 만듭니다. `env`에는 프로그램이 시작할 때 건네받는 환경 변수를, `ports`에는 프로그램이 쓰는 포트를 적습니다. 이제 데이터베이스가 죽지 않고 실행됩니다.
 
   - title: { en: Images, ko: 이미지 }
     start:
@@ -246,9 +264,9 @@ chapters:
       - id: registry
         kind: tour
         show: image
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
-          - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
           - wait: 10s
         until: { run: kubectl get events | grep -c 'Successfully pulled', equals: 2 }
         text:
@@ -261,7 +279,7 @@ chapters:
       - id: tags
         kind: tour
         show: image
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
           - run: kubectl delete pods --all --wait=false
           - wait: 10s
@@ -272,21 +290,6 @@ chapters:
         prose:
           en: The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the usual **pull policy**, `IfNotPresent`. If you leave out the tag, you get `latest`, whose content can change any day. The policy then defaults to `Always`, and the node asks at every start.
           ko: 콜론 뒤의 `1.27`이 **태그**입니다. Pod 2개를 교체했는데, 이번에는 두 노드 모두 레지스트리에 묻지 않았습니다. 같은 태그가 캐시에 있으면 그대로 쓰는 **pull 정책**인 `IfNotPresent` 때문입니다. 태그를 생략하면 `latest`가 됩니다. 내용이 언제든 바뀔 수 있어, 이때는 시작할 때마다 확인하는 `Always`가 기본값입니다.
-
-      - id: digest
-        kind: figure
-        takes: 30s
-        figure:
-          file: { en: digest-en, ko: digest-ko }
-          alt:
-            en: The tag 1.27 moves from the image with the digest 6965 to a new build with the digest c41f.
-            ko: 태그 1.27이 다이제스트가 6965인 이미지를 떠나 다이제스트가 c41f인 새 빌드로 옮겨 갑니다.
-        text:
-          en: '**A digest identifies exactly one image.** A tag can move to another build.'
-          ko: '**다이제스트는 이미지의 지문입니다.** 태그는 다른 빌드로 옮겨 붙을 수 있습니다.'
-        prose:
-          en: The four characters on a crate are the start of its **digest**, a fingerprint of its content. Suppose that the publisher fixes a bug and builds `1.27` again. The new image has a different digest, and the tag moves over to it. To avoid that confusion with your own images, give every build a new tag.
-          ko: 상자의 네 글자는 내용으로 계산한 지문인 **다이제스트**의 앞부분입니다. 만든 쪽에서 버그를 고쳐 `1.27`을 다시 빌드했다고 해 봅시다. 다이제스트가 다른 새 이미지가 생기고, 태그는 그쪽으로 옮겨 붙습니다. 내 이미지에는 헷갈리지 않도록 빌드마다 새 태그를 붙이세요.
 
   - title: { en: Missing images, ko: 이미지가 없을 때 }
     start:
@@ -340,8 +343,8 @@ chapters:
           en: '**If a Pod never starts, read its events.** They are at the end of `kubectl describe`.'
           ko: '**Pod가 시작되지 않으면 이벤트를 읽습니다.** `kubectl describe`의 맨 끝에 나옵니다.'
         prose:
-          en: 'A container that never ran has no logs. But the components leave short notes, called **events**. `grep -E` keeps the lines with any of three patterns, which leaves two events: the scheduler assigned a node, and then the kubelet failed to pull. When you see `not found`, check the image’s name and tag.'
-          ko: 실행된 적이 없는 컨테이너에는 로그도 없습니다. 대신 구성 요소들이 남긴 짧은 기록인 **이벤트**가 있습니다. 따옴표 안의 문구가 든 줄만 남기는 `grep -E`로 그중 2개를 골랐습니다. 스케줄러는 노드를 배정했고, kubelet은 pull에 실패했습니다. `not found`가 보이면 이미지 이름과 태그를 확인하세요.
+          en: 'A container that never ran has no logs. But the components leave short notes, called **events**. Here are two of them: the scheduler assigned a node, and then the kubelet failed to pull. When you see `not found`, check the image’s name and tag.'
+          ko: 실행된 적이 없는 컨테이너에는 로그도 없습니다. 대신 구성 요소들이 남긴 짧은 기록인 **이벤트**가 있습니다. 그중 2개를 골랐습니다. 스케줄러는 노드를 배정했고, kubelet은 pull에 실패했습니다. `not found`가 보이면 이미지 이름과 태그를 확인하세요.
 
   - title: { en: Your own image, ko: 내 이미지 }
     parts: []
@@ -374,7 +377,7 @@ chapters:
         show: workers
         output: { of: docker run }
         do:
-          - run: kubectl create deployment shop --image=team/shop:v1 --replicas=2
+          - run: kubectl create deployment web --image=team/shop:v1 --replicas=2
           - wait: 20s
         until:
           run: docker run team/shop:v1 cat /usr/share/nginx/html/index.html && kubectl get pods | grep -c ImagePull
@@ -387,8 +390,8 @@ chapters:
           en: On your computer, `docker run` starts the new image and prints the shop’s page, “Now open.” From the same computer, we ask for two Pods on these empty workers. This time, the name is spelled correctly.
           ko: 내 컴퓨터의 새 이미지는 `docker run`으로 잘 실행되어 쇼핑몰 페이지의 “Now open”을 출력합니다. 같은 컴퓨터에서 이 이미지로 그림의 빈 워커에 Pod 2개를 띄워 보겠습니다. 이번에는 오타도 없습니다.
         options:
-          - { value: 'true', text: { en: The Pods run, ko: 실행됨 } }
-          - { value: 'false', text: { en: The Pods fail to start, ko: 실행되지 않음 } }
+          - { value: 'true', text: { en: 'Yes, they run', ko: 실행됨 } }
+          - { value: 'false', text: { en: 'No, they fail', ko: 실패함 } }
         after:
           en: kubectl sends only the image’s name, so the pull fails.
           ko: kubectl은 이미지의 이름만 보내므로 pull에 실패합니다.
@@ -400,7 +403,7 @@ chapters:
         kind: tour
         takes: 30s
         show: image
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         until: { run: kubectl get events | grep -c 'Failed to pull.*team/shop', atLeast: 2 }
         text:
           en: '**Nodes don’t look on your computer.** They try their cache and the registry.'
@@ -447,11 +450,11 @@ chapters:
               en: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
               ko: https://kubernetes.io/ko/docs/tasks/debug/debug-application/debug-pods/
 files:
-  shop: |
+  web: |
     apiVersion: v1
     kind: Pod
     metadata:
-      name: shop
+      name: web
     spec:
       containers:
         - name: nginx
@@ -460,7 +463,7 @@ files:
     apiVersion: v1
     kind: Pod
     metadata:
-      name: shop
+      name: web
     spec:
       containers:
         - name: nginx
@@ -476,6 +479,20 @@ files:
       containers:
         - name: cart
           image: redis:777
+  db: |
+    apiVersion: v1
+    kind: Pod
+    metadata:
+      name: db
+    spec:
+      containers:
+        - name: db
+          image: postgres:17
+          ports:
+            - containerPort: 5432
+          env:
+            - name: POSTGRES_PASSWORD
+              value: example
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -500,15 +517,15 @@ files:
       <circle class="panel" cx="440" cy="254" r="3.5"/><circle class="panel" cx="432" cy="245" r="2"/>
       <path class="wire" d="M176 54H392a48 48 0 0 1 0 96H112a58 58 0 0 0 0 116H298m-7-6 7 6-7 6"/>
       <path class="card" d="M12 4H152l24 24V100q0 12-12 12H12q-12 0-12-12V16Q0 4 12 4zM152 4V20q0 8 8 8h16"/>
-      <text x="14" y="34" font-size="18">shop.yaml</text>
+      <text x="14" y="34" font-size="18">web.yaml</text>
       <text class="dim" x="14" y="66">kind: Pod</text>
       <text class="dim" x="14" y="92">image: nginx</text>
       <rect class="blue" x="204" y="35" width="88" height="38" rx="9"/><text class="middle panel" x="248" y="60" font-size="18">Apply</text>
       <circle class="tinted" cx="372" cy="54" r="25"/><text class="middle blue" x="372" y="63" font-size="26">?</text>
       <circle class="tinted" cx="208" cy="150" r="25"/><text class="middle blue" x="208" y="159" font-size="26">?</text>
       <circle class="tinted" cx="148" cy="266" r="25"/><text class="middle blue" x="148" y="275" font-size="26">?</text>
-      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">S</text>
-      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">shop</text>
+      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">W</text>
+      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">web</text>
     </svg>
   cover-ko: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -534,65 +551,15 @@ files:
       <circle class="panel" cx="440" cy="254" r="3.5"/><circle class="panel" cx="432" cy="245" r="2"/>
       <path class="wire" d="M176 54H392a48 48 0 0 1 0 96H112a58 58 0 0 0 0 116H298m-7-6 7 6-7 6"/>
       <path class="card" d="M12 4H152l24 24V100q0 12-12 12H12q-12 0-12-12V16Q0 4 12 4zM152 4V20q0 8 8 8h16"/>
-      <text x="14" y="34" font-size="18">shop.yaml</text>
+      <text x="14" y="34" font-size="18">web.yaml</text>
       <text class="dim" x="14" y="66">kind: Pod</text>
       <text class="dim" x="14" y="92">image: nginx</text>
       <rect class="blue" x="204" y="35" width="88" height="38" rx="9"/><text class="middle panel" x="248" y="60" font-size="18">적용</text>
       <circle class="tinted" cx="372" cy="54" r="25"/><text class="middle blue" x="372" y="63" font-size="26">?</text>
       <circle class="tinted" cx="208" cy="150" r="25"/><text class="middle blue" x="208" y="159" font-size="26">?</text>
       <circle class="tinted" cx="148" cy="266" r="25"/><text class="middle blue" x="148" y="275" font-size="26">?</text>
-      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">S</text>
-      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">shop</text>
-    </svg>
-  digest-en: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-anchor="middle" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
-      <style>
-        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --paper: #fbe6b8; --amber: #8a5a00 }
-        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --paper: #45351a; --amber: #e5b454 } }
-        text { fill: var(--ink) }
-        .card { fill: var(--panel); stroke: var(--line) }
-        .tag { fill: var(--paper); stroke: var(--amber) }
-        .gone { fill: none; stroke: var(--dim); stroke-dasharray: 5 4 }
-        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
-        .ribs { stroke: var(--panel); stroke-width: 2; opacity: 0.5 }
-        .panel { fill: var(--panel) }
-        .dim { fill: var(--dim) }
-        .blue { fill: var(--blue) }
-      </style>
-      <rect class="card" x="0" y="76" width="216" height="228" rx="12"/><text x="108" y="280" font-size="18">Earlier build</text>
-      <path class="gone" d="M58 120l18-20h78v40H76z"/><text class="dim" x="114" y="127" font-size="20">1.27</text>
-      <rect class="dim" x="24" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M36 172v62m9 0v-62m126 0v62m9 0v-62"/>
-      <text class="panel" x="108" y="190">digest</text><text class="panel" x="108" y="226" font-size="30">6965</text>
-      <rect class="card" x="248" y="76" width="216" height="228" rx="12"/><text x="356" y="280" font-size="18">New build</text>
-      <path class="tag" d="M306 120l18-20h78v40h-78zM324 120l-16 40"/><circle class="tag" cx="324" cy="120" r="3"/><text x="364" y="127" font-size="20">1.27</text>
-      <rect class="blue" x="272" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M284 172v62m9 0v-62m126 0v62m9 0v-62"/>
-      <text class="panel" x="356" y="190">digest</text><text class="panel" x="356" y="226" font-size="30">c41f</text>
-      <path class="wire" d="M108 94V60q0-16 16-16H340q16 0 16 16V94m-6-7 6 7 6-7"/><text class="blue" x="232" y="31" font-size="18">The tag moves</text>
-    </svg>
-  digest-ko: |
-    <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-anchor="middle" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
-      <style>
-        svg { --panel: #fff; --ink: #11161d; --dim: #5a6573; --line: #bcc5cf; --blue: #1b5ad6; --paper: #fbe6b8; --amber: #8a5a00 }
-        @media (prefers-color-scheme: dark) { svg { --panel: #121820; --ink: #eef2f7; --dim: #8e9aaa; --line: #465466; --blue: #74a9ff; --paper: #45351a; --amber: #e5b454 } }
-        text { fill: var(--ink) }
-        .card { fill: var(--panel); stroke: var(--line) }
-        .tag { fill: var(--paper); stroke: var(--amber) }
-        .gone { fill: none; stroke: var(--dim); stroke-dasharray: 5 4 }
-        .wire { fill: none; stroke: var(--blue); stroke-width: 2 }
-        .ribs { stroke: var(--panel); stroke-width: 2; opacity: 0.5 }
-        .panel { fill: var(--panel) }
-        .dim { fill: var(--dim) }
-        .blue { fill: var(--blue) }
-      </style>
-      <rect class="card" x="0" y="76" width="216" height="228" rx="12"/><text x="108" y="280" font-size="18">이전 빌드</text>
-      <path class="gone" d="M58 120l18-20h78v40H76z"/><text class="dim" x="114" y="127" font-size="20">1.27</text>
-      <rect class="dim" x="24" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M36 172v62m9 0v-62m126 0v62m9 0v-62"/>
-      <text class="panel" x="108" y="190">다이제스트</text><text class="panel" x="108" y="226" font-size="30">6965</text>
-      <rect class="card" x="248" y="76" width="216" height="228" rx="12"/><text x="356" y="280" font-size="18">새 빌드</text>
-      <path class="tag" d="M306 120l18-20h78v40h-78zM324 120l-16 40"/><circle class="tag" cx="324" cy="120" r="3"/><text x="364" y="127" font-size="20">1.27</text>
-      <rect class="blue" x="272" y="160" width="168" height="86" rx="6"/><path class="ribs" d="M284 172v62m9 0v-62m126 0v62m9 0v-62"/>
-      <text class="panel" x="356" y="190">다이제스트</text><text class="panel" x="356" y="226" font-size="30">c41f</text>
-      <path class="wire" d="M108 94V60q0-16 16-16H340q16 0 16 16V94m-6-7 6 7 6-7"/><text class="blue" x="232" y="31" font-size="18">태그가 옮겨 갑니다</text>
+      <rect class="running" x="303" y="248" width="114" height="36" rx="8"/><rect class="chip" x="310" y="255" width="22" height="22" rx="5"/><text class="middle" x="321" y="271" font-size="14">W</text>
+      <circle class="green" cx="401" cy="266" r="8"/><path class="tick" d="M397 266l3 3 5-6"/><text x="339" y="271">web</text>
     </svg>
   build-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">

@@ -77,8 +77,8 @@ chapters:
           en: Traffic does not pass through kube-proxy.
           ko: 트래픽은 kube-proxy를 거치지 않습니다.
         explanation:
-          en: kube-proxy is gone, yet twelve connections open (“SYN”), and we count twelve welcome pages. It had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool. (The `for` loop repeats `curl` twelve times, `grep` keeps each page’s heading, and `uniq -c` counts them.)
-          ko: kube-proxy가 없는데도 연결 요청(SYN)이 전달되어 환영 페이지를 12번 받았습니다. kube-proxy가 노드의 커널에 전달 규칙을 미리 적어 두었고, 그 규칙이 남아 있기 때문입니다. 기본 설정에서는 리눅스의 방화벽 도구인 **iptables**로 규칙을 적습니다. 명령의 `for`는 `curl`을 12번 반복하고, `grep`은 페이지의 제목만 남기고, `uniq -c`는 그 개수를 셉니다.
+          en: kube-proxy is gone, yet twelve connections open (“SYN”), and we count twelve welcome pages. It had already written forwarding rules into each node’s kernel, and they outlive it. By default, it writes them with **iptables**, the Linux firewall tool.
+          ko: kube-proxy가 없는데도 연결 요청(SYN)이 전달되어 환영 페이지를 12번 받았습니다. kube-proxy가 노드의 커널에 전달 규칙을 미리 적어 두었고, 그 규칙이 남아 있기 때문입니다. 기본 설정에서는 리눅스의 방화벽 도구인 **iptables**로 규칙을 적습니다.
 
       - id: rules
         kind: scene
@@ -144,7 +144,7 @@ chapters:
           en: '**Without kube-proxy, the rules go stale.** They lead to Pods that no longer exist.'
           ko: '**kube-proxy가 없으면 규칙이 갱신되지 않습니다.** 이미 사라진 Pod로 패킷을 보냅니다.'
         prose:
-          en: So why keep kube-proxy running? We replace the three Pods, but nobody updates the rules, so the dice still pick an old address. No Pod is at the cross anymore, and an error comes back along the red line. Each node has its own rules, so when only the clients on one node fail, check that node’s kube-proxy.
+          en: So why keep kube-proxy running? We replace the three Pods, but nobody updates the rules, so they still pick an old address. No Pod is at the cross anymore, and an error comes back along the red line. Each node has its own rules, so when only the clients on one node fail, check that node’s kube-proxy.
           ko: 그렇다면 kube-proxy는 왜 계속 실행해 둘까요? Pod 3개를 교체하자 요청이 × 표시에서 실패하고, 빨간 선을 따라 오류가 돌아옵니다. 그 주소의 Pod는 사라졌는데 규칙을 고쳐 줄 프로그램이 없기 때문입니다. 규칙은 노드마다 따로 있으니, 특정 노드의 클라이언트만 접속에 실패하면 그 노드의 kube-proxy부터 확인하세요.
 
   - title: { en: Connections, ko: 연결 }
@@ -212,8 +212,8 @@ chapters:
           en: '**conntrack remembers the choice.** Later packets skip the rules.'
           ko: '**고른 Pod는 conntrack이 기억합니다.** 두 번째 패킷부터는 규칙을 건너뜁니다.'
         prose:
-          en: We open another connection, and follow its second packet. The rules and dice have faded, because it never meets them. The kernel noted its choice in **conntrack**, its table of connections. It also uses that note to make replies appear to come from the Service.
-          ko: 연결을 하나 더 맺고, 이번에는 두 번째 패킷을 따라갑니다. 흐려진 규칙과 주사위는 거치지 않습니다. 커널이 처음 고른 Pod를 연결 추적 테이블인 **conntrack**에 적어 두었기 때문입니다. 응답이 돌아올 때도 이 기록을 보고 출발지를 Service의 주소로 되돌립니다.
+          en: We open another connection, and follow its second packet. The rules have faded, because it never meets them. The kernel noted its choice in **conntrack**, its table of connections. It also uses that note to make replies appear to come from the Service.
+          ko: 연결을 하나 더 맺고, 이번에는 두 번째 패킷을 따라갑니다. 흐려진 규칙은 거치지 않습니다. 커널이 처음 고른 Pod를 연결 추적 테이블인 **conntrack**에 적어 두었기 때문입니다. 응답이 돌아올 때도 이 기록을 보고 출발지를 Service의 주소로 되돌립니다.
 
       - id: affinity
         kind: scene
@@ -233,8 +233,8 @@ chapters:
           en: '**Session affinity keeps a client on one Pod.** It is also known as sticky sessions.'
           ko: '**세션 어피니티는 클라이언트를 한 Pod에 고정합니다.** 스티키 세션이라고도 합니다.'
         prose:
-          en: 'Sometimes you want the same Pod, say because it holds a shopping cart in memory. With **session affinity**, the kernel remembers a Pod for each client IP address, by default until three hours pass without a new connection. The dice are no longer rolled, and the `for` loop’s twelve separate connections all take this one route.'
-          ko: 장바구니를 Pod의 메모리에 두는 앱이라면 늘 같은 Pod로 가야 합니다. **세션 어피니티**를 켜면 커널이 클라이언트의 IP 주소별로 Pod를 기억합니다. 기본값은 마지막 접속부터 3시간입니다. 이제 주사위는 굴리지 않고, `for`로 반복해 따로 맺은 연결 12개가 모두 그림의 경로 하나로만 갑니다.
+          en: Sometimes you want the same Pod, say because it holds a shopping cart in memory. With **session affinity**, the kernel remembers a Pod for each client IP address, by default until three hours pass without a new connection. Nothing is picked at random anymore, and twelve separate connections all take this one route.
+          ko: 장바구니를 Pod의 메모리에 두는 앱이라면 늘 같은 Pod로 가야 합니다. **세션 어피니티**를 켜면 커널이 클라이언트의 IP 주소별로 Pod를 기억합니다. 기본값은 마지막 접속부터 3시간입니다. 이제 무작위로 고르지 않으므로, 따로 맺은 연결 12개가 모두 그림의 경로 하나로만 갑니다.
 
       - id: source-address
         kind: scene
@@ -285,8 +285,8 @@ chapters:
           en: A rule rewrites an address, and never checks the result.
           ko: 규칙은 주소만 바꿀 뿐 결과는 확인하지 않습니다.
         explanation:
-          en: Each red mark is a request that the dice sent to `bad`. The client got “Connection refused,” and retrying is up to it. A readiness probe would have kept this Pod out of the rules.
-          ko: 빨간 표시는 주사위가 `bad`를 고른 요청입니다. 클라이언트는 “Connection refused”를 그대로 받고, 재시도도 직접 해야 합니다. readiness 프로브가 있었다면 이 Pod는 규칙에서 빠졌을 것입니다.
+          en: Each red mark is a request that the rules sent to `bad`. The client got “Connection refused,” and retrying is up to it. A readiness probe would have kept this Pod out of the rules.
+          ko: 빨간 표시는 규칙이 `bad`를 고른 요청입니다. 클라이언트는 “Connection refused”를 그대로 받고, 재시도도 직접 해야 합니다. readiness 프로브가 있었다면 이 Pod는 규칙에서 빠졌을 것입니다.
 
   - title: { en: Four modes, ko: 네 가지 모드 }
     start: *shop
@@ -330,8 +330,8 @@ chapters:
           en: '**ipvs finds the Service in one lookup.** It is a load balancer inside the kernel.'
           ko: '**ipvs는 한 번의 조회로 Service를 찾습니다.** 커널에 내장된 로드 밸런서입니다.'
         prose:
-          en: 'The **ipvs** mode was added for such large clusters. The list is gone: the kernel looks the address up directly, as you would in a book’s index. A dial replaces the dice, and points to each Pod in turn. This is **round robin**, or `rr`.'
-          ko: 이런 대규모 클러스터를 위해 나온 것이 **ipvs** 모드입니다. 그림에서 목록이 사라졌습니다. 책을 처음부터 넘기지 않고 색인을 보듯 주소를 바로 찾습니다. 주사위 대신 다이얼이 Pod를 돌아가며 가리키는데, 이 방식을 **라운드 로빈**(`rr`)이라고 합니다.
+          en: 'The **ipvs** mode was added for such large clusters. The list is gone: the kernel looks the address up directly, as you would in a book’s index. It picks each Pod in turn, as the dial shows. This is **round robin**, or `rr`.'
+          ko: 이런 대규모 클러스터를 위해 나온 것이 **ipvs** 모드입니다. 그림에서 목록이 사라졌습니다. 책을 처음부터 넘기지 않고 색인을 보듯 주소를 바로 찾습니다. Pod는 그림의 다이얼처럼 돌아가며 고르는데, 이 방식을 **라운드 로빈**(`rr`)이라고 합니다.
 
       - id: round-robin
         kind: tour
@@ -365,8 +365,8 @@ chapters:
           en: '**nftables is the successor to iptables and ipvs.** One map holds every Service.'
           ko: '**nftables는 iptables와 ipvs의 뒤를 잇습니다.** 맵 하나에 모든 Service를 담습니다.'
         prose:
-          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and one die picks the Pod. ipvs has been deprecated in its favor since Kubernetes 1.35. In 1.36, the default is still iptables.
-          ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, 주사위 한 번으로 Pod가 정해집니다. ipvs는 nftables에 자리를 내주어 1.35부터 사용 중단(deprecated) 상태입니다. 1.36의 기본값은 아직 iptables입니다.
+          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to make nftables the default and disable ipvs, and 1.43 to remove ipvs.
+          ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated)이 예고되었지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
 
       - id: modes
         kind: question

@@ -12,7 +12,7 @@ chapters:
         - { image: 'team/shop:v1', description: cpu=50ms threads=1 memory=60Mi }
         - &metrics
           run: minikube addons enable metrics-server
-        - apply: shop
+        - apply: web
         - &client
           run: kubectl run client --image=busybox:1.36 -- sleep 1d
         - wait: 8s
@@ -35,15 +35,15 @@ chapters:
       - id: usage
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         lane: cpu
         closeup: none
         output: true
         do:
           - { load: 'http://10.96.0.80', from: client, perSecond: 2 }
           - wait: 38s
-          - run: kubectl top pods -l app=shop
-        until: { run: kubectl top pods -l app=shop, matches: ' (9|10)\dm ' }
+          - run: kubectl top pods -l app=web
+        until: { run: kubectl top pods -l app=web, matches: ' (9|10)\dm ' }
         text:
           en: '**How much CPU and memory does my Pod use?** `kubectl top` shows its current usage.'
           ko: '**CPU와 메모리 사용량부터 확인합니다.** `kubectl top`으로 볼 수 있습니다.'
@@ -54,7 +54,7 @@ chapters:
       - id: above-request
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         lane: cpu
         closeup: none
         takes: 75s
@@ -62,7 +62,7 @@ chapters:
           - { load: 'http://10.96.0.80', from: client, perSecond: 9 }
           - wait: 30s
         observe:
-          run: kubectl top pods -l app=shop
+          run: kubectl top pods -l app=web
           cel: output.matches(' 4[3-7][0-9]m ')
         text:
           en: The shop will soon need 450m of CPU. Can it use more than it requests?
@@ -83,18 +83,18 @@ chapters:
       - id: limit
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         lane: cpu
         closeup: none
         yaml: true
         do:
           - stopLoad: true
-          - run: kubectl set resources deployment shop --limits=cpu=400m
+          - run: kubectl set resources deployment web --limits=cpu=400m
           - wait: 61s
           - { load: 'http://10.96.0.80', from: client, perSecond: 2 }
           - wait: 8s
         until:
-          ready: deployment/shop
+          ready: deployment/web
           jsonpath: '{.spec.template.spec.containers[0].resources.limits.cpu}'
           equals: 400m
         text:
@@ -107,7 +107,7 @@ chapters:
       - id: throttling
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         lane: cpu
         closeup: none
         takes: 75s
@@ -115,11 +115,11 @@ chapters:
           - { load: 'http://10.96.0.80', from: client, perSecond: 9 }
           - wait: 12s
         until:
-          run: kubectl exec deploy/shop -- cat /sys/fs/cgroup/cpu.stat
+          run: kubectl exec deploy/web -- cat /sys/fs/cgroup/cpu.stat
           matches: nr_throttled \d{3}
         observe:
           get: pods
-          labels: { app: shop }
+          labels: { app: web }
           cel: items[0].status.containerStatuses[0].restartCount > 0
         text:
           en: What happens when a container reaches its CPU limit?
@@ -167,12 +167,13 @@ chapters:
           get: pod/report
           jsonpath: "{.status.containerStatuses[0].lastState.terminated['reason','exitCode']}"
           equals: OOMKilled 137
+        yaml: { lines: [11, 13] }
         text:
-          en: '**What does OOMKilled (exit code 137) mean?** A container that needs more than its memory limit is killed.'
-          ko: '**OOMKilled(종료 코드 137)는 왜 생길까요?** 메모리 제한을 넘기면 강제 종료됩니다.'
+          en: '**What does OOMKilled mean?** A container that needs more than its memory limit is killed.'
+          ko: '**OOMKilled는 왜 생길까요?** 메모리 제한을 넘기면 강제 종료됩니다.'
         prose:
-          en: This Pod loads all of today’s orders for a report. A program can wait for CPU, but waiting frees no memory. So at its `400Mi` limit, the kernel kills it. The status is **OOMKilled**, for “out of memory.” After the restart, the same climb begins. Raise the limit if the app really needs more, or fix the app if it grows forever.
-          ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. CPU와 달리 메모리는 기다린다고 생기지 않으므로, 제한인 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 재시작해도 똑같이 차오릅니다. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
+          en: This Pod loads all of today’s orders for a report. A program can wait for CPU, but waiting frees no memory. So at its `400Mi` limit, the kernel kills it. Look for the reason **OOMKilled**, “out of memory,” because any forced kill gives exit code 137. Raise the limit if the app really needs more, or fix the app if it grows forever.
+          ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. CPU와 달리 메모리는 기다린다고 생기지 않으므로, 제한인 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 종료 코드 137은 다른 이유로 강제 종료될 때도 나오므로 Reason을 확인하세요. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
 
   - title: { en: Neighbors, ko: 나눠 쓰기 }
     start:
@@ -205,8 +206,8 @@ chapters:
           en: '**Requests and limits decide the QoS class.** It is Guaranteed, Burstable, or BestEffort.'
           ko: '**requests와 limits에 따라 QoS 클래스가 정해집니다.** Guaranteed, Burstable, BestEffort 중 하나입니다.'
         prose:
-          en: Now the shop has two neighbors on its node. With `custom-columns`, we choose which fields to list. The last is each Pod’s **quality of service (QoS) class**, a summary of what it has reserved. `db` is **Guaranteed**, because its requests equal its limits, for both memory and CPU. This time, `report` sets nothing, so it is **BestEffort**. Anything in between, like `shop`, is **Burstable**.
-          ko: 이번에는 Pod 3개가 노드 하나를 나눠 씁니다. `custom-columns`로 보고 싶은 필드만 골라 표를 만들었습니다. 마지막 열은 리소스를 얼마나 보장받는지 나타내는 **QoS**(서비스 품질) 클래스입니다. `db`는 메모리와 CPU 모두 요청량과 제한이 같아 **Guaranteed**입니다. 아무것도 설정하지 않은 `report`는 **BestEffort**이고, `shop`처럼 그 사이에 있으면 **Burstable**입니다.
+          en: Now the shop has two neighbors on its node. The last column is each Pod’s **quality of service (QoS) class**, a summary of what it has reserved. `db` is **Guaranteed**, because its requests equal its limits, for both memory and CPU. This time, `report` sets nothing, so it is **BestEffort**. Anything in between, like `web`, is **Burstable**.
+          ko: 이번에는 Pod 3개가 노드 하나를 나눠 씁니다. 마지막 열은 리소스를 얼마나 보장받는지 나타내는 **QoS**(서비스 품질) 클래스입니다. `db`는 메모리와 CPU 모두 요청량과 제한이 같아 **Guaranteed**입니다. 아무것도 설정하지 않은 `report`는 **BestEffort**이고, `web`처럼 그 사이에 있으면 **Burstable**입니다.
 
       - id: eviction
         kind: question
@@ -219,16 +220,17 @@ chapters:
         until: { get: pods, jsonpath: '{.items[*].status.reason}', equals: Evicted }
         observe:
           get: pods
-          cel: items.filter(p, p.status.phase == 'Failed').map(p, p.metadata.name).join(' ')
+          cel: items.filter(p, p.status.phase == 'Failed').map(p, p.metadata.name).join(' ').replace('web', 'shop')
         text:
           en: The node runs low on memory. Which Pod is evicted?
           ko: 노드의 메모리가 부족하면 어느 Pod가 축출(Evicted)될까요?
         prose:
           en: These three Pods share one small node, and `kubectl top` shows that its memory is almost full. To protect the node, the kubelet will evict one of them. `db` uses the most, `900Mi`.
           ko: '`kubectl top`을 보면 Pod 3개가 함께 쓰는 작은 노드의 메모리가 바닥나고 있습니다. kubelet은 노드를 지키려고 Pod 하나를 축출합니다. 메모리를 가장 많이 쓰는 것은 `900Mi`를 쓰는 `db`입니다.'
+        # Stored guesses name web by its former name.
         options:
           - { value: db, text: { en: 'db: request 1Gi', ko: db(요청량 1Gi) } }
-          - { value: shop, text: { en: 'shop: request 128Mi', ko: shop(요청량 128Mi) } }
+          - { value: shop, text: { en: 'web: request 128Mi', ko: web(요청량 128Mi) } }
           - { value: report, text: { en: 'report: no request', ko: report(요청량 없음) } }
         after:
           en: Pods that use more than they requested go first.
@@ -254,6 +256,7 @@ chapters:
           ready: pods
           jsonpath: '{.items[*].spec.containers[0].resources.requests.memory}'
           equals: 256Mi 256Mi
+        yaml: { of: LimitRange, lines: [7, 9] }
         text:
           en: '**A LimitRange fills in default requests and limits.** It applies to each new container in a namespace.'
           ko: '**LimitRange는 requests와 limits의 기본값을 채웁니다.** 네임스페이스의 새 컨테이너마다 적용됩니다.'
@@ -327,44 +330,45 @@ chapters:
       steps:
         - { image: 'team/shop:v1', description: cpu=85ms }
         - *metrics
-        - apply: shop
+        - apply: web
         - *client
         - wait: 73s
     steps:
       - id: autoscaler
         kind: do
         view: application
-        focus: [Deployment/default/shop]
+        focus: [Deployment/default/web]
         do:
           - { load: 'http://10.96.0.80', from: client, perSecond: 2 }
           - wait: 10s
-          - run: kubectl autoscale deployment shop --cpu=50% --min=1 --max=4
+          - apply: autoscaler
           # The first reading comes after 15 seconds, and would give the next answer away.
           - wait: 8s
         until:
-          run: kubectl get hpa shop
+          run: kubectl get hpa web
           matches: '<unknown>/50% +1 +4 '
+        yaml: { lines: [1, 2, 4, 7, 8, 9, 10, 11, 13, 15, 17, 18] }
         text:
           en: '**An autoscaler (HPA) sets the number of Pods.** You give it a target and a range.'
           ko: '**오토스케일러(HPA)가 Pod 개수를 정합니다.** 목표와 범위만 알려 주면 됩니다.'
         prose:
-          en: As the next rush begins, let’s arrange for more Pods to share it. We attach a **HorizontalPodAutoscaler** (HPA) to `shop`, with a target of 50% CPU and one to four Pods. Every 15 seconds, its controller reads metrics-server and adjusts `replicas`. Leave that field out of your manifest, or each apply will reset it. The gauge stays empty until the first reading.
-          ko: 방문자가 다시 몰려오니 이번에는 Pod를 늘려 부하를 나누겠습니다. `shop`에 **HorizontalPodAutoscaler**(수평 Pod 오토스케일러), 줄여서 HPA를 붙이고 목표는 CPU 50%, Pod는 1~4개로 정했습니다. 컨트롤러가 15초마다 metrics-server의 값을 읽고 `replicas`를 고칩니다. 매니페스트에 `replicas`가 있으면 적용할 때마다 덮어쓰므로 빼 두세요. 그림의 막대는 첫 측정 전이라 비어 있습니다.
+          en: For the next rush, we attach a **HorizontalPodAutoscaler** (HPA) to `web`. Every 15 seconds, it reads metrics-server and adjusts the Deployment’s `replicas`. Leave that field out of your manifest, or each apply will reset it. But if you have already applied it, removing it drops the app to one Pod until the HPA reacts, so choose a quiet moment.
+          ko: 다시 몰려올 방문자에 대비해 `web`에 **HorizontalPodAutoscaler**(수평 Pod 오토스케일러), 줄여서 HPA를 붙입니다. HPA는 15초마다 metrics-server의 값을 읽고 Deployment의 `replicas`를 고칩니다. 매니페스트에 `replicas`가 있으면 적용할 때마다 덮어쓰므로 빼 두세요. 단, 이미 적용한 `replicas`를 지우면 HPA가 다시 늘릴 때까지 Pod가 1개로 줄어드니 한가할 때 해야 합니다.
 
       - id: percent
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         lane: cpu
         closeup: none
         takes: 75s
         do:
           - wait: 17s
         until:
-          get: hpa/shop
+          get: hpa/web
           jsonpath: '{.status.currentMetrics[0].resource.current.averageUtilization}'
           equals: 85
-        observe: { get: deployment/shop, cel: object.spec.replicas > 1 }
+        observe: { get: deployment/web, cel: object.spec.replicas > 1 }
         text:
           en: The Pod now uses 170m, 4% of its node. Will an HPA with a 50% target add a Pod?
           ko: 방금 CPU가 170m(노드의 4%)으로 올랐습니다. 목표 50%인 HPA는 곧 Pod를 늘릴까요?
@@ -372,8 +376,8 @@ chapters:
           en: The visitors have just returned. In the CPU row, the Pod now uses about `170m`, on a node with four CPUs. The autoscaler has yet to take its first reading. Will it then add a Pod?
           ko: 방문자가 막 돌아왔습니다. CPU 줄을 보면 이 Pod는 4코어짜리 노드에서 `170m`쯤을 씁니다. 오토스케일러는 아직 측정 전입니다. 측정 후 Pod가 늘어날까요?
         options:
-          - { value: 'true', text: { en: It adds a Pod, ko: 늘어남 } }
-          - { value: 'false', text: { en: It stays at one Pod, ko: 그대로임 } }
+          - { value: 'true', text: { en: 'Yes, it adds one', ko: 늘어남 } }
+          - { value: 'false', text: { en: 'No, it stays at one', ko: 그대로임 } }
         after:
           en: 'The percentage is of the Pod’s request: 170m ÷ 200m = 85%.'
           ko: 기준은 Pod의 CPU 요청량입니다. 170m ÷ 200m = 85%
@@ -384,12 +388,12 @@ chapters:
       - id: formula
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         do:
           - wait: 60s
         until:
-          get: hpa/shop
+          get: hpa/web
           cel: object.status.currentReplicas == 2 && object.status.currentMetrics[0].resource.current.averageUtilization < 50
         text:
           en: '**How does the HPA calculate replicas?** Pods × utilization ÷ target, rounded up: 1 × 85 ÷ 50 = 1.7 → 2.'
@@ -401,14 +405,14 @@ chapters:
       - id: maximum
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         takes: 45s
         do:
           - { load: 'http://10.96.0.80', from: client, perSecond: 7 }
           - wait: 75s
         until:
-          get: hpa/shop
+          get: hpa/web
           cel: >-
             object.status.currentReplicas == 4 && object.status.conditions.exists(c, c.reason == 'TooManyReplicas') &&
             object.status.currentMetrics[0].resource.current.averageUtilization > 50
@@ -422,7 +426,7 @@ chapters:
       - id: scale-down
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         takes: 75s
         let:
@@ -432,7 +436,7 @@ chapters:
           - { load: 'http://10.96.0.80', from: client, perSecond: 1 }
           - wait: 350s
         observe:
-          get: hpa/shop
+          get: hpa/web
           cel: >-
             object.status.desiredReplicas > 1 ? 'never' :
             timestamp(object.status.lastScaleTime) - timestamp(vars.ended) >= duration('5m') ? 'minutes' : 'seconds'
@@ -502,65 +506,89 @@ chapters:
               en: https://kubernetes.io/docs/concepts/workloads/autoscaling/
               ko: https://kubernetes.io/ko/docs/concepts/workloads/autoscaling/
 files:
-  shop: |
+  web: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
-            - name: shop
+            - name: web
               image: team/shop:v1
-              ports: [containerPort: 80]
+              ports:
+                - containerPort: 80
               resources:
-                requests: {cpu: 200m}
+                requests:
+                  cpu: 200m
     ---
     apiVersion: v1
     kind: Service
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
       clusterIP: 10.96.0.80
-      selector: {app: shop}
-      ports: [port: 80]
+      selector:
+        app: web
+      ports:
+        - port: 80
   report: |
     apiVersion: v1
     kind: Pod
-    metadata: {name: report}
+    metadata:
+      name: report
     spec:
       containers:
         - name: report
           image: team/report:v1
           resources:
-            limits: {memory: 400Mi}
+            requests:
+              memory: 200Mi
+            limits:
+              memory: 400Mi
   neighbors: |
     apiVersion: v1
     kind: Pod
-    metadata: {name: db}
+    metadata:
+      name: db
     spec:
       containers:
         - name: db
           image: team/db:v1
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {cpu: 500m, memory: 1Gi}
+            requests:
+              cpu: 500m
+              memory: 1Gi
+            limits:
+              cpu: 500m
+              memory: 1Gi
     ---
     apiVersion: v1
     kind: Pod
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
       containers:
-        - name: shop
+        - name: web
           image: team/shop:v1
           resources:
-            requests: {cpu: 200m, memory: 128Mi}
-            limits: {memory: 256Mi}
+            requests:
+              cpu: 200m
+              memory: 128Mi
+            limits:
+              memory: 256Mi
     ---
     apiVersion: v1
     kind: Pod
-    metadata: {name: report}
+    metadata:
+      name: report
     spec:
       containers:
         - name: report
@@ -568,11 +596,13 @@ files:
   defaults: |
     apiVersion: v1
     kind: LimitRange
-    metadata: {name: defaults}
+    metadata:
+      name: defaults
     spec:
       limits:
         - type: Container
-          defaultRequest: {memory: 256Mi}
+          defaultRequest:
+            memory: 256Mi
   budget: |
     apiVersion: v1
     kind: ResourceQuota
@@ -582,6 +612,25 @@ files:
       hard:
         # 3 × 256Mi
         requests.memory: 768Mi
+  autoscaler: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata:
+      name: web
+    spec:
+      scaleTargetRef:
+        apiVersion: apps/v1
+        kind: Deployment
+        name: web
+      minReplicas: 1
+      maxReplicas: 4
+      metrics:
+        - type: Resource
+          resource:
+            name: cpu
+            target:
+              type: Utilization
+              averageUtilization: 50
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -616,7 +665,7 @@ files:
       <rect class="card" x="0" y="130" width="464" height="178" rx="12"/>
       <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="372" cy="186" r="3.5"/><circle class="panel" cx="362" cy="177" r="2"/>
-      <rect class="running" x="124" y="180" width="216" height="108" rx="10"/><text class="middle" x="232" y="207" font-size="18">shop</text>
+      <rect class="running" x="124" y="180" width="216" height="108" rx="10"/><text class="middle" x="232" y="207" font-size="18">web</text>
       <text x="138" y="238">CPU</text><rect class="gray" x="210" y="224" width="116" height="16" rx="8"/><rect class="blue" x="210" y="224" width="104" height="16" rx="8"/>
       <text x="138" y="269">Memory</text><rect class="gray" x="210" y="255" width="116" height="16" rx="8"/><rect class="blue" x="210" y="255" width="90" height="16" rx="8"/>
       <path class="wire" d="M184 96v80m-6-7 6 7 6-7M232 96v80m-6-7 6 7 6-7M280 96v80m-6-7 6 7 6-7"/>
@@ -657,7 +706,7 @@ files:
       <rect class="card" x="0" y="130" width="464" height="178" rx="12"/>
       <path class="water" d="M8 160q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="372" cy="186" r="3.5"/><circle class="panel" cx="362" cy="177" r="2"/>
-      <rect class="running" x="124" y="180" width="216" height="108" rx="10"/><text class="middle" x="232" y="207" font-size="18">shop</text>
+      <rect class="running" x="124" y="180" width="216" height="108" rx="10"/><text class="middle" x="232" y="207" font-size="18">web</text>
       <text x="138" y="238">CPU</text><rect class="gray" x="210" y="224" width="116" height="16" rx="8"/><rect class="blue" x="210" y="224" width="104" height="16" rx="8"/>
       <text x="138" y="269">메모리</text><rect class="gray" x="210" y="255" width="116" height="16" rx="8"/><rect class="blue" x="210" y="255" width="90" height="16" rx="8"/>
       <path class="wire" d="M184 96v80m-6-7 6 7 6-7M232 96v80m-6-7 6 7 6-7M280 96v80m-6-7 6 7 6-7"/>

@@ -31,12 +31,12 @@ chapters:
 
       - id: requests
         kind: file
-        file: shop
+        file: web
         lines: [9, 10, 11]
         do:
-          - apply: shop
+          - apply: web
           - wait: 4s
-        until: { run: kubectl describe node worker-3, matches: '(?s)shop +500m.*cpu +800m' }
+        until: { run: kubectl describe node worker-3, matches: '(?s)web +500m.*cpu +800m' }
         remarks:
           10: { en: reserve this much on a node, ko: 노드에 이만큼 예약 }
           11: { en: 500/1000 = half a CPU, ko: 500/1000 = 0.5코어 }
@@ -44,8 +44,8 @@ chapters:
           en: '**A request reserves CPU, and `500m` is half a CPU.** 1000m make one core.'
           ko: '**CPU는 요청량만큼 예약됩니다. `500m`은 0.5코어입니다.** 1000m이 1코어입니다.'
         prose:
-          en: 'To find room for a Pod, the scheduler needs its size. A container’s resource **request** says how much CPU or memory to reserve for it. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. The highlighted lines reserve that half for `shop`, whether it is busy or idle.'
-          ko: 자리를 찾으려면 Pod의 크기부터 알아야 합니다. 그래서 컨테이너에 예약해 줄 CPU와 메모리를 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. 강조된 줄처럼 적으면 `shop`이 바쁘든 한가하든 0.5코어가 예약됩니다.
+          en: 'To find room for a Pod, the scheduler needs its size. A container’s resource **request** says how much CPU or memory to reserve for it. The `m` means thousandths, so `500m` is half a CPU, while `500` would be five hundred CPUs. The highlighted lines reserve that half for `web`, whether it is busy or idle.'
+          ko: 자리를 찾으려면 Pod의 크기부터 알아야 합니다. 그래서 컨테이너에 예약해 줄 CPU와 메모리를 미리 적어 둡니다. 이것이 **요청량**(requests)입니다. `m`은 1,000분의 1이어서 `500m`은 0.5코어이고, `m`을 빠뜨리면 500코어가 됩니다. 강조된 줄처럼 적으면 `web`이 바쁘든 한가하든 0.5코어가 예약됩니다.
 
       - id: filter
         kind: scene
@@ -91,8 +91,8 @@ chapters:
           }
         observe: { get: pod/pay, jsonpath: '{.status.phase}' }
         text:
-          en: About 11 CPUs are free. Does a Pod that requests 6 run?
-          ko: 모두 합쳐 11코어쯤 남았습니다. 6코어를 요청한 Pod는 실행될까요?
+          en: About 11 CPUs are free. What happens to a Pod that requests 6?
+          ko: 모두 합쳐 11코어쯤 남았습니다. 6코어를 요청한 Pod는 어떻게 될까요?
         prose:
           en: Under each worker’s name is a cell for every CPU, and most are empty. We create the payment app, `pay`, with a request of 6 CPUs.
           ko: 워커 이름 바로 아래의 칸 하나가 1코어인데, 대부분 비어 있습니다. 여기에 6코어를 요청하는 결제 앱 `pay`를 만들겠습니다.
@@ -118,7 +118,8 @@ chapters:
           - wait: 8s
         until:
           ready: pods
-          cel: items.map(p, p.metadata.name) == ['pay', 'shop'] && items[0].spec.nodeName == 'worker-3' && items[0].spec.priority == 1000
+          cel: items.map(p, p.metadata.name) == ['pay', 'web'] && items[0].spec.nodeName == 'worker-3' && items[0].spec.priority == 1000
+        yaml: { lines: [6] }
         text:
           en: '**A Pod with a higher priority can push others out.** This is called preemption.'
           ko: '**우선순위가 높은 Pod는 다른 Pod를 밀어냅니다.** 이것을 선점이라고 합니다.'
@@ -157,14 +158,14 @@ chapters:
         light: [worker-2]
         output: { of: top nodes, columns: [NAME, CPU(%)], lines: [3, 4, 5] }
         text:
-          en: CPU usage on `worker-2` is 100%. Does the scheduler avoid it?
-          ko: CPU 사용량이 100%인 `worker-2`를 스케줄러가 피할까요?
+          en: CPU usage on `worker-2` is 100%. Where does the scheduler put the next Pod?
+          ko: '`worker-2`의 CPU 사용량이 100%입니다. 스케줄러는 다음 Pod를 어디에 배정할까요?'
         prose:
           en: The Pod `cart` requests 1 CPU, which fits on all three workers. As `kubectl top` shows, `encoder` keeps `worker-2` busy. The other two are idle, although most of `worker-3` is reserved.
           ko: 1코어를 요청하는 Pod `cart`는 어느 워커에나 들어갑니다. `kubectl top`을 보면 `encoder`가 있는 `worker-2`만 바쁩니다. 나머지 둘은 한가하지만 `worker-3`은 대부분 예약되어 있습니다.
         options:
-          - { value: 'true', text: { en: It avoids the busy node, ko: 피함 } }
-          - { value: 'false', text: { en: It picks the busy node, ko: 피하지 않음 } }
+          - { value: 'true', text: { en: On an idle node, ko: 한가한 노드 } }
+          - { value: 'false', text: { en: On worker-2, ko: 바쁜 노드 } }
         after:
           en: The scheduler counts requests, and never measures usage.
           ko: 스케줄러는 요청량만 계산하고 실제 사용량은 보지 않습니다.
@@ -188,6 +189,7 @@ chapters:
         do:
           - apply: orders
         until: { ready: pod/orders, jsonpath: '{.spec.nodeName}', equals: worker-1 }
+        yaml: { lines: [7] }
         text:
           en: '**A nodeSelector runs a Pod on specific nodes.** Only nodes with the label pass.'
           ko: '**특정 노드에서 실행하려면 nodeSelector를 씁니다.** 그 레이블이 있는 노드만 통과합니다.'
@@ -203,6 +205,7 @@ chapters:
         do:
           - apply: cache
         until: { ready: pod/cache, jsonpath: '{.spec.nodeName}', equals: worker-1 }
+        yaml: { slide: false, lines: [9, 12, 13, 15] }
         text:
           en: '**Node affinity can require a label, or only prefer it.** A preference adds points.'
           ko: '**노드 어피니티에는 필수 조건과 선호 조건이 있습니다.** 선호 조건은 점수를 더합니다.'
@@ -214,17 +217,17 @@ chapters:
         kind: scene
         scene: schedule
         beat: filter
-        select: Pod/default/shop
+        select: Pod/default/web
         do:
           - run: kubectl taint node worker-3 gpu=true:NoSchedule
-          - apply: shop
-        until: { ready: pod/shop, cel: "object.spec.nodeName != 'worker-3'" }
+          - apply: web
+        until: { ready: pod/web, cel: "object.spec.nodeName != 'worker-3'" }
         text:
           en: '**A taint keeps Pods off a node.** Only Pods with a matching toleration may enter.'
           ko: '**테인트는 Pod가 노드에 오지 못하게 막습니다.** 톨러레이션이 있는 Pod만 들어갈 수 있습니다.'
         prose:
-          en: '`worker-3` has an expensive GPU, and the data team wants the machine to themselves. They add a **taint**, a keep-out sign like the one on the control plane, so the node is ruled out for `shop`. A taint’s **effect** says how strict it is. Ours, `NoSchedule`, turns away new Pods. `NoExecute` also removes running ones, and `PreferNoSchedule` only lowers the node’s score.'
-          ko: 비싼 GPU가 달린 `worker-3`은 데이터 팀만 쓰려고 합니다. 출입 금지 팻말인 **테인트**를 붙이자 `shop`의 후보에서 빠졌습니다. 컨트롤 플레인에 일반 Pod가 배정되지 않는 것도 테인트 때문입니다. 얼마나 엄격히 막을지는 **효과**(effect)로 정합니다. 여기서 쓴 `NoSchedule`은 새 Pod만 막습니다. `NoExecute`는 실행 중인 Pod도 내보내고, `PreferNoSchedule`은 점수만 깎습니다.
+          en: '`worker-3` has an expensive GPU, and the data team wants the machine to themselves. They add a **taint**, a keep-out sign like the one on the control plane, so the node is ruled out for `web`. A taint’s **effect** says how strict it is. Ours, `NoSchedule`, turns away new Pods. `NoExecute` also removes running ones, and `PreferNoSchedule` only lowers the node’s score.'
+          ko: 비싼 GPU가 달린 `worker-3`은 데이터 팀만 쓰려고 합니다. 출입 금지 팻말인 **테인트**를 붙이자 `web`의 후보에서 빠졌습니다. 컨트롤 플레인에 일반 Pod가 배정되지 않는 것도 테인트 때문입니다. 얼마나 엄격히 막을지는 **효과**(effect)로 정합니다. 여기서 쓴 `NoSchedule`은 새 Pod만 막습니다. `NoExecute`는 실행 중인 Pod도 내보내고, `PreferNoSchedule`은 점수만 깎습니다.
 
       - id: toleration
         kind: question
@@ -238,7 +241,7 @@ chapters:
           get: pods
           labels: { app: trainer }
           cel: items.filter(p, p.spec.nodeName == 'worker-3').size()
-        yaml: { lines: [5, 10, 11, 12] }
+        yaml: { lines: [6, 16, 17, 18] }
         text:
           en: We add three trainers with a toleration. How many land on the GPU node?
           ko: 톨러레이션이 있는 `trainer` 3개를 만들면 몇 개가 GPU 노드로 갈까요?
@@ -266,12 +269,13 @@ chapters:
           ready: pods
           labels: { app: trainer }
           cel: items.size() == 3 && items.all(p, p.spec.nodeName == 'worker-3')
+        yaml: { slide: false, lines: [20, 21, 23] }
         text:
-          en: '**A dedicated node needs a taint, a toleration, and a selector.** Each does one job.'
-          ko: '**전용 노드에는 테인트, 톨러레이션, 셀렉터가 모두 필요합니다.** 셋의 역할이 다릅니다.'
+          en: '**A dedicated node needs a taint, a toleration, and affinity.** Each does one job.'
+          ko: '**전용 노드에는 테인트, 톨러레이션, 어피니티가 모두 필요합니다.** 셋의 역할이 다릅니다.'
         prose:
-          en: We add a nodeSelector for the node’s `gpu` label, and now only `worker-3` fits a trainer. The taint keeps others out, the toleration lets these in, and the selector stops them from going elsewhere. The same rules decide which nodes a DaemonSet covers.
-          ko: 노드의 `gpu` 레이블을 nodeSelector에 적자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 셀렉터는 다른 노드로 가지 못하게 합니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
+          en: We add a required affinity for the node’s `gpu` label, and now only `worker-3` fits a trainer. The taint keeps others out, the toleration lets these in, and the affinity stops them from going elsewhere. The same rules decide which nodes a DaemonSet covers.
+          ko: 노드의 `gpu` 레이블을 어피니티의 필수 조건으로 걸자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 어피니티는 다른 노드로 가지 못하게 합니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
 
   - title: { en: Spreading and moving, ko: 나누기와 옮기기 }
     parts: []
@@ -299,17 +303,17 @@ chapters:
         kind: question
         view: application
         do:
-          - run: kubectl scale deployment shop --replicas=4
+          - run: kubectl scale deployment web --replicas=4
           - wait: 10s
         until: { get: pods, cel: 'items.exists_one(p, !has(p.spec.nodeName))' }
-        observe: { get: deployment/shop, cel: object.status.readyReplicas }
+        observe: { get: deployment/web, cel: object.status.readyReplicas }
         yaml: { of: apply, lines: [18, 21] }
         text:
           en: With anti-affinity, we scale to four replicas on three workers. How many run?
           ko: 워커는 3대입니다. 안티 어피니티를 둔 채 4개로 늘리면 몇 개가 실행될까요?
         prose:
-          en: Two of the three workers have a `shop` Pod so far, and all have CPUs to spare. We keep the required rule, and ask for two more replicas.
-          ko: 지금은 워커 3대 중 2대에 `shop`이 있습니다. CPU는 어디나 넉넉합니다. 필수 조건은 그대로 두고 레플리카를 2개 더 요청하겠습니다.
+          en: Two of the three workers have a `web` Pod so far, and all have CPUs to spare. We keep the required rule, and ask for two more replicas.
+          ko: 지금은 워커 3대 중 2대에 `web`이 있습니다. CPU는 어디나 넉넉합니다. 필수 조건은 그대로 두고 레플리카를 2개 더 요청하겠습니다.
         options:
           - { value: 2, text: { en: Still 2, ko: 그대로 2개 } }
           - { value: 3, text: { en: 3 of them, ko: 3개 } }
@@ -318,8 +322,8 @@ chapters:
           en: The scheduler never bends a required rule.
           ko: 필수 조건에는 예외가 없습니다.
         explanation:
-          en: Every worker has a `shop` Pod, so the fourth stays Pending. We said “never two together,” when all we wanted was an even spread.
-          ko: 워커마다 `shop`이 하나씩 있어서 네 번째는 Pending 상태로 남습니다. “하나씩만” 대신 “고르게”라고 적을 방법이 필요합니다.
+          en: Every worker has a `web` Pod, so the fourth stays Pending. We said “never two together,” when all we wanted was an even spread.
+          ko: 워커마다 `web`이 하나씩 있어서 네 번째는 Pending 상태로 남습니다. “하나씩만” 대신 “고르게”라고 적을 방법이 필요합니다.
 
       - id: spread
         kind: do
@@ -327,12 +331,13 @@ chapters:
         hops: []
         light: [zone-a, zone-b]
         do:
-          - run: kubectl delete deployment shop
+          - run: kubectl delete deployment web
           - wait: 3s
           - apply: spread
         until:
           ready: pods
           cel: items.size() == 4 && items.filter(p, p.spec.nodeName == 'worker-3').size() == 2
+        yaml: { slide: false }
         text:
           en: '**Topology spread shares Pods evenly between zones.** Each zone gets two.'
           ko: '**토폴로지 분산 제약은 Pod를 존마다 고르게 나눕니다.** 각 존에 2개씩 배정됩니다.'
@@ -341,10 +346,9 @@ chapters:
           ko: '워커를 둘러싼 테두리는 **존**입니다. 데이터 센터 하나처럼 장애를 함께 겪을 수 있는 머신의 묶음입니다. 규칙을 **토폴로지 분산 제약**으로 바꾸고 `maxSkew: 1`을 적으면, 새 Pod를 배정할 때 존 사이의 개수 차이를 1개까지만 허용합니다. `zone-a`와 `zone-b`에 2개씩 배정되었습니다.'
 
       - id: cordon
-        kind: do
+        kind: question
         takes: 30s
         show: workers
-        hops: []
         light: [worker-1]
         do:
           - run: kubectl cordon worker-1
@@ -352,12 +356,22 @@ chapters:
         until:
           run: kubectl get nodes,pods -o wide
           matches: (?s)worker-1 +Ready,SchedulingDisabled.*1/1 +Running[^\n]*worker-1
+        observe: { get: pods, cel: "items.exists(p, p.spec.nodeName == 'worker-1')" }
         text:
-          en: '**Cordon closes a node to new Pods.** Those that are there keep running.'
-          ko: '**cordon은 노드가 새 Pod를 받지 않게 합니다.** 있던 Pod는 계속 실행됩니다.'
+          en: We cordon a node. Does its Pod keep running?
+          ko: 노드를 cordon해도 그 노드의 Pod는 계속 실행될까요?
         prose:
-          en: '`worker-1` needs a repair, so we **cordon** it. The striped “cordoned” sign means that the scheduler will pass it over. Its `shop` Pod keeps running.'
-          ko: '`worker-1`을 수리해야 해서 먼저 **cordon**(코든)으로 통제선을 칩니다. 빗금 친 “스케줄링 차단”은 새 Pod를 배정하지 않는다는 표시입니다. 이미 있던 `shop` Pod는 그대로 실행 중입니다.'
+          en: '`worker-1` needs a repair, so we **cordon** it. From then on, it fails the scheduler’s filters. It has one `web` Pod.'
+          ko: '`worker-1`을 수리해야 해서 먼저 **cordon**(코든)으로 통제선을 칩니다. 그러면 이 노드는 스케줄러의 필터를 통과하지 못합니다. 지금은 `web` Pod가 하나 있습니다.'
+        options:
+          - { value: 'true', text: { en: 'Yes, it stays', ko: 계속 실행됨 } }
+          - { value: 'false', text: { en: 'No, it is replaced', ko: 다른 노드로 교체됨 } }
+        after:
+          en: Cordon closes a node only to new Pods.
+          ko: cordon은 새 Pod만 막습니다.
+        explanation:
+          en: The striped “cordoned” sign means that the scheduler will pass this node over. Its `web` Pod is already there, and keeps running.
+          ko: 빗금 친 “스케줄링 차단”은 새 Pod를 배정하지 않는다는 표시입니다. 이미 있던 `web` Pod는 그대로 실행 중입니다.
 
       - id: drain
         kind: do
@@ -391,8 +405,8 @@ chapters:
           en: '`worker-1` is repaired, and we are about to reopen it with `kubectl uncordon`. The other workers have two Pods each.'
           ko: 수리가 끝나 `kubectl uncordon`으로 `worker-1`을 다시 열려고 합니다. 다른 워커에는 Pod가 2개씩 있습니다.
         options:
-          - { value: 'false', text: { en: Nothing changes, ko: 그대로임 } }
-          - { value: 'true', text: { en: One Pod goes back, ko: 1개가 돌아감 } }
+          - { value: 'false', text: { en: 'No, nothing changes', ko: 그대로임 } }
+          - { value: 'true', text: { en: 'Yes, one Pod goes back', ko: 1개가 돌아감 } }
         after:
           en: A Pod is scheduled once in its life.
           ko: Pod는 처음에 한 번만 배정됩니다.
@@ -438,14 +452,14 @@ chapters:
               en: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
               ko: https://kubernetes.io/ko/docs/concepts/scheduling-eviction/topology-spread-constraints/
 files:
-  shop: |
+  web: |
     apiVersion: v1
     kind: Pod
     metadata:
-      name: shop
+      name: web
     spec:
       containers:
-        - name: shop
+        - name: web
           image: nginx:1.27
           resources:
             requests:
@@ -506,7 +520,7 @@ files:
     spec:
       containers:
         - name: cart
-          image: nginx:1.27
+          image: redis:7
           resources:
             requests:
               cpu: 1
@@ -516,7 +530,8 @@ files:
     metadata:
       name: orders
     spec:
-      nodeSelector: {disk: ssd}
+      nodeSelector:
+        disk: ssd
       containers:
         - name: orders
           image: redis:7
@@ -535,7 +550,10 @@ files:
             - weight: 100
               preference:
                 matchExpressions:
-                  - {key: disk, operator: In, values: [ssd]}
+                  - key: disk
+                    operator: In
+                    values:
+                      - ssd
       containers:
         - name: cache
           image: redis:7
@@ -545,12 +563,17 @@ files:
   trainer: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: trainer}
+    metadata:
+      name: trainer
     spec:
       replicas: 3
-      selector: {matchLabels: {app: trainer}}
+      selector:
+        matchLabels:
+          app: trainer
       template:
-        metadata: {labels: {app: trainer}}
+        metadata:
+          labels:
+            app: trainer
         spec:
           tolerations:
             - key: gpu
@@ -565,14 +588,27 @@ files:
   dedicated: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: trainer}
+    metadata:
+      name: trainer
     spec:
       replicas: 3
-      selector: {matchLabels: {app: trainer}}
+      selector:
+        matchLabels:
+          app: trainer
       template:
-        metadata: {labels: {app: trainer}}
+        metadata:
+          labels:
+            app: trainer
         spec:
-          nodeSelector: {gpu: 'true'}
+          affinity:
+            nodeAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                nodeSelectorTerms:
+                  - matchExpressions:
+                      - key: gpu
+                        operator: In
+                        values:
+                          - 'true'
           tolerations:
             - key: gpu
               operator: Exists
@@ -587,16 +623,16 @@ files:
     apiVersion: apps/v1
     kind: Deployment
     metadata:
-      name: shop
+      name: web
     spec:
       replicas: 2
       selector:
         matchLabels:
-          app: shop
+          app: web
       template:
         metadata:
           labels:
-            app: shop
+            app: web
         spec:
           affinity:
             podAntiAffinity:
@@ -604,9 +640,9 @@ files:
                 - topologyKey: kubernetes.io/hostname
                   labelSelector:
                     matchLabels:
-                      app: shop
+                      app: web
           containers:
-            - name: shop
+            - name: web
               image: nginx:1.27
               resources:
                 requests:
@@ -614,20 +650,27 @@ files:
   spread: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
       replicas: 4
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           topologySpreadConstraints:
             - maxSkew: 1
               topologyKey: topology.kubernetes.io/zone
               whenUnsatisfiable: DoNotSchedule
-              labelSelector: {matchLabels: {app: shop}}
+              labelSelector:
+                matchLabels:
+                  app: web
           containers:
-            - name: shop
+            - name: web
               image: nginx:1.27
               resources:
                 requests:

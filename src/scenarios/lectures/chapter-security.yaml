@@ -1,7 +1,7 @@
 id: chapter-security
 title:
-  en: Three doors to lock
-  ko: 잠가야 할 문 3개
+  en: The API, the network, and the container
+  ko: API, 네트워크, 컨테이너 지키기
 about:
   en: Limit who may use the API, which Pods may talk, and what a container may do.
   ko: API를 쓸 사람, 서로 통신할 Pod, 컨테이너가 할 수 있는 일을 제한해 봅니다.
@@ -20,8 +20,8 @@ chapters:
             en: Three doors, each with a keyhole. At the API, someone asks to delete. At the network, someone asks to connect. At the container, someone asks to be root.
             ko: 열쇠 구멍이 있는 문 3개가 있습니다. API에서는 지워도 되는지, 네트워크에서는 접속해도 되는지, 컨테이너에서는 root여도 되는지 묻습니다.
         prose:
-          en: So far, you have been the administrator, and could do anything. Nobody else should have that much power, whether they are a colleague, an app, or an intruder. Each of these three doors has its own lock. We start with the API.
-          ko: 지금까지는 관리자 권한으로 무엇이든 할 수 있었습니다. 하지만 동료나 앱, 침입자까지 그럴 수 있어서는 안 됩니다. 그림의 문 3개에는 자물쇠가 하나씩 따로 달려 있습니다. API부터 하나씩 잠가 보겠습니다.
+          en: So far, you have been the administrator, and could do anything. Nobody else should have that much power, whether they are a colleague, an app, or an intruder. The API, the network, and the container each need their own protection. We start with the API.
+          ko: 지금까지는 관리자 권한으로 무엇이든 할 수 있었습니다. 하지만 동료나 앱, 침입자까지 그럴 수 있어서는 안 됩니다. API, 네트워크, 컨테이너는 저마다 따로 지켜야 합니다. API부터 시작하겠습니다.
 
       - id: authentication
         kind: scene
@@ -48,8 +48,8 @@ chapters:
           en: '**Authorization asks what you may do.** Without permission, you get 403 Forbidden.'
           ko: '**인가는 권한이 있는지 확인합니다.** 없으면 403 Forbidden입니다.'
         prose:
-          en: The request stops at the second gate, **authorization**. Whatever nobody has allowed is forbidden. The response, 403 Forbidden, means that the server knows who you are, but you lack a permission. If it rejects your ID at the first gate, you get 401 Unauthorized instead.
-          ko: 요청이 두 번째 관문인 **인가**에서 막혔습니다. 허용한 적 없는 일은 모두 거부됩니다. 여기서 403 Forbidden은 권한이 없다는 뜻이고, 헷갈리기 쉬운 401 Unauthorized는 첫 관문인 인증에 실패했다는 뜻입니다.
+          en: The request stops at the second gate, **authorization**. Whatever nobody has allowed is forbidden. The response, 403 Forbidden, means that you lack a permission. A request without any ID usually gets it too, as an anonymous user. If the server rejects your ID at the first gate, you get 401 Unauthorized instead.
+          ko: 요청이 두 번째 관문인 **인가**에서 막혔습니다. 허용한 적 없는 일은 모두 거부됩니다. 여기서 403 Forbidden은 권한이 없다는 뜻이고, 헷갈리기 쉬운 401 Unauthorized는 첫 관문인 인증에 실패했다는 뜻입니다. 신분증 없이 보낸 요청은 보통 익명 사용자로 취급되어 403을 받습니다.
 
       - id: role
         kind: file
@@ -98,14 +98,14 @@ chapters:
         output: true
         observe: { run: kubectl auth can-i delete pods --as=intern, cel: ok }
         text:
-          en: We also grant `edit`. Can the read-only Role still deny deleting?
-          ko: '`edit` 권한도 주면, 읽기 전용인 `reader`가 삭제를 막아 줄까요?'
+          en: The intern has a read-only Role, and now `edit` too. What happens to a request to delete?
+          ko: 읽기 전용 Role이 있는 인턴에게 `edit`도 주면 삭제 요청은 어떻게 될까요?
         prose:
-          en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell. Can `reader` still stop the intern from deleting Pods in `default`?
-          ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요. `reader`가 `default`의 Pod 삭제를 막아 줄까요?
+          en: To help with a migration, the intern will also get the built-in role `edit`, across the whole cluster. We leave `reader` in place to protect the shop. Watch the outlined cell.
+          ko: 마이그레이션을 돕는 인턴에게 기본 제공 역할인 `edit` 권한을 클러스터 전체에 주려고 합니다. 쇼핑몰은 보호해야 하니 읽기 전용인 `reader`도 그대로 둡니다. 테두리가 있는 칸을 보세요.
         options:
-          - { value: 'false', text: { en: 'Yes, it stays denied', ko: 삭제는 계속 거부됨 } }
-          - { value: 'true', text: { en: 'No, it is allowed', ko: 삭제도 허용됨 } }
+          - { value: 'true', text: { en: It is allowed, ko: 허용됨 } }
+          - { value: 'false', text: { en: It is denied, ko: 거부됨 } }
         after:
           en: Permissions only add up. RBAC has no deny rules.
           ko: 권한은 더해지기만 합니다. RBAC에는 거부 규칙이 없습니다.
@@ -179,8 +179,8 @@ chapters:
           en: Does a namespace block traffic from other namespaces?
           ko: 네임스페이스가 다르면 트래픽이 차단될까요?
         prose:
-          en: On to the second door. The app `orders` holds our customers’ addresses. Another team runs the Pod `stranger` in the namespace `test`, and has no Role in ours. What if it calls `orders` anyway?
-          ko: 두 번째 문입니다. `orders` 앱에는 고객의 주소가 들어 있습니다. `test` 네임스페이스의 `stranger`는 다른 팀의 Pod이고, 우리 네임스페이스의 Role은 하나도 받지 않았습니다. 이 Pod가 `orders`를 호출하면 어떻게 될까요?
+          en: On to the network. The app `orders` holds our customers’ addresses. Another team runs the Pod `stranger` in the namespace `test`, and has no Role in ours. What if it calls `orders` anyway?
+          ko: 다음은 네트워크입니다. `orders` 앱에는 고객의 주소가 들어 있습니다. `test` 네임스페이스의 `stranger`는 다른 팀의 Pod이고, 우리 네임스페이스의 Role은 하나도 받지 않았습니다. 이 Pod가 `orders`를 호출하면 어떻게 될까요?
         options:
           - { value: 'true', text: { en: 'No, it gets through', ko: 그대로 접속됨 } }
           - { value: 'false', text: { en: 'Yes, it is blocked', ko: 차단됨 } }
@@ -216,6 +216,7 @@ chapters:
           - wait: 1s
         until:
           run: kubectl exec deploy/web -- curl -sSf -m 1 orders && ! kubectl exec -n test stranger -- curl -m 1 orders.default
+        yaml: { lines: [1, 2, 4, 8, 13, 15] }
         text:
           en: '**A NetworkPolicy is a firewall for Pods.** Of the other Pods, only `web` may call `orders`.'
           ko: '**NetworkPolicy는 Pod의 방화벽입니다.** 다른 Pod 중에는 `web`만 `orders`에 접속할 수 있습니다.'
@@ -255,14 +256,14 @@ chapters:
         until: { run: 'kubectl exec deploy/web -- curl -sSf -m 1 ${{ ip }}' }
         observe: { run: kubectl exec deploy/web -- curl -sSf -m 2 orders, cel: ok }
         text:
-          en: If an egress policy lets `web` call only `orders`, will `curl orders` work?
-          ko: egress 정책으로 `orders`만 허용하면 `web`에서 `curl orders`가 될까요?
+          en: An egress policy lets `web` call only `orders`. What does `curl orders` get?
+          ko: egress 정책으로 `orders`만 허용하면 `web`의 `curl orders`는 어떻게 될까요?
         prose:
           en: Outgoing traffic is called **egress**. The `web` row shows that it can still call anything, even outside the cluster. Let’s add a policy that lets it call `orders` and nothing else.
           ko: 나가는 방향은 **egress**라고 합니다. `web` 행을 보면 아직 클러스터 외부까지 어디로든 접속할 수 있습니다. `orders`로 나가는 연결만 허용하는 정책을 추가해 보겠습니다.
         options:
-          - { value: 'true', text: { en: It works, ko: 성공 } }
-          - { value: 'false', text: { en: It fails, ko: 실패 } }
+          - { value: 'true', text: { en: The page, ko: 성공 } }
+          - { value: 'false', text: { en: An error, ko: 실패 } }
         after:
           en: The policy blocks DNS too.
           ko: DNS 조회까지 차단됩니다.
@@ -280,6 +281,7 @@ chapters:
           - apply: allow-dns
           - wait: 1s
         until: { run: kubectl exec deploy/web -- curl -sSf -m 1 orders }
+        yaml: { slide: false, lines: [15, 17, 18, 19, 20] }
         text:
           en: '**Both egress and ingress must allow a connection.** Responses need no rule.'
           ko: '**egress와 ingress가 모두 허용해야 연결됩니다.** 응답에는 규칙이 필요 없습니다.'
@@ -303,8 +305,8 @@ chapters:
           en: '**Containers run as root by default.** The image chooses the user.'
           ko: '**컨테이너는 기본적으로 root로 실행됩니다.** 사용자는 이미지가 정합니다.'
         prose:
-          en: The last door matters once someone has broken into an app. Our `mailer` logs which Linux user it runs as, and the line says `uid=0`. That is **root**, the administrator, which you get unless the image names another user. An intruder could rewrite the programs in this container.
-          ko: 마지막 문은 앱이 뚫렸을 때의 피해를 줄여 줍니다. 메일을 보내는 `mailer`는 자신을 실행한 리눅스 사용자를 로그에 남깁니다. 그림의 `uid=0`은 관리자인 **root**입니다. 이미지에 사용자를 따로 정하지 않으면 root가 되고, 침입자는 컨테이너 안의 프로그램을 마음대로 바꿀 수 있습니다.
+          en: A container’s settings matter once someone has broken into an app. Our `mailer` logs which Linux user it runs as, and the line says `uid=0`. That is **root**, the administrator, which you get unless the image names another user. An intruder could rewrite the programs in this container.
+          ko: 컨테이너의 보안 설정은 앱이 뚫렸을 때의 피해를 줄여 줍니다. 메일을 보내는 `mailer`는 자신을 실행한 리눅스 사용자를 로그에 남깁니다. 그림의 `uid=0`은 관리자인 **root**입니다. 이미지에 사용자를 따로 정하지 않으면 root가 되고, 침입자는 컨테이너 안의 프로그램을 마음대로 바꿀 수 있습니다.
 
       - id: non-root
         kind: question
@@ -318,6 +320,7 @@ chapters:
         observe:
           run: kubectl exec deploy/mailer -- id -u
           cel: "!ok ? 'none' : output == '0' ? 'root' : 'other'"
+        yaml: true
         text:
           en: 'What happens to a root container with `runAsNonRoot: true`?'
           ko: 'root로 실행되던 컨테이너에 `runAsNonRoot: true`를 적으면 어떻게 될까요?'
@@ -388,8 +391,8 @@ chapters:
           en: '**Pod Security rejects unsafe Pods.** One label sets the level for a whole namespace.'
           ko: '**Pod Security는 위험한 Pod를 거부합니다.** 레이블 하나로 네임스페이스 전체에 적용합니다.'
         prose:
-          en: Anyone who may create Pods could still ask for a **privileged** container, which can take over its node. So we label the namespace with the **Pod Security** level `baseline`, which forbids that. Our privileged Pod passes authorization, but stops at **admission**, the gate that inspects what a request contains. The stricter level `restricted` adds more rules, including `runAsNonRoot`.
-          ko: Pod를 만들 권한이 있으면 노드까지 장악할 수 있는 **특권**(privileged) 컨테이너도 요청할 수 있습니다. 그래서 네임스페이스에 레이블을 붙여 **Pod Security** 수준을 `baseline`으로 정합니다. 특권 Pod는 인가를 통과하고도, 요청의 내용을 살피는 **어드미션** 관문에서 거부됩니다. 더 엄격한 `restricted`는 `runAsNonRoot` 같은 설정까지 요구합니다.
+          en: Anyone who may create Pods could still ask for a **privileged** container, which can take over its node. So we label the namespace with the **Pod Security** level `baseline`, which forbids that, and hostPath volumes too. Our privileged Pod passes authorization, but stops at **admission**, the gate that inspects what a request contains. The stricter level `restricted` adds more rules, including `runAsNonRoot`.
+          ko: Pod를 만들 권한이 있으면 노드까지 장악할 수 있는 **특권**(privileged) 컨테이너도 요청할 수 있습니다. 그래서 네임스페이스에 레이블을 붙여 **Pod Security** 수준을 `baseline`으로 정합니다. 이 수준은 hostPath 볼륨도 막습니다. 특권 Pod는 인가를 통과하고도, 요청의 내용을 살피는 **어드미션** 관문에서 거부됩니다. 더 엄격한 `restricted`는 `runAsNonRoot` 같은 설정까지 요구합니다.
 
       - id: recap
         kind: recap
@@ -409,8 +412,8 @@ chapters:
           - en: '**Pod Security** keeps unsafe Pods out of a namespace.'
             ko: '**Pod Security**는 위험한 Pod의 생성을 막습니다.'
         prose:
-          en: All three doors are locked. Now try two extremes. How far does a role reach if it allows every verb? And what does a NetworkPolicy do if it has no rules at all?
-          ko: 문 3개를 모두 잠갔으니 극단적인 설정도 시험해 보겠습니다. 모든 동작을 허용한 역할은 어디까지 효과가 있을까요? 규칙이 하나도 없는 NetworkPolicy는 어떻게 동작할까요? 직접 예측해 보세요.
+          en: Now try two extremes. How far does a role reach if it allows every verb? And what does a NetworkPolicy do if it has no rules at all?
+          ko: 이번에는 극단적인 설정도 시험해 보겠습니다. 모든 동작을 허용한 역할은 어디까지 효과가 있을까요? 규칙이 하나도 없는 NetworkPolicy는 어떻게 동작할까요? 직접 예측해 보세요.
         reading:
           - text: { en: Controlling Access to the API, ko: API 접근 제어 }
             url:
@@ -450,58 +453,89 @@ files:
   only-web: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
-    metadata: {name: only-web}
+    metadata:
+      name: only-web
     spec:
-      podSelector: {matchLabels: {app: orders}}
-      policyTypes: [Ingress]
+      podSelector:
+        matchLabels:
+          app: orders
       ingress:
         - from:
-            - podSelector: {matchLabels: {app: web}}
+            - podSelector:
+                matchLabels:
+                  app: web
+          ports:
+            - port: 80
   only-orders: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
-    metadata: {name: only-orders}
+    metadata:
+      name: only-orders
     spec:
-      podSelector: {matchLabels: {app: web}}
-      policyTypes: [Egress]
+      podSelector:
+        matchLabels:
+          app: web
+      policyTypes:
+        - Egress
       egress:
         - to:
-            - podSelector: {matchLabels: {app: orders}}
+            - podSelector:
+                matchLabels:
+                  app: orders
   allow-dns: |
     apiVersion: networking.k8s.io/v1
     kind: NetworkPolicy
-    metadata: {name: allow-dns}
+    metadata:
+      name: allow-dns
     spec:
-      podSelector: {matchLabels: {app: web}}
-      policyTypes: [Egress]
+      podSelector:
+        matchLabels:
+          app: web
+      policyTypes:
+        - Egress
       egress:
         - to:
-            - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
+            - namespaceSelector:
+                matchLabels:
+                  kubernetes.io/metadata.name: kube-system
           ports:
-            - {port: 53, protocol: UDP}
-            - {port: 53, protocol: TCP}
+            - port: 53
+              protocol: UDP
+            - port: 53
+              protocol: TCP
   mailer: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: mailer}
+    metadata:
+      name: mailer
     spec:
-      selector: {matchLabels: {app: mailer}}
+      selector:
+        matchLabels:
+          app: mailer
       template:
-        metadata: {labels: {app: mailer}}
+        metadata:
+          labels:
+            app: mailer
         spec:
           containers:
             - name: app
               image: busybox:1.36
               command: [sh, -c, 'id | cut -d " " -f 1; trap "exit 0" TERM; sleep infinity & wait']
-      strategy: {type: Recreate}
+      strategy:
+        type: Recreate
   non-root: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: mailer}
+    metadata:
+      name: mailer
     spec:
-      selector: {matchLabels: {app: mailer}}
+      selector:
+        matchLabels:
+          app: mailer
       template:
-        metadata: {labels: {app: mailer}}
+        metadata:
+          labels:
+            app: mailer
         spec:
           containers:
             - name: app
@@ -509,15 +543,21 @@ files:
               command: [sh, -c, 'id | cut -d " " -f 1; trap "exit 0" TERM; sleep infinity & wait']
               securityContext:
                 runAsNonRoot: true
-      strategy: {type: Recreate}
+      strategy:
+        type: Recreate
   as-user: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: mailer}
+    metadata:
+      name: mailer
     spec:
-      selector: {matchLabels: {app: mailer}}
+      selector:
+        matchLabels:
+          app: mailer
       template:
-        metadata: {labels: {app: mailer}}
+        metadata:
+          labels:
+            app: mailer
         spec:
           containers:
             - name: app
@@ -526,7 +566,8 @@ files:
               securityContext:
                 runAsNonRoot: true
                 runAsUser: 1000
-      strategy: {type: Recreate}
+      strategy:
+        type: Recreate
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>

@@ -9,8 +9,8 @@ chapters:
   - title: { en: Addresses and labels, ko: 주소와 레이블 }
     start:
       steps:
-        - run: kubectl run front --image=nginx:1.27
-        - run: kubectl create deployment cart --image=gcr.io/google-samples/hello-app:1.0
+        - run: kubectl run web --image=nginx:1.27
+        - run: kubectl create deployment catalog --image=gcr.io/google-samples/hello-app:1.0
         - wait: 8s
     steps:
       - id: start
@@ -22,27 +22,27 @@ chapters:
         figure:
           file: { en: cover-en, ko: cover-ko }
           alt:
-            en: The Pod front asks where cart is. The cart Pod at the old address is deleted, and the new one has another address.
-            ko: front Pod가 cart를 찾습니다. 이전 주소의 cart Pod는 삭제되었고, 새 Pod는 주소가 다릅니다.
+            en: The Pod web asks where catalog is. The catalog Pod at the old address is deleted, and the new one has another address.
+            ko: web Pod가 catalog를 찾습니다. 이전 주소의 catalog Pod는 삭제되었고, 새 Pod는 주소가 다릅니다.
         prose:
-          en: Our shop now has two parts. `front` shows the pages, and asks `cart` what each customer is buying. But as the picture shows, the cart doesn’t stay at one address for long.
-          ko: 쇼핑몰이 두 부분으로 나뉘었습니다. 화면을 맡은 `front`는 손님이 무엇을 담았는지 장바구니 앱 `cart`에 물어봅니다. 그런데 그림처럼 `cart`의 주소가 자꾸 바뀝니다.
+          en: Our shop now has two parts. `web` shows the pages, and asks `catalog` what is for sale. But as the picture shows, the catalog doesn’t stay at one address for long.
+          ko: 쇼핑몰이 두 부분으로 나뉘었습니다. 화면을 맡은 `web`은 어떤 상품이 있는지 상품 목록 앱 `catalog`에 물어봅니다. 그런데 그림처럼 `catalog`의 주소가 자꾸 바뀝니다.
 
       - id: pod-ip
         kind: scene
         scene: network
         beat: arrive
         let:
-          ip: { get: pods, labels: { app: cart }, jsonpath: '{.items[0].status.podIP}' }
+          ip: { get: pods, labels: { app: catalog }, jsonpath: '{.items[0].status.podIP}' }
         do:
-          - run: kubectl exec front -- curl -s ${{ ip }}:8080
+          - run: kubectl exec web -- curl -s ${{ ip }}:8080
         until: { get: pods, cel: 'items[0].spec.nodeName != items[1].spec.nodeName' }
         text:
           en: '**Every Pod has its own IP address.** Pods can talk directly, even across nodes.'
           ko: '**Pod마다 IP 주소가 있습니다.** 노드가 달라도 Pod끼리 바로 통신합니다.'
         prose:
-          en: '`front` calls from another node, and the thick line arrives at `cart`. The request needs only the cart’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.'
-          ko: '`cart`에 도착하는 굵은 선은 다른 노드의 `front`가 보낸 요청입니다. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 됩니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
+          en: '`web` calls from another node, and the thick line arrives at `catalog`. The request needs only the catalog’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.'
+          ko: '`catalog`에 도착하는 굵은 선은 다른 노드의 `web`이 보낸 요청입니다. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 됩니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
 
       - id: old-ip
         kind: do
@@ -50,54 +50,54 @@ chapters:
         stop: 99
         takes: 30s
         do:
-          - run: kubectl delete pod -l app=cart --wait=false
+          - run: kubectl delete pod -l app=catalog --wait=false
           - wait: 5s
-          - run: kubectl exec front -- curl -s -m 2 ${{ ip }}:8080
+          - run: kubectl exec web -- curl -s -m 2 ${{ ip }}:8080
             mayFail: true
         until:
-          run: kubectl get deployment cart && kubectl exec front -- curl -sS -m 2 ${{ ip }}:8080 2>&1 | cat
+          run: kubectl get deployment catalog && kubectl exec web -- curl -sS -m 2 ${{ ip }}:8080 2>&1 | cat
           matches: '(?s)1/1.*\(28\)'
         text:
-          en: '**Can `front` just remember that address?** It works, until we delete the Pod.'
+          en: '**Can `web` just remember that address?** It works, until we delete the Pod.'
           ko: '**이 주소를 기억해 두면 될까요?** 지금은 잘됩니다. Pod를 지워 보겠습니다.'
         after:
           en: '**A Pod’s IP changes when it is replaced.** The old address leads nowhere.'
           ko: '**Pod가 교체되면 IP도 바뀝니다.** 이전 주소에는 아무도 없습니다.'
         prose:
-          - en: Note the address under the cart Pod’s name. We delete that Pod, wait for the Deployment to replace it, and call the same address again. With `-m 2`, curl gives up after two seconds.
-            ko: '`cart` Pod의 이름 아래에 적힌 주소를 봐 두세요. 이 Pod를 지우고, Deployment가 새 Pod를 만들면 같은 주소를 다시 호출하겠습니다. `-m 2`는 응답을 2초까지만 기다린다는 뜻입니다.'
-          - en: The replacement is ready, at a new address. But `front` still calls the old one, marked with a question mark, and times out. Every rollout replaces Pods, so each one would break the shop this way.
-            ko: 새 Pod는 다른 주소를 받았습니다. 그런데 `front`는 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.
+          - en: Note the address under the catalog Pod’s name. We delete that Pod, wait for the Deployment to replace it, and call the same address again.
+            ko: '`catalog` Pod의 이름 아래에 적힌 주소를 봐 두세요. 이 Pod를 지우고, Deployment가 새 Pod를 만들면 같은 주소를 다시 호출하겠습니다.'
+          - en: The replacement is ready, at a new address. But `web` still calls the old one, marked with a question mark, and times out. Every rollout replaces Pods, so each one would break the shop this way.
+            ko: 새 Pod는 다른 주소를 받았습니다. 그런데 `web`은 물음표가 붙은 이전 주소만 호출하다가 시간 초과로 끝납니다. 이대로라면 롤아웃할 때마다 쇼핑몰이 고장 납니다.
 
       - id: service
         kind: do
         view: service
-        select: Service/default/cart
+        select: Service/default/catalog
         do:
-          - run: kubectl expose deployment cart --port=80 --target-port=8080
+          - run: kubectl expose deployment catalog --port=80 --target-port=8080
           - wait: 2s
-        until: { request: 'http://cart', from: front }
+        until: { request: 'http://catalog', from: web }
         text:
           en: '**A Service gives Pods a stable address.** It is called the cluster IP.'
           ko: '**Service는 변하지 않는 주소를 줍니다.** 이 주소가 클러스터 IP입니다.'
         prose:
-          en: A Deployment keeps Pods running, and a **Service** lets others find them. The address under the Service’s name is its **cluster IP**, which lasts as long as the Service does. Requests to it follow the line to a Pod with the label `app=cart`. That condition is the Service’s **selector**.
-          ko: Deployment가 Pod를 유지한다면, **Service**(서비스)는 그 Pod를 찾아가게 해 줍니다. Service 이름 아래의 주소가 **클러스터 IP**이고, Service를 지우기 전에는 바뀌지 않습니다. 여기로 보낸 요청은 선을 따라 `app=cart` 레이블이 붙은 Pod로 갑니다. 이 조건을 **셀렉터**라고 합니다.
+          en: A Deployment keeps Pods running, and a **Service** lets others find them. The address under the Service’s name is its **cluster IP**, which lasts as long as the Service does. Requests to it follow the line to a Pod with the label `app=catalog`. That condition is the Service’s **selector**.
+          ko: Deployment가 Pod를 유지한다면, **Service**(서비스)는 그 Pod를 찾아가게 해 줍니다. Service 이름 아래의 주소가 **클러스터 IP**이고, Service를 지우기 전에는 바뀌지 않습니다. 여기로 보낸 요청은 선을 따라 `app=catalog` 레이블이 붙은 Pod로 갑니다. 이 조건을 **셀렉터**라고 합니다.
 
       - id: endpoints
         kind: tour
         view: service
-        select: Service/default/cart
-        command: kubectl scale deployment cart --replicas=2
+        select: Service/default/catalog
+        command: kubectl scale deployment catalog --replicas=2
         do:
-          - run: kubectl scale deployment cart --replicas=2
+          - run: kubectl scale deployment catalog --replicas=2
           - run: kubectl run test --image=gcr.io/google-samples/hello-app:1.0
           - wait: 8s
-          - run: kubectl get endpointslices -l app=cart
+          - run: kubectl get endpointslices -l app=catalog
         output: { columns: [NAME, ENDPOINTS] }
         until:
           get: endpointslices
-          labels: { app: cart }
+          labels: { app: catalog }
           cel: 'items[0].endpoints.filter(e, e.conditions.ready).size() == 2'
         text:
           en: '**Endpoints are the Pods behind a Service.** A controller keeps the list current.'
@@ -109,25 +109,25 @@ chapters:
       - id: labels
         kind: question
         view: application
-        select: Service/default/cart
-        focus: [Service/default/cart, Pod/default/test]
+        select: Service/default/catalog
+        focus: [Service/default/catalog, Pod/default/test]
         takes: 90s
         do:
-          - run: kubectl label pod test app=cart
+          - run: kubectl label pod test app=catalog
           - wait: 2s
         observe:
           get: endpointslices
-          labels: { app: cart }
+          labels: { app: catalog }
           cel: "items[0].endpoints.exists(e, e.targetRef.name == 'test' && e.conditions.ready)"
         text:
-          en: We label `test` with `app=cart`. Does it get the Service’s requests?
-          ko: '`test`에도 `app=cart`를 붙이면 Service의 요청을 받을까요?'
+          en: We label `test` with `app=catalog`. Does it get the Service’s requests?
+          ko: '`test`에도 `app=catalog`를 붙이면 Service의 요청을 받을까요?'
         prose:
-          en: We made this Service with `kubectl expose deployment`, and both of its Pods are in the Deployment’s box. The Pod `test`, outside the box, belongs to a colleague, who is about to copy the label `app=cart` onto it.
-          ko: 이 Service는 `kubectl expose deployment`로 만들었고, Pod 2개도 모두 Deployment 상자 안에 있습니다. 상자 밖의 `test`는 동료가 따로 만든 Pod입니다. 여기에도 `app=cart` 레이블을 붙이려고 합니다.
+          en: We made this Service with `kubectl expose deployment`, and both of its Pods are in the Deployment’s box. The Pod `test`, outside the box, belongs to a colleague, who is about to copy the label `app=catalog` onto it.
+          ko: 이 Service는 `kubectl expose deployment`로 만들었고, Pod 2개도 모두 Deployment 상자 안에 있습니다. 상자 밖의 `test`는 동료가 따로 만든 Pod입니다. 여기에도 `app=catalog` 레이블을 붙이려고 합니다.
         options:
-          - { value: 'true', text: { en: It gets requests, ko: 받음 } }
-          - { value: 'false', text: { en: It gets none, ko: 받지 않음 } }
+          - { value: 'true', text: { en: 'Yes', ko: 받음 } }
+          - { value: 'false', text: { en: 'No', ko: 받지 않음 } }
         after:
           en: A Service selects Pods by label, whoever owns them.
           ko: Service는 소유자와 상관없이 레이블로 Pod를 고릅니다.
@@ -138,124 +138,125 @@ chapters:
       - id: unlabel
         kind: do
         view: application
-        select: Service/default/cart
-        focus: [Service/default/cart, Pod/default/test]
+        select: Service/default/catalog
+        focus: [Service/default/catalog, Pod/default/test]
         takes: 30s
         do:
           - run: kubectl label pod test app-
           - wait: 2s
         until:
           get: endpointslices
-          labels: { app: cart }
+          labels: { app: catalog }
           cel: "items[0].endpoints.all(e, e.targetRef.name != 'test')"
         text:
           en: '**Remove the label, and the Pod leaves the Service.** It keeps running.'
           ko: '**레이블을 떼면 Service에서 빠집니다.** Pod는 계속 실행됩니다.'
         prose:
-          en: The minus sign in `app-` removes the label. `test` is still running, but no longer matches the selector, so it gets no more customers. As you can see, changing a label can redirect traffic. If you only want to leave a note on a Pod, use an **annotation**. It has a name and a value, like a label, but selectors ignore it.
-          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 셀렉터에 맞지 않아 더는 요청을 받지 않습니다. 이렇게 레이블 하나로 트래픽의 흐름이 바뀝니다. 메모만 남기려면 **어노테이션**을 쓰세요. 레이블처럼 이름과 값으로 적지만 셀렉터가 보지 않는다는 차이가 있습니다.'
+          en: The minus sign in `app-` removes the label. `test` is still running, but no longer matches the selector, so it gets no more customers.
+          ko: '`app-`처럼 끝에 빼기 기호를 붙이면 레이블이 지워집니다. `test`는 여전히 실행 중이지만 셀렉터에 맞지 않아 더는 요청을 받지 않습니다.'
 
       - id: no-endpoints
         kind: do
         view: application
-        select: Service/default/cart
-        focus: [Service/default/cart]
+        select: Service/default/catalog
+        focus: [Service/default/catalog]
         do:
-          - run: kubectl set selector service cart app=card
+          - run: kubectl set selector service catalog app=catalgo
           - wait: 6s
         until:
-          run: kubectl get deployment cart | grep 2/2 && ! kubectl exec front -- curl -s -m 2 cart
+          run: kubectl get deployment catalog | grep 2/2 && ! kubectl exec web -- curl -s -m 2 catalog
         text:
           en: '**A wrong selector means no endpoints.** The Pods are healthy, but requests fail.'
           ko: '**셀렉터가 틀리면 엔드포인트가 없습니다.** Pod는 정상인데 요청이 실패합니다.'
         prose:
-          en: The opposite accident is just as easy. We mistype the selector as `app=card`. Both Pods are ready, but the Service is unplugged from them. kubectl reports no error, because matching Pods might appear later. When a Service fails, first look for its endpoints with `kubectl describe service`.
-          ko: 반대의 실수도 흔합니다. 이번에는 셀렉터를 `app=card`로 잘못 적었습니다. Pod 2개는 멀쩡한데 Service와 이어진 선이 끊겼습니다. 맞는 Pod가 나중에 생길 수도 있으니 kubectl은 오류를 내지 않습니다. Service에 접속이 안 되면 `kubectl describe service`로 엔드포인트부터 확인하세요.
+          en: The opposite accident is just as easy. We mistype the selector as `app=catalgo`. Both Pods are ready, but the Service is unplugged from them. kubectl reports no error, because matching Pods might appear later. When a Service fails, first look for its endpoints with `kubectl describe service`.
+          ko: 반대의 실수도 흔합니다. 이번에는 셀렉터를 `app=catalgo`로 잘못 적었습니다. Pod 2개는 멀쩡한데 Service와 이어진 선이 끊겼습니다. 맞는 Pod가 나중에 생길 수도 있으니 kubectl은 오류를 내지 않습니다. Service에 접속이 안 되면 `kubectl describe service`로 엔드포인트부터 확인하세요.
 
   - title: { en: Ports, ko: 포트 }
     start:
       steps:
-        - run: kubectl run front --image=nginx:1.27
-        - apply: cart
+        - run: kubectl run web --image=nginx:1.27
+        - apply: catalog
         - wait: 8s
     steps:
       - id: ports
         kind: tour
         view: application
         show: service
-        subject: Service/default/cart
-        until: { request: 'http://cart:80', from: front }
+        subject: Service/default/catalog
+        until: { request: 'http://catalog:80', from: web }
+        yaml: { slide: false, lines: [21, 22, 24, 27, 29, 30] }
         text:
           en: '**`port` belongs to the Service, and `targetPort` to the Pod.** They can differ.'
           ko: '**`port`는 Service의 포트, `targetPort`는 Pod의 포트입니다.** 서로 달라도 됩니다.'
         prose:
-          en: 'We correct the selector and look inside the Service. `front` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the cart’s program **listens** on 8080: it waits for connections there. `front` gets 200 OK, the web’s code for success. Ignore the outside callers for now.'
-          ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `front`는 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
+          en: 'We correct the selector and look inside the Service. `web` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the catalog’s program **listens** on 8080: it waits for connections there. `web` gets 200 OK, the web’s code for success. Ignore the outside callers for now.'
+          ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `web`은 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
 
       - id: new-port
         kind: file
-        file: cart-9090
-        lines: [14, 24]
+        file: catalog-9090
+        lines: [19, 30]
         remarks:
-          14: { en: in the Pod template, ko: Pod 템플릿의 필드 }
-          24: { en: in the Service, ko: Service의 필드 }
+          19: { en: in the Pod template, ko: Pod 템플릿의 필드 }
+          30: { en: in the Service, ko: Service의 필드 }
         takes: 30s
         until:
-          get: deployment/cart
+          get: deployment/catalog
           cel: 'object.spec.template.spec.containers[0].ports[0].containerPort == 8080'
         text:
           en: '**The Pod template names a port too.** We change both numbers from 8080 to 9090.'
           ko: '**Pod 템플릿에도 포트를 적는 곳이 있습니다.** 두 곳 모두 8080에서 9090으로 고칩니다.'
         prose:
-          en: We want to move the cart from 8080 to 9090. Its manifest has that number in two places, so we edit both highlighted lines.
-          ko: '`cart`의 포트를 8080에서 9090으로 옮기려 합니다. 매니페스트에 이 번호가 두 번 나오므로, 강조된 두 줄을 모두 고칩니다.'
+          en: We want to move the catalog from 8080 to 9090. One file holds its Deployment and its Service, separated by a line with `---`. The number appears in each, so we edit both highlighted lines.
+          ko: '`catalog`의 포트를 8080에서 9090으로 옮기려 합니다. 이 파일에는 Deployment와 Service가 `---` 줄을 사이에 두고 함께 들어 있습니다. 양쪽에 번호가 나오므로 강조된 두 줄을 모두 고칩니다.'
 
       - id: container-port
         kind: question
         view: application
         show: service
-        subject: Service/default/cart
+        subject: Service/default/catalog
         do:
-          - apply: cart-9090
+          - apply: catalog-9090
           - wait: 12s
-        until: { ready: deployment/cart }
-        observe: { request: 'http://cart', from: front, cel: ok }
+        until: { ready: deployment/catalog }
+        observe: { request: 'http://catalog', from: web, cel: ok }
         text:
-          en: Does `containerPort` change the port that the cart listens on?
-          ko: '`containerPort`를 고치면 `cart`가 리슨하는 포트도 바뀔까요?'
+          en: We change `containerPort` to 9090. Which port does the app listen on?
+          ko: '`containerPort`를 9090으로 고치면 앱은 어느 포트에서 리슨할까요?'
         prose:
-          en: So far, `containerPort`, the plug, and the port marked “cart listens” all say 8080. Applying our file turns the first two into 9090, and replaces the Pods. Will the plug still fit?
-          ko: 아직은 `containerPort`도, 플러그도, `cart`가 리슨하는 포트도 8080입니다. 고친 파일을 적용하면 앞의 둘은 9090이 되고 Pod도 교체됩니다. 그때도 플러그가 맞을까요?
+          en: So far, `containerPort`, `targetPort`, and the port marked “catalog listens” all say 8080. Applying our file turns the first two into 9090, and replaces the Pods.
+          ko: 아직은 `containerPort`도, `targetPort`도, `catalog`가 리슨하는 포트도 8080입니다. 고친 파일을 적용하면 앞의 둘은 9090이 되고 Pod도 교체됩니다.
         options:
-          - { value: 'true', text: { en: 'Yes, it moves to 9090', ko: 9090으로 바뀜 } }
-          - { value: 'false', text: { en: 'No, it stays on 8080', ko: 그대로 8080 } }
+          - { value: 'false', text: '8080' }
+          - { value: 'true', text: '9090' }
         after:
           en: Connection refused. Only the program can open a port.
           ko: 연결이 거부됩니다. 포트는 프로그램만 열 수 있습니다.
         explanation:
-          en: The plug says 9090, but the program still listens on 8080. `containerPort` only describes a port, and the program never reads it. To move the port, change the program’s own settings.
-          ko: 플러그는 9090인데 프로그램은 여전히 8080에서 리슨합니다. `containerPort`는 포트를 알려 주는 안내문일 뿐, 프로그램은 이 값을 읽지 않습니다. 포트를 옮기려면 프로그램 자체의 설정을 바꿔야 합니다.
+          en: '`targetPort` says 9090, but the program still listens on 8080. `containerPort` only describes a port, and the program never reads it. To move the port, change the program’s own settings.'
+          ko: '`targetPort`는 9090인데 프로그램은 여전히 8080에서 리슨합니다. `containerPort`는 포트를 알려 주는 안내문일 뿐, 프로그램은 이 값을 읽지 않습니다. 포트를 옮기려면 프로그램 자체의 설정을 바꿔야 합니다.'
 
       - id: debug
         kind: do
         view: application
         inside: Pod/default/${{ pod }}
         let:
-          pod: { get: pods, labels: { app: cart }, jsonpath: '{.items[0].metadata.name}' }
+          pod: { get: pods, labels: { app: catalog }, jsonpath: '{.items[0].metadata.name}' }
         do:
           - run: kubectl debug ${{ pod }} --image=busybox -c tools -- sleep 1h
           - wait: 5s
           - run: kubectl exec ${{ pod }} -c tools -- netstat -tln
         output: { lines: [3] }
         until:
-          run: kubectl logs ${{ pod }} -c cart --tail=1 && kubectl exec ${{ pod }} -c tools -- netstat -tln
+          run: kubectl logs ${{ pod }} -c catalog --tail=1 && kubectl exec ${{ pod }} -c tools -- netstat -tln
           matches: '(?s)port 8080.*:8080'
         text:
           en: '**Which port does my app listen on?** Read its logs, or use `kubectl debug`.'
           ko: '**앱이 리슨하는 포트는 어떻게 찾을까요?** 로그를 읽거나 `kubectl debug`를 씁니다.'
         prose:
-          en: 'Try `kubectl logs` first: the cart’s last line names its port. If the logs don’t say, you have to look inside, but many images contain no tools for that. So `kubectl debug` adds an **ephemeral container** that brings its own. Ours is the box named `tools`, kept alive by `sleep`. There, `netstat` lists the open ports, and finds only 8080.'
-          ko: 먼저 `kubectl logs`를 보세요. `cart`는 마지막 줄에 포트를 적어 두었습니다. 로그에 단서가 없으면 안을 들여다봐야 하는데, 진단 도구가 없는 이미지도 많습니다. 그럴 때는 `kubectl debug`로 도구가 든 **임시 컨테이너**를 붙입니다. 그림의 `tools` 상자이고, 바로 끝나지 않게 `sleep`을 실행해 두었습니다. 여기서 열린 포트를 보여 주는 `netstat`을 실행하니 8080만 나옵니다.
+          en: 'Try `kubectl logs` first: the catalog’s last line names its port. If the logs don’t say, you have to look inside, but many images contain no tools for that. So `kubectl debug` adds an **ephemeral container** that brings its own. Ours is the box named `tools`. There, `netstat` lists the open ports, and finds only 8080.'
+          ko: 먼저 `kubectl logs`를 보세요. `catalog`는 마지막 줄에 포트를 적어 두었습니다. 로그에 단서가 없으면 안을 들여다봐야 하는데, 진단 도구가 없는 이미지도 많습니다. 그럴 때는 `kubectl debug`로 도구가 든 **임시 컨테이너**를 붙입니다. 그림의 `tools` 상자입니다. 여기서 열린 포트를 보여 주는 `netstat`을 실행하니 8080만 나옵니다.
 
       - id: localhost
         kind: question
@@ -264,53 +265,53 @@ chapters:
         takes: 90s
         do:
           - run: kubectl exec ${{ pod }} -c tools -- wget -qO- localhost:8080
-          - run: kubectl exec front -- curl -sS localhost:8080
+          - run: kubectl exec web -- curl -sS localhost:8080
             mayFail: true
         until:
           run: kubectl exec ${{ pod }} -c tools -- wget -qO- localhost:8080
-          contains: 'Hostname: cart-'
-        observe: { request: 'http://localhost:8080', from: front, cel: "ok ? 'both' : 'tools'" }
+          contains: 'Hostname: catalog-'
+        observe: { request: 'http://localhost:8080', from: web, cel: "ok ? 'both' : 'tools'" }
         text:
-          en: Who can reach the cart at `localhost:8080`?
-          ko: '`localhost:8080`으로 `cart`에 접속할 수 있는 쪽은 어디일까요?'
+          en: Who can reach the catalog at `localhost:8080`?
+          ko: '`localhost:8080`으로 `catalog`에 접속할 수 있는 쪽은 어디일까요?'
         prose:
-          en: On your laptop, programs call each other at **localhost**, which means “this computer.” The first command tries that from `tools`, in the cart’s Pod. The second tries it from `front`, another Pod. Like `curl`, `wget -qO-` prints a page.
-          ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. 첫 번째 명령은 `cart`와 같은 Pod에 있는 `tools`에서, 두 번째 명령은 다른 Pod인 `front`에서 호출합니다. `wget -qO-`도 `curl`처럼 페이지를 받아 출력합니다.
+          en: On your laptop, programs call each other at **localhost**, which means “this computer.” The first command tries that from `tools`, in the catalog’s Pod. The second tries it from `web`, another Pod.
+          ko: 노트북에서는 “이 컴퓨터”라는 뜻의 **localhost**로 프로그램끼리 호출하곤 합니다. 첫 번째 명령은 `catalog`와 같은 Pod에 있는 `tools`에서, 두 번째 명령은 다른 Pod인 `web`에서 호출합니다.
         options:
           - { value: neither, text: { en: Nobody, ko: 아무도 못 함 } }
           - { value: tools, text: { en: Only tools, ko: tools만 } }
-          - { value: both, text: { en: tools and front, ko: tools와 front } }
+          - { value: both, text: { en: tools and web, ko: tools와 web } }
         after:
           en: In a Pod, `localhost` means that Pod.
           ko: Pod 안에서 `localhost`는 그 Pod 자신입니다.
         explanation:
-          en: The containers in a Pod share one IP address, so `tools` gets the cart’s “Hello, world!” `front` calls only itself, and fails to connect. Between Pods, use the Service’s name.
-          ko: 같은 Pod의 컨테이너는 IP 주소 하나를 함께 쓰므로 `tools`는 `cart`의 응답 “Hello, world!”를 받습니다. `front`는 자기 자신을 호출한 셈이어서 실패합니다. 다른 Pod를 부를 때는 Service의 이름을 쓰세요.
+          en: The containers in a Pod share one IP address, so `tools` gets the catalog’s “Hello, world!” `web` calls only itself, and fails to connect. Between Pods, use the Service’s name.
+          ko: 같은 Pod의 컨테이너는 IP 주소 하나를 함께 쓰므로 `tools`는 `catalog`의 응답 “Hello, world!”를 받습니다. `web`은 자기 자신을 호출한 셈이어서 실패합니다. 다른 Pod를 부를 때는 Service의 이름을 쓰세요.
 
       - id: loopback
         kind: tour
         view: application
         show: service
-        subject: Service/default/cart
+        subject: Service/default/catalog
         do:
-          - run: kubectl delete deployment cart
-          - apply: cart-loopback
+          - run: kubectl delete deployment catalog
+          - apply: catalog-loopback
           - wait: 35s
         until:
-          run: kubectl get deployment cart | grep 1/1 && ! kubectl exec front -- curl -s -m 2 cart
+          run: kubectl get deployment catalog | grep 1/1 && ! kubectl exec web -- curl -s -m 2 catalog
         text:
           en: '**Make your app listen on 0.0.0.0.** On 127.0.0.1, other Pods cannot reach it.'
           ko: '**앱은 0.0.0.0에서 리슨해야 합니다.** 127.0.0.1이면 다른 Pod가 접속하지 못합니다.'
         prose:
-          en: A new version of the cart really does listen on 9090, and `front` is still refused. The Pod is marked “127.0.0.1 only.” That is the address of `localhost`, and the default of many development servers. Tell yours to listen on `0.0.0.0`, which means all of the Pod’s addresses.
-          ko: 새 버전의 `cart`는 정말로 9090에서 리슨하는데도 연결이 거부됩니다. Pod에 적힌 “127.0.0.1 전용”을 보세요. `localhost`의 주소이고, 많은 개발용 서버의 기본값입니다. Pod의 모든 주소를 뜻하는 `0.0.0.0`에서 리슨하도록 앱을 설정하세요.
+          en: A new version of the catalog really does listen on 9090, and `web` is still refused. The Pod is marked “127.0.0.1 only.” That is the address of `localhost`, and the default of many development servers. Tell yours to listen on `0.0.0.0`, which means all of the Pod’s addresses.
+          ko: 새 버전의 `catalog`는 정말로 9090에서 리슨하는데도 연결이 거부됩니다. Pod에 적힌 “127.0.0.1 전용”을 보세요. `localhost`의 주소이고, 많은 개발용 서버의 기본값입니다. Pod의 모든 주소를 뜻하는 `0.0.0.0`에서 리슨하도록 앱을 설정하세요.
 
   - title: { en: Names and namespaces, ko: 이름과 네임스페이스 }
     parts: []
     start:
       steps:
-        - run: kubectl run front --image=nginx:1.27
-        - apply: cart
+        - run: kubectl run web --image=nginx:1.27
+        - apply: catalog
         - wait: 8s
     steps:
       - id: dns
@@ -318,34 +319,16 @@ chapters:
         scene: lookup
         beat: answer
         let:
-          address: { get: service/cart, jsonpath: '{.spec.clusterIP}' }
+          address: { get: service/catalog, jsonpath: '{.spec.clusterIP}' }
         do:
-          - run: kubectl exec front -- curl -s cart
-        until: { run: kubectl exec front -- getent hosts cart, contains: '${{ address }}' }
+          - run: kubectl exec web -- curl -s catalog
+        until: { run: kubectl exec web -- getent hosts catalog, contains: '${{ address }}' }
         text:
-          en: '**DNS turns a Service’s name into its IP.** Your code only needs to say `cart`.'
-          ko: '**DNS가 Service 이름을 IP로 바꿔 줍니다.** 코드에는 `cart`만 적으면 됩니다.'
+          en: '**DNS turns a Service’s name into its IP.** Your code only needs to say `catalog`.'
+          ko: '**DNS가 Service 이름을 IP로 바꿔 줍니다.** 코드에는 `catalog`만 적으면 됩니다.'
         prose:
-          en: 'With the cart repaired, one puzzle remains: how does `front` learn the cluster IP? **DNS** is a phone book for networks, and the cluster’s DNS server, **CoreDNS**, has an entry for every Service. `front` asks for `cart`, and gets back the address marked “ClusterIP.”'
-          ko: '`cart`는 원래대로 고쳐 두었습니다. 그런데 `front`는 클러스터 IP를 어떻게 알까요? **DNS**는 네트워크의 전화번호부이고, 클러스터의 DNS 서버인 **CoreDNS**에는 모든 Service가 올라 있습니다. `cart`라는 이름을 물으니 “ClusterIP”라고 표시된 주소가 돌아옵니다.'
-
-      - id: headless
-        kind: scene
-        scene: lookup
-        beat: answer
-        do:
-          - run: kubectl expose deployment cart --name=peers --cluster-ip=None
-          - wait: 2s
-          - run: kubectl exec front -- curl -s peers:8080
-        until:
-          run: kubectl exec front -- getent hosts peers | grep -c 10.244.
-          equals: 2
-        text:
-          en: '**A headless Service has no cluster IP.** DNS returns the Pods’ own addresses.'
-          ko: '**헤드리스 Service에는 클러스터 IP가 없습니다.** DNS가 Pod의 주소를 직접 알려 줍니다.'
-        prose:
-          en: 'Sometimes a caller needs one particular Pod, such as one member of a database, and a shared address gets in the way. Setting `clusterIP: None` makes a **headless Service**. We look up ours, `peers`, and the response now says “Pod IP,” with one address for each ready Pod.'
-          ko: '여러 Pod로 이루어진 데이터베이스에서는 접속할 Pod를 직접 골라야 할 때도 있습니다. 이럴 때 `clusterIP: None`을 적으면 **헤드리스 Service**가 됩니다. 그렇게 만든 `peers`를 조회하니 응답이 “Pod IP”로 바뀌었습니다. 준비된 Pod의 주소가 모두 돌아옵니다.'
+          en: 'With the catalog repaired, one puzzle remains: how does `web` learn the cluster IP? **DNS** is a phone book for networks, and the cluster’s DNS server, **CoreDNS**, has an entry for every Service. `web` asks for `catalog`, and gets back the address marked “ClusterIP.”'
+          ko: '`catalog`는 원래대로 고쳐 두었습니다. 그런데 `web`은 클러스터 IP를 어떻게 알까요? **DNS**는 네트워크의 전화번호부이고, 클러스터의 DNS 서버인 **CoreDNS**에는 모든 Service가 올라 있습니다. `catalog`라는 이름을 물으니 “ClusterIP”라고 표시된 주소가 돌아옵니다.'
 
       - id: namespaces
         kind: do
@@ -362,8 +345,8 @@ chapters:
           en: '**A namespace is a folder for objects.** Choose one with `-n`.'
           ko: '**네임스페이스는 오브젝트를 담는 폴더입니다.** `-n`으로 고릅니다.'
         prose:
-          en: A payments team arrives, and gets its own **namespace**, `billing`. Names only have to be unique within a namespace, so the team can reuse ours. Our shop is in `default`, where kubectl looks unless you add `-n billing`, or `-A` for all namespaces. Deleting a namespace deletes everything in it.
-          ko: 새로 합류한 결제 팀에 `billing`이라는 **Namespace**(네임스페이스)를 만들어 줍니다. 그 안에서는 우리와 같은 이름을 써도 됩니다. kubectl은 기본으로 쇼핑몰이 있는 `default`만 보므로, 다른 곳은 `-n billing`, 전체는 `-A`를 붙여서 봅니다. 네임스페이스를 지우면 안에 든 것도 모두 지워집니다.
+          en: A payments team arrives, and gets its own **namespace**, `billing`. Names only have to be unique within a namespace, so the team can reuse ours. Our shop is in `default`, where kubectl looks unless you add `-n billing`, or `-A` for all namespaces. Deleting a namespace deletes everything in it. Kubernetes uses `kube-system` for its programs, `kube-public` for public information, and `kube-node-lease` for nodes’ heartbeats.
+          ko: 새로 합류한 결제 팀에 `billing`이라는 **Namespace**(네임스페이스)를 만들어 줍니다. 그 안에서는 우리와 같은 이름을 써도 됩니다. kubectl은 기본으로 쇼핑몰이 있는 `default`만 보므로, 다른 곳은 `-n billing`, 전체는 `-A`를 붙여서 봅니다. 네임스페이스를 지우면 안에 든 것도 모두 지워집니다. `kube-system`에는 클러스터의 프로그램이, `kube-public`에는 공개 정보가, `kube-node-lease`에는 노드의 생존 신호가 들어 있습니다.
 
       - id: same-cluster
         kind: question
@@ -393,8 +376,8 @@ chapters:
           en: All namespaces share one cluster’s nodes.
           ko: 모든 네임스페이스가 한 클러스터의 노드를 함께 씁니다.
         explanation:
-          en: The Pod `pay`, marked “billing,” shares a worker with one of ours. Nodes belong to no namespace, so if this one fails, both teams lose a Pod.
-          ko: '“billing”이라고 표시된 `pay`가 우리 Pod와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 이 노드가 고장 나면 두 팀 모두 Pod를 잃습니다.'
+          en: The Pod `pay`, marked “billing,” shares a worker with one of ours. Nodes belong to no namespace, so if this one fails, both teams lose a Pod. For separate nodes, you need a second cluster, which the laptop tool minikube calls a profile.
+          ko: “billing”이라고 표시된 `pay`가 우리 Pod와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 이 노드가 고장 나면 두 팀 모두 Pod를 잃습니다. 노드까지 나누려면 클러스터를 따로 만들어야 합니다. 노트북용 도구인 minikube에서는 이런 클러스터 하나하나를 프로필이라고 합니다.
 
       - id: short-name
         kind: scene
@@ -403,54 +386,33 @@ chapters:
         do:
           - run: kubectl -n billing expose pod pay --port=80
           - wait: 2s
-          - run: kubectl exec front -- curl -sS pay
+          - run: kubectl exec web -- curl -sS pay
             mayFail: true
         until:
           request: 'http://pay'
-          from: front
+          from: web
           cel: "output.contains('Could not resolve host')"
         command: kubectl -n billing expose pod pay --port=80
         text:
-          en: '**A short name works only in its own namespace.** `pay` is in `billing`, so `front` gets “Could not resolve host.”'
-          ko: '**짧은 이름은 같은 네임스페이스에서만 찾습니다.** `pay`는 `billing`에 있어서 `front`가 조회에 실패합니다.'
+          en: '**A short name works only in its own namespace.** `pay` is in `billing`, so `web` gets “Could not resolve host.”'
+          ko: '**짧은 이름은 같은 네임스페이스에서만 찾습니다.** `pay`는 `billing`에 있어서 `web`이 조회에 실패합니다.'
         prose:
-          en: 'The team adds a Service in `billing`, and `front` calls `pay`. A Pod completes a short name by trying a list of endings, its **search domains**. The first one says `default`, and the others name no namespace. So CoreDNS responds with NXDOMAIN: no such name.'
-          ko: 결제 팀이 `billing`에 Service를 만들었으니 `front`에서 `pay`를 호출해 봅니다. Pod는 짧은 이름 뒤에 **검색 도메인**을 하나씩 붙여 가며 조회합니다. 첫 번째는 `default`로 시작하고, 나머지에는 네임스페이스가 들어 있지 않습니다. 그래서 그런 이름이 없다는 뜻의 NXDOMAIN만 돌아옵니다.
+          en: 'The team adds a Service in `billing`, and `web` calls `pay`. A Pod completes a short name by trying a list of endings, its **search domains**. The first one says `default`, and the others name no namespace. So CoreDNS responds with NXDOMAIN: no such name.'
+          ko: 결제 팀이 `billing`에 Service를 만들었으니 `web`에서 `pay`를 호출해 봅니다. Pod는 짧은 이름 뒤에 **검색 도메인**을 하나씩 붙여 가며 조회합니다. 첫 번째는 `default`로 시작하고, 나머지에는 네임스페이스가 들어 있지 않습니다. 그래서 그런 이름이 없다는 뜻의 NXDOMAIN만 돌아옵니다.
 
       - id: full-name
         kind: scene
         scene: lookup
         beat: answer
         do:
-          - run: kubectl exec front -- curl -s pay.billing
-        until: { request: 'http://pay.billing.svc.cluster.local', from: front }
+          - run: kubectl exec web -- curl -s pay.billing
+        until: { request: 'http://pay.billing.svc.cluster.local', from: web }
         text:
           en: '**To call a Service in another namespace, name both.** `pay.billing` works from any namespace.'
-          ko: '**다른 네임스페이스의 Service는 소속까지 적습니다.** `pay.billing`은 어느 네임스페이스에서나 쓸 수 있습니다.'
+          ko: '**다른 네임스페이스의 Service는 이름 뒤에 네임스페이스를 붙입니다.** `pay.billing`은 어느 네임스페이스에서나 쓸 수 있습니다.'
         prose:
           en: 'With `pay.billing`, the first try misses, but the second returns an address. It spells out the full name, `pay.billing.svc.cluster.local`: the Service, its namespace, `svc` for Service, and the cluster’s domain.'
           ko: '`pay.billing`으로 호출하니 첫 시도는 빗나가지만 두 번째에 주소를 받습니다. 이때 완성된 `pay.billing.svc.cluster.local`이 전체 이름입니다. Service 이름, 네임스페이스, Service를 뜻하는 `svc`, 클러스터의 도메인 순서입니다.'
-
-      - id: no-dns
-        kind: scene
-        scene: lookup
-        beat: fail
-        do:
-          - run: kubectl -n kube-system scale deployment coredns --replicas=0
-          - wait: 10s
-          - run: kubectl exec front -- curl -s ${{ address }}
-          - run: kubectl exec front -- curl -sS cart
-            mayFail: true
-        output: { of: '${{ address }}', lines: [1] }
-        until:
-          run: "kubectl exec front -- sh -c 'curl -s cart || echo unresolved; curl -s ${{ address }}'"
-          matches: 'unresolved\s+Hello'
-        text:
-          en: '**If IPs work but names don’t, check CoreDNS.** It runs in Pods too.'
-          ko: '**IP로는 되고 이름으로는 안 되면 CoreDNS를 봅니다.** CoreDNS도 Pod로 실행됩니다.'
-        prose:
-          en: CoreDNS is an ordinary Deployment in `kube-system`. We scale it to zero, and even the lookup of `cart` ends in REJECT. The cart’s cluster IP still works, because it needs no lookup. So when a name fails, try the IP address. If that works, the problem is in DNS.
-          ko: CoreDNS는 `kube-system`에 있는 평범한 Deployment입니다. 0개로 줄이자 `cart` 조회마저 REJECT로 거부됩니다. 그래도 조회가 필요 없는 클러스터 IP로는 접속됩니다. 이름으로 안 되면 IP로 호출해 보세요. IP로는 된다면 DNS 문제입니다.
 
       - id: recap
         kind: recap
@@ -465,8 +427,8 @@ chapters:
             ko: '**셀렉터**는 레이블만 보고 엔드포인트를 고릅니다.'
           - en: '**targetPort** must be the port that the program listens on.'
             ko: '**targetPort**는 프로그램이 리슨하는 포트여야 합니다.'
-          - en: '**DNS** finds `cart` in your namespace, and `pay.billing` from any.'
-            ko: '**DNS** 이름은 같은 네임스페이스면 `cart`, 다르면 `pay.billing`입니다.'
+          - en: '**DNS** finds `catalog` in your namespace, and `pay.billing` from any.'
+            ko: '**DNS** 이름은 같은 네임스페이스면 `catalog`, 다르면 `pay.billing`입니다.'
           - en: '**Namespaces** separate names, and share the nodes.'
             ko: '**네임스페이스**는 이름을 나누고, 노드는 함께 씁니다.'
         prose:
@@ -490,69 +452,86 @@ chapters:
               en: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
               ko: https://kubernetes.io/ko/docs/tasks/debug/debug-application/debug-service/
 files:
-  cart: |
+  catalog: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: cart}
+    metadata:
+      name: catalog
     spec:
       replicas: 2
-      selector: {matchLabels: {app: cart}}
+      selector:
+        matchLabels:
+          app: catalog
       template:
-        metadata: {labels: {app: cart}}
+        metadata:
+          labels:
+            app: catalog
         spec:
           containers:
-            - name: cart
+            - name: catalog
               image: gcr.io/google-samples/hello-app:1.0
               ports:
                 - containerPort: 8080
     ---
     apiVersion: v1
     kind: Service
-    metadata: {name: cart}
+    metadata:
+      name: catalog
     spec:
-      clusterIP: 10.109.33.191
-      selector: {app: cart}
+      selector:
+        app: catalog
       ports:
         - port: 80
           targetPort: 8080
-  cart-9090: |
+  catalog-9090: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: cart}
+    metadata:
+      name: catalog
     spec:
       replicas: 2
-      selector: {matchLabels: {app: cart}}
+      selector:
+        matchLabels:
+          app: catalog
       template:
-        metadata: {labels: {app: cart}}
+        metadata:
+          labels:
+            app: catalog
         spec:
           containers:
-            - name: cart
+            - name: catalog
               image: gcr.io/google-samples/hello-app:1.0
               ports:
                 - containerPort: 9090
     ---
     apiVersion: v1
     kind: Service
-    metadata: {name: cart}
+    metadata:
+      name: catalog
     spec:
-      clusterIP: 10.109.33.191
-      selector: {app: cart}
+      selector:
+        app: catalog
       ports:
         - port: 80
           targetPort: 9090
-  cart-loopback: |
+  catalog-loopback: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: cart}
+    metadata:
+      name: catalog
     spec:
-      selector: {matchLabels: {app: cart}}
+      selector:
+        matchLabels:
+          app: catalog
       template:
-        metadata: {labels: {app: cart}}
+        metadata:
+          labels:
+            app: catalog
         spec:
           containers:
-            - name: cart
+            - name: catalog
               image: hashicorp/http-echo:1.0
-              command: [/http-echo, -text=cart, '-listen=127.0.0.1:9090']
+              command: [/http-echo, -text=catalog, '-listen=127.0.0.1:9090']
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>
@@ -578,16 +557,16 @@ files:
       <path class="water" d="M8 120q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="168" cy="270" r="3.5"/><circle class="panel" cx="158" cy="261" r="2"/>
       <path class="lit" d="M28 4h212q14 0 14 14v26q0 14-14 14H96L76 168 68 58H28q-14 0-14-14V18q0-14 14-14z"/>
-      <text class="middle" x="134" y="37" font-size="18">“Where is cart now?”</text>
-      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">front</text>
+      <text class="middle" x="134" y="37" font-size="18">“Where is catalog now?”</text>
+      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">web</text>
       <circle class="green" cx="76" cy="226" r="8"/><path class="tick" d="M72 226l3 3 5-6"/>
       <path class="wire" d="M132 213h54"/>
       <path class="wire" stroke-dasharray="2 6" d="M208 213v-27q0-14 14-14h66M208 213v27q0 14 14 14h66"/>
       <circle class="kernel" cx="208" cy="213" r="22"/><text class="middle blue" x="208" y="222" font-size="26">?</text>
       <rect class="gone" x="292" y="139" width="152" height="66" rx="10"/>
-      <text class="middle dim" x="368" y="166">cart · deleted</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
+      <text class="middle dim" x="368" y="166">catalog · deleted</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
       <rect class="running" x="292" y="221" width="152" height="66" rx="10"/>
-      <text class="middle" x="368" y="248">cart · new</text><text class="middle green" x="368" y="272">10.244.2.3</text>
+      <text class="middle" x="368" y="248">catalog · new</text><text class="middle green" x="368" y="272">10.244.2.3</text>
     </svg>
   cover-ko: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -614,14 +593,14 @@ files:
       <path class="water" d="M8 120q16-9 32 0t32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0 32 0V293q0 7-7 7H15q-7 0-7-7z"/>
       <circle class="panel" cx="168" cy="270" r="3.5"/><circle class="panel" cx="158" cy="261" r="2"/>
       <path class="lit" d="M28 4h212q14 0 14 14v26q0 14-14 14H96L76 168 68 58H28q-14 0-14-14V18q0-14 14-14z"/>
-      <text class="middle" x="134" y="37" font-size="18">“cart가 어디 갔지?”</text>
-      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">front</text>
+      <text class="middle" x="134" y="37" font-size="18">“catalog가 어디 갔지?”</text>
+      <rect class="running" x="20" y="182" width="112" height="62" rx="10"/><text class="middle" x="76" y="207">web</text>
       <circle class="green" cx="76" cy="226" r="8"/><path class="tick" d="M72 226l3 3 5-6"/>
       <path class="wire" d="M132 213h54"/>
       <path class="wire" stroke-dasharray="2 6" d="M208 213v-27q0-14 14-14h66M208 213v27q0 14 14 14h66"/>
       <circle class="kernel" cx="208" cy="213" r="22"/><text class="middle blue" x="208" y="222" font-size="26">?</text>
       <rect class="gone" x="292" y="139" width="152" height="66" rx="10"/>
-      <text class="middle dim" x="368" y="166">cart · 삭제됨</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
+      <text class="middle dim" x="368" y="166">catalog · 삭제됨</text><text class="middle dim struck" x="368" y="190">10.244.1.2</text>
       <rect class="running" x="292" y="221" width="152" height="66" rx="10"/>
-      <text class="middle" x="368" y="248">cart · 새 Pod</text><text class="middle green" x="368" y="272">10.244.2.3</text>
+      <text class="middle" x="368" y="248">catalog · 새 Pod</text><text class="middle green" x="368" y="272">10.244.2.3</text>
     </svg>

@@ -11,9 +11,9 @@ chapters:
       nodes: [name: worker-1, name: worker-2]
       steps:
         - run: kubectl cordon worker-2
-        - apply: shop
+        - apply: web
         - wait: 10s
-        - run: kubectl exec deploy/shop -- sh -c 'mkdir /data; touch /data/orders'
+        - run: kubectl exec deploy/web -- sh -c 'mkdir /data; touch /data/orders'
     steps:
       - id: start
         kind: title
@@ -34,7 +34,7 @@ chapters:
         kind: question
         view: application
         show: storage
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         let:
           pod: { get: pods }
         do:
@@ -43,7 +43,7 @@ chapters:
         until:
           ready: pod/${{ pod }}
           cel: object.status.containerStatuses[0].restartCount == 1
-        observe: { run: kubectl exec deploy/shop -- ls /data/orders, cel: ok }
+        observe: { run: kubectl exec deploy/web -- ls /data/orders, cel: ok }
         text:
           en: Does a container keep its files when it restarts?
           ko: 컨테이너가 재시작되어도 파일이 남을까요?
@@ -51,8 +51,8 @@ chapters:
           en: The arrow leads from the path that the app sees, `/data`, to where `orders` is really stored. In a moment, the app will crash and restart in the same Pod.
           ko: 화살표는 앱이 보는 경로 `/data`에서 `orders` 파일이 실제로 저장된 곳으로 이어집니다. 잠시 뒤 앱이 비정상 종료되고, 같은 Pod 안에서 재시작됩니다.
         options:
-          - { value: 'true', text: { en: The files stay, ko: 남음 } }
-          - { value: 'false', text: { en: The files are lost, ko: 사라짐 } }
+          - { value: 'true', text: { en: 'Yes, they stay', ko: 남음 } }
+          - { value: 'false', text: { en: 'No, they are lost', ko: 사라짐 } }
         after:
           en: A restart makes a new container from the image.
           ko: 재시작하면 이미지에서 컨테이너를 새로 만듭니다.
@@ -64,31 +64,31 @@ chapters:
         kind: do
         view: application
         show: storage
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         yaml: true
         do:
           - apply: with-empty-dir
           - wait: 6s
-          - run: kubectl exec deploy/shop -- touch /data/orders /tmp/notes
-        until: { run: kubectl exec deploy/shop -- ls /data/orders /tmp/notes }
+          - run: kubectl exec deploy/web -- touch /data/orders /tmp/notes
+        until: { run: kubectl exec deploy/web -- ls /data/orders /tmp/notes }
         text:
           en: '**A volume keeps files outside the container.** It appears at its `mountPath`.'
           ko: '**볼륨은 파일을 컨테이너 밖에 둡니다.** 앱에는 `mountPath`의 폴더로 보입니다.'
         prose:
-          en: 'To get the file out of the container, we **mount** a **volume**: outside storage that the app sees as a folder. `volumes` says what it is, and `volumeMounts` says where it appears. Ours is an **emptyDir**, a folder that belongs to the Pod. The arrow from `/data` now leaves the container. Other paths, such as `/tmp`, still end inside it. `touch` creates an empty file in each place.'
-          ko: 파일을 컨테이너 밖에 두려면 **볼륨**이 필요합니다. 컨테이너에 폴더처럼 붙여 쓰는 저장 공간이고, 이렇게 붙이는 일을 **마운트**라고 합니다. 무엇을 붙일지는 `volumes`에, 어디에 붙일지는 `volumeMounts`에 적습니다. Pod에 딸린 폴더인 **emptyDir**을 붙이자 `/data`의 화살표가 컨테이너를 벗어납니다. `/tmp` 같은 다른 경로는 여전히 컨테이너 안입니다. 두 곳에 `touch`로 빈 파일을 하나씩 만들었습니다.
+          en: 'To get the file out of the container, we **mount** a **volume**: outside storage that the app sees as a folder. `volumes` says what it is, and `volumeMounts` says where it appears. Ours is an **emptyDir**, a folder that belongs to the Pod. The arrow from `/data` now leaves the container. Other paths, such as `/tmp`, still end inside it.'
+          ko: 파일을 컨테이너 밖에 두려면 **볼륨**이 필요합니다. 컨테이너에 폴더처럼 붙여 쓰는 저장 공간이고, 이렇게 붙이는 일을 **마운트**라고 합니다. 무엇을 붙일지는 `volumes`에, 어디에 붙일지는 `volumeMounts`에 적습니다. Pod에 딸린 폴더인 **emptyDir**을 붙이자 `/data`의 화살표가 컨테이너를 벗어납니다. `/tmp` 같은 다른 경로는 여전히 컨테이너 안입니다.
 
       - id: empty-dir
         kind: do
         view: application
         show: storage
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         takes: 30s
         do:
-          - run: kubectl delete pod -l app=shop --wait=false
+          - run: kubectl delete pod -l app=web --wait=false
           - wait: 4s
         until:
-          { run: kubectl exec deploy/shop -- find /data /tmp -type f, cel: "ok && output == ''" }
+          { run: kubectl exec deploy/web -- find /data /tmp -type f, cel: "ok && output == ''" }
         text:
           en: '**An emptyDir is deleted with its Pod.** The next Pod gets an empty one.'
           ko: '**emptyDir은 Pod와 함께 삭제됩니다.** 새 Pod는 빈 폴더를 받습니다.'
@@ -100,27 +100,27 @@ chapters:
         kind: do
         view: application
         show: storage
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         takes: 30s
         yaml: true
         do:
           - apply: with-host-path
           - wait: 6s
-          - run: kubectl exec deploy/shop -- touch /data/orders
+          - run: kubectl exec deploy/web -- touch /data/orders
         until:
           run: kubectl get pods -o wide | grep 'Running.*worker-1' && ssh worker-1 ls /srv/shop/orders
         text:
           en: '**A hostPath is a folder on the node.** It outlives the Pod.'
           ko: '**hostPath는 노드에 있는 폴더입니다.** Pod를 지워도 남습니다.'
         prose:
-          en: We go one box further out. A **hostPath** volume mounts one of the node’s own folders, here `/srv/shop`. We save `orders` again, and it lands outside the Pod, on `worker-1`.
-          ko: 상자를 하나 더 벗어나 보겠습니다. **hostPath** 볼륨은 노드의 폴더를 그대로 마운트합니다. `orders`를 다시 저장하니 이번에는 Pod 밖, `worker-1`의 `/srv/shop`에 들어갑니다.
+          en: 'We go one box further out. A **hostPath** volume mounts one of the node’s own folders, here `/srv/shop`. We save `orders` again, and it lands outside the Pod, on `worker-1`. Avoid hostPath in real apps: it can hand an intruder the node’s own files, including its credentials.'
+          ko: 상자를 하나 더 벗어나 보겠습니다. **hostPath** 볼륨은 노드의 폴더를 그대로 마운트합니다. `orders`를 다시 저장하니 이번에는 Pod 밖, `worker-1`의 `/srv/shop`에 들어갑니다. 실제 앱에서는 hostPath를 피하세요. 앱이 뚫리면 노드의 파일과 인증 정보까지 넘어갈 수 있습니다.
 
       - id: other-node
         kind: question
         view: application
         show: storage
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         do:
           - run: kubectl uncordon worker-2
           - run: kubectl drain worker-1 --ignore-daemonsets
@@ -128,7 +128,7 @@ chapters:
         until:
           run: kubectl get pods -o wide | grep 'Running.*worker-2' && ssh worker-1 ls /srv/shop/orders
         observe:
-          run: kubectl exec deploy/shop -- ls /data
+          run: kubectl exec deploy/web -- ls /data
           cel: "!ok ? 'fails' : output == '' ? 'empty' : 'file'"
         text:
           en: If the next Pod runs on another node, what does it find in the hostPath?
@@ -159,6 +159,7 @@ chapters:
         do:
           - apply: shared
         until: { get: pv/shared, jsonpath: '{.status.phase}', equals: Available }
+        yaml: { lines: [6, 8, 10, 12, 13] }
         text:
           en: '**A PersistentVolume (PV) points to storage.** This one describes an NFS file server.'
           ko: '**PersistentVolume(PV)은 스토리지를 가리킵니다.** 이 PV에는 NFS 파일 서버의 정보가 담겨 있습니다.'
@@ -175,6 +176,7 @@ chapters:
           - apply: large-claim
           - wait: 2s
         until: { get: pvc/data, jsonpath: '{.status.phase}', equals: Pending }
+        yaml: { lines: [1, 2, 4, 6, 8, 11] }
         text:
           en: '**A claim (PVC) stays Pending until a PV fits.** We ask for 10Gi, and there is only 5Gi.'
           ko: '**맞는 PV가 없으면 PVC는 Pending입니다.** 10Gi를 요청했는데 5Gi뿐입니다.'
@@ -192,9 +194,10 @@ chapters:
           - wait: 1s
           - apply: with-claim
           - wait: 12s
-          - run: kubectl exec deploy/shop -- touch /data/orders
+          - run: kubectl exec deploy/web -- touch /data/orders
         until:
           { get: pvc/data, jsonpath: '{.status.phase} {.spec.volumeName}', equals: Bound shared }
+        yaml: { slide: false, lines: [32, 36] }
         text:
           en: '**A PV offers storage, and a PVC asks for it.** The Pod names only the claim.'
           ko: '**PV는 제공하는 쪽, PVC는 요청하는 쪽입니다.** Pod에는 PVC의 이름만 적습니다.'
@@ -209,7 +212,7 @@ chapters:
         subject: PersistentVolumeClaim/default/data
         takes: 30s
         do:
-          - run: kubectl scale deployment shop --replicas=2
+          - run: kubectl scale deployment web --replicas=2
           - wait: 1s
         until: { run: kubectl get pods -o wide, matches: ContainerCreating.*worker-2 }
         text:
@@ -236,8 +239,8 @@ chapters:
           en: The first Pod already has the volume mounted on `worker-1`. The second is on `worker-2`, where the hostPath let us down. Will it start, and find `orders`?
           ko: 볼륨은 이미 `worker-1`의 Pod가 쓰고 있습니다. hostPath는 노드가 달라지자 소용이 없었는데, 이번에는 어떨까요? `worker-2`의 Pod도 실행되어 `orders`를 볼 수 있을까요?
         options:
-          - { value: 2, text: { en: Both see it, ko: 둘 다 보임 } }
-          - { value: 1, text: { en: Only the first sees it, ko: 첫 Pod에서만 보임 } }
+          - { value: 2, text: { en: 'Yes, both see it', ko: 둘 다 보임 } }
+          - { value: 1, text: { en: 'No, only the first', ko: 첫 Pod에서만 보임 } }
         after:
           en: With ReadWriteMany, many nodes can mount one volume.
           ko: ReadWriteMany 볼륨은 여러 노드가 함께 마운트합니다.
@@ -263,6 +266,7 @@ chapters:
           - apply: disk-claim
           - wait: 2s
         until: { run: kubectl describe pvc data, matches: '(?s)Pending.*WaitForFirstConsumer' }
+        yaml: { lines: [6, 8] }
         text:
           en: '**A StorageClass creates PVs on demand.** With `WaitForFirstConsumer`, it waits for a Pod.'
           ko: '**StorageClass는 PV를 자동으로 만듭니다.** `WaitForFirstConsumer`이면 Pod를 기다립니다.'
@@ -281,8 +285,8 @@ chapters:
           - run: kubectl exec deploy/db -- touch /data/orders
         until: { get: volumeattachments, jsonpath: '{.items[*].spec.nodeName}', equals: worker-1 }
         text:
-          en: '**A cloud disk is attached to a node.** A CSI driver creates it and plugs it in.'
-          ko: '**클라우드 디스크는 노드에 연결됩니다.** CSI 드라이버가 만들어서 꽂아 줍니다.'
+          en: '**A cloud disk is attached to a node.** A CSI driver creates it and attaches it.'
+          ko: '**클라우드 디스크는 노드에 연결됩니다.** CSI 드라이버가 만들어서 연결해 줍니다.'
         prose:
           en: The Pod arrives, and the class’s **CSI driver**, a plugin that talks to the cloud, creates a 1Gi disk. The cable shows that it is **attached** to `worker-1`, like a USB drive. Check what your own class creates. On a laptop cluster, it is usually just a folder on one node.
           ko: Pod가 생기자 클라우드와 통신하는 플러그인인 **CSI 드라이버**가 1Gi 디스크를 만들었습니다. 그림의 케이블은 이 디스크가 외장 하드처럼 `worker-1`에 **연결**(attach)되었다는 뜻입니다. 무엇이 만들어지는지는 클래스마다 다릅니다. 노트북의 실습용 클러스터라면 대개 노드의 폴더일 뿐입니다.
@@ -303,11 +307,11 @@ chapters:
           en: '**A full disk does not grow by itself.** Writes fail with `No space left on device`.'
           ko: '**디스크는 가득 차도 저절로 늘지 않습니다.** `No space left on device` 오류가 납니다.'
         prose:
-          en: Business is good, and we try to write 1,500Mi of orders. (`dd` fakes them with 1,500 blocks of zeros.) The disk fills up at 1Gi, and the rest is rejected. The Pod still says Running, so its status gives you no warning.
-          ko: 장사가 잘되어 주문 1,500Mi를 저장하려 합니다. 실제 주문 대신 `dd`로 0을 1Mi씩 1,500번 씁니다. 디스크는 1Gi에서 가득 차고 나머지는 쓰지 못합니다. 그래도 Pod는 Running이어서, 상태만 봐서는 알아챌 수 없습니다.
+          en: Business is good, and we try to write 1,500Mi of orders. The disk fills up at 1Gi, and the rest is rejected. The Pod still says Running, so its status gives you no warning.
+          ko: 장사가 잘되어 주문 1,500Mi를 저장하려 합니다. 디스크는 1Gi에서 가득 차고 나머지는 쓰지 못합니다. 그래도 Pod는 Running이어서, 상태만 봐서는 알아챌 수 없습니다.
 
       - id: expand
-        kind: do
+        kind: question
         view: application
         show: storage
         subject: PersistentVolumeClaim/default/data
@@ -317,12 +321,23 @@ chapters:
         until:
           run: kubectl get pvc,pods && kubectl exec deploy/db -- df /data
           matches: '(?s)Bound[^\n]* 2Gi .*Running +0 .* (4[89]|5[0-2])%'
+        observe: { run: kubectl get pvc data, cel: output.contains('2Gi') }
+        yaml: { slide: false }
         text:
-          en: '**To resize a volume, raise the PVC’s request.** It can grow, but never shrink.'
-          ko: '**용량을 늘리려면 PVC를 고칩니다.** 늘릴 수는 있어도 줄일 수는 없습니다.'
+          en: Can we resize a volume while its Pod is running?
+          ko: Pod가 실행 중인 채로 볼륨의 용량을 늘릴 수 있을까요?
         prose:
-          en: 'We change the claim to 2Gi. The PV and the disk follow while the Pod keeps running, and the gauge drops to half. This needs `allowVolumeExpansion: true` in the StorageClass. There is no way back to a smaller disk.'
-          ko: 'PVC의 요청을 2Gi로 고칩니다. Pod가 실행 중인 채로 PV와 디스크가 따라 커져, 사용량 막대가 절반으로 내려갔습니다. StorageClass에 `allowVolumeExpansion: true`가 있어야 하고, 한번 늘린 디스크는 줄일 수 없습니다.'
+          en: 'We raise the PVC’s request to 2Gi, and leave the Pod alone. Our StorageClass has `allowVolumeExpansion: true`.'
+          ko: 'Pod는 그대로 두고 PVC의 요청만 2Gi로 고칩니다. StorageClass에는 `allowVolumeExpansion: true`가 적혀 있습니다.'
+        options:
+          - { value: 'false', text: { en: 'No, it needs a new Pod', ko: Pod를 교체해야 함 } }
+          - { value: 'true', text: { en: 'Yes, it grows', ko: 그대로 늘어남 } }
+        after:
+          en: Raise the PVC’s request, and the disk grows.
+          ko: PVC를 고치면 디스크가 따라 커집니다.
+        explanation:
+          en: 'The PV and the disk follow while the Pod keeps running, and the gauge drops to half. There is no way back: a volume can never shrink.'
+          ko: 재시작 없이 PV와 디스크가 커져, 사용량 막대가 절반으로 내려갔습니다. 한번 늘린 디스크는 줄일 수 없습니다.
 
       - id: read-write-once
         kind: do
@@ -337,11 +352,11 @@ chapters:
           run: kubectl get pods -o wide; kubectl get events
           matches: '(?s)ContainerCreating[^\n]*worker-2.*Multi-Attach error'
         text:
-          en: '**A ReadWriteOnce disk has one cable.** Asking for another gives a Multi-Attach error.'
-          ko: '**ReadWriteOnce 디스크는 케이블이 하나입니다.** 더 연결하려 하면 Multi-Attach 오류가 납니다.'
+          en: '**A ReadWriteOnce disk cannot be attached twice.** A second node gets a Multi-Attach error.'
+          ko: '**ReadWriteOnce 디스크는 동시에 두 곳에 연결할 수 없습니다.** 다른 노드에서는 Multi-Attach 오류가 납니다.'
         prose:
-          en: A second replica worked with the file server, so we open `worker-2` to new Pods (`uncordon`) and try one there. The new Pod is stuck in ContainerCreating, with a Multi-Attach error. This disk’s access mode is **ReadWriteOnce** (RWO), and its only cable is in use.
-          ko: 닫아 두었던 노드를 `uncordon`으로 열고 이번에도 레플리카를 2개로 늘려 봅니다. 그런데 `worker-2`의 Pod가 Multi-Attach 오류를 내며 ContainerCreating에 머뭅니다. 이 디스크의 접근 모드는 **ReadWriteOnce**(RWO)이고, 하나뿐인 케이블은 이미 쓰이고 있습니다.
+          en: A second replica worked with the file server, so we open `worker-2` to new Pods (`uncordon`) and try one there. The new Pod is stuck in ContainerCreating, with a Multi-Attach error (“Waiting for detach” from Kubernetes 1.37). This disk’s access mode is **ReadWriteOnce** (RWO), and it is already attached to `worker-1`.
+          ko: 닫아 두었던 노드를 `uncordon`으로 열고 이번에도 레플리카를 2개로 늘려 봅니다. 그런데 `worker-2`의 Pod가 Multi-Attach 오류를 내며 ContainerCreating에 머뭅니다. 이 디스크의 접근 모드는 **ReadWriteOnce**(RWO)이고, 이미 `worker-1`에 연결되어 있기 때문입니다. 쿠버네티스 1.37부터는 오류 문구가 “Waiting for detach”입니다.
 
       - id: lost-node
         kind: question
@@ -361,20 +376,20 @@ chapters:
         until: { get: pods, jsonpath: '{.items[*].spec.nodeName}', equals: worker-2 }
         observe: { get: volumeattachments, jsonpath: '{.items[*].spec.nodeName}' }
         text:
-          en: If `worker-1` dies, does the remaining Pod get the disk?
-          ko: '`worker-1`이 고장 나면 남은 Pod가 디스크를 넘겨받을까요?'
+          en: '`worker-1` dies, and we delete its Pod. Which node has the disk 15 seconds later?'
+          ko: 고장 난 `worker-1`의 Pod를 지우면, 15초 뒤 디스크는 어느 노드에 연결되어 있을까요?
         prose:
           en: If “once” means one Pod, the Pod on `worker-2` only needs the other one to go away. Let’s cut the power to `worker-1`, delete its Pod by force, and go back to one replica.
           ko: “Once”가 Pod 1개라는 뜻이라면, `worker-2`의 Pod는 다른 Pod만 없어지면 실행될 것입니다. `worker-1`의 전원을 끄고 그 노드의 Pod를 강제로 지운 뒤, 레플리카를 1개로 되돌려 보겠습니다.
         options:
-          - { value: worker-2, text: { en: 'Yes, within seconds', ko: 몇 초 안에 넘겨받음 } }
-          - { value: worker-1, text: { en: 'No, it keeps waiting', ko: 계속 기다림 } }
+          - { value: worker-1 }
+          - { value: worker-2 }
         after:
           en: ReadWriteOnce counts nodes, and the dead node still has the disk.
           ko: ReadWriteOnce는 노드 단위입니다. 디스크는 고장 난 노드에 아직 연결되어 있습니다.
         explanation:
-          en: '`worker-1` has no Pod, yet it still has the cable. “Once” means one node. A silent node might still be writing, so Kubernetes waits six minutes after the Pod is gone before it pulls the plug.'
-          ko: '`worker-1`에는 Pod가 없는데도 케이블이 꽂혀 있습니다. “Once”는 노드 1대라는 뜻입니다. 응답 없는 노드가 아직 디스크에 쓰고 있을지도 모르므로, 쿠버네티스는 Pod가 삭제되고도 6분을 기다린 뒤에야 강제로 분리합니다.'
+          en: '`worker-1` has no Pod, yet the disk is still attached to it. “Once” means one node. A silent node might still be writing, so Kubernetes waits six minutes after the Pod is gone before it detaches the disk.'
+          ko: '`worker-1`에는 Pod가 없는데도 디스크가 연결되어 있습니다. “Once”는 노드 1대라는 뜻입니다. 응답 없는 노드가 아직 디스크에 쓰고 있을지도 모르므로, 쿠버네티스는 Pod가 삭제되고도 6분을 기다린 뒤에야 강제로 분리합니다.'
 
       - id: follows
         kind: do
@@ -390,8 +405,8 @@ chapters:
           en: '**A cloud disk follows the Pod within its zone.** First, the old node has to let go.'
           ko: '**클라우드 디스크는 같은 존 안에서 Pod를 따라갑니다.** 먼저 이전 노드에서 분리되어야 합니다.'
         prose:
-          en: 'We can skip the wait, because we know that the node is off. We say so with the `out-of-service` taint. The cable moves to `worker-2`, and `orders` has survived a dead machine. One box remains around it, the zone: the disk cannot leave `zone-a`, so its Pod must run there too.'
-          ko: 전원이 꺼진 것이 확실하면 기다릴 필요 없이 `out-of-service` 테인트로 알려 줍니다. 케이블이 `worker-2`로 옮겨지고, 머신이 고장 났는데도 `orders`는 무사합니다. 다만 디스크는 여전히 존이라는 상자 안에 있습니다. `zone-a`를 벗어날 수 없으므로 Pod도 이 존에서만 실행됩니다.
+          en: 'We can skip the wait, because we know that the node is off. We say so with the `out-of-service` taint. The disk moves to `worker-2`, and `orders` has survived a dead machine. One box remains around it, the zone: the disk cannot leave `zone-a`, so its Pod must run there too.'
+          ko: 전원이 꺼진 것이 확실하면 기다릴 필요 없이 `out-of-service` 테인트로 알려 줍니다. 디스크가 `worker-2`로 옮겨지고, 머신이 고장 났는데도 `orders`는 무사합니다. 다만 디스크는 여전히 존이라는 상자 안에 있습니다. `zone-a`를 벗어날 수 없으므로 Pod도 이 존에서만 실행됩니다.
 
       - id: reclaim
         kind: question
@@ -438,6 +453,7 @@ chapters:
           ready: pods
           jsonpath: '{.items[*].spec.volumes[0].persistentVolumeClaim.claimName}'
           equals: data-db-0 data-db-1
+        yaml: { slide: false, lines: [24, 26, 28, 31] }
         text:
           en: '**A StatefulSet gives each Pod its own claim.** It makes them from `volumeClaimTemplates`.'
           ko: '**StatefulSet은 Pod마다 PVC를 따로 줍니다.** `volumeClaimTemplates`로 만듭니다.'
@@ -459,11 +475,11 @@ chapters:
           en: We write to `db-0`. Does a StatefulSet copy data between its replicas?
           ko: '`db-0`에 쓴 데이터를 StatefulSet이 `db-1`에 복제해 줄까요?'
         prose:
-          en: Both disks are empty so far. We are about to write `orders` in `db-0` with `dd`, and hope that the second replica keeps it safe. Will `db-1` have the orders too?
-          ko: 아직은 두 디스크가 모두 비어 있습니다. 이제 `dd`로 `db-0`에 `orders`를 저장합니다. 만일에 대비해 띄워 둔 `db-1`에도 주문 내역이 생길까요?
+          en: Both disks are empty so far. We are about to write `orders` in `db-0`, and hope that the second replica keeps it safe. Will `db-1` have the orders too?
+          ko: 아직은 두 디스크가 모두 비어 있습니다. 이제 `db-0`에 `orders`를 저장합니다. 만일에 대비해 띄워 둔 `db-1`에도 주문 내역이 생길까요?
         options:
-          - { value: 'true', text: { en: db-1 gets a copy, ko: 복제해 줌 } }
-          - { value: 'false', text: { en: db-1 stays empty, ko: 빈 채로 남음 } }
+          - { value: 'true', text: { en: 'Yes, db-1 gets a copy', ko: 복제해 줌 } }
+          - { value: 'false', text: { en: 'No, db-1 stays empty', ko: 빈 채로 남음 } }
         after:
           en: Copying data is the database’s job.
           ko: 데이터 복제는 데이터베이스가 할 일입니다.
@@ -472,7 +488,7 @@ chapters:
           ko: 두 Pod 모두 실행되지만 두 번째 디스크는 비어 있습니다. 서로 무관한 데이터베이스가 2개 생긴 셈입니다. StatefulSet은 이름과 디스크만 마련해 주므로, 복제는 데이터베이스에서 직접 설정해야 합니다.
 
       - id: leftovers
-        kind: do
+        kind: question
         view: application
         show: storage
         subject: StorageClass/ssd
@@ -482,12 +498,22 @@ chapters:
           - wait: 15s
         until:
           { run: 'kubectl get pods,pvc -o name', matches: '^\S+/data-db-0\s+\S+/data-db-1\s*$' }
+        observe: { get: pvc, cel: items.size() == 2 }
         text:
-          en: '**PVCs remain after you delete a StatefulSet.** By default, removing them is up to you.'
-          ko: '**StatefulSet을 삭제해도 PVC는 남습니다.** 기본 설정에서는 직접 지워야 합니다.'
+          en: Does the data survive if we delete the StatefulSet?
+          ko: StatefulSet을 삭제해도 데이터가 남을까요?
         prose:
-          en: Someone tidies up again. The Pods are gone, but both claims remain, and so does `orders`. Create the StatefulSet again, and it finds its old data. Meanwhile, you keep paying for the disks.
-          ko: 누군가 또 정리를 했습니다. Pod는 없어졌지만 이번에는 PVC 2개와 `orders`가 그대로 있습니다. StatefulSet을 다시 만들면 예전 데이터를 이어서 씁니다. 그동안에도 디스크 요금은 계속 나갑니다.
+          en: Someone tidies up again, and deletes only the StatefulSet. The reclaim policy is still `Delete`.
+          ko: 누군가 또 정리를 하면서 이번에는 StatefulSet만 지웁니다. 반환 정책은 여전히 `Delete`입니다.
+        options:
+          - { value: 'true', text: { en: 'Yes, it stays', ko: 남음 } }
+          - { value: 'false', text: { en: 'No, it is deleted', ko: 함께 삭제됨 } }
+        after:
+          en: By default, PVCs remain after you delete a StatefulSet.
+          ko: 기본 설정에서는 StatefulSet을 삭제해도 PVC가 남습니다.
+        explanation:
+          en: The Pods are gone, but both claims remain, and so does `orders`. Create the StatefulSet again, and it finds its old data. Meanwhile, you keep paying for the disks.
+          ko: Pod는 없어졌지만 이번에는 PVC 2개와 `orders`가 그대로 있습니다. StatefulSet을 다시 만들면 예전 데이터를 이어서 씁니다. 그동안에도 디스크 요금은 계속 나갑니다.
 
       - id: recap
         kind: recap
@@ -527,14 +553,19 @@ chapters:
               en: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
               ko: https://kubernetes.io/ko/docs/concepts/workloads/controllers/statefulset/
 files:
-  shop: |
+  web: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
             - name: app
@@ -542,11 +573,16 @@ files:
   with-empty-dir: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
             - name: app
@@ -560,11 +596,16 @@ files:
   with-host-path: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
             - name: app
@@ -579,36 +620,54 @@ files:
   shared: |
     apiVersion: v1
     kind: PersistentVolume
-    metadata: {name: shared}
+    metadata:
+      name: shared
     spec:
       storageClassName: nfs
-      capacity: {storage: 5Gi}
-      accessModes: [ReadWriteMany]
-      nfs: {server: nas, path: /shop}
+      capacity:
+        storage: 5Gi
+      accessModes:
+        - ReadWriteMany
+      nfs:
+        server: nas
+        path: /shop
   large-claim: |
     apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: data}
+    metadata:
+      name: data
     spec:
       storageClassName: nfs
-      accessModes: [ReadWriteMany]
-      resources: {requests: {storage: 10Gi}}
+      accessModes:
+        - ReadWriteMany
+      resources:
+        requests:
+          storage: 10Gi
   with-claim: |
     apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: data}
+    metadata:
+      name: data
     spec:
       storageClassName: nfs
-      accessModes: [ReadWriteMany]
-      resources: {requests: {storage: 5Gi}}
+      accessModes:
+        - ReadWriteMany
+      resources:
+        requests:
+          storage: 5Gi
     ---
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
-      selector: {matchLabels: {app: shop}}
+      selector:
+        matchLabels:
+          app: web
       template:
-        metadata: {labels: {app: shop}}
+        metadata:
+          labels:
+            app: web
         spec:
           containers:
             - name: app
@@ -623,34 +682,48 @@ files:
   ssd: |
     apiVersion: storage.k8s.io/v1
     kind: StorageClass
-    metadata: {name: ssd}
+    metadata:
+      name: ssd
     provisioner: ebs.csi.aws.com
     volumeBindingMode: WaitForFirstConsumer
     allowVolumeExpansion: true
   disk-claim: |
     apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: data}
+    metadata:
+      name: data
     spec:
       storageClassName: ssd
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 1Gi}}
+      accessModes:
+        - ReadWriteOnce
+      resources:
+        requests:
+          storage: 1Gi
   larger-disk-claim: |
     apiVersion: v1
     kind: PersistentVolumeClaim
-    metadata: {name: data}
+    metadata:
+      name: data
     spec:
       storageClassName: ssd
-      accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: 2Gi}}
+      accessModes:
+        - ReadWriteOnce
+      resources:
+        requests:
+          storage: 2Gi
   db: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: db}
+    metadata:
+      name: db
     spec:
-      selector: {matchLabels: {app: db}}
+      selector:
+        matchLabels:
+          app: db
       template:
-        metadata: {labels: {app: db}}
+        metadata:
+          labels:
+            app: db
         spec:
           containers:
             - name: app
@@ -666,12 +739,17 @@ files:
   stateful-db: |
     apiVersion: apps/v1
     kind: StatefulSet
-    metadata: {name: db}
+    metadata:
+      name: db
     spec:
       replicas: 2
-      selector: {matchLabels: {app: db}}
+      selector:
+        matchLabels:
+          app: db
       template:
-        metadata: {labels: {app: db}}
+        metadata:
+          labels:
+            app: db
         spec:
           containers:
             - name: app
@@ -681,11 +759,15 @@ files:
                 - name: data
                   mountPath: /data
       volumeClaimTemplates:
-        - metadata: {name: data}
+        - metadata:
+            name: data
           spec:
             storageClassName: ssd
-            accessModes: [ReadWriteOnce]
-            resources: {requests: {storage: 1Gi}}
+            accessModes:
+              - ReadWriteOnce
+            resources:
+              requests:
+                storage: 1Gi
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
       <style>

@@ -10,13 +10,13 @@ chapters:
     start:
       steps:
         - { image: 'nginx:1.27', description: start=5s }
-        - run: kubectl create deployment shop --image=nginx:1.27
+        - run: kubectl create deployment web --image=nginx:1.27
         - &service
-          run: kubectl expose deployment shop --port=80 --type=LoadBalancer
+          run: kubectl expose deployment web --port=80 --type=LoadBalancer
         - wait: 12s
         - &visitors { load: 203.0.113.10, perSecond: 5 }
         - wait: 3s
-        - run: kubectl scale deployment shop --replicas=2
+        - run: kubectl scale deployment web --replicas=2
         - wait: 1s
     steps:
       - id: start
@@ -37,12 +37,12 @@ chapters:
       - id: running
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         takes: 90s
         do:
           - wait: 11s
-        until: { ready: deployment/shop }
+        until: { ready: deployment/web }
         observe: { load: 203.0.113.10, cel: ok }
         text:
           en: The new Pod will be Running before its app has started. Does it get requests?
@@ -63,20 +63,20 @@ chapters:
       - id: readiness
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         lane: readiness
         yaml: { of: patch }
         do:
           - stopLoad: true
-          - run: kubectl scale deployment shop --replicas=1
+          - run: kubectl scale deployment web --replicas=1
           - run: |
-              kubectl patch deployment shop -p 'spec: {template: {spec: {containers: [{name: nginx,
+              kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx,
                 readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 2}}]}}}'
           - wait: 14s
           - *visitors
           - wait: 3s
-          - run: kubectl scale deployment shop --replicas=2
+          - run: kubectl scale deployment web --replicas=2
           - wait: 10s
         within: 1s
         until: { load: 203.0.113.10 }
@@ -84,15 +84,15 @@ chapters:
           en: '**A readiness probe holds back traffic.** The Pod gets requests only after it passes this health check.'
           ko: '**readiness 프로브를 통과해야 요청을 받습니다.** 앱이 준비되었는지 확인하는 헬스 체크입니다.'
         prose:
-          en: We try again with a **readiness probe**, a health check that the kubelet runs. Ours requests the front page every two seconds. While that fails, the new Pod’s bar is striped and gets no dots. The first Pod serves everyone, and no request is lost. A probe can also open a connection or run a command.
-          ko: 이번에는 **readiness 프로브**(준비성 프로브)를 넣어 kubelet이 2초마다 첫 페이지를 요청하게 했습니다. 검사가 실패하는 빗금 구간에는 점이 없습니다. 그동안 첫 Pod가 요청을 도맡아 하나도 실패하지 않습니다. HTTP 요청 대신 포트 연결이나 명령 실행으로 검사할 수도 있습니다.
+          en: We try again with a **readiness probe**, a health check that the kubelet runs. Ours requests the front page every two seconds. While that fails, the new Pod’s bar is striped and gets no dots. The first Pod serves everyone, and no request is lost.
+          ko: 이번에는 **readiness 프로브**(준비성 프로브)를 넣어 kubelet이 2초마다 첫 페이지를 요청하게 했습니다. 검사가 실패하는 빗금 구간에는 점이 없습니다. 그동안 첫 Pod가 요청을 도맡아 하나도 실패하지 않습니다.
 
       - id: not-ready
         kind: scene
         scene: probe
         beat: out
         let:
-          pod: { get: pods, labels: { app: shop }, jsonpath: '{.items[0].metadata.name}' }
+          pod: { get: pods, labels: { app: web }, jsonpath: '{.items[0].metadata.name}' }
         do:
           - stopLoad: true
           - wait: 5s
@@ -111,16 +111,19 @@ chapters:
         scene: probe
         beat: report
         do:
-          - run: kubectl scale deployment shop --replicas=1
+          - run: kubectl scale deployment web --replicas=1
           - run: |
-              kubectl patch deployment shop -p 'spec: {template: {spec: {containers: [{name: nginx, readinessProbe: null,
+              kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx, readinessProbe: null}]}}}'
+          - run: |
+              kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx,
                 livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5, initialDelaySeconds: 8}}]}}}'
           - wait: 22s
-          - run: kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html
+          - run: kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html
           - wait: 30s
         until:
-          run: kubectl get pods -l app=shop && kubectl exec deploy/shop -- ls /usr/share/nginx/html
+          run: kubectl get pods -l app=web && kubectl exec deploy/web -- ls /usr/share/nginx/html
           matches: '(?s)1/1 +Running +1 .*index.html'
+        yaml: { of: patch }
         text:
           en: '**A liveness probe restarts the container.** Readiness only stops its traffic.'
           ko: '**liveness 프로브가 실패하면 컨테이너가 재시작됩니다.** 요청만 끊는 readiness와 다른 점입니다.'
@@ -131,29 +134,30 @@ chapters:
       - id: startup
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         lane: liveness
         do:
-          - run: kubectl scale deployment shop --replicas=0
+          - run: kubectl scale deployment web --replicas=0
           - wait: 3s
           - { image: 'nginx:1.27', description: start=28s }
           - run: |
-              kubectl patch deployment shop -p 'spec: {template: {spec: {containers: [{name: nginx,
-                startupProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5, failureThreshold: 12}}]}}}'
+              kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx,
+                startupProbe: {tcpSocket: {port: 80}, periodSeconds: 5, failureThreshold: 12}}]}}}'
           - wait: 3s
-          - run: kubectl scale deployment shop --replicas=1
+          - run: kubectl scale deployment web --replicas=1
           - wait: 45s
         until:
           ready: pods
-          labels: { app: shop }
+          labels: { app: web }
           cel: items[0].status.containerStatuses[0].restartCount == 0
+        yaml: { of: patch }
         text:
           en: '**A startup probe gives a slow app time.** The other probes wait until it passes.'
           ko: '**시작이 느린 앱에는 startup 프로브를 씁니다.** 통과할 때까지 다른 프로브는 기다립니다.'
         prose:
-          en: Suppose that the shop needs half a minute to start. The liveness probe would take it for broken, and restart it before it ever finished. So we add a **startup probe** that allows twelve tries, five seconds apart. The `liveness` row waits until the `startup` row has its first success.
-          ko: 시작하는 데 30초쯤 걸리는 앱이라면 liveness 프로브가 고장으로 오해해, 다 뜨기도 전에 재시작해 버립니다. 그래서 5초 간격으로 12번까지 기회를 주는 **startup 프로브**(시작 프로브)를 추가했습니다. `startup` 줄에서 처음 성공한 뒤에야 `liveness` 줄의 검사가 시작됩니다.
+          en: Suppose that the shop needs half a minute to start. The liveness probe would take it for broken, and restart it before it ever finished. So we add a **startup probe** that allows twelve tries, five seconds apart. Its `tcpSocket` checks only that the port is open. The `liveness` row waits until the `startup` row has its first success.
+          ko: 시작하는 데 30초쯤 걸리는 앱이라면 liveness 프로브가 고장으로 오해해, 다 뜨기도 전에 재시작해 버립니다. 그래서 5초 간격으로 12번까지 기회를 주는 **startup 프로브**(시작 프로브)를 추가했습니다. `tcpSocket`은 포트가 열렸는지만 검사합니다. `startup` 줄에서 처음 성공한 뒤에야 `liveness` 줄의 검사가 시작됩니다.
 
   - title: { en: Rollouts, ko: 롤아웃 }
     start:
@@ -161,32 +165,32 @@ chapters:
         - run: printf 'FROM nginx:1.27\nENV BUILD=1' | docker build -t team/shop:v1 - && docker push team/shop:v1
         - run: printf 'FROM nginx:1.27\nRUN rm /usr/share/nginx/html/index.html' | docker build -t team/shop:v3 - && docker push team/shop:v3
         - run: printf 'FROM nginx:1.27\nENV BUILD=4' | docker build -t team/shop:v4 - && docker push team/shop:v4
-        - apply: shop
-        - run: kubectl expose deployment shop --selector=app=shop --port=80
+        - apply: web
+        - run: kubectl expose deployment web --selector=app=web --port=80
         - wait: 12s
         - run: printf 'FROM nginx:1.27\nENV BUILD=2' | docker build -t team/shop:v1 -
     steps:
       - id: same-tag
         kind: question
         show: image
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         takes: 90s
         do:
           - run: docker push team/shop:v1
-          - apply: shop
+          - apply: web
           - wait: 5s
-        until: { ready: deployment/shop }
+        until: { ready: deployment/web }
         observe: { get: replicasets, cel: items.size() > 1 }
         output: true
         text:
-          en: We push new code under the same tag and apply again. Are the Pods updated?
-          ko: 새 코드를 같은 태그로 push하고 다시 적용하면 Pod도 업데이트될까요?
+          en: We push new code under the same tag and apply again. Which code do the Pods run?
+          ko: 새 코드를 같은 태그로 push하고 다시 적용하면 Pod는 어느 코드를 실행할까요?
         prose:
           en: Now for the release. Three Pods run `team/shop:v1`, and our computer has a new build with the same tag. We push it and apply the manifest again.
           ko: 이제 배포할 차례입니다. Pod 3개가 `team/shop:v1`을 실행 중이고, 내 컴퓨터에는 같은 태그로 새로 빌드한 이미지가 있습니다. 이것을 push하고 매니페스트를 다시 적용하겠습니다.
         options:
-          - { value: 'true', text: { en: They get the new code, ko: 업데이트됨 } }
-          - { value: 'false', text: { en: They keep the old code, ko: 그대로임 } }
+          - { value: 'false', text: { en: The old code, ko: 이전 코드 } }
+          - { value: 'true', text: { en: The new code, ko: 새 코드 } }
         after:
           en: The Pod template is unchanged, so no rollout starts.
           ko: Pod 템플릿이 그대로여서 롤아웃이 시작되지 않습니다.
@@ -198,29 +202,30 @@ chapters:
         kind: scene
         scene: rollout
         beat: last
-        select: Deployment/default/shop
+        select: Deployment/default/web
         do:
           - run: docker tag team/shop:v1 team/shop:v2 && docker push team/shop:v2
-          - run: kubectl set image deployment/shop app=team/shop:v2
+          - run: kubectl set image deployment/web app=team/shop:v2
           - wait: 3s
         until:
-          get: deployment/shop
+          get: deployment/web
           cel: object.status.replicas == 4 && object.status.readyReplicas == 3 && object.status.updatedReplicas == 1
+        yaml: { of: apply, lines: [9, 11, 12] }
         text:
           en: '**A rolling update replaces Pods gradually.** `maxSurge` allows extra Pods, and `maxUnavailable` missing ones.'
           ko: '**롤링 업데이트는 Pod를 조금씩 교체합니다.** 개수의 상한은 `maxSurge`로, 하한은 `maxUnavailable`로 정합니다.'
         prose:
-          en: 'We tag the image `v2`, and then (`&&`) push it. Switching to that tag starts a **rolling update**. Find the two lines in the chart. `maxSurge: 1` allows a fourth Pod, which is starting now. `maxUnavailable: 0` means that three must stay ready, so no old Pod can leave yet. Both settings default to 25% of the replicas.'
-          ko: '이미지에 `v2` 태그를 붙여 push합니다. `&&`는 앞 명령이 성공하면 다음 명령을 실행합니다. Deployment의 태그도 바꾸자 **롤링 업데이트**가 시작됩니다. 그래프의 두 선을 보세요. `maxSurge: 1`이라 Pod를 1개 더 띄울 수 있습니다. `maxUnavailable: 0`이라 준비된 Pod는 3개를 지켜야 하므로 기존 Pod는 아직 그대로입니다. 기본값은 둘 다 레플리카 수의 25%입니다.'
+          en: 'We push the image as `v2`. Switching to that tag starts a **rolling update**. Find the two lines in the chart. `maxSurge: 1` allows a fourth Pod, which is starting now. `maxUnavailable: 0` means that three must stay ready, so no old Pod can leave yet. Both settings default to 25% of the replicas.'
+          ko: '이미지에 `v2` 태그를 붙여 push합니다. Deployment의 태그도 바꾸자 **롤링 업데이트**가 시작됩니다. 그래프의 두 선을 보세요. `maxSurge: 1`이라 Pod를 1개 더 띄울 수 있습니다. `maxUnavailable: 0`이라 준비된 Pod는 3개를 지켜야 하므로 기존 Pod는 아직 그대로입니다. 기본값은 둘 다 레플리카 수의 25%입니다.'
 
       - id: replace
         kind: scene
         scene: rollout
         beat: last
-        select: Deployment/default/shop
+        select: Deployment/default/web
         takes: 45s
         until:
-          get: deployment/shop
+          get: deployment/web
           cel: object.status.updatedReplicas == 2 && object.status.readyReplicas == 3
         text:
           en: '**One new Pod is ready, so one old Pod leaves.** For a while, both versions serve visitors.'
@@ -245,7 +250,7 @@ chapters:
         kind: scene
         scene: rollout
         beat: last
-        select: Deployment/default/shop
+        select: Deployment/default/web
         takes: 30s
         do:
           - wait: 20s
@@ -263,10 +268,10 @@ chapters:
         kind: scene
         scene: rollout
         beat: last
-        select: Deployment/default/shop
+        select: Deployment/default/web
         takes: 30s
         do:
-          - run: kubectl set image deployment/shop app=team/shop:v3
+          - run: kubectl set image deployment/web app=team/shop:v3
           - wait: 10s
         until:
           run: kubectl get replicasets -o wide | grep -cE ' 3 +3 +3 .*:v2| 1 +1 +0 .*:v3'
@@ -281,17 +286,17 @@ chapters:
       - id: stuck
         kind: question
         view: application
-        select: Deployment/default/shop
+        select: Deployment/default/web
         hide: [all]
         do:
           - wait: 60s
-          - { run: kubectl rollout status deployment/shop, mayFail: true }
+          - { run: kubectl rollout status deployment/web, mayFail: true }
         output: true
         until:
-          get: deployment/shop
+          get: deployment/web
           cel: object.status.readyReplicas == 3 && object.status.conditions.exists(c, c.reason == 'ProgressDeadlineExceeded')
         observe:
-          get: deployment/shop
+          get: deployment/web
           cel: "object.spec.template.spec.containers[0].image.endsWith('v2') ? 'undone' : object.status.updatedReplicas == 1 ? 'stuck' : 'replaced'"
         text:
           en: Does a failed rollout roll back automatically?
@@ -314,10 +319,10 @@ chapters:
         kind: scene
         scene: rollout
         beat: last
-        select: Deployment/default/shop
+        select: Deployment/default/web
         takes: 45s
         do:
-          - run: kubectl rollout undo deployment/shop
+          - run: kubectl rollout undo deployment/web
           - wait: 5s
         until:
           get: pods
@@ -332,27 +337,27 @@ chapters:
       - id: canary
         kind: tour
         view: application
-        select: Service/default/shop
+        select: Service/default/web
         do:
           - apply: canary
           - wait: 10s
         until:
           get: endpointslices
-          labels: { kubernetes.io/service-name: shop }
+          labels: { kubernetes.io/service-name: web }
           cel: items[0].endpoints.filter(e, e.conditions.ready).size() == 4
         text:
           en: '**A canary tries a version on some of the traffic.** One Service selects the Pods of two Deployments.'
           ko: '**카나리 배포는 일부 요청으로 새 버전을 시험합니다.** Service 하나가 두 Deployment의 Pod를 고릅니다.'
         prose:
-          en: Some bugs pass every probe. So we try `v4` as a **canary**, a second, small Deployment whose Pod also has the label `app=shop`. As one Pod of four, it gets about a quarter of the connections. A bug now affects only that share. A **blue-green** release instead runs a full second set, then switches the Service’s selector.
-          ko: 프로브에 걸리지 않는 버그도 있습니다. 그래서 `v4`는 작은 Deployment로 먼저 내보냅니다. 이것이 **카나리** 배포입니다. 레이블이 똑같이 `app=shop`이어서 연결의 약 4분의 1을 받고, 버그가 있어도 피해는 그만큼에 그칩니다. 새 버전을 한 벌 다 띄워 놓고 셀렉터를 한 번에 바꾸는 방식은 **블루-그린** 배포라고 합니다.
+          en: Some bugs pass every probe. So we try `v4` as a **canary**, a second, small Deployment whose Pod also has the label `app=web`. As one Pod of four, it gets about a quarter of the connections. A bug now affects only that share. A **blue-green** release instead runs a full second set, then switches the Service’s selector.
+          ko: 프로브에 걸리지 않는 버그도 있습니다. 그래서 `v4`는 작은 Deployment로 먼저 내보냅니다. 이것이 **카나리** 배포입니다. 레이블이 똑같이 `app=web`이어서 연결의 약 4분의 1을 받고, 버그가 있어도 피해는 그만큼에 그칩니다. 새 버전을 한 벌 다 띄워 놓고 셀렉터를 한 번에 바꾸는 방식은 **블루-그린** 배포라고 합니다.
 
   - title: { en: Shutdown, ko: 종료 }
     start:
       steps:
         - { image: 'team/shop:v1', description: stop=drain }
-        - apply: shop
-        - run: kubectl scale deployment shop --replicas=2
+        - apply: web
+        - run: kubectl scale deployment web --replicas=2
         - *service
         - run: kubectl run sleeper --image=busybox:1.36 -- sleep 1d
         - wait: 12s
@@ -362,13 +367,13 @@ chapters:
       - id: lost-requests
         kind: question
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         takes: 90s
         do:
-          - run: kubectl rollout restart deployment/shop
+          - run: kubectl rollout restart deployment/web
           - wait: 14s
-        until: { ready: deployment/shop }
+        until: { ready: deployment/web }
         observe: { load: 203.0.113.10, cel: ok }
         text:
           en: Can a healthy rolling update still lose requests?
@@ -389,7 +394,7 @@ chapters:
       - id: shutdown
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: 4.8~6.3
         until: { load: 203.0.113.10, fails: true }
         text:
@@ -402,27 +407,27 @@ chapters:
       - id: pre-stop
         kind: tour
         show: time
-        subject: Deployment/default/shop
+        subject: Deployment/default/web
         closeup: none
         yaml: { of: patch }
         do:
           - stopLoad: true
           - run: |
-              kubectl patch deployment shop -p 'spec: {template: {spec: {containers: [{name: app,
+              kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: app,
                 lifecycle: {preStop: {sleep: {seconds: 3}}}}]}}}'
           - wait: 14s
           - *crowd
           - wait: 3s
-          - run: kubectl rollout restart deployment/shop
+          - run: kubectl rollout restart deployment/web
           - wait: 13s
         within: 1s
         until: { load: 203.0.113.10 }
         text:
-          en: '**A preStop hook closes the gap.** The Pod keeps serving until its traffic has stopped.'
-          ko: '**preStop 훅으로 빈틈을 메웁니다.** 요청이 끊길 때까지 Pod가 계속 응답합니다.'
+          en: '**A preStop hook delays SIGTERM.** The Pod keeps serving until its traffic has stopped.'
+          ko: '**preStop 훅으로 SIGTERM을 늦춥니다.** 요청이 끊길 때까지 Pod가 계속 응답합니다.'
         prose:
-          en: A **preStop hook** is an action that the kubelet runs before it sends the signal. Ours just sleeps for three seconds, so the app keeps serving while the rules catch up. In the next rollout, each old Pod’s bar outlasts its dots, and no request fails. That is an update without downtime.
-          ko: '**preStop 훅**은 kubelet이 시그널을 보내기 전에 실행하는 동작입니다. 규칙이 바뀔 시간을 벌도록 3초 동안 기다리기만 하는 훅을 넣고 다시 롤아웃했습니다. 기존 Pod의 막대가 마지막 점보다 길게 이어지고, 실패한 요청은 없습니다. 드디어 무중단 배포입니다.'
+          en: A **preStop hook** is an action that the kubelet runs before it sends the signal. Ours just sleeps for three seconds, so the app keeps serving while the rules catch up. In the next rollout, each old Pod’s bar outlasts its dots, and no request fails. Three seconds are enough here. A cloud load balancer can need 15 or more, so measure yours.
+          ko: '**preStop 훅**은 kubelet이 시그널을 보내기 전에 실행하는 동작입니다. 규칙이 바뀔 시간을 벌도록 3초 동안 기다리기만 하는 훅을 넣고 다시 롤아웃했습니다. 기존 Pod의 막대가 마지막 점보다 길게 이어지고, 실패한 요청은 없습니다. 드디어 무중단 배포입니다. 다만 클라우드의 로드 밸런서는 15초 넘게 걸리기도 하므로, 실제로 기다릴 시간은 측정해서 정하세요.'
 
       - id: grace-period
         kind: tour
@@ -453,7 +458,7 @@ chapters:
           ko: 이것만 기억하세요
         points:
           - en: '**Readiness** controls traffic, **liveness** restarts, and **startup** delays both.'
-            ko: '**readiness**는 요청을 끊고, **liveness**는 재시작하고, **startup**은 그 둘을 미룹니다.'
+            ko: 실패하면 **readiness**는 요청을 끊고 **liveness**는 재시작합니다. **startup**은 그 둘을 미룹니다.
           - en: A new Pod template starts a **rolling update**, which waits for ready Pods.
             ko: Pod 템플릿을 바꾸면 **롤링 업데이트**가 시작되어, 새 Pod가 준비되는 대로 교체합니다.
           - en: A failed rollout stays stuck until you fix it or **roll back**.
@@ -475,41 +480,61 @@ chapters:
               en: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
               ko: https://kubernetes.io/ko/docs/concepts/workloads/pods/pod-lifecycle/
 files:
-  shop: |
+  web: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: shop}
+    metadata:
+      name: web
     spec:
       replicas: 3
       progressDeadlineSeconds: 60
       strategy:
         type: RollingUpdate
-        rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
-      selector: {matchLabels: {app: shop, track: stable}}
+        rollingUpdate:
+          maxSurge: 1
+          maxUnavailable: 0
+      selector:
+        matchLabels:
+          app: web
+          track: stable
       template:
-        metadata: {labels: {app: shop, track: stable}}
+        metadata:
+          labels:
+            app: web
+            track: stable
         spec:
           containers:
             - name: app
               image: team/shop:v1
               readinessProbe:
-                httpGet: {path: /, port: 80}
+                httpGet:
+                  path: /
+                  port: 80
                 initialDelaySeconds: 3
                 periodSeconds: 2
   canary: |
     apiVersion: apps/v1
     kind: Deployment
-    metadata: {name: canary}
+    metadata:
+      name: canary
     spec:
-      selector: {matchLabels: {app: shop, track: canary}}
+      selector:
+        matchLabels:
+          app: web
+          track: canary
       template:
-        metadata: {labels: {app: shop, track: canary}}
+        metadata:
+          labels:
+            app: web
+            track: canary
         spec:
           containers:
             - name: app
               image: team/shop:v4
               readinessProbe:
-                httpGet: {path: /, port: 80}
+                httpGet:
+                  path: /
+                  port: 80
                 periodSeconds: 2
   cover-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">

@@ -103,7 +103,7 @@ chapters:
         takes: 2m
         lines: [4]
         do:
-          - run: docker run -d --name shop -p 8080:80 nginx:1.27
+          - run: docker run -d --name web -p 8080:80 nginx:1.27
           - wait: 2s
           - run: curl -s localhost:8080 | grep h1
         until: { run: 'curl -s localhost:8080', contains: Welcome to nginx }
@@ -111,15 +111,15 @@ chapters:
           en: '**Visitors come in through a port.** Port 8080 of the machine leads to port 80 of the container.'
           ko: '**손님은 포트로 들어옵니다.** 서버의 8080번 포트를 컨테이너의 80번 포트에 연결합니다.'
         prose:
-          en: Now for the shop. A **port** is a numbered door on the network, and nginx waits behind port 80 of its container. `-p 8080:80` connects the machine’s port 8080 to it. Docker prints the container’s ID. Then `curl` requests the page from `localhost`, meaning this machine, as a browser would. `| grep h1` keeps only the line containing `h1`, the page’s heading. We’re open.
-          ko: 이제 쇼핑몰을 엽니다. **포트**는 번호가 붙은 네트워크 출입문이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 이 문에 이어 줍니다. 그 아래의 긴 문자열은 컨테이너의 ID입니다. 브라우저 대신 `curl`로 이 컴퓨터(`localhost`)에 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다. `| grep h1`은 출력에서 `h1`이 든 줄, 곧 페이지의 제목만 남깁니다.
+          en: Now for the shop. A **port** is a number that tells programs on one machine apart. nginx waits on port 80 of its container. `-p 8080:80` connects the machine’s port 8080 to it. Docker prints the container’s ID. Then `curl` requests the page from `localhost`, meaning this machine, as a browser would. The last line is the page’s heading.
+          ko: 이제 쇼핑몰을 실행합니다. **포트**는 한 컴퓨터의 여러 프로그램을 구분하는 번호이고, nginx는 컨테이너의 80번 포트에서 손님을 기다립니다. 첫 줄의 `-p 8080:80`이 서버의 8080번 포트를 여기에 이어 줍니다. 그 아래의 긴 문자열은 컨테이너의 ID입니다. 브라우저 대신 `curl`로 이 컴퓨터(`localhost`)에 페이지를 요청하니 마지막 줄에 환영 인사가 나옵니다.
 
       - id: by-hand
         kind: do
         view: terminal
         lines: [4]
         do:
-          - run: docker rm -f shop
+          - run: docker rm -f web
           - wait: 60s
           - run: curl -sS localhost:8080
             mayFail: true
@@ -128,8 +128,8 @@ chapters:
           en: '**A command runs only once.** Remove the container, and the shop stays closed.'
           ko: '**명령은 한 번 실행되면 끝입니다.** 컨테이너를 지우면 쇼핑몰은 닫힌 채로 남습니다.'
         prose:
-          en: Someone removes the container by accident. A minute later, `curl` still fails to connect. We told Docker to start a container, and it did. Now somebody has to notice, and type the command again. Imagine doing that for fifty containers on ten machines.
-          ko: 누군가 실수로 컨테이너를 지웠습니다. 1분이 지나도 `curl`은 접속하지 못합니다. Docker는 시작하라는 명령을 이미 마쳤기 때문입니다. 사람이 알아채고 명령을 다시 입력해야 합니다. 서버 10대에 컨테이너가 50개라면 밤새 지켜봐야 할 것입니다.
+          en: 'Someone removes the container by accident. A minute later, `curl` still fails to connect. We told Docker to start a container, and it did. Now somebody has to notice, and type the command again. On one machine, that is manageable: **Docker Compose** starts a whole app from one file, and you don’t need Kubernetes. With fifty containers on ten machines, you do.'
+          ko: 누군가 실수로 컨테이너를 지웠습니다. 1분이 지나도 `curl`은 접속하지 못합니다. Docker는 시작하라는 명령을 이미 마쳤기 때문입니다. 사람이 알아채고 명령을 다시 입력해야 합니다. 서버가 1대라면 파일 하나로 앱 전체를 띄우는 **Docker Compose**로 충분하고, 쿠버네티스까지는 필요 없습니다. 하지만 서버 10대에 컨테이너가 50개라면 사정이 다릅니다.
 
   - title: { en: Kubernetes, ko: 쿠버네티스 }
     parts: []
@@ -151,7 +151,7 @@ chapters:
         show: workers
         hops: []
         do:
-          - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
+          - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
         until:
           ready: pods
           cel: items.size() == 3 && items.all(p, items.exists_one(q, q.spec.nodeName == p.spec.nodeName))
@@ -159,8 +159,8 @@ chapters:
           en: '**You say what you want.** We ask for three copies, and Kubernetes finds a place for each.'
           ko: '**원하는 상태만 말합니다.** 3개를 요청하면 자리는 쿠버네티스가 찾습니다.'
         prose:
-          en: We ask for three copies of the shop, without naming a machine. That is our **desired state**, and Kubernetes stores it in a record called a **Deployment**. Now each worker has a box named `shop`. It is a **Pod**, the wrapper in which Kubernetes runs a container.
-          ko: 어느 서버인지는 말하지 않고 쇼핑몰 3개를 요청합니다. 이것이 **원하는 상태**이고, 쿠버네티스는 이를 **Deployment**(디플로이먼트)라는 기록으로 보관합니다. 워커마다 하나씩 생긴 `shop` 상자를 보세요. 쿠버네티스는 컨테이너를 이렇게 **Pod**(파드)로 감싸서 실행합니다.
+          en: We ask for three copies of the shop, without naming a machine. That is our **desired state**, and Kubernetes stores it in a record called a **Deployment**. Now each worker has a box named `web`. It is a **Pod**, the wrapper in which Kubernetes runs a container.
+          ko: 어느 서버인지는 말하지 않고 쇼핑몰 3개를 요청합니다. 이것이 **원하는 상태**이고, 쿠버네티스는 이를 **Deployment**(디플로이먼트)라는 기록으로 보관합니다. 워커마다 하나씩 생긴 `web` 상자를 보세요. 쿠버네티스는 컨테이너를 이렇게 **Pod**(파드)로 감싸서 실행합니다.
 
       - id: again
         kind: question
@@ -243,19 +243,19 @@ files:
       <path class="water" d="M8 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="116" cy="198" r="3.5"/><circle class="panel" cx="106" cy="189" r="2"/>
       <rect class="running" x="15" y="240" width="114" height="36" rx="8"/><rect class="chip" x="22" y="247" width="22" height="22" rx="5"/>
-      <text class="middle" x="33" y="263" font-size="14">S</text><text x="51" y="263">shop</text><circle class="green" cx="113" cy="258" r="8"/><path class="tick" d="M109 258l3 3 5-6"/>
+      <text class="middle" x="33" y="263" font-size="14">W</text><text x="51" y="263">web</text><circle class="green" cx="113" cy="258" r="8"/><path class="tick" d="M109 258l3 3 5-6"/>
       <rect class="card" x="160" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="232" cy="112" r="4.5"/>
       <rect class="green" x="172" y="128" width="16" height="16" rx="4"/><path class="tick" d="M176 136l3 3 5-6"/><text x="195" y="142">machine 2</text>
       <path class="water" d="M168 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="276" cy="198" r="3.5"/><circle class="panel" cx="266" cy="189" r="2"/>
       <rect class="running" x="175" y="214" width="114" height="36" rx="8"/><rect class="chip" x="182" y="221" width="22" height="22" rx="5"/>
-      <text class="middle" x="193" y="237" font-size="14">S</text><text x="211" y="237">shop</text><circle class="green" cx="273" cy="232" r="8"/><path class="tick" d="M269 232l3 3 5-6"/>
+      <text class="middle" x="193" y="237" font-size="14">W</text><text x="211" y="237">web</text><circle class="green" cx="273" cy="232" r="8"/><path class="tick" d="M269 232l3 3 5-6"/>
       <rect class="card" x="320" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="392" cy="112" r="4.5"/>
       <rect class="green" x="332" y="128" width="16" height="16" rx="4"/><path class="tick" d="M336 136l3 3 5-6"/><text x="355" y="142">machine 3</text>
       <path class="water" d="M328 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="436" cy="198" r="3.5"/><circle class="panel" cx="426" cy="189" r="2"/>
       <rect class="running" x="335" y="250" width="114" height="36" rx="8"/><rect class="chip" x="342" y="257" width="22" height="22" rx="5"/>
-      <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
+      <text class="middle" x="353" y="273" font-size="14">W</text><text x="371" y="273">web</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   cover-ko: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">
@@ -282,19 +282,19 @@ files:
       <path class="water" d="M8 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="116" cy="198" r="3.5"/><circle class="panel" cx="106" cy="189" r="2"/>
       <rect class="running" x="15" y="240" width="114" height="36" rx="8"/><rect class="chip" x="22" y="247" width="22" height="22" rx="5"/>
-      <text class="middle" x="33" y="263" font-size="14">S</text><text x="51" y="263">shop</text><circle class="green" cx="113" cy="258" r="8"/><path class="tick" d="M109 258l3 3 5-6"/>
+      <text class="middle" x="33" y="263" font-size="14">W</text><text x="51" y="263">web</text><circle class="green" cx="113" cy="258" r="8"/><path class="tick" d="M109 258l3 3 5-6"/>
       <rect class="card" x="160" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="232" cy="112" r="4.5"/>
       <rect class="green" x="172" y="128" width="16" height="16" rx="4"/><path class="tick" d="M176 136l3 3 5-6"/><text x="195" y="142">서버 2</text>
       <path class="water" d="M168 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="276" cy="198" r="3.5"/><circle class="panel" cx="266" cy="189" r="2"/>
       <rect class="running" x="175" y="214" width="114" height="36" rx="8"/><rect class="chip" x="182" y="221" width="22" height="22" rx="5"/>
-      <text class="middle" x="193" y="237" font-size="14">S</text><text x="211" y="237">shop</text><circle class="green" cx="273" cy="232" r="8"/><path class="tick" d="M269 232l3 3 5-6"/>
+      <text class="middle" x="193" y="237" font-size="14">W</text><text x="211" y="237">web</text><circle class="green" cx="273" cy="232" r="8"/><path class="tick" d="M269 232l3 3 5-6"/>
       <rect class="card" x="320" y="112" width="144" height="196" rx="12"/><circle class="lit" cx="392" cy="112" r="4.5"/>
       <rect class="green" x="332" y="128" width="16" height="16" rx="4"/><path class="tick" d="M336 136l3 3 5-6"/><text x="355" y="142">서버 3</text>
       <path class="water" d="M328 166q16-9 32 0t32 0 32 0 32 0V293q0 7-7 7h-114q-7 0-7-7z"/>
       <circle class="panel" cx="436" cy="198" r="3.5"/><circle class="panel" cx="426" cy="189" r="2"/>
       <rect class="running" x="335" y="250" width="114" height="36" rx="8"/><rect class="chip" x="342" y="257" width="22" height="22" rx="5"/>
-      <text class="middle" x="353" y="273" font-size="14">S</text><text x="371" y="273">shop</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
+      <text class="middle" x="353" y="273" font-size="14">W</text><text x="371" y="273">web</text><circle class="green" cx="433" cy="268" r="8"/><path class="tick" d="M429 268l3 3 5-6"/>
     </svg>
   image-en: |
     <svg xmlns="http://www.w3.org/2000/svg" viewBox="-2 0 468 312" font-family="sans-serif" font-size="16" font-weight="600" text-rendering="geometricPrecision" stroke-width="1.5" stroke-linecap="round" stroke-linejoin="round">

@@ -8,39 +8,11 @@ import type { ComparedRun } from '../../lessons/experiment/ExperimentRun.ts';
 import { runExperiment } from '../../lessons/experiment/runExperiment.ts';
 import { sweep } from '../sweep.ts';
 import { experimentNamed, stateWhen, SUPPLIES } from './experimentLab.ts';
+import { ANSWERS } from './experimentAnswers.ts';
 import { HostWorker } from './HostWorker.ts';
 
 /** Their answer is that the two runs with which they open do not differ. */
 const OPEN_WITH_EQUALS = ['etcd-members'];
-
-/** The option of each prediction that holds. */
-const ANSWERS: Readonly<Record<string, string>> = {
-  access: 'forbidden',
-  'access-modes': 'both',
-  autoscaler: 'one',
-  configmap: 'live',
-  controllers: 'restarted',
-  'dead-node': 'never',
-  deploy: 'same',
-  'disk-follows': 'never',
-  drain: 'smooth',
-  'etcd-members': 'failed',
-  ingress: 'ok',
-  limits: 'both',
-  'local-image': 'both',
-  'network-policy': 'neither',
-  'one-machine': 'three',
-  pending: 'pending',
-  'pending-claim': 'whole',
-  'proxy-retry': 'third',
-  'proxy-speed': 'longer',
-  scheduling: 'worker-2',
-  'service-types': 'two',
-  'service-unreachable': 'lost',
-  'slow-start': 'killed',
-  ubuntu: 'stops',
-  volumes: 'one',
-};
 
 function expectComplete({
   error,

@@ -75,7 +75,11 @@ it.each(COURSES)('gives a teacher’s course the items of its edition, %s', (_, 
     chapters: course.chapters.map(({ id }) => ({ use: id })),
   };
   const library = { items: BUILT_IN_ITEMS, chapters: course.chapters };
-  expect(placesIn(resolveCourse(file, library))).toEqual(RELEASED.map(({ place }) => place));
+  const kept = placesIn(resolveCourse(file, library));
+  // These have the steps that have left the chapters' own lectures.
+  expect(kept.filter((place) => !place.includes('optional lecture/more-'))).toEqual(
+    RELEASED.map(({ place }) => place),
+  );
   expect(placesIn(resolveCourse({ ...file, edition: 2 }, library))).toEqual(placesIn(course));
 });
 

@@ -416,7 +416,7 @@ describe('the lecture running-apps', () => {
   });
 });
 
-const CHAPTERS = import.meta.glob<string>('../../../scenarios/lectures/chapter-*.yaml', {
+const CHAPTERS = import.meta.glob<string>('../../../scenarios/lectures/{chapter,more}-*.yaml', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -429,6 +429,20 @@ const ANSWERS = import.meta.glob<string>('../../../scenarios/answers/lectures/*.
   eager: true,
 });
 
+/** What the shop and the blog need from each chapter. */
+const FIELDS: Readonly<Record<string, string>> = {
+  'chapter-pods': 'apiVersion kind metadata spec containers image ports containerPort env value',
+  'chapter-controllers': 'apiVersion replicas selector matchLabels template labels',
+  'chapter-services': 'apiVersion selector ports port targetPort',
+  'chapter-updates': 'readinessProbe livenessProbe httpGet path tcpSocket strategy type',
+  'chapter-config': 'apiVersion data envFrom configMapRef stringData valueFrom secretKeyRef key',
+  'chapter-ingress': 'apiVersion rules host http paths pathType backend service number',
+  'chapter-resources':
+    'requests limits cpu memory scaleTargetRef minReplicas maxReplicas metrics averageUtilization',
+  'chapter-storage': 'accessModes storage volumeMounts mountPath persistentVolumeClaim claimName',
+  'chapter-security': 'apiVersion podSelector matchLabels ingress from ports port',
+};
+
 describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (entry) => {
   let slides: Slides;
   beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
@@ -437,8 +451,19 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
 
   it('gets the answers from the engine that its texts explain', () => {
     const answers = Object.entries(slides).map(([id, own]) => [id, own[1]?.answer]);
-    const expected = ANSWERS[`../../../scenarios/answers/lectures/${entry.lecture.id}.yaml`]!;
+    const expected =
+      ANSWERS[`../../../scenarios/answers/lectures/${entry.lecture.id}.yaml`] ?? '{}';
     expect(Object.fromEntries(answers)).toEqual(parse(expected));
+  });
+
+  it('quotes the fields that learners will write, in block YAML', () => {
+    const quoted = Object.values(slides)
+      .flatMap(([first]) => first!.evidence ?? [])
+      .flatMap(({ is, rows }) => (is === 'yaml' ? rows.map(({ text }) => ` ${text}`) : []))
+      .join('\n');
+    const needed = FIELDS[entry.lecture.id]?.split(' ') ?? [];
+    expect(needed.filter((field) => !quoted.includes(` ${field}:`))).toEqual([]);
+    expect(quoted).not.toMatch(/\{ ?\w+:/);
   });
 });
 

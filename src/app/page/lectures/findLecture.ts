@@ -1,6 +1,9 @@
+import { movedTo } from '../../../lessons/lecture/movedTo.ts';
+import { releasedSteps } from '../../../lessons/lecture/releasedSteps.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
 import { fragmentParameters, queryParameters } from '../../base/link/address.ts';
 import { builtInLecture } from './builtInLecture.ts';
+import { readClassName } from './class/className.ts';
 import { findPlace } from './findPlace.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import type { Place } from './Walk.ts';
@@ -17,6 +20,15 @@ async function findNamed(name: string, query: URLSearchParams): Promise<Read<Nam
   return 'value' in read ? { value: { name, lecture: read.value } } : read;
 }
 
+function movedLink(name: string, text: string): string | undefined {
+  const step = text.replace(
+    /^\d+/,
+    (number) => releasedSteps(name)?.[Number(number) - 1] ?? number,
+  );
+  const lecture = movedTo(name, step.split('.')[0]);
+  return lecture && `?${String(new URLSearchParams({ lecture, step }))}`;
+}
+
 /** Reads `?lecture=` or `#lecture=CODE`, and `step=`. It needs no cluster. */
 export async function findLecture({
   search,
@@ -28,6 +40,11 @@ export async function findLecture({
   if (name === null) return undefined;
   const found = await findNamed(name, query);
   if ('problems' in found) return found;
-  const place = findPlace(found.value, source.get('step') ?? '');
+  const step = source.get('step') ?? '';
+  const place = findPlace(found.value, step);
+  // A class has the steps of its chapter's lecture.
+  const chapter = 'problems' in place && readClassName(name)?.chapter;
+  const moved = movedLink(chapter ? `chapter-${chapter}` : name, step);
+  if (moved) return findLecture({ search: moved, hash: '' });
   return 'value' in place ? { value: { entry: found.value, place: place.value } } : place;
 }

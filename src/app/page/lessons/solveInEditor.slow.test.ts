@@ -114,7 +114,7 @@ describe('after Do it for me', () => {
       world,
       new AbortController().signal,
     );
-    expect(output).toContain('bitnami/nginx');
+    expect(output).toContain('example/nginx');
     expect(shown().name).toBe('scratch.yaml');
   });
 

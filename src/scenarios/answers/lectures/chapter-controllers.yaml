@@ -2,4 +2,4 @@ delete-owner: new
 no-scheduler: waits
 wrong-kind: 'false'
 job: 'false'
-never-ends: 'false'
+placed: 'true'

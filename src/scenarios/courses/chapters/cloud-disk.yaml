@@ -130,8 +130,8 @@ tasks:
     solution:
       - run: kubectl set image deploy/db redis=redis:7.4
     after:
-      en: Each Pod waits for the other. The new one stays in ContainerCreating, and its Events show a `Multi-Attach error`.
-      ko: 두 Pod가 서로를 기다립니다. 새 Pod는 ContainerCreating에 머물고, 이벤트에는 `Multi-Attach error`가 나옵니다.
+      en: Each Pod waits for the other. The new one stays in ContainerCreating, and its Events show a `Multi-Attach error` (`Waiting for detach` from Kubernetes 1.37).
+      ko: 두 Pod가 서로를 기다립니다. 새 Pod는 ContainerCreating에 머물고, 이벤트에는 `Multi-Attach error`(1.37부터는 `Waiting for detach`)가 나옵니다.
 
   - id: strategy
     text:

@@ -4,21 +4,21 @@ title:
   ko: 'Helm: 저장소의 차트 사용하기'
 minutes: 6
 domains: [cka/architecture, ckad/deployment]
-background: chapter-config/repository
+background: more-config/repository
 about:
   en: Find a chart in a repository, read its values, and move a release from one chart version to another.
   ko: 저장소에서 차트를 찾아 값을 살펴보고, 릴리스의 차트 버전을 바꿔 봅니다.
 tasks:
   - id: install
     text:
-      en: A repository publishes charts in numbered versions. Add one with `helm repo add bitnami https://charts.bitnami.com/bitnami`. Then install version 1.0.0 of `bitnami/nginx` as the release `web`, with 2 replicas.
-      ko: 저장소는 차트를 버전별로 공개하는 곳입니다. `helm repo add bitnami https://charts.bitnami.com/bitnami`로 저장소를 추가하세요. 그런 다음 `bitnami/nginx` 버전 1.0.0을 레플리카 2개인 릴리스 `web`으로 설치하세요.
+      en: A repository publishes charts in numbered versions. Add one with `helm repo add example https://charts.example.com`. Then install version 1.0.0 of `example/nginx` as the release `web`, with 2 replicas.
+      ko: 저장소는 차트를 버전별로 공개하는 곳입니다. `helm repo add example https://charts.example.com`으로 저장소를 추가하세요. 그런 다음 `example/nginx` 버전 1.0.0을 레플리카 2개인 릴리스 `web`으로 설치하세요.
     view: application
     namespace: default
     panel: terminal
     hints:
-      - en: Each chart has its own names for its values. `helm show values bitnami/nginx | head` prints the first ones.
-        ko: 값의 이름은 차트마다 다릅니다. `helm show values bitnami/nginx | head`로 앞부분을 살펴보세요.
+      - en: Each chart has its own names for its values. `helm show values example/nginx | head` prints the first ones.
+        ko: 값의 이름은 차트마다 다릅니다. `helm show values example/nginx | head`로 앞부분을 살펴보세요.
       - en: Use `helm install NAME CHART --version VERSION --set KEY=VALUE`. If the release exists already, use `upgrade` in place of `install`.
         ko: '`helm install NAME CHART --version VERSION --set KEY=VALUE` 형식입니다. 릴리스가 이미 있다면 `install` 대신 `upgrade`를 쓰세요.'
     check:
@@ -44,10 +44,10 @@ tasks:
           en: Its Pods are ready
           ko: Pod가 준비되었습니다
     solution:
-      - run: helm repo add bitnami https://charts.bitnami.com/bitnami --force-update && helm upgrade --install web bitnami/nginx --version 1.0.0 --set replicaCount=2
+      - run: helm repo add example https://charts.example.com --force-update && helm upgrade --install web example/nginx --version 1.0.0 --set replicaCount=2
     after:
-      en: You installed an application without writing a manifest. In Kubarium, this address leads to a small practice chart with its own version numbers, but the commands are the real ones. To read its templates, run `helm pull bitnami/nginx --untar`.
-      ko: 매니페스트를 쓰지 않고 애플리케이션을 설치했습니다. Kubarium에서는 이 주소가 버전 번호를 따로 매긴 작은 연습용 차트로 연결되지만, 명령은 실제와 같습니다. 템플릿을 읽어 보려면 `helm pull bitnami/nginx --untar`를 실행하세요.
+      en: You installed an application without writing a manifest. This repository exists only in Kubarium, but the commands are the real ones. To read its templates, run `helm pull example/nginx --untar`.
+      ko: 매니페스트를 쓰지 않고 애플리케이션을 설치했습니다. 이 저장소는 Kubarium에만 있지만, 명령은 실제와 같습니다. 템플릿을 읽어 보려면 `helm pull example/nginx --untar`를 실행하세요.
 
   - id: upgrade
     text:
@@ -56,8 +56,8 @@ tasks:
     hints:
       - en: '`helm search repo nginx --versions` shows every version.'
         ko: '`helm search repo nginx --versions`로 모든 버전을 확인하세요.'
-      - en: Find 1.28 under `APP VERSION`, and use the `CHART VERSION` of that row in `helm upgrade web bitnami/nginx --version VERSION --set replicaCount=2`.
-        ko: '`APP VERSION`이 1.28인 줄의 `CHART VERSION`을 넣어 실행하세요: `helm upgrade web bitnami/nginx --version VERSION --set replicaCount=2`'
+      - en: Find 1.28 under `APP VERSION`, and use the `CHART VERSION` of that row in `helm upgrade web example/nginx --version VERSION --set replicaCount=2`.
+        ko: '`APP VERSION`이 1.28인 줄의 `CHART VERSION`을 넣어 실행하세요: `helm upgrade web example/nginx --version VERSION --set replicaCount=2`'
     check:
       - run: helm list --filter '^web$' -o json | jq -r '.[] | .chart, (.status | select(. != "deployed") | "(\(.))")'
         equals: nginx-1.1.0
@@ -87,7 +87,7 @@ tasks:
           en: The Deployment uses nginx 1.28
           ko: Deployment가 nginx 1.28을 사용합니다
     solution:
-      - run: helm repo add bitnami https://charts.bitnami.com/bitnami --force-update && helm search repo nginx --versions && helm upgrade web bitnami/nginx --version 1.1.0 --set replicaCount=2
+      - run: helm repo add example https://charts.example.com --force-update && helm search repo nginx --versions && helm upgrade web example/nginx --version 1.1.0 --set replicaCount=2
     after:
       en: A chart and its application have separate version numbers. Without `--version`, an upgrade takes the newest chart that `helm repo update` has found, even if you only meant to change a value.
       ko: 차트의 버전과 애플리케이션의 버전은 별개입니다. `--version`을 빼면 값 하나만 바꾸려던 업그레이드에도 `helm repo update`로 받아 온 목록의 최신 차트가 적용됩니다.

@@ -51,8 +51,8 @@ tasks:
     select: Node/${{ old }}
     question:
       text:
-        en: Will its scheduler become the leader again?
-        ko: 이 노드의 스케줄러가 다시 리더가 될까요?
+        en: What will its scheduler do?
+        ko: 이 노드의 스케줄러는 어떻게 될까요?
       observe:
         cel: leaders['kube-scheduler'] == vars.old
       options:

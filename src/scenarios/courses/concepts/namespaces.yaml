@@ -50,7 +50,7 @@ tasks:
     solution:
       - run: kubectl delete namespace team-a --wait=false
     after:
-      en: The namespace's contents were deleted first, and then the namespace itself. All namespaces share the same nodes. For a separate cluster, you would create another minikube profile.
-      ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다. 완전히 분리된 클러스터가 필요하면 minikube 프로필을 따로 만듭니다.
+      en: The namespace's contents were deleted first, and then the namespace itself. All namespaces share the same nodes.
+      ko: 안에 있던 오브젝트가 먼저 삭제되고 그다음 네임스페이스가 삭제되었습니다. 네임스페이스는 노드를 공유합니다.
     result:
       view: application

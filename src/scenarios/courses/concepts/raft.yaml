@@ -61,7 +61,7 @@ tasks:
           how: power
     after:
       en: Each follower waits for a heartbeat, with a random timeout of 1 to 2 seconds. One follower timed out, requested votes, and won a majority (2 of 3), so it is the leader for the next term.
-      ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 term의 리더가 되었습니다.
+      ko: 팔로워는 저마다 무작위로 정한 1~2초 동안 하트비트를 기다립니다. 시간이 다 된 멤버가 투표를 요청해 과반수(3표 중 2표)를 얻고 다음 임기의 리더가 되었습니다.
 
   - id: lost
     text:
@@ -144,6 +144,6 @@ tasks:
           target: ${{ down }}
     after:
       en: With a majority, etcd elected a leader again. The members that were down received the entries that they had missed.
-      ko: 과반수가 돌아오자 etcd가 다시 리더를 선출했습니다. 꺼져 있던 멤버는 놓친 엔트리를 받았습니다.
+      ko: 과반수가 돌아오자 etcd가 다시 리더를 선출했습니다. 꺼져 있던 멤버는 놓친 로그를 받았습니다.
     result:
       view: controlplane

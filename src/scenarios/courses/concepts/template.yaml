@@ -1,7 +1,7 @@
 id: template
 title:
-  en: A Pod from a template
-  ko: 템플릿으로 만드는 Pod
+  en: A Pod from a manifest
+  ko: 매니페스트로 만드는 Pod
 minutes: 3
 domains: [kcna/fundamentals, ckad/design]
 background: chapter-pods/api-server
@@ -14,8 +14,8 @@ start:
 tasks:
   - id: apply
     text:
-      en: The editor contains the template for the Pod `ubuntu`. Press **Apply**.
-      ko: 편집기에 Pod `ubuntu`의 템플릿이 있습니다. **적용**을 누르세요.
+      en: The editor contains the manifest for the Pod `ubuntu`. Press **Apply**.
+      ko: 편집기에 Pod `ubuntu`의 매니페스트가 있습니다. **적용**을 누르세요.
     open: ubuntu
     select: Pod/default/ubuntu
     question:
@@ -52,8 +52,8 @@ tasks:
     solution:
       - apply: ubuntu
     after:
-      en: The API server stored the Pod in etcd, the scheduler chose a node, and that node's kubelet started the container. Ordinary Pods do not run on the control plane. If workers tie for the best score, one is chosen at random.
-      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배정하지 않으며, 최고점인 워커가 여럿이면 무작위로 고릅니다.
+      en: The API server stored the Pod in etcd, the scheduler chose a node, and that node's kubelet started the container. Ordinary Pods do not run on the control plane. If workers tie for the best score, any of them may win.
+      ko: API 서버가 Pod를 etcd에 저장하고, 스케줄러가 노드를 고르고, 그 노드의 kubelet이 컨테이너를 시작했습니다. 컨트롤 플레인에는 일반 Pod를 배정하지 않으며, 최고점인 워커가 여럿이면 어느 쪽이든 뽑힐 수 있습니다.
 
   - id: ends
     text:

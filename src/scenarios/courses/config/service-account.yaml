@@ -22,20 +22,20 @@ tasks:
     panel: terminal
     question:
       text:
-        en: Can the new account list Pods?
-        ko: 새 계정은 Pod 목록을 조회할 수 있을까요?
+        en: What does the new account get if it lists Pods?
+        ko: 새 계정으로 Pod 목록을 조회하면 무엇이 나올까요?
       observe:
         run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
         cel: ok
       options:
-        - value: 'true'
-          text:
-            en: Yes
-            ko: 예
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: An error
+            ko: 권한 오류
+        - value: 'true'
+          text:
+            en: The list
+            ko: Pod 목록
     hints:
       - en: Create the account with `kubectl create serviceaccount NAME`. Then assign it with `kubectl set serviceaccount deployment/monitor NAME`.
         ko: '`kubectl create serviceaccount NAME`으로 계정을 만들고, `kubectl set serviceaccount deployment/monitor NAME`으로 지정하세요.'

@@ -5,7 +5,7 @@ title:
 minutes: 3
 domains: [cka/troubleshooting, cka/networking, ckne/services]
 causes: hidden
-background: chapter-services/no-dns
+background: more-services/no-dns
 about:
   en: A Pod can reach a Service by its IP address, but not by its name.
   ko: 주소로 보낸 요청은 도착하지만 이름으로 보낸 요청은 도착하지 않습니다.

@@ -1,7 +1,7 @@
 id: out-of-memory
 title:
-  en: Exit code 137
-  ko: 종료 코드 137
+  en: A container keeps getting killed
+  ko: 자꾸 강제 종료되는 컨테이너
 minutes: 3
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden

@@ -25,8 +25,8 @@ tasks:
     panel: terminal
     question:
       text:
-        en: Is the name `cart` enough?
-        ko: '`cart`라는 이름만으로 될까요?'
+        en: Where does a Pod look for the short name `cart`?
+        ko: '`cart`라고만 적으면 어디에서 찾을까요?'
       observe:
         request: http://cart
         from: client
@@ -34,12 +34,12 @@ tasks:
       options:
         - value: 'true'
           text:
-            en: Yes
-            ko: 예
+            en: In every namespace
+            ko: 모든 네임스페이스
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: In its own namespace
+            ko: 자기 네임스페이스
     hints:
       - en: The full name is `SERVICE.NAMESPACE.svc.cluster.local`.
         ko: 전체 이름은 `SERVICE.NAMESPACE.svc.cluster.local`입니다.
@@ -58,8 +58,8 @@ tasks:
     solution:
       - run: kubectl exec client -- curl -sS cart.shop
     after:
-      en: "The resolver appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. As a result, a short name works only within the Service's own namespace."
-      ko: 리졸버는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 쓸 수 있습니다.
+      en: "A Pod appends the search domains in `/etc/resolv.conf`: first `default.svc.cluster.local`, then `svc.cluster.local`. As a result, a short name works only within the Service's own namespace."
+      ko: Pod는 `/etc/resolv.conf`의 검색 도메인을 `default.svc.cluster.local`, `svc.cluster.local` 순서로 붙여 봅니다. 그래서 짧은 이름은 같은 네임스페이스에서만 쓸 수 있습니다.
     result:
       scene: lookup
       do:

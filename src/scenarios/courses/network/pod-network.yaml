@@ -71,8 +71,8 @@ tasks:
     solution:
       - run: kubectl exec client -- curl -s ${{ ip }}
     after:
-      en: "`RemoteAddr` is `${{ client }}`, the client's own address. Each node gives its Pods addresses from its own range, and Pods reach each other without NAT."
-      ko: '`RemoteAddr`는 client 자신의 주소인 `${{ client }}`입니다. 노드는 저마다의 대역에서 Pod에 주소를 나눠 주고, Pod끼리는 NAT 없이 통신합니다.'
+      en: "`RemoteAddr` is `${{ client }}`, the client's own address. Each node gives its Pods addresses from its own range, and Pods reach each other directly, with those addresses unchanged."
+      ko: '`RemoteAddr`는 client 자신의 주소인 `${{ client }}`입니다. 노드는 저마다의 대역에서 Pod에 주소를 나눠 주고, Pod끼리는 그 주소 그대로 통신합니다.'
 
   - id: replace
     text:
@@ -87,21 +87,21 @@ tasks:
           app: web
     question:
       text:
-        en: Will the old address still respond?
-        ko: 이전 주소가 계속 응답할까요?
+        en: Who will respond at the old address?
+        ko: 이전 주소로 요청하면 누가 응답할까요?
       observe:
         request: http://${{ ip }}
         from: client
         cel: ok
       options:
-        - value: 'true'
-          text:
-            en: Yes
-            ko: 예
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: Nobody
+            ko: 응답 없음
+        - value: 'true'
+          text:
+            en: The new Pod
+            ko: 새 Pod
     check:
       - ready: pods
         labels:

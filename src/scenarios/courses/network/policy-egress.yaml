@@ -32,21 +32,21 @@ tasks:
     open: egress
     question:
       text:
-        en: Will `curl web` work in `client`?
-        ko: '`client`에서 `curl web`이 성공할까요?'
+        en: What will `curl web` print in `client`?
+        ko: '`client`에서 `curl web`을 실행하면 무엇이 나올까요?'
       observe:
         request: http://web
         from: client
         cel: ok
       options:
-        - value: 'true'
-          text:
-            en: Yes
-            ko: 예
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: An error
+            ko: 오류
+        - value: 'true'
+          text:
+            en: The page
+            ko: 페이지
     check:
       - request: http://${{ billing }}
         from: client

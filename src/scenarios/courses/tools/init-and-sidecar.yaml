@@ -4,7 +4,7 @@ title:
   ko: 초기화 컨테이너와 사이드카
 minutes: 5
 domains: [cka/workloads, ckad/design]
-background: chapter-controllers/init
+background: more-controllers/init
 about:
   en: Run one helper container before the application starts, and another alongside it.
   ko: 어떤 보조 컨테이너는 애플리케이션보다 먼저 끝나야 하고, 어떤 것은 옆에서 실행되다 함께 끝나야 합니다.

@@ -4,7 +4,7 @@ title:
   ko: 'Kustomize: 베이스와 오버레이'
 minutes: 5
 domains: [cka/architecture, ckad/deployment]
-background: chapter-config/kustomize
+background: more-config/kustomize
 about:
   en: Use an overlay to customize manifests for production without copying them.
   ko: 운영 환경은 테스트 환경과 몇 줄만 다릅니다. 매니페스트를 복사하지 않고 그 몇 줄만 오버레이에 적습니다.

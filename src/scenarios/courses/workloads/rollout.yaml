@@ -23,22 +23,22 @@ tasks:
     open: web
     question:
       text:
-        en: Will this change replace the Pods?
-        ko: 이 변경으로 Pod가 교체될까요?
+        en: How many Pods will this change replace?
+        ko: 이 변경으로 Pod가 몇 개나 교체될까요?
       observe:
         get: replicasets
         labels:
           app: web
         cel: items.size() > 1
       options:
-        - value: 'true'
-          text:
-            en: Yes
-            ko: 예
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: None
+            ko: 하나도 없음
+        - value: 'true'
+          text:
+            en: All of them
+            ko: 전부
     hints:
       - en: '`maxUnavailable` is how many Pods can be unavailable, and `maxSurge` is how many extra Pods can be created.'
         ko: '`maxUnavailable`은 모자라도 되는 수, `maxSurge`는 더 있어도 되는 수입니다.'

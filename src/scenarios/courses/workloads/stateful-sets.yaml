@@ -28,20 +28,20 @@ tasks:
         jsonpath: '{.status.podIP}'
     question:
       text:
-        en: Will its replacement have the same IP address?
-        ko: 새 Pod의 IP는 이전과 같을까요?
+        en: Which IP address will its replacement have?
+        ko: 새 Pod는 어떤 IP를 받을까요?
       observe:
         get: pod/db-1
         cel: object.status.podIP == vars.ip
       options:
-        - value: 'true'
-          text:
-            en: Yes
-            ko: 예
         - value: 'false'
           text:
-            en: No
-            ko: 아니요
+            en: A new one
+            ko: 새 주소
+        - value: 'true'
+          text:
+            en: The same one
+            ko: 같은 주소
     check:
       - ready: pod/db-1
         same: false

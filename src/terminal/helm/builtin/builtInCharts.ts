@@ -62,7 +62,7 @@ export const BUILT_IN_CHARTS: readonly BuiltInChart[] = [
   {
     name: 'nginx',
     description: 'A web server',
-    addresses: BITNAMI,
+    addresses: [...BITNAMI, 'https://charts.example.com'],
     versions: { '1.2.0': '1.29.1', '1.1.0': '1.28.0', '1.0.0': '1.27.5' },
     parts: [NGINX, WEBSITE],
   },

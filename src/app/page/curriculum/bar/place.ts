@@ -1,3 +1,4 @@
+import { movedTo } from '../../../../lessons/lecture/movedTo.ts';
 import { setProgress, useProgress } from '../progress.ts';
 import type { Position } from './findPosition.ts';
 
@@ -9,6 +10,7 @@ export function isPlace(itemKey: string): boolean {
 /** Returns the step at which the learner left an unfinished lecture. */
 export function leftStep(itemKey: string): string | undefined {
   const { place, seen } = useProgress.getState();
+  if (movedTo(itemKey, place?.step)) return undefined;
   return isPlace(itemKey) && !seen.includes(itemKey) ? place?.step : undefined;
 }
 

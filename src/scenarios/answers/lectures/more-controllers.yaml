@@ -1,0 +1,1 @@
+never-ends: 'false'
