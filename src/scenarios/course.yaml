@@ -77,9 +77,15 @@ chapters:
         ko: 무엇이든 Deployment로 실행하면 됩니다.
     understand: [lecture/chapter-controllers]
     predict: [experiment/controllers]
-    practice: [lesson/controllers, lesson/jobs, lesson/init-and-sidecar]
+    practice: [lesson/controllers, lesson/jobs]
     fix: [lesson/undeletable-pod]
-    optional: [lecture/more-controllers, experiment/cronjob, lesson/custom-resources]
+    optional:
+      [
+        lecture/more-controllers,
+        lesson/init-and-sidecar,
+        experiment/cronjob,
+        lesson/custom-resources,
+      ]
 
   - id: services
     title:
@@ -158,10 +164,11 @@ chapters:
         ko: Helm은 클러스터 안에서 실행됩니다.
     understand: [lecture/chapter-config]
     predict: [experiment/configmap]
-    practice: [lesson/config-variables, lesson/secrets, lesson/helm, lesson/helm-repository]
+    practice: [lesson/config-variables, lesson/secrets, lesson/helm]
     fix: [lesson/missing-configmap]
     optional:
       - lecture/more-config
+      - lesson/helm-repository
       - experiment/private-image
       - lesson/config-files
       - lesson/kustomize

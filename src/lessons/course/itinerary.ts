@@ -75,7 +75,11 @@ export function continueOf(
     // An optional item has no index, so its whole chapter lies ahead.
     const passed = mainItems(last.chapter).indexOf(last.item) + 1;
     const ahead = fromChapter.flatMap(stopsIn).slice(passed);
-    return [...ahead, ...stops].find(isOpen) ?? { kind: 'test' };
+    // The chapter at hand goes on to its end, even if the items of its first edition are done.
+    const next = ahead.find(
+      ({ chapter, item }) => chapter === last.chapter && !isItemDone(item, progress),
+    );
+    return next ?? [...ahead, ...stops].find(isOpen) ?? { kind: 'test' };
   }
   const hasBegun = course.chapters
     .flatMap((chapter) => [...mainItems(chapter), ...chapter.optional])

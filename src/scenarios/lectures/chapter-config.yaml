@@ -193,8 +193,8 @@ chapters:
           en: Is a Secret’s base64 value encrypted?
           ko: base64로 적힌 Secret의 값은 암호화된 걸까요?
         prose:
-          en: Suppose that this manifest ends up in a public Git repository. A stranger with no access to your cluster copies the value, and passes it to the standard tool `base64 -d`.
-          ko: 이 매니페스트가 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 기본 도구인 `base64 -d`에 넣어 봅니다.
+          en: Suppose that this encoded value ends up in a public Git repository. A stranger with no access to your cluster copies it, and passes it to the standard tool `base64 -d`.
+          ko: 이 값이 공개 Git 저장소에 올라갔다고 해 봅시다. 클러스터에 접근할 수 없는 사람이 값을 복사해 기본 도구인 `base64 -d`에 넣어 봅니다.
         options:
           - { value: example, text: { en: 'No, anyone can read it', ko: 누구나 읽을 수 있음 } }
           - { value: key, text: { en: 'Yes, it needs a key', ko: 키가 있어야 풀림 } }

@@ -173,8 +173,8 @@ chapters:
           en: Every change is copied to all three members. We delay each message to and from `cp-3` by 0.3 seconds, and then create a ConfigMap for the shop’s sale.
           ko: 변경 내용은 멤버 3개에 모두 복사됩니다. `cp-3`이 주고받는 메시지를 0.3초씩 늦춘 뒤, 세일에 쓸 ConfigMap을 만들어 보겠습니다.
         options:
-          - { value: 'true', text: { en: Far less, ko: 훨씬 짧게 } }
-          - { value: 'false', text: { en: At least as long, ko: 0.3초 이상 } }
+          - { value: 'true', text: { en: Under 0.3 seconds, ko: 0.3초 미만 } }
+          - { value: 'false', text: { en: 0.3 seconds or more, ko: 0.3초 이상 } }
         after:
           en: The write finishes before it even reaches `cp-3`.
           ko: '`cp-3`에 전해지기도 전에 쓰기가 끝납니다.'

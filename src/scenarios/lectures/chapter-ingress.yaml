@@ -343,8 +343,8 @@ chapters:
           en: '**`--dry-run=client -o yaml` writes a manifest for you.** It creates nothing.'
           ko: '**`--dry-run=client -o yaml`로 매니페스트의 뼈대를 얻습니다.** 실제로 만들지는 않습니다.'
         prose:
-          en: Nobody writes an Ingress from memory. With these two options, a `kubectl create` command only prints its manifest, so the picture has no Ingress `news`. Copy the output into a file, adjust it, and keep it in Git. The `*` stands for every path below `/`.
-          ko: Ingress를 외워서 쓰는 사람은 없습니다. `kubectl create`에 두 옵션을 붙이면 매니페스트만 출력됩니다. 그림에도 Ingress `news`는 생기지 않았습니다. 출력을 파일에 옮겨 다듬고 Git에 보관하세요. 규칙의 `*`는 `/` 아래의 모든 경로를 뜻합니다.
+          en: Nobody writes an Ingress from memory. With these two options, a `kubectl create` command only prints its manifest, so the picture has no Ingress `news`. This is its beginning. Copy the whole output into a file, adjust it, and keep it in Git. The `*` stands for every path below `/`.
+          ko: Ingress를 외워서 쓰는 사람은 없습니다. `kubectl create`에 두 옵션을 붙이면 매니페스트만 출력됩니다. 그림에도 Ingress `news`는 생기지 않았습니다. 여기에는 앞부분만 실었습니다. 전체 출력을 파일에 옮겨 다듬고 Git에 보관하세요. 규칙의 `*`는 `/` 아래의 모든 경로를 뜻합니다.
 
       - id: explain
         kind: do

@@ -54,8 +54,8 @@ chapters:
           en: '**kubectl talks to the API server.** It checks each object, and stores it in etcd.'
           ko: '**kubectl의 요청은 API 서버가 받습니다.** 오브젝트를 검사한 뒤 etcd에 저장합니다.'
         prose:
-          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. The request goes to the **API server** (`kube-apiserver`), which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object. The other components also coordinate only through the API server.'
-          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 요청은 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다. 다른 구성 요소들도 서로 직접 연락하지 않고 API 서버를 거쳐 일을 주고받습니다.
+          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. The request goes to the **API server** (`kube-apiserver`), which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object. The scheduler, controllers, and kubelets also coordinate through the API server.'
+          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 요청은 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다. 뒤에 나올 스케줄러, 컨트롤러, kubelet도 서로 직접 연락하지 않고 API 서버를 거쳐 일을 주고받습니다.
 
       - id: created
         kind: question
@@ -237,7 +237,7 @@ chapters:
           ko: '**컨테이너가 죽으면 로그를 읽습니다.** `kubectl logs`는 프로그램이 출력한 내용을 보여 줍니다.'
         prose:
           en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, which the API server fetches from the kubelet, just as it relays `exec`. The highlighted line gives the reason: the database needs a password, and no restart will supply one. If the container is already running again, add `--previous` to read the run that crashed.'
-          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. 로그도 `exec`도 API 서버가 kubelet과의 사이에서 중계해 줍니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. `logs`와 `exec` 요청은 API 서버를 거쳐 kubelet에 전달됩니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
 
       - id: env
         kind: do

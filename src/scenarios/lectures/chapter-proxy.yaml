@@ -365,8 +365,8 @@ chapters:
           en: '**nftables is the successor to iptables and ipvs.** One map holds every Service.'
           ko: '**nftables는 iptables와 ipvs의 뒤를 잇습니다.** 맵 하나에 모든 Service를 담습니다.'
         prose:
-          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to make nftables the default and disable ipvs, and 1.43 to remove ipvs.
-          ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated)이 예고되었지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
+          en: The newest mode, **nftables**, keeps Services in a **map**, a table indexed by address. Even among 10,000 Services, the packet goes straight to ours, and a Pod is picked at random. In Kubernetes 1.36, iptables is the default, and ipvs is deprecated but works. Version 1.40 is to use nftables and disable ipvs by default, and 1.43 to remove ipvs.
+          ko: 가장 새로운 모드인 **nftables**는 주소를 키로 삼아 바로 찾는 표, 즉 **맵**에 Service를 담습니다. Service가 10,000개여도 패킷은 곧장 우리 Service로 가고, Pod는 무작위로 정해집니다. 1.36의 기본값은 iptables이고, ipvs는 사용 중단(deprecated) 상태이지만 아직 동작합니다. 1.40에서 nftables가 기본값이 되면서 ipvs는 기본으로 꺼지고, 1.43에서 제거될 예정입니다.
 
       - id: modes
         kind: question

@@ -172,7 +172,7 @@ chapters:
           en: '**What does OOMKilled mean?** A container that needs more than its memory limit is killed.'
           ko: '**OOMKilled는 왜 생길까요?** 메모리 제한을 넘기면 강제 종료됩니다.'
         prose:
-          en: This Pod loads all of today’s orders for a report. A program can wait for CPU, but waiting frees no memory. So at its `400Mi` limit, the kernel kills it. Look for the reason **OOMKilled**, “out of memory,” because any forced kill gives exit code 137. Raise the limit if the app really needs more, or fix the app if it grows forever.
+          en: This Pod loads all of today’s orders for a report. A program can wait for CPU, but waiting frees no memory. So at its `400Mi` limit, the kernel kills it. The reason is **OOMKilled**, “out of memory.” Its exit code, 137, follows any forced kill. Raise the limit if the app really needs more, or fix the app if it grows forever.
           ko: 매출 보고서를 만들려고 주문을 전부 읽어 들이는 Pod입니다. CPU와 달리 메모리는 기다린다고 생기지 않으므로, 제한인 `400Mi`에 닿자 커널이 강제 종료합니다. 메모리 부족(out of memory)을 뜻하는 **OOMKilled**입니다. 종료 코드 137은 다른 이유로 강제 종료될 때도 나오므로 Reason을 확인하세요. 정말 더 필요하면 제한을 높이고, 끝없이 늘어난다면 앱을 고쳐야 합니다.
 
   - title: { en: Neighbors, ko: 나눠 쓰기 }

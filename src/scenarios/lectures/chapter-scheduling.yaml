@@ -274,8 +274,8 @@ chapters:
           en: '**A dedicated node needs a taint, a toleration, and affinity.** Each does one job.'
           ko: '**전용 노드에는 테인트, 톨러레이션, 어피니티가 모두 필요합니다.** 셋의 역할이 다릅니다.'
         prose:
-          en: We add a required affinity for the node’s `gpu` label, and now only `worker-3` fits a trainer. The taint keeps others out, the toleration lets these in, and the affinity stops them from going elsewhere. The same rules decide which nodes a DaemonSet covers.
-          ko: 노드의 `gpu` 레이블을 어피니티의 필수 조건으로 걸자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 어피니티는 다른 노드로 가지 못하게 합니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
+          en: We add a required affinity for the node’s `gpu` label, and now only `worker-3` fits a trainer. The taint keeps others out, the toleration lets these in, and the affinity stops them from going elsewhere, as a nodeSelector would too. The same rules decide which nodes a DaemonSet covers.
+          ko: 노드의 `gpu` 레이블을 어피니티의 필수 조건으로 걸자 `trainer`가 갈 곳은 `worker-3`만 남았습니다. 테인트는 다른 Pod를 막고, 톨러레이션은 이 Pod를 들여보내고, 어피니티는 다른 노드로 가지 못하게 합니다. 어피니티 대신 nodeSelector를 써도 됩니다. DaemonSet이 실행될 노드도 같은 규칙으로 정해집니다.
 
   - title: { en: Spreading and moving, ko: 나누기와 옮기기 }
     parts: []
@@ -365,7 +365,7 @@ chapters:
           ko: '`worker-1`을 수리해야 해서 먼저 **cordon**(코든)으로 통제선을 칩니다. 그러면 이 노드는 스케줄러의 필터를 통과하지 못합니다. 지금은 `web` Pod가 하나 있습니다.'
         options:
           - { value: 'true', text: { en: 'Yes, it stays', ko: 계속 실행됨 } }
-          - { value: 'false', text: { en: 'No, it is replaced', ko: 다른 노드로 교체됨 } }
+          - { value: 'false', text: { en: 'No, it is replaced', ko: 다른 노드에 새로 생김 } }
         after:
           en: Cordon closes a node only to new Pods.
           ko: cordon은 새 Pod만 막습니다.

@@ -262,8 +262,8 @@ chapters:
           en: Outgoing traffic is called **egress**. The `web` row shows that it can still call anything, even outside the cluster. Let’s add a policy that lets it call `orders` and nothing else.
           ko: 나가는 방향은 **egress**라고 합니다. `web` 행을 보면 아직 클러스터 외부까지 어디로든 접속할 수 있습니다. `orders`로 나가는 연결만 허용하는 정책을 추가해 보겠습니다.
         options:
-          - { value: 'true', text: { en: The page, ko: 성공 } }
-          - { value: 'false', text: { en: An error, ko: 실패 } }
+          - { value: 'true', text: { en: The page, ko: 페이지가 나옴 } }
+          - { value: 'false', text: { en: An error, ko: 오류가 남 } }
         after:
           en: The policy blocks DNS too.
           ko: DNS 조회까지 차단됩니다.

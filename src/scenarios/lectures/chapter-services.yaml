@@ -190,7 +190,7 @@ chapters:
           en: '**`port` belongs to the Service, and `targetPort` to the Pod.** They can differ.'
           ko: '**`port`는 Service의 포트, `targetPort`는 Pod의 포트입니다.** 서로 달라도 됩니다.'
         prose:
-          en: 'We correct the selector and look inside the Service. `web` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the catalog’s program **listens** on 8080: it waits for connections there. `web` gets 200 OK, the web’s code for success. Ignore the outside callers for now.'
+          en: 'We correct the selector and look inside the Service. `web` calls 80, the Service’s **port**. The request continues to the **targetPort**, 8080, drawn as a plug. It fits because the catalog’s program **listens** on 8080: it waits for connections there. `web` gets 200 OK, HTTP’s code for success. Ignore the outside callers for now.'
           ko: 셀렉터를 고쳤으니 Service 안을 들여다보겠습니다. `web`은 Service의 **port**인 80을 호출하고, 요청은 플러그 모양의 **targetPort**인 8080으로 넘어갑니다. 플러그가 꼭 맞는 것은 프로그램이 8080에서 연결을 기다리기 때문입니다. 이를 **리슨**한다고 합니다. 결과는 성공을 뜻하는 200 OK입니다. 클러스터 외부 쪽은 아직 보지 않아도 됩니다.
 
       - id: new-port
@@ -376,8 +376,8 @@ chapters:
           en: All namespaces share one cluster’s nodes.
           ko: 모든 네임스페이스가 한 클러스터의 노드를 함께 씁니다.
         explanation:
-          en: The Pod `pay`, marked “billing,” shares a worker with one of ours. Nodes belong to no namespace, so if this one fails, both teams lose a Pod. For separate nodes, you need a second cluster, which the laptop tool minikube calls a profile.
-          ko: “billing”이라고 표시된 `pay`가 우리 Pod와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 이 노드가 고장 나면 두 팀 모두 Pod를 잃습니다. 노드까지 나누려면 클러스터를 따로 만들어야 합니다. 노트북용 도구인 minikube에서는 이런 클러스터 하나하나를 프로필이라고 합니다.
+          en: The Pod `pay`, marked “billing,” shares a worker with one of ours. Nodes belong to no namespace, so if this one fails, both teams lose a Pod. For complete separation, create a second cluster, which the laptop tool minikube calls a profile.
+          ko: “billing”이라고 표시된 `pay`가 우리 Pod와 같은 워커에 들어왔습니다. 노드는 어느 네임스페이스에도 속하지 않습니다. 이 노드가 고장 나면 두 팀 모두 Pod를 잃습니다. 완전히 분리하려면 클러스터를 따로 만들어야 합니다. 노트북용 도구인 minikube에서는 이런 클러스터 하나하나를 프로필이라고 합니다.
 
       - id: short-name
         kind: scene

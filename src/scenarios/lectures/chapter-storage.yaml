@@ -327,17 +327,17 @@ chapters:
           en: Can we resize a volume while its Pod is running?
           ko: Pod가 실행 중인 채로 볼륨의 용량을 늘릴 수 있을까요?
         prose:
-          en: 'We raise the PVC’s request to 2Gi, and leave the Pod alone. Our StorageClass has `allowVolumeExpansion: true`.'
-          ko: 'Pod는 그대로 두고 PVC의 요청만 2Gi로 고칩니다. StorageClass에는 `allowVolumeExpansion: true`가 적혀 있습니다.'
+          en: We raise the PVC’s request to 2Gi, and leave the Pod alone.
+          ko: Pod는 그대로 두고 PVC의 요청만 2Gi로 고칩니다.
         options:
           - { value: 'false', text: { en: 'No, it needs a new Pod', ko: Pod를 교체해야 함 } }
-          - { value: 'true', text: { en: 'Yes, it grows', ko: 그대로 늘어남 } }
+          - { value: 'true', text: { en: 'Yes, it grows', ko: 실행 중에 늘어남 } }
         after:
           en: Raise the PVC’s request, and the disk grows.
           ko: PVC를 고치면 디스크가 따라 커집니다.
         explanation:
-          en: 'The PV and the disk follow while the Pod keeps running, and the gauge drops to half. There is no way back: a volume can never shrink.'
-          ko: 재시작 없이 PV와 디스크가 커져, 사용량 막대가 절반으로 내려갔습니다. 한번 늘린 디스크는 줄일 수 없습니다.
+          en: 'The PV and the disk follow while the Pod keeps running, and the gauge drops to half. Most drivers can do this, if the StorageClass has `allowVolumeExpansion: true`. There is no way back: a volume can never shrink.'
+          ko: '재시작 없이 PV와 디스크가 커져, 사용량 막대가 절반으로 내려갔습니다. StorageClass에 `allowVolumeExpansion: true`가 있으면 대부분의 드라이버가 이렇게 동작합니다. 한번 늘린 디스크는 줄일 수 없습니다.'
 
       - id: read-write-once
         kind: do

@@ -55,6 +55,13 @@ const placesIn = ({ chapters }: Syllabus): string[] =>
     PHASES.flatMap((phase) => chapter[phase].map(({ key }) => `${chapter.id} ${phase} ${key}`)),
   );
 
+it('continues with a new item of the chapter that a learner is in', () => {
+  const place = { course: 'kubernetes', chapter: 'services', item: 'lesson/logs-and-debug' };
+  expect(continueOf(BUILT_IN_COURSE, { ...graduate, place })).toMatchObject({
+    item: { id: 'page-not-found' },
+  });
+});
+
 it('keeps every finished item finished', () => {
   const progress = progressIn(RELEASED);
   expect(RELEASED.filter(({ key }) => !isItemDone(BUILT_IN_ITEMS.get(key)!, progress))).toEqual([]);

@@ -82,12 +82,13 @@ function hasPicture(passage: Passage): boolean {
   return figureOf(passage) !== undefined || !['title', 'recap'].includes(passage.written.kind);
 }
 
-/** Returns the passage whose picture is shown. A plain title borrows the next one, and a list the one that it recalls or the last one. */
+/** Returns the passage whose picture is shown. A plain title borrows the next one, and a list the one that it recalls, the cover or the last one. */
 export function picturedBy(passages: readonly Passage[], index: number): Passage | undefined {
   const { written } = passages[index]!;
   const id = written.kind === 'recap' && written.recalls;
   const recalled = passages.findLast((one) => one.written.id === id && hasPicture(one));
   if (recalled) return recalled;
+  if (written.kind === 'recap' && figureOf(passages[0]!)) return passages[0];
   const earlier = passages.slice(0, index + 1).findLast(hasPicture);
   const later = passages.slice(index).find(hasPicture);
   return written.kind === 'title' ? (later ?? earlier) : (earlier ?? later);

@@ -67,12 +67,10 @@ tasks:
 
   - id: headless
     text:
-      en: Create a Service `peers` whose name resolves to the addresses of all three `web` Pods.
-      ko: 이름을 조회하면 `web`의 Pod 3개의 IP가 모두 나오는 Service `peers`를 만드세요.
+      en: 'Create a Service `peers` whose name resolves to the addresses of all three `web` Pods. This is a headless Service, with `clusterIP: None`.'
+      ko: '이름을 조회하면 `web`의 Pod 3개의 IP가 모두 나오는 Service `peers`를 만드세요. `clusterIP: None`인 헤드리스 Service를 쓰면 됩니다.'
     exam: true
     hints:
-      - en: 'You need a headless Service, which has `clusterIP: None`.'
-        ko: '`clusterIP: None`인 헤드리스 Service가 필요합니다.'
       - en: 'Replace the words in capitals: `kubectl expose deployment web --port=80 --name=NAME --cluster-ip=VALUE`'
         ko: '대문자 부분을 바꿔서 실행하세요: `kubectl expose deployment web --port=80 --name=NAME --cluster-ip=VALUE`'
     check:

@@ -1,4 +1,5 @@
 import { movedTo } from '../../../../lessons/lecture/movedTo.ts';
+import { releasedSteps } from '../../../../lessons/lecture/releasedSteps.ts';
 import { setProgress, useProgress } from '../progress.ts';
 import type { Position } from './findPosition.ts';
 
@@ -10,8 +11,10 @@ export function isPlace(itemKey: string): boolean {
 /** Returns the step at which the learner left an unfinished lecture. */
 export function leftStep(itemKey: string): string | undefined {
   const { place, seen } = useProgress.getState();
-  if (movedTo(itemKey, place?.step)) return undefined;
-  return isPlace(itemKey) && !seen.includes(itemKey) ? place?.step : undefined;
+  const step = isPlace(itemKey) && !seen.includes(itemKey) ? place?.step : undefined;
+  if (!step || !movedTo(itemKey, step)) return step;
+  const steps = releasedSteps(itemKey.replace('lecture/', ''))!;
+  return steps.slice(steps.indexOf(step)).find((later) => !movedTo(itemKey, later));
 }
 
 /** Makes an item the one that Continue resumes. */
