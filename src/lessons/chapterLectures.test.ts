@@ -29,6 +29,10 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(source).not.toMatch(/chapters? \d|\d장/i);
   });
 
+  it('does not stop to explain the shell', () => {
+    expect(source).not.toMatch(/`(\| )?(grep|&&|for|cut|head|uniq)[ `]/);
+  });
+
   it('goes at most five steps without a question or an experiment', () => {
     const marks = steps.map(({ kind }) => (['question', 'experiment'].includes(kind) ? '?' : '.'));
     expect(marks.join('')).not.toMatch(/\.{6}/);
@@ -39,6 +43,13 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
       step.kind === 'question' ? step.answer !== undefined : 'do' in step && !step.until,
     );
     expect(unchecked.map(({ id }) => id)).toEqual([]);
+  });
+
+  it('is summed up beside a picture of the cluster, because the cover only asks', () => {
+    const last = steps.at(-1)!;
+    expect(steps.find(({ id }) => last.kind === 'recap' && id === last.recalls)).toHaveProperty(
+      'do',
+    );
   });
 
   it('ends with links to kubernetes.io', () => {

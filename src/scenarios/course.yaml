@@ -1,4 +1,5 @@
 id: kubernetes
+edition: 2
 title:
   en: Kubernetes
   ko: 쿠버네티스
@@ -76,9 +77,15 @@ chapters:
         ko: 무엇이든 Deployment로 실행하면 됩니다.
     understand: [lecture/chapter-controllers]
     predict: [experiment/controllers]
-    practice: [lesson/controllers, lesson/jobs, lesson/init-and-sidecar]
+    practice: [lesson/controllers, lesson/jobs]
     fix: [lesson/undeletable-pod]
-    optional: [experiment/cronjob, lesson/custom-resources]
+    optional:
+      [
+        lecture/more-controllers,
+        lesson/init-and-sidecar,
+        experiment/cronjob,
+        lesson/custom-resources,
+      ]
 
   - id: services
     title:
@@ -101,8 +108,8 @@ chapters:
     understand: [lecture/chapter-services]
     predict: [experiment/service-unreachable]
     practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
-    fix: [lesson/wrong-selector, lesson/logs-and-debug]
-    optional: [lesson/wrong-port, lesson/broken-dns, lesson/page-not-found]
+    fix: [lesson/wrong-selector, lesson/logs-and-debug, lesson/page-not-found]
+    optional: [lecture/more-services, lesson/wrong-port, lesson/broken-dns]
 
   - id: updates
     part:
@@ -157,13 +164,14 @@ chapters:
         ko: Helm은 클러스터 안에서 실행됩니다.
     understand: [lecture/chapter-config]
     predict: [experiment/configmap]
-    practice: [lesson/config-variables, lesson/secrets, lesson/helm, lesson/helm-repository]
+    practice: [lesson/config-variables, lesson/secrets, lesson/helm]
     fix: [lesson/missing-configmap]
     optional:
+      - lecture/more-config
+      - lesson/helm-repository
       - experiment/private-image
       - lesson/config-files
       - lesson/kustomize
-      - lesson/nothing-changed
 
   - id: ingress
     title:
@@ -184,7 +192,7 @@ chapters:
     understand: [lecture/chapter-ingress]
     predict: [experiment/service-types, experiment/ingress]
     practice: [lesson/node-port, lesson/ingress]
-    fix: [lesson/wrong-class]
+    fix: [lesson/wrong-class, lesson/nothing-changed]
     optional: [lesson/gateway]
 
   - id: scheduling
@@ -283,8 +291,8 @@ chapters:
     understand: [lecture/chapter-security]
     predict: [experiment/access, experiment/network-policy]
     practice: [lesson/service-account, lesson/policy-ingress, lesson/security-context]
-    fix: [lesson/who-may]
-    optional: [lesson/pod-security, lesson/policy-egress, lesson/endless-spinner]
+    fix: [lesson/who-may, lesson/endless-spinner]
+    optional: [lesson/pod-security, lesson/policy-egress]
 
   - id: proxy
     part:
