@@ -146,8 +146,8 @@ export const API_ERRORS: ErrorTable = {
     message: '"…" already exists',
     pattern: /already exists/,
     isGeneral: true,
-    en: 'This name is already in use. Choose another name, or update the existing object with `kubectl apply`.',
-    ko: '같은 이름이 이미 있습니다. 다른 이름을 쓰거나 `kubectl apply`로 변경하세요.',
+    en: 'This name is already in use. Change the existing object with `kubectl edit`, delete it first, or choose another name.',
+    ko: '같은 이름이 이미 있습니다. `kubectl edit`으로 고치거나, 먼저 지우거나, 다른 이름을 쓰세요.',
   },
   large: {
     message: 'Too long: may not be more than 1048576 bytes',

@@ -25,8 +25,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“This morning everything was fine. Since lunch, all I get is ‘Bad Gateway’ when I look for a book.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“아침에는 잘 됐는데, 점심 이후로는 책을 찾으면 ‘Bad Gateway’만 떠요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“This morning everything was fine. Since lunch, all I get is ‘Bad Gateway’ when I look for a book.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“아침에는 잘 됐는데, 점심 이후로는 책을 찾으면 ‘Bad Gateway’만 떠요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

@@ -28,8 +28,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“My friend next to me sees the books immediately, but my screen stays blank. A minute later, it’s the other way around.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“My friend next to me sees the books immediately, but my screen stays blank. A minute later, it’s the other way around.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“옆자리 친구는 책이 바로 뜨는데 제 화면은 계속 하얘요. 조금 뒤에는 또 반대고요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

@@ -20,8 +20,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“The front page opens immediately. But when I click on the books, the wheel just spins and spins.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“첫 화면은 바로 뜨는데, 도서 목록을 누르면 빙글빙글 로딩만 계속돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“The front page opens immediately. But when I click on the books, the wheel just spins and spins.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“첫 화면은 바로 뜨는데, 도서 목록을 누르면 빙글빙글 로딩만 계속돼요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

@@ -22,8 +22,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“About half the time, I get an error page instead of the books. Your support team says that nothing was changed today.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“두 번에 한 번은 책 대신 오류 화면이 나와요. 고객센터에서는 오늘 바꾼 게 없다던데요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“About half the time, I get an error page instead of the books. Your support team says that nothing was changed today.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“두 번에 한 번은 책 대신 오류 화면이 나와요. 고객센터에서는 오늘 바꾼 게 없다던데요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

@@ -20,8 +20,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“Your book list says ‘Not Found.’ When I reload, the list comes back, and then it’s gone again.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“Your book list says ‘Not Found.’ When I reload, the list comes back, and then it’s gone again.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“도서 목록을 누르면 페이지가 없다고 나와요. 새로고침하면 됐다가 또 안 돼요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

@@ -21,8 +21,8 @@ start:
 tasks:
   - id: repair
     text:
-      en: '**“Last night it was just slow. Since the sale began, the books never load.”** You are on call for `bookshop`. Stop the errors without removing features or weakening security.'
-      ko: '**“어젯밤에는 조금 느린 정도였는데, 할인이 시작되고부터는 아무리 기다려도 책이 안 나와요.”** 오늘 `bookshop` 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
+      en: '**“Last night it was just slow. Since the sale began, the books never load.”** You are on call for the namespace `bookshop`. Stop the errors without removing features or weakening security.'
+      ko: '**“어젯밤에는 조금 느린 정도였는데, 할인이 시작되고부터는 아무리 기다려도 책이 안 나와요.”** 오늘 `bookshop` 네임스페이스 당직입니다. 서점의 기능과 보안은 지키면서 오류를 없애세요.'
     exam: true
     view: application
     panel: terminal

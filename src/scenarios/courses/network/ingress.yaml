@@ -87,6 +87,13 @@ tasks:
         ko: '`pathType: Prefix`인 경로를 추가하거나 같은 호스트의 Ingress를 하나 더 만드세요.'
       - en: For `/blog` and its subpaths, the second Ingress would be `kubectl create ingress NAME --class=nginx --rule='HOST/blog*=SERVICE:PORT'`.
         ko: "예를 들어 `/blog`와 그 하위 경로를 맡을 Ingress는 이렇게 만듭니다: `kubectl create ingress NAME --class=nginx --rule='HOST/blog*=SERVICE:PORT'`"
+    warnings:
+      - when:
+          get: ingresses
+          cel: items.exists(i, i.spec.rules.exists(r, !has(r.host) || r.host != 'shop.example.com'))
+        text:
+          en: One rule is not for the host `shop.example.com`. Check its spelling with `kubectl get ingress`.
+          ko: '호스트가 `shop.example.com`이 아닌 규칙이 있습니다. 철자를 확인하세요: `kubectl get ingress`'
     check:
       - request: http://${{ ip }}/cart
         host: shop.example.com

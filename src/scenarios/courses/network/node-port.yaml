@@ -11,7 +11,7 @@ about:
 start:
   steps:
     - run: kubectl create deployment web --image=traefik/whoami:v1.11 --replicas=1
-    - run: kubectl expose deployment web --port=80
+    - apply: web-service
     - wait: 5s
 tasks:
   - id: node-port
@@ -20,7 +20,6 @@ tasks:
       ko: 클러스터 외부에서 노드의 30080번 포트로 Service `web`에 접속할 수 있게 하세요.
     exam: true
     view: application
-    panel: terminal
     open: web-service
     question:
       text:

@@ -69,6 +69,15 @@ tasks:
     hints:
       - en: '`kubectl rollout history deployment web` lists the revisions, and `kubectl rollout undo deployment NAME` returns to the previous one.'
         ko: 리비전 목록은 `kubectl rollout history deployment web`으로 봅니다. 직전 리비전으로 돌아가는 명령은 `kubectl rollout undo deployment NAME`입니다.
+    warnings:
+      - when:
+          get: deployment/web
+          cel: >-
+            int(object.metadata.annotations['deployment.kubernetes.io/revision']) > 2
+            && object.spec.template.spec.containers[0].image != 'nginx:1.27'
+        text:
+          en: 'A rollback goes back only one revision, even if that one was broken too. Choose the right one with `--to-revision=NUMBER`.'
+          ko: '롤백은 직전 리비전이 잘못된 것이어도 그리로 돌아갑니다. `--to-revision=NUMBER`로 돌아갈 리비전을 고르세요.'
     check:
       - ready: deployment/web
         same: true

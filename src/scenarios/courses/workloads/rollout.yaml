@@ -104,8 +104,8 @@ tasks:
       - ready: deployment/web
         same: true
         label:
-          en: The same Deployment has completed its rollout
-          ko: 같은 Deployment가 롤아웃을 마쳤습니다
+          en: All Pods of the same Deployment are up to date and ready
+          ko: 같은 Deployment의 Pod가 모두 템플릿대로 준비되어 있습니다
     solution:
       - run: kubectl set image deployment/web nginx=nginx:1.28
     after:

@@ -18,15 +18,13 @@ export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }
   return (
     <span className="task-command">
       {use === 'run' ? (
-        <Button
-          look="plain"
-          data-id="lesson/run"
-          title={t('command.run')}
-          onClick={() => typeInTerminal(text)}
-        >
-          <Play size={10} fill="currentColor" className="ic" aria-hidden />
+        // Unlike a button's content, its label can wrap within the sentence.
+        <label title={t('command.run')}>
+          <Button look="plain" data-id="lesson/run" onClick={() => typeInTerminal(text)}>
+            <Play size={10} fill="currentColor" className="ic" aria-hidden />
+          </Button>
           <Code text={text} />
-        </Button>
+        </label>
       ) : (
         <Code text={text} />
       )}

@@ -95,7 +95,8 @@ function portLines(sheet: Sheet, s: AppService, width: number, changed: readonly
       // Apply may be given another node port than its draft.
       ...(nodePort > 0 && { nodePort: sheet.setting.draft?.created.has(s.key) ? '…' : nodePort }),
       port: protocol === 'TCP' ? port : `${port}/${protocol}`,
-      ...(s.type !== 'ExternalName' && { targetPort }),
+      // It is empty while the causes are hidden.
+      ...(s.type !== 'ExternalName' && targetPort !== '' && { targetPort }),
     };
     const lines: Span[][] = [];
     for (const [name, value] of Object.entries(fields)) {
