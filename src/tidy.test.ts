@@ -464,8 +464,8 @@ describe('the house', () => {
       'app/base/picture/oneSpelling.ts': 'the released spellings',
       'app/page/lectures/useDemoOfWorkers.ts':
         'tells the one scene on the live map from the guides',
-      'app/page/lessons/showTask.ts': 'the tabs of the live Application view',
       'app/page/lessons/playerStore.ts': 'a tab of the live Traffic view',
+      'app/page/lessons/showTask.ts': 'the tabs of the live Application view',
       'app/page/recorder/differencesFromPage.ts': 'what only the live views have',
       'app/page/recorder/proposal/choosePicture.ts':
         'whether an open tab or rollout is still meant',

@@ -15,7 +15,7 @@ test('a fault that is fixed by hand ends on After, with its cause in Before, als
   await strip.expectPhase('open');
   await expect(choice('Before')).toHaveCount(0);
   await terminal.enter(`echo ${'x'.repeat(80)}`);
-  await expect(terminal.region.getByText('x'.repeat(80), { exact: true }).first()).toBeVisible();
+  await expect(terminal.region.locator('.xterm-rows > div', { hasText: /^x{80}/ })).toHaveCount(1);
   await terminal.enter('kubectl set selector service web app=web');
   await strip.expectPhase('done');
   await expect(choice('After')).toBeChecked();

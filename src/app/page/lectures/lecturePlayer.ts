@@ -17,7 +17,6 @@ import {
   useLectureMode,
 } from '../../base/stores/lectureMode.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { templateText } from '../../base/stores/templateText.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { select, setPresenting } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
@@ -32,7 +31,8 @@ import { lendFile, takeBack } from './lendFile.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import { DRAFT_LECTURE } from './NamedLecture.ts';
 import {
-  fileAt,
+  type LiveUse,
+  readLiveFile,
   rememberView,
   screenOfStep,
   showRequestOf,
@@ -44,7 +44,6 @@ import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
 import { readAhead } from './readAhead.ts';
 import { isDrawn } from './pictures/isDrawn.ts';
-import type { Slide } from './Slide.ts';
 import type { SlowCommand } from './Rehearsal.ts';
 import { Rehearsals } from './Rehearsals.ts';
 import type { Move, Place, Shown } from './Walk.ts';
@@ -290,14 +289,6 @@ async function runOnSlide(playing: Playing) {
   return run;
 }
 
-interface LiveUse {
-  readonly paused?: boolean;
-  /** Returns whether the cluster goes back to before the step. */
-  readonly startsBefore?: (slide: Slide) => boolean;
-  /** Is not called when an earlier demo goes on. */
-  readonly onReady?: (slide: Slide) => Promise<void>;
-}
-
 /** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
 export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): Promise<void> {
   const playing = current;
@@ -316,13 +307,7 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   const open = useOpenLecture.getState();
   if (!open?.shown || open.handout || open.presses !== presses) return;
   const { lecture, outline, shown, error } = open;
-  const name = run
-    ? /^(.+)\.yaml$/.exec(run.file.name)?.[1]
-    : fileAt(lecture, outline[shown.step]!);
-  const text =
-    name &&
-    (run?.file.text ??
-      (Object.hasOwn(lecture.files, name) ? lecture.files[name] : await templateText(name)));
+  const { name, text } = await readLiveFile(lecture, outline[shown.step]!, run);
   const slide = shown.slides[shown.slide]!;
   const { step = outline[shown.step]!.step } = slide;
   const screen = await fetchClicked(() => screenOfStep(step, slide.vars, run));
@@ -340,7 +325,7 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
   flushSync(() =>
-    beginLiveUse({ hasFile: Boolean(text), isOfWorkers: showsOnlyWorkers(step), at }),
+    beginLiveUse({ hasFile: Boolean(name && text), isOfWorkers: showsOnlyWorkers(step), at }),
   );
   // After a reload, the selection of the visitor's own cluster may have been restored.
   select('');

@@ -8,6 +8,7 @@ import { FIRST_SCREEN, pickFields, viewFields } from '../../base/screen/screenFi
 import type { Screen } from '../../base/screen/Screen.ts';
 import { director } from '../../base/stores/Director.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
+import { templateText } from '../../base/stores/templateText.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
 import { readOwnScreen } from '../lessons/ownScreen.ts';
@@ -68,14 +69,29 @@ export function suspendDemo(): () => void {
 }
 
 /** Returns the name of a step's file, or else of the last one that its chapter has shown or applied. */
-export function fileAt(
-  { chapters }: Lecture,
-  { chapter, index }: OutlineEntry,
-): string | undefined {
+function fileAt({ chapters }: Lecture, { chapter, index }: OutlineEntry): string | undefined {
   const names = chapters[chapter]!.steps.slice(0, index + 1).flatMap((step) =>
     'do' in step
       ? [...step.do.map(({ apply }) => apply), 'file' in step ? step.file : undefined]
       : [],
   );
   return names.findLast((name) => name !== undefined);
+}
+
+/** Reads that file, or the one of an experiment's run. */
+export async function readLiveFile(lecture: Lecture, entry: OutlineEntry, run?: FinishedRun) {
+  if (run) return { name: /^(.+)\.yaml$/.exec(run.file.name)?.[1], text: run.file.text };
+  const name = fileAt(lecture, entry);
+  if (!name) return {};
+  const { files } = lecture;
+  return { name, text: Object.hasOwn(files, name) ? files[name] : await templateText(name) };
+}
+
+/** How live use begins. */
+export interface LiveUse {
+  readonly paused?: boolean;
+  /** Returns whether the cluster goes back to before the step. */
+  readonly startsBefore?: (slide: Slide) => boolean;
+  /** Is not called when an earlier demo goes on. */
+  readonly onReady?: (slide: Slide) => Promise<void>;
 }

@@ -18,7 +18,7 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
-import { usePanes } from '../../base/stores/paneStore.ts';
+import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
@@ -79,6 +79,8 @@ let current: Attempt | undefined;
 let checking: Asking | undefined;
 /** The lesson behind an article. The browser may have refused to store it. */
 let waiting: ReturnType<typeof readSaved>;
+/** The tool that was in front of that lesson. */
+let waitingTool: Tool | undefined;
 
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
@@ -275,6 +277,7 @@ export function continueAttempt(
 /** Continues the stored lesson if its cluster is open. Returns whether a lesson is under way. */
 export function resumeLesson(): boolean {
   if (current || !inLessonCluster()) return current !== undefined;
+  const tool = waiting && waitingTool;
   const saved = waiting ?? readSaved();
   const read = saved && readLesson(saved.source);
   if (!saved || !read || 'problems' in read) return false;
@@ -284,6 +287,7 @@ export function resumeLesson(): boolean {
   replaceAttempt(new Attempt(entry.lesson, PORT, saved.records));
   beginAttempt(entry, saved.lasting);
   arrangeLesson(entry.lesson, saved.records.at(-1)?.index ?? 0);
+  beginWith(tool);
   setLessonOpen(true);
   void act(async (attempt) => {
     // Only a listed lesson has a URL.
@@ -334,6 +338,7 @@ export function suspendLesson(): void {
   const saved = save(current.records);
   closeTask();
   waiting = saved;
+  waitingTool = usePanes.getState().tool;
 }
 
 function close(): void {

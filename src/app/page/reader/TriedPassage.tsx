@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
 import { useResultPlace } from '../../base/stores/lessonStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
@@ -7,11 +8,13 @@ import { useArticle } from '../lectures/articleStore.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
 import { PassageView } from './PassageView.tsx';
 import { selectedPassages } from './selectedPassages.ts';
+import { triedCommand } from './triedCommand.ts';
 import { TriedFigure } from './TriedFigure.tsx';
 import './triedPassage.css';
 
 /** The passage that its reader tries, in the place of a lesson's task. */
 export function TriedPassage() {
+  const { t } = useTranslation('reader');
   const article = useArticle();
   const place = useResultPlace();
   const clicks = useView((s) => s.viewClicks);
@@ -32,6 +35,7 @@ export function TriedPassage() {
         isSelected={false}
         isAsking={false}
       />
+      {run && 'do' in step && triedCommand(step, run).line !== '' && <p>{t('pressEnter')}</p>}
       {place && clicks === firstClicks && createPortal(figure, place)}
     </article>
   );

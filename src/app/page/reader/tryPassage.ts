@@ -2,6 +2,7 @@ import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import { arrangePanes, beginWith } from '../../base/stores/paneStore.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import { proposeLine } from '../../base/stores/terminalLines.ts';
@@ -31,6 +32,7 @@ export function tryPassage(): Promise<void> {
         // The inspector would cover the prompt.
         selectWhenThere('');
         select('');
+        outdateHop();
         proposeLine(line);
         const { scene, about = '' } = await screenOfPicture(step, slide.vars);
         if (!scene || !slide.scene || worksOnce) return;

@@ -7,6 +7,7 @@ import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
+import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { setResultPlace, useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import {
@@ -47,6 +48,7 @@ const Picture = memo(function Picture({ machines }: Props) {
   const view = useView((s) => s.view);
   const isInside = useView((s) => s.inPlace === 'controlplane');
   const hasAllControls = usePanes((panes) => panes.hasAllControls);
+  useEscape(hasAllControls && (() => toggleChoice('hasAllControls')), 'view');
   return (
     <>
       <div className="map-area">

@@ -1,5 +1,5 @@
 import { currentScreen, watchScreen } from '../../../base/screen/currentScreen.ts';
-import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeVerdicts, editorShown, useEditor } from '../../../base/stores/editorStore.ts';
 import { expectSelection, foldTools, showPane, usePanes } from '../../../base/stores/paneStore.ts';
 import { findSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -52,9 +52,10 @@ export function followRequests(): () => void {
     }),
     followSelection(),
     followPicture(),
-    useEditor.subscribe(({ applied }, was) => {
-      if (applied !== '' && applied !== was.applied && usePanes.getState().front === 'editor')
-        showPane('picture');
+    // A phone shows what Apply does. A refusal is explained in the editor.
+    useEditor.subscribe((now, was) => {
+      if (now.applied === '' || now.applied === was.applied) return;
+      if (activeVerdicts(now).every(({ ok }) => ok)) showPane('picture');
     }),
     editorShown.subscribe((shown) => shown?.isOptional || showPane('editor')),
     pictureWanted.subscribe(() => showPane('picture')),

@@ -1,4 +1,4 @@
-import { Eye, WandSparkles } from 'lucide-react';
+import { Eye, FastForward, WandSparkles } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
@@ -56,7 +56,7 @@ function Note({ entry: { lesson, course }, status }: Props) {
   }
   if (warning !== undefined && !inExam) {
     return (
-      <p className="task-warning">
+      <p key={warning} ref={keepInView} className="task-warning">
         <LessonText
           text={task.warnings[warning]!.text}
           vars={vars}
@@ -69,7 +69,7 @@ function Note({ entry: { lesson, course }, status }: Props) {
   if (phase === 'stuck') return <p className="task-warning">{t('stuck')}</p>;
   if (mistake && phase === 'open' && !inExam) {
     return (
-      <p className="task-warning">
+      <p key={mistake.code} ref={keepInView} className="task-warning">
         <LessonText text={t(`found.${mistake.code}`, { ...literals(mistake.values) })} />
       </p>
     );
@@ -201,6 +201,7 @@ export function TaskBody({ entry, status }: Props) {
         {mayWait && (exam ? !done : status.phase === 'open') && (
           <Button
             look="bare"
+            icon={FastForward}
             data-id="lesson/forward"
             title={t('forward.about')}
             disabled={forwarding}

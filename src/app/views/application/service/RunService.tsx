@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { ServicePicture, WIDE_FROM } from './ServicePicture.tsx';
@@ -10,6 +10,8 @@ import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { Unpictured } from '../../../base/picture/Unpictured.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
+import { PLACES } from '../../../base/draw/fitPicture.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import type { ServiceFields } from './traits.ts';
 
@@ -31,9 +33,10 @@ export function RunService({
   const { value: found } = useAsked({ ask: 'followedProblems' }, 0);
   const problems = useMemo(() => (found === 'unexamined' ? [] : (found ?? [])), [found]);
   const pins = useMemo(() => pinsOf(problems), [problems]);
+  const hasPane = use(PicturePlace) === PLACES.lesson;
   if (access.type === 'ExternalName')
     return <Unpictured sentence={captionOf(access, undefined, t)} />;
-  const isNarrow = size === 'phone' || (isAlone && box.width < WIDE_FROM);
+  const isNarrow = size === 'phone' || ((isAlone || hasPane) && box.width < WIDE_FROM);
   if (!isNarrow && !isAlone && box.height < WHOLE_FROM)
     return (
       <PictureFrame box={box} layouts={[lowLayout(access)]}>
