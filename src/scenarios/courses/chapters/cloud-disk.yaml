@@ -40,13 +40,12 @@ tasks:
       - get: pvc/data
         jsonpath: '{.spec.storageClassName}'
         equals: ssd
-        spoiler: true
         label:
           en: The claim uses that class
           ko: PVC가 이 클래스를 씁니다
         found:
-          en: It uses `${{ value }}`. Use Undo, or reset the task in the menu.
-          ko: 지금은 `${{ value }}`입니다. 되돌리기를 누르거나 메뉴에서 과제를 초기화하세요.
+          en: It uses `${{ value }}`. Reset the task.
+          ko: 지금은 `${{ value }}`입니다. 과제를 초기화하세요.
       - ready: deployment/db
         label:
           en: The database is running
@@ -62,8 +61,8 @@ tasks:
       en: A disk is only as large as its claim requests. Overfill it with `kubectl exec deploy/db -- dd if=/dev/zero of=/data/orders bs=1M count=1500`. Then raise the request to 2Gi.
       ko: 디스크에는 PVC가 요청한 만큼만 들어갑니다. `kubectl exec deploy/db -- dd if=/dev/zero of=/data/orders bs=1M count=1500` 명령으로 가득 채운 다음, 요청 용량을 2Gi로 올리세요.
     hints:
-      - en: Run `kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`. The expansion can take a minute or two.
-        ko: 터미널에서 `kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'` 명령을 실행하세요. 확장에는 1~2분이 걸릴 수 있습니다.
+      - en: Run `kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'`.
+        ko: 터미널에서 `kubectl patch pvc data -p '{"spec":{"resources":{"requests":{"storage":"2Gi"}}}}'` 명령을 실행하세요.
     show: storage
     subject: PersistentVolumeClaim/default/data
     panel: terminal
@@ -83,8 +82,8 @@ tasks:
           en: The claim has at least 2Gi
           ko: PVC의 용량이 2Gi 이상입니다
         found:
-          en: It has ${{ value }}.
-          ko: 지금은 ${{ value }}입니다.
+          en: It has ${{ value }}. An expansion takes a minute or two.
+          ko: 지금은 ${{ value }}입니다. 확장에는 1~2분이 걸립니다.
     within: 2m
     solution:
       - run: kubectl exec deploy/db -- dd if=/dev/zero of=/data/orders bs=1M count=1500
@@ -164,8 +163,8 @@ tasks:
 
   - id: fail
     text:
-      en: A disk is detached only after its node reports that it has stopped writing. A dead node reports nothing. Power off `${{ node }}` with **What if… → the node fails → Try it**, and wait about a minute.
-      ko: 디스크는 노드가 쓰기를 마쳤다고 보고해야 분리됩니다. 고장 난 노드는 아무것도 보고하지 못합니다. **만약에… → 노드 장애 → 직접 해 보기**로 `${{ node }}` 노드의 전원을 끄고 1분쯤 기다리세요.
+      en: A disk is detached only after its node reports that it has stopped writing. A dead node reports nothing. Power off `${{ node }}` with the picture’s **What if… → the node fails → Try it**, and wait about a minute.
+      ko: 디스크는 노드가 쓰기를 마쳤다고 보고해야 분리됩니다. 고장 난 노드는 아무것도 보고하지 못합니다. 그림의 **만약에… → 노드 장애 → 직접 해 보기**로 `${{ node }}` 노드의 전원을 끄고 1분쯤 기다리세요.
     let:
       node:
         get: pods

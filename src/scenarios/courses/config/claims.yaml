@@ -94,8 +94,8 @@ tasks:
           get: pv/${{ volume }}
           fails: true
         text:
-          en: The volume was deleted with its claim. Use Undo, or reset the task in the menu.
-          ko: 볼륨이 PVC와 함께 삭제되었습니다. 실행을 취소하거나 메뉴에서 과제를 초기화하세요.
+          en: The volume was deleted with its claim. Reset the task.
+          ko: 볼륨이 PVC와 함께 삭제되었습니다. 과제를 초기화하세요.
     check:
       - get: pvc/data
         fails: true

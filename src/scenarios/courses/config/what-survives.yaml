@@ -38,8 +38,8 @@ tasks:
 
   - id: container
     text:
-      en: Files last only as long as the box around them. Make your prediction, then choose **What if… → the container restarts → Try it**.
-      ko: 파일은 자신을 둘러싼 상자가 있는 동안만 남습니다. 먼저 예측한 다음 **만약에… → 컨테이너 재시작 → 직접 해 보기**를 누르세요.
+      en: Files last only as long as the box around them. Make your prediction, then choose **What if… → the container restarts → Try it** in the picture.
+      ko: 파일은 자신을 둘러싼 상자가 있는 동안만 남습니다. 먼저 예측한 다음 그림에서 **만약에… → 컨테이너 재시작 → 직접 해 보기**를 누르세요.
     let:
       pod:
         get: pods

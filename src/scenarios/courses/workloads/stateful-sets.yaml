@@ -56,6 +56,10 @@ tasks:
     after:
       en: The Pod name, the claim `data-db-1`, and the DNS name `db-1.db` stay the same. The IP address is not part of a Pod's identity, so peers use the DNS name.
       ko: Pod 이름, PVC `data-db-1`, DNS 이름 `db-1.db`는 유지됩니다. IP는 유지되지 않으므로 서로를 이름으로 찾아야 합니다.
+    result:
+      view: application
+      focus: [StatefulSet/default/db]
+      light: [StatefulSet/default/db]
 
   - id: shrink
     text:
@@ -95,5 +99,4 @@ tasks:
       en: '`db-2` was deleted first, then `db-1`. By default, their claims are kept, and the Pods get their data back when you scale up. See `kubectl get pvc`.'
       ko: '`db-2`, `db-1` 순서로 종료되었습니다. PVC는 기본적으로 남아 있어서 다시 늘리면 각 Pod가 자기 데이터를 되찾습니다. `kubectl get pvc`로 확인해 보세요.'
     result:
-      show: time
-      subject: StatefulSet/default/db
+      view: application
