@@ -71,7 +71,7 @@ export function PaneTabs({ shown, isPhone, isSplit }: Props) {
         onChoose={choose}
         label={(pane) => labels[pane]}
       />
-      {!isPhone && <Buttons isOpen={shown !== undefined} />}
+      {isPhone ? <UndoButton /> : <Buttons isOpen={shown !== undefined} />}
     </div>
   );
 }

@@ -68,7 +68,7 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
       <PanelButtons onOpened={onClose} />
       <ClusterMenu />
       <PaceMenu />
-      {hasTime ? <UndoButton /> : <Transport steps={false} />}
+      {hasTime ? !inLesson && <UndoButton /> : <Transport steps={false} />}
       {inLesson && <Transport hasPlay={false} />}
       {details && <Clock short />}
       <div className="icons">

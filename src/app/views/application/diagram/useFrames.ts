@@ -176,6 +176,18 @@ function useNamespaces(
   }, [facts, before, changes, ruleRoom, drafting, named]);
 }
 
+/** A lesson gives the room of the cluster's own folded Namespaces to its subject. */
+function useWithoutSystem(all: ReturnType<typeof useNamespaces>, open: ReadonlySet<string>) {
+  const inLesson = useLessonOpen();
+  const isBrief = usePanes(
+    (panes) => inLesson && panes.visible.length > 0 && !panes.hasAllControls,
+  );
+  return useMemo(() => {
+    const own = all.filter(({ ns }) => !ns.system || open.has(ns.name));
+    return isBrief && own.length > 0 ? own : all;
+  }, [all, isBrief, open]);
+}
+
 /** Lays the application out. Nothing changes its column while the pointer is on a thing (`pointed` is its id) or while a request is drawn. */
 export function useFrames(
   { now, drafting }: { readonly now: NowState; readonly drafting: Drafting | undefined },
@@ -192,23 +204,11 @@ export function useFrames(
   const own = useSetting(now, draft, kept, holding || pointed !== undefined);
   const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);
   const { open, essential } = useOpen(now, draft, found);
-  const known = useNamespaces(now, drafting);
-  const inLesson = useLessonOpen();
-  // A lesson gives the room of the cluster's own folded Namespaces to its subject.
-  const isBrief = usePanes((panes) => inLesson && !panes.hasAllControls && !alone);
-  const all = useMemo(() => {
-    const own = known.filter(({ ns }) => !ns.system || open.has(ns.name));
-    return isBrief && own.length > 0 ? own : known;
-  }, [known, isBrief, open]);
+  const all = useWithoutSystem(useNamespaces(now, drafting), open);
   const chip = unapplied?.draft.chip;
   const setting = useMemo(() => {
-    const whole = {
-      ...own,
-      stacked,
-      staysFull,
-      leavesRoom: kept.leavesRoom,
-      ...(chip && { chip }),
-    };
+    const { leavesRoom } = kept;
+    const whole = { ...own, stacked, staysFull, leavesRoom, ...(chip && { chip }) };
     return draft ? withRoomFor(whole, draft) : whole;
   }, [own, stacked, staysFull, draft, kept, chip]);
   const sheetsIn = useMemo(() => sheetsByRoom(setting), [setting]);

@@ -1,5 +1,7 @@
 import { useCallback, useEffect, useMemo, useReducer, useState } from 'react';
 import type { Size } from '../../../base/kit/geometry.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import type { GridPlace } from './layout/Drawing.ts';
 import { Reserved } from './layout/Reserved.ts';
 import type { Scaled } from './layout/scales.ts';
@@ -31,7 +33,10 @@ export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState[
 export function useKept({ width, height }: Size, at: number, drafting: Drafting | undefined) {
   const { draft, is } = drafting ?? {};
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
-  const id = [width, height, refits].join();
+  // The diagram stays mounted, and has the same size, from one lesson's cluster to the next.
+  const inLesson = useLessonOpen();
+  const cluster = useCluster(({ epoch }) => inLesson && epoch);
+  const id = [width, height, refits, cluster].join();
   const fresh = () => ({
     id,
     reserved: new Reserved(),

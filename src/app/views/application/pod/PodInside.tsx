@@ -103,7 +103,6 @@ function Opened({ id }: { id: string }) {
             )}
           </Fitted>
         )}
-        {pod && hidden && <HiddenNote about="details" />}
         {gone && (
           <div className="inside-gone empty-state" data-id="inside/gone">
             <h2 className="heading">{t('gone', { name: nameInKey(id) })}</h2>
@@ -112,6 +111,7 @@ function Opened({ id }: { id: string }) {
           </div>
         )}
       </div>
+      {pod && hidden && <HiddenNote about="details" />}
     </SubviewFrame>
   );
 }
