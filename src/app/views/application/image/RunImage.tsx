@@ -7,6 +7,6 @@ import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 
 /** The computer, the registry and the nodes at the end of a run. */
 export function RunImage({ facts: origin, box, isAlone }: DrawingProps<ImageOrigin>) {
-  const hasRoom = use(PicturePlace) === PLACES.lesson || isAlone === true;
+  const hasRoom = use(PicturePlace) === PLACES.lesson || isAlone;
   return <OriginPicture origin={origin} room={box} isRun={!hasRoom} isOnSlide={hasRoom} />;
 }
