@@ -81,7 +81,7 @@ test('nothing runs ahead on the home page or in a lesson', async ({ page, editor
   });
   const drafts = () => page.evaluate(() => performance.getEntriesByName('draft').length);
   const text = POD.replace('image', 'imgae') + SERVICE;
-  await page.goto('/?lang=en&seed=1');
+  await page.goto('/?lang=en&seed=1&details=0');
   await editor.paste(text);
   await byId(page, 'button/draft').waitFor();
   expect(await drafts()).toBe(0);
