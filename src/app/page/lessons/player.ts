@@ -13,7 +13,7 @@ import { reopenLessonWork, setLessonWorkAside } from '../../panels/keep/setAside
 import { followLink } from '../../panels/keep/tab.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
-import { resetUnfolded } from '../../base/stores/applicationStore.ts';
+import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
@@ -229,6 +229,7 @@ function putLessonAway(): void {
   );
   closeLessonFiles('all');
   resetUnfolded();
+  setOpenedRollout('');
 }
 
 /** Opens a lesson on a clean cluster, at its first task or at a later one, unless it `continues` an unfinished attempt. */

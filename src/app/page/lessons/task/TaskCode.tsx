@@ -1,4 +1,5 @@
 import { Check, Copy, Play } from 'lucide-react';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
@@ -15,12 +16,13 @@ export function TaskCode({ text }: { text: string }) {
 /** A command with its button to copy it, and with `run` also as a button that runs it. */
 export function TaskCommand({ text, use }: { text: string; use: 'run' | 'copy' }) {
   const { t } = useTranslation('lessons');
+  const id = useId();
   return (
     <span className="task-command">
       {use === 'run' ? (
         // Unlike a button's content, its label can wrap within the sentence.
-        <label title={t('command.run')}>
-          <Button look="plain" data-id="lesson/run" onClick={() => typeInTerminal(text)}>
+        <label htmlFor={id} title={t('command.run')}>
+          <Button id={id} look="plain" data-id="lesson/run" onClick={() => typeInTerminal(text)}>
             <Play size={10} fill="currentColor" className="ic" aria-hidden />
           </Button>
           <Code text={text} />
