@@ -9,5 +9,7 @@ export function mayTakeFocus(): boolean {
     )
   )
     return false;
+  // A tall lesson also shows the terminal during a task for the editor.
+  if (document.querySelector('.lesson-tool[data-secondary]')) return false;
   return window.top === window || document.hasFocus();
 }

@@ -84,13 +84,20 @@ function useWasShown(isShown: boolean): boolean {
 
 const TerminalPane = memo(function TerminalPane({ isShown }: { isShown: boolean }) {
   const wasShown = useWasShown(isShown);
+  const isSecondary = usePanes(({ tool }) => tool === 'editor');
   const pane = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (isShown && mayTakeFocus())
+    if (isShown && !isSecondary && !pane.current!.matches(':focus-within') && mayTakeFocus())
       pane.current!.querySelector('textarea')?.focus({ preventScroll: true });
-  }, [isShown]);
+  }, [isShown, isSecondary]);
   return (
-    <div className="panel lesson-tool" ref={pane} inert={!isShown}>
+    <div
+      className="panel lesson-tool"
+      ref={pane}
+      inert={!isShown}
+      data-secondary={isSecondary || undefined}
+      onFocus={() => isSecondary && showPane('terminal')}
+    >
       {wasShown && <PanelBody tab="terminal" />}
     </div>
   );
