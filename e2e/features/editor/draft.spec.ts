@@ -93,6 +93,7 @@ test('nothing runs ahead on the home page or in a lesson', async ({ page, editor
     const size = page.viewportSize()!;
     const pods = ['a', 'b', 'c', 'd'].map((name) => POD.replaceAll('web', name));
     await page.setViewportSize({ width: 390, height: 664 });
+    await page.locator('.stacked .editor-text').click();
     await editor.paste([...pods, POD.replace('nginx', 'ngnix')].join('---\n'));
     await expect(editor.diagnostics).toContainText('ngnix');
     await page.getByRole('button', { name: 'Show the diagram' }).click();
