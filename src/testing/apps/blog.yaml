@@ -81,7 +81,7 @@ spec:
           image: mariadb:12.3
           env:
             - name: MARIADB_RANDOM_ROOT_PASSWORD
-              value: "1"
+              value: '1'
             - name: MARIADB_DATABASE
               value: wordpress
             - name: MARIADB_USER

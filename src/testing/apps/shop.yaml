@@ -81,7 +81,7 @@ metadata:
   name: web
 data:
   PODINFO_UI_MESSAGE: Corner Books is open
-  PODINFO_UI_COLOR: "#08735a"
+  PODINFO_UI_COLOR: '#08735a'
 ---
 # For practice only. Keep real passwords out of Git.
 apiVersion: v1
