@@ -30,6 +30,10 @@ function Result({ result, subject }: { result: LoadResult; subject: string }) {
   );
 }
 
+/** A low pane shows only the first rows. */
+const failuresFirst = (a: LoadResult, b: LoadResult): number =>
+  Number(isSuccess(a.status)) - Number(isSuccess(b.status));
+
 interface Props {
   readonly load: EndlessLoad;
   /** The key of the Service or Pod whose picture the failure counts link to, if it is known. */
@@ -45,7 +49,7 @@ export function LoadResults({ load: { results, pod }, subject = '' }: Props) {
     <section className="load-results" aria-label={title}>
       <h3 className="subheading">{title}</h3>
       <ul>
-        {results.map((r) => (
+        {results.toSorted(failuresFirst).map((r) => (
           <Result key={r.status} result={r} subject={subject} />
         ))}
       </ul>
