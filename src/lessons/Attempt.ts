@@ -9,14 +9,26 @@ import { evaluate, kindsOf } from './checks.ts';
 import type { Results } from './conditions.ts';
 import type { Finding } from './findings.ts';
 import type { Check, Lesson, Step, Task } from './Lesson.ts';
-import { isInFolder, lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
+import { lessonFolder, setSharedFiles, sharedFiles } from './lessonFolder.ts';
 import { explainMissing, rememberedKeys } from './missingObjects.ts';
+import type { ProjectFiles } from './project.ts';
+import {
+  followsReference,
+  hasText,
+  projectFiles,
+  referenceFiles,
+  setProjectFiles,
+  withSupplied,
+} from './project.ts';
 import type { Outcome } from './runCommand.ts';
-import type { KeptResponses } from './sent.ts';
 import { withKeptResponses } from './sent.ts';
 import type { SolutionWrites } from './SolutionWrites.ts';
+import type { StartFailure } from './startProject.ts';
+import { startProject } from './startProject.ts';
 import { runSteps } from './steps.ts';
 import { strayWrite } from './strayWrite.ts';
+import type { Mark, TaskRecord } from './TaskRecord.ts';
+import { hasOwnWrites, hasPassed, markOf, openPhase, SECOND } from './TaskRecord.ts';
 import type { Variables } from './variables.ts';
 import { fill } from './variables.ts';
 import { withTimeLimit } from './withTimeLimit.ts';
@@ -35,32 +47,6 @@ export interface LessonPort {
   readonly files: ShellFiles;
   /** For steps. Checks run again and again, and download nothing. */
   readonly downloads?: Downloads;
-}
-
-/** A moment of one branch: its time, the number of commands before it and the time of the last one. */
-export interface Mark {
-  readonly at: number;
-  readonly commands: number;
-  readonly last: number;
-}
-
-/** What happened in a task. Plain data, stored for a reload. */
-export interface TaskRecord {
-  readonly index: number;
-  readonly begun: Mark;
-  vars: Variables;
-  /** The first values of the checks with `same`, by their index. */
-  before?: Readonly<Record<number, string>>;
-  /** The keys of the objects that it began with, of the kinds that the lesson reads. */
-  readonly objects?: readonly string[];
-  responses?: KeptResponses;
-  /** Hashes of the lesson's folder as the task found it, and as the last steps left it. */
-  folder?: { readonly begun: string; written: string };
-  /** When the solution was run last, whether a step of it failed, and when it ended. */
-  solved?: Mark & { failed: boolean; ended?: Mark };
-  done?: Mark;
-  /** The cluster's answer to the task's question. */
-  observed?: string | undefined;
 }
 
 /** The state of the current task. */
@@ -84,9 +70,9 @@ export interface TaskStatus {
   readonly hasActed?: boolean;
   /** The learner has changed the cluster or the lesson's folder, in this task or an earlier one. */
   readonly hasChanged?: boolean;
+  /** The task began with other files than those that its solution is written for. */
+  readonly hasOwnFiles?: boolean;
 }
-
-const SECOND = 1e6;
 
 /** Real time after which a check that still runs is reported, ms. */
 const PATIENCE_MS = 5000;
@@ -99,31 +85,6 @@ type Depth = 'all' | 'verdict';
 
 function endlessOf({ results }: TaskStatus): CheckResult | undefined {
   return results?.find((r) => r?.endless);
-}
-
-function markOf({ now, commands }: Inventory): Mark {
-  return { at: now, commands: commands.length, last: commands.at(-1)?.at ?? 0 };
-}
-
-/** Returns whether a moment is in the past of a scene: not undone, and not on another branch. */
-function hasPassed(mark: Mark | undefined, { now, commands }: Inventory): boolean {
-  if (!mark || now < mark.at) return false;
-  const next = commands[mark.commands]?.at ?? Infinity;
-  return (commands[mark.commands - 1]?.at ?? 0) === mark.last && next >= mark.at;
-}
-
-/** Returns whether anything but the solutions has written to the cluster since it was prepared. */
-function hasOwnWrites(records: readonly TaskRecord[], scene: Inventory): boolean {
-  const solutions = records.flatMap(({ solved }) =>
-    solved && hasPassed(solved.ended ?? solved, scene) ? solved : [],
-  );
-  return scene.commands.some(
-    ({ isWrite, responses }, n) =>
-      isWrite &&
-      !responses?.[0]?.startsWith('4') &&
-      n >= records[0]!.begun.commands &&
-      !solutions.some(({ commands, ended }) => n >= commands && n < (ended?.commands ?? Infinity)),
-  );
 }
 
 /**
@@ -167,35 +128,55 @@ export class Attempt {
   /**
    * Brings a new, paused cluster to the beginning of a task: runs the lesson's start and the solutions
    * of the tasks before. Undo cannot go behind this moment. Rejects when a step fails.
+   * A writing lesson can take the learner's `stages`, and resolves to what is wrong with the first.
    */
-  async prepare(index: number): Promise<void> {
-    const run = async (steps: readonly Step[]): Promise<void> => {
+  async prepare(
+    index: number,
+    stages?: readonly ProjectFiles[],
+  ): Promise<StartFailure | undefined> {
+    const { lesson } = this;
+    const run = async (steps: readonly Step[], mayFail = false): Promise<void> => {
       for (const step of steps) {
         const { ok, output } = await withTimeLimit(
           step.run ?? JSON.stringify(step),
           this.#abort.signal,
           (signal) => this.#run([step], this.#port.hurried, this.records.at(-1)?.vars, signal),
         );
-        if (!ok) throw new Error(output);
+        if (!ok && !mayFail) throw new Error(output);
       }
     };
     // A file that the learner has added to a chart would outlast a reset, and break the solution.
-    const files = Object.entries(this.lesson.files).filter(([name]) => isInFolder(name));
-    setSharedFiles(this.#port.files, new Map(files));
-    await run(this.lesson.start.steps);
+    const files = stages?.[0] ?? referenceFiles(lesson, 0);
+    setSharedFiles(this.#port.files, new Map(Object.entries(files)), lesson.project);
+    await run(lesson.start.steps);
+    const failure = lesson.project && hasText(files) ? await this.#startProject(run) : undefined;
     await this.#begin(0, {});
-    for (const task of this.lesson.tasks.slice(0, index)) {
-      await run(task.solution);
+    for (const [n, task] of lesson.tasks.slice(0, index).entries()) {
+      this.#setProjectFiles(stages?.[n + 1] ?? referenceFiles(lesson, n + 1));
+      // The learner may have passed this task in a way that the solution's steps do not repeat.
+      await run(task.solution, stages !== undefined);
       const status = await this.fastForward();
       const endless = endlessOf(status);
       if (endless) throw new Error(endless.error);
-      if (status.phase !== 'done')
+      if (status.phase !== 'done' && !stages)
         throw new Error(`the solution of task ${task.id} does not pass its check`);
-      await this.next();
+      await this.#begin(n + 1, status.vars);
     }
     this.records.splice(0, index);
     this.records[0]!.folder!.written = this.#folderHash();
     await this.#order({ ask: 'dropPast' });
+    return failure;
+  }
+
+  #startProject(run: (steps: readonly Step[]) => Promise<void>): Promise<StartFailure | undefined> {
+    return startProject(this.lesson, run, async (check) => {
+      const scene = await this.#scene();
+      return evaluate(check, this.#context({ vars: {}, begun: markOf(scene) }, scene));
+    });
+  }
+
+  #setProjectFiles(files: ProjectFiles): void {
+    if (this.lesson.project) setProjectFiles(this.#port.files, this.lesson.project, files);
   }
 
   /** Begins the next task, if the current one is done and is not the last. */
@@ -230,6 +211,8 @@ export class Attempt {
     record.solved = solved;
     this.#solving = true;
     const { solution } = this.#task(record);
+    if ((steps ?? solution) === solution)
+      this.#setProjectFiles(referenceFiles(this.lesson, record.index + 1));
     const transport = writes?.watching(this.#port.transport) ?? this.#port.transport;
     const outcome = await this.#run(steps ?? solution, transport, record.vars);
     solved.failed = !outcome.ok;
@@ -282,13 +265,19 @@ export class Attempt {
       index,
       vars,
       phase: openPhase(this.#task(record), record, scene),
-      hasActed: isEdited('begun') || scene.commands.slice(begun.commands).some((c) => c.isChange),
+      // Typing is not yet a try: a writing lesson judges what was applied.
+      hasActed:
+        (!record.stages && isEdited('begun')) ||
+        scene.commands.slice(begun.commands).some((c) => c.isChange),
       hasChanged: (!this.#solving && isEdited('written')) || hasOwnWrites(this.records, scene),
+      ...(record.stages && { hasOwnFiles: !followsReference(this.lesson, record.stages) }),
     };
   }
 
   #folderHash(): string {
-    return hashHex(hashString(JSON.stringify([...sharedFiles(this.#port.files)])));
+    return hashHex(
+      hashString(JSON.stringify([...sharedFiles(this.#port.files, this.lesson.project)])),
+    );
   }
 
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
@@ -393,9 +382,9 @@ export class Attempt {
     return this.records.findLast((r) => hasPassed(r.begun, scene));
   }
 
-  #context({ vars, begun }: TaskRecord, scene: Inventory): CheckContext {
+  #context({ vars, begun }: Pick<TaskRecord, 'vars' | 'begun'>, scene: Inventory): CheckContext {
     const { signal } = this.#abort;
-    const files = lessonFolder(this.#port.files, 'check');
+    const files = lessonFolder(this.#port.files, 'check', this.lesson.project);
     return { order: this.#order, scene, files, vars, commandsBefore: begun.commands, signal };
   }
 
@@ -403,6 +392,10 @@ export class Attempt {
     const scene = await this.#scene();
     const own = this.#task({ index }).let;
     const vars = Object.fromEntries(Object.entries(before).filter(([name]) => !(name in own)));
+    const { project } = this.lesson;
+    const last = this.records.at(-1);
+    const files = project === undefined ? undefined : projectFiles(this.#port.files, project);
+    if (files) this.#setProjectFiles(withSupplied(files, this.#task({ index })));
     const folder = this.#folderHash();
     const record = {
       index,
@@ -410,7 +403,8 @@ export class Attempt {
       vars,
       objects: rememberedKeys(scene.objects),
       responses: {},
-      folder: { begun: folder, written: this.records.at(-1)?.folder?.written ?? folder },
+      folder: { begun: folder, written: files ? folder : (last?.folder?.written ?? folder) },
+      ...(files && { stages: [...(last?.stages ?? []), files] }),
     };
     await new Promise<void>((begin, fail) => {
       this.#stopWaiting = begin;
@@ -450,7 +444,7 @@ export class Attempt {
       order: this.#order,
       transport,
       manifest: this.manifest,
-      files: lessonFolder(this.#port.files, 'step'),
+      files: lessonFolder(this.#port.files, 'step', this.lesson.project),
       downloads: this.#port.downloads,
       vars,
       signal,
@@ -469,12 +463,4 @@ async function firstWarning(task: Task, read: Evaluate): Promise<number | undefi
     if ((await read(when)).passed) return index;
   }
   return undefined;
-}
-
-/** Returns the phase of a task whose checks do not pass. */
-function openPhase(task: Task, record: TaskRecord, scene: Inventory): TaskStatus['phase'] {
-  // In a task without a solution, waiting is the solution.
-  const solved = task.solution.length > 0 ? record.solved : { ...record.begun, failed: false };
-  if (!solved || !hasPassed(solved, scene)) return 'open';
-  return solved.failed || scene.now - solved.at > task.within * SECOND ? 'stuck' : 'waiting';
 }

@@ -11,7 +11,6 @@ import { background, id, language, list, scalar, text, words } from './fields.ts
 import { drawing, scenic } from './lecture/picture.ts';
 import { loadAddress } from './load.ts';
 import { variablesIn } from './variables.ts';
-import { isInFolder } from './lessonFolder.ts';
 import { checkNodes } from './startConfig.ts';
 import { SUBVIEW_NAMES } from '../protocol/subviews.ts';
 
@@ -41,8 +40,9 @@ function countOf(o: object, keys: readonly string[]): number {
 
 const fileName = v.pipe(
   v.string(),
-  v.check((name) => v.is(id, name) || isInFolder(name), 'id'),
+  v.check((name) => v.is(id, name) || /^[a-z0-9-]+(?:\/\w[\w.-]*)+$/.test(name), 'id'),
 );
+const files = v.record(fileName, v.string());
 const pattern = parsedBy(goPattern);
 const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
 const quantity = v.pipe(
@@ -165,6 +165,8 @@ const result = v.lazy((input) =>
 const task = v.strictObject({
   id,
   text,
+  example: v.optional(v.pipe(v.string(), v.trimEnd(), v.nonEmpty('empty'))),
+  files: v.optional(files),
   exam: v.optional(v.boolean(), false),
   let: v.optional(v.record(v.string(), check), {}),
   open: v.optional(words),
@@ -201,6 +203,7 @@ const task = v.strictObject({
   check: list(check, 1),
   for: v.optional(seconds, '0s'),
   within: v.optional(seconds, '60s'),
+  writes: v.optional(files),
   solution: v.optional(list(step), []),
   // Files that were copied from the built-in lessons of earlier releases have it. It is ignored.
   wrong: v.optional(list(step)),
@@ -225,6 +228,8 @@ const start = v.strictObject({
   steps: v.optional(list(step), []),
 });
 
+const lessonStart = v.strictObject({ ...start.entries, check: v.optional(list(check)) });
+
 /** The parts of the schema that lectures and experiments share. */
 export const PARTS = { id, words, scalar, language, text, seconds, step, check, start, list };
 
@@ -239,9 +244,10 @@ export const LESSON = v.strictObject({
   background: v.optional(background),
   causes: v.optional(v.picklist(['shown', 'hidden']), 'shown'),
   captions: v.optional(v.picklist(['steps', 'state']), 'steps'),
-  start: v.optional(v.pipe(start, checkNodes()), {}),
+  project: v.optional(id),
+  start: v.optional(v.pipe(lessonStart, checkNodes()), {}),
   tasks: list(task, 1),
-  files: v.optional(v.record(fileName, v.string()), {}),
+  files: v.optional(files, {}),
 });
 
 /** The schema of a `course.yaml`, which lists the lesson files beside it. */

@@ -71,13 +71,14 @@ type Source = Outcome & {
 };
 
 /** Returns the kinds of all objects that the checks of a lesson read or call. */
-export function kindsOf({ tasks }: Lesson): readonly string[] {
+export function kindsOf({ start, tasks }: Lesson): readonly string[] {
   const checks = tasks.flatMap((t) => [
     ...t.check,
     ...Object.values(t.let),
     ...t.warnings.map((w) => w.when),
     t.question?.observe,
   ]);
+  checks.push(...(start.check ?? []));
   const called = checks.some((c) => c?.from) ? ['Pod', 'Service'] : [];
   return [...new Set([...kindsRead(checks), ...called])];
 }

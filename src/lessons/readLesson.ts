@@ -2,6 +2,7 @@ import { parseAllDocuments } from 'yaml';
 import { TEMPLATES } from '../scenarios/templates.ts';
 import type { Course, Lesson } from './Lesson.ts';
 import { COURSE, LESSON } from './Lesson.ts';
+import { isInFolder } from './lessonFolder.ts';
 import type { Located, Path, Problem, Read } from './readDocument.ts';
 import {
   FILE_MAX,
@@ -45,8 +46,40 @@ function referenceProblems(lesson: Lesson, { lineOf }: Located): readonly Proble
     if (lesson.tasks.findIndex((t) => t.id === task.id) < i)
       add(['tasks', i, 'id'], 'twice', task.id);
     for (const name of Object.keys(task.let)) defined.add(name);
-    visit(task, ['tasks', i]);
+    const { example: _, files: supplied, writes, ...read } = task;
+    for (const name of Object.keys(supplied ?? {})) files.add(name);
+    visit(read, ['tasks', i]);
+    for (const name of Object.keys(writes ?? {})) files.add(name);
   });
+  return problems;
+}
+
+/** Finds files outside the lesson's folder, and fields that only a writing lesson can have. */
+function folderProblems(
+  { project, start, files, tasks }: Lesson,
+  { lineOf }: Located,
+): readonly Problem[] {
+  const problems: Problem[] = [];
+  const add = (path: Path, code: string, detail: string): void =>
+    void problems.push({ line: lineOf(path), code, detail });
+  const expectInFolder = (names: readonly string[], path: Path): void => {
+    for (const name of names)
+      if (!isInFolder(name, project))
+        add([...path, name], 'expected', `${project ?? 'lesson'}/NAME`);
+  };
+  expectInFolder(
+    Object.keys(files).filter((name) => name.includes('/')),
+    ['files'],
+  );
+  if (start.check && !project) add(['start', 'check'], 'missing', 'project');
+  for (const [i, task] of tasks.entries()) {
+    for (const field of ['files', 'writes'] as const) {
+      if (project) expectInFolder(Object.keys(task[field] ?? {}), ['tasks', i, field]);
+      else if (task[field]) add(['tasks', i, field], 'missing', 'project');
+    }
+    if (task.writes && task.solution.length === 0)
+      add(['tasks', i, 'writes'], 'missing', 'solution');
+  }
   return problems;
 }
 
@@ -101,7 +134,9 @@ function lessonOf(doc: Read<Located>): Read<Lesson> {
   if ('problems' in doc) return doc;
   const read = validate(LESSON, doc.value);
   if ('problems' in read) return read;
-  const problems = [referenceProblems, manifestProblems].flatMap((f) => f(read.value, doc.value));
+  const problems = [referenceProblems, folderProblems, manifestProblems].flatMap((f) =>
+    f(read.value, doc.value),
+  );
   return problems.length > 0 ? { problems } : read;
 }
 

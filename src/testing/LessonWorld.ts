@@ -4,6 +4,7 @@ import type { Transport } from '../kubectl/client/Transport.ts';
 import type { LessonPort } from '../lessons/Attempt.ts';
 import { Attempt } from '../lessons/Attempt.ts';
 import type { Lesson } from '../lessons/Lesson.ts';
+import type { ProjectFiles } from '../lessons/project.ts';
 import type { Outcome } from '../lessons/runCommand.ts';
 import { runCommand } from '../lessons/runCommand.ts';
 import type { Frame, ToPage, ToWorker } from '../protocol/messages.ts';
@@ -125,10 +126,10 @@ export class LessonWorld implements LessonPort {
   }
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */
-  async open(lesson: Lesson, task = 0): Promise<Attempt> {
+  async open(lesson: Lesson, task = 0, stages?: readonly ProjectFiles[]): Promise<Attempt> {
     this.boot(lesson.start);
     const attempt = new Attempt(lesson, this);
-    await attempt.prepare(task);
+    await attempt.prepare(task, stages);
     return attempt;
   }
 

@@ -13,6 +13,14 @@ export function setLessonOpen(open: boolean): void {
   if (!open) setNamedNamespace('');
 }
 
+/** The folder of the open writing lesson, such as `shop`, or ''. */
+export const useProject = create<string>(() => '');
+
+/** Records the folder of the lesson that opens or closes. */
+export function setProject(name: string): void {
+  useProject.setState(name, true);
+}
+
 /** The Namespace that the task or an earlier one names, or ''. */
 export const useNamedNamespace = create<string>(() => '');
 

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
-import type { TaskRecord, TaskStatus } from '../../../lessons/Attempt.ts';
+import type { TaskStatus } from '../../../lessons/Attempt.ts';
+import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson, Task } from '../../../lessons/Lesson.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import type { Outcome } from '../../../lessons/runCommand.ts';
@@ -13,6 +14,7 @@ import {
   hideTraffic,
   setInExam,
   setPredicting,
+  setProject,
 } from '../../base/stores/lessonStore.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
@@ -126,6 +128,7 @@ usePlayer.subscribe((player) => {
   const view = player.entry && taskView(player.entry.lesson, index);
   const isAsked = player.entry?.lesson.tasks[index]?.question !== undefined;
   hideCauses('lesson', hidden);
+  setProject(player.entry?.lesson.project ?? '');
   setInExam(player.exam !== undefined);
   setPredicting(isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done');
   hideTraffic(hidden && view !== 'traffic' && view !== 'race');

@@ -1,5 +1,5 @@
 import { Attempt } from '../../../lessons/Attempt.ts';
-import type { TaskRecord } from '../../../lessons/Attempt.ts';
+import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import type { Results } from '../../../protocol/orders.ts';

@@ -119,7 +119,7 @@ export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): P
   const { open, line, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
   unfoldSubject(lesson, index);
-  if (open && isInFolder(open)) activateFileNamed(open);
+  if (open && isInFolder(open, lesson.project)) activateFileNamed(open);
   else if (open) {
     const text = await attempt.manifest(open);
     scripted(() => openFile(open, text));

@@ -1,4 +1,5 @@
-import type { Attempt, TaskRecord } from '../../../lessons/Attempt.ts';
+import type { Attempt } from '../../../lessons/Attempt.ts';
+import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';

@@ -1,5 +1,6 @@
 import type { Transport } from '../../../../kubectl/client/Transport.ts';
-import type { Attempt, Mark, TaskRecord } from '../../../../lessons/Attempt.ts';
+import type { Attempt } from '../../../../lessons/Attempt.ts';
+import type { Mark, TaskRecord } from '../../../../lessons/TaskRecord.ts';
 import { runSteps } from '../../../../lessons/steps.ts';
 import { withTimeLimit } from '../../../../lessons/withTimeLimit.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
