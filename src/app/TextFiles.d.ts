@@ -48,6 +48,7 @@ interface TextFiles {
   lecture: typeof import('./page/lectures/lecture.en.json');
   courseBar: typeof import('./page/curriculum/bar/courseBar.en.json');
   taskResult: typeof import('./page/lessons/result/taskResult.en.json');
+  project: typeof import('./page/lessons/project/project.en.json');
   lessons: typeof import('./page/lessons/lessons.en.json');
   link: typeof import('./base/link/link.en.json');
   live: typeof import('./panels/live/live.en.json');

@@ -3,6 +3,7 @@
  * documents only when they are deleted or replaced.
  */
 export const DOCUMENT_KINDS = [
+  'project',
   'lecture',
   'course',
   'experiment',

@@ -68,7 +68,7 @@ export function unusedFields(file: File, source: string): readonly Problem[] {
       .filter((field) => !shared.includes(field))
       .map((field) => ({
         line: lineOf([...path, ...field.split('.')]),
-        code: 'unused',
+        code: 'ignored',
         detail: `${field} (${pictureName(written).replace(':', ': ')})`,
       }));
   });

@@ -130,6 +130,7 @@ async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Prom
 
 /** How each kind of document is opened, moved and restored. */
 export const DOCUMENT_ACTIONS: DocumentKinds = {
+  project: { open: async (document) => void (await putFilesBack(document)) },
   lecture: { open: openLecture, move: moveLecture },
   course: { open: openCourse, move: moveCourse },
   experiment: { open: openExperiment },

@@ -17,9 +17,10 @@ function isFinished(): boolean {
   return !exam && status?.phase === 'done' && !entry?.lesson.tasks[status.index + 1];
 }
 
-/** Only the lesson that was opened from a course, or is returned to, resumes. A link shows its start. */
+/** Only the lesson that was opened from a course, or is returned to, resumes. A link shows its start, unless it is a writing lesson. */
 function openWhereLeft(entry: Entry, isReturn: boolean): Promise<void> {
-  if (handedIn().isBlock || !(isReturn || isPlace(lessonKey(entry)))) return openLesson(entry);
+  const resumes = isReturn || isPlace(lessonKey(entry)) || entry.lesson.project !== undefined;
+  if (handedIn().isBlock || !resumes) return openLesson(entry);
   const { done } = useProgress.getState();
   const task = taskKeys(entry).findIndex((key) => !done.includes(key));
   const isAgain = usePlayer.getState().entry?.source === entry.source;

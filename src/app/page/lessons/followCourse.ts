@@ -1,9 +1,11 @@
 import { OWN } from '../../../lessons/course/Syllabus.ts';
 import { renameOpenCourse } from './playerStore.ts';
+import { copyProjects } from './project/savedProject.ts';
 import { moveUnfinished } from './unfinished.ts';
 
-/** Keeps the open lesson and the unfinished ones with a course that now has another key. */
+/** Keeps the open lesson, the unfinished ones and the written files with a course that now has another key. */
 export function followCourse(from: string, to: string): void {
   renameOpenCourse(OWN + from, OWN + to);
+  copyProjects(OWN + from, OWN + to);
   moveUnfinished(OWN + from, OWN + to);
 }

@@ -2,9 +2,9 @@ import { loadShell, runsCommands } from '../../../lessons/runCommand.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 
 /**
- * Downloads the shell if a part of a lesson or a lecture needs it. A failed download can be retried
- * here, but not in the middle of a step or a check.
+ * Downloads the shell if a part of a lesson or a lecture needs it, as every project does. A failed
+ * download can be retried here, but not in the middle of a step or a check.
  */
-export async function loadShellFor(part: object): Promise<void> {
-  if (runsCommands(part)) await fetchClicked(loadShell);
+export async function loadShellFor(part: object, project?: string): Promise<void> {
+  if (project !== undefined || runsCommands(part)) await fetchClicked(loadShell);
 }

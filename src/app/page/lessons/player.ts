@@ -2,6 +2,7 @@ import type { TaskStatus } from '../../../lessons/Attempt.ts';
 import { Attempt } from '../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { shareAnId } from '../../../lessons/Progress.ts';
+import type { ProjectFiles } from '../../../lessons/project.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import type { Pace } from '../../../protocol/Pace.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -53,6 +54,8 @@ import {
   setForwarding,
   showEndless,
   showLessonError,
+  showNextHint,
+  showStartFailure,
   showStatus,
   usePlayer,
   visitId,
@@ -67,6 +70,8 @@ import {
 } from './unfinished.ts';
 import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { keepProject, stopKeepingProject } from './project/keepProject.ts';
+import { savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
 import { itemOf } from '../../base/link/destinations.ts';
 
@@ -91,6 +96,7 @@ export function currentAttempt(): Attempt | undefined {
 }
 
 function replaceAttempt(next: Attempt | undefined): void {
+  stopKeepingProject();
   waiting = undefined;
   checking?.stop();
   current?.end();
@@ -151,13 +157,15 @@ async function refresh(attempt: Attempt): Promise<void> {
 
 /** Checks the task whenever the page shows another moment, until the attempt is replaced. */
 async function watch(attempt: Attempt): Promise<void> {
+  if (attempt === current) keepProject(attempt);
   await loadShellFor(attempt.lesson.tasks.map(({ solution: _, ...checked }) => checked));
   if (attempt !== current) return;
   checking?.stop();
   checking = repeatAsking(
     () => attempt.check(readTime().now),
     (status) => show(attempt, status),
-    { restMs, followsClock: true },
+    // The commands of a check run on the thread in which the learner types.
+    { restMs: attempt.lesson.project ? () => 1000 : restMs, followsClock: true },
   );
 }
 
@@ -171,20 +179,24 @@ async function act(action: (attempt: Attempt) => Promise<void>): Promise<void> {
   }
 }
 
+type Stages = readonly ProjectFiles[] | undefined;
+
 function prepare(
   entry: Entry,
   task: number,
   pace: Pace | undefined,
+  readStages: () => Stages | Promise<Stages>,
   left?: Unfinished,
 ): Promise<void> {
   replaceAttempt(new Attempt(entry.lesson, PORT));
   beginAttempt(entry);
   setLessonOpen(true);
-  closeLessonFiles('unchanged');
+  closeLessonFiles(entry.lesson.project ? 'all' : 'unchanged');
   const before = switching;
   switching = act(async (attempt) => {
     await before;
-    const setUp = task === 0 && !left ? await takeSetUp(entry.lesson) : undefined;
+    const stages = await readStages();
+    const setUp = task === 0 && !left ? await takeSetUp(entry.lesson, stages) : undefined;
     if (attempt !== current) return;
     // The cluster that is left records the visitor's file before its first wait.
     const started = startLessonCluster(entry.lesson, setUp);
@@ -203,11 +215,12 @@ function prepare(
     } else if (setUp) {
       attempt.records.push(...setUp.records);
       for (const [name, text] of setUp.files) PORT.files.write(name, text);
+      showStartFailure(setUp.failure);
     } else {
       const { start, tasks } = entry.lesson;
       const readAtOnce = [tasks[task]?.let, tasks[task]?.check.filter((c) => c.same !== undefined)];
-      await loadShellFor([start, tasks.slice(0, task), readAtOnce]);
-      await attempt.prepare(task);
+      await loadShellFor([start, tasks.slice(0, task), readAtOnce], entry.lesson.project);
+      showStartFailure(await attempt.prepare(task, stages));
     }
     // The hops of the preparation appear at once, as after any change of pace.
     if (pace) director.paceChanged(useView.getState().pace);
@@ -222,6 +235,7 @@ function prepare(
 
 /** Closes the files of the last lesson. What the user did in it is kept, with its cluster. */
 function putLessonAway(): void {
+  stopKeepingProject();
   const title = usePlayer.getState().entry?.lesson.title;
   if (current) noteAttempt(current);
   noteLeft(
@@ -249,12 +263,13 @@ export function openLesson(
   arrangeLesson(entry.lesson, task);
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
   const paceIsChosen = queryParameters(window.location.search).has('pace');
-  return prepare(entry, task, paceIsChosen ? undefined : entry.lesson.start.pace, left);
+  const pace = paceIsChosen ? undefined : entry.lesson.start.pace;
+  return prepare(entry, task, pace, () => savedStages(entry, task), left);
 }
 
 /** Rebuilds the cluster as a task expects it. Resolves to whether that task is now open. */
-export async function prepareAgain(entry: Entry, index: number): Promise<boolean> {
-  const prepared = prepare(entry, index, undefined);
+export async function prepareAgain(entry: Entry, index: number, stages: Stages): Promise<boolean> {
+  const prepared = prepare(entry, index, undefined, () => stages);
   const attempt = current;
   await prepared;
   return attempt === current && usePlayer.getState().status !== undefined;
@@ -388,9 +403,16 @@ export function guess(index: number, value: string): void {
   if (current) store(current);
 }
 
-/** Records that the solution of a task was shown or run. */
-export function markHelped(index: number): void {
-  recordHelp(index);
+/** Continues with the learner's files, although they lack something. */
+export function dismissStartFailure(): void {
+  showStartFailure(undefined);
+  if (current) store(current);
+}
+
+/** Shows a task's next hint, or its solution. */
+export function revealHint(index: number, isSolution: boolean): void {
+  if (isSolution) recordHelp(index);
+  showNextHint(index);
   if (current) store(current);
 }
 
@@ -418,7 +440,8 @@ export function nextTask(): Promise<void> {
 export function solveTask(): Promise<void> {
   return act(async (attempt) => {
     const index = usePlayer.getState().status?.index ?? 0;
-    markHelped(index);
+    recordHelp(index);
+    store(attempt);
     beginSolving();
     const code = await fetchClicked(() => import('./showSolution.ts'));
     if (!code) return endSolving(undefined);

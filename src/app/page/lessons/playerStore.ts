@@ -4,6 +4,7 @@ import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson, Task } from '../../../lessons/Lesson.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import type { Outcome } from '../../../lessons/runCommand.ts';
+import type { StartFailure } from '../../../lessons/startProject.ts';
 import { director } from '../../base/stores/Director.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';
@@ -42,11 +43,15 @@ export interface Lasting {
   readonly helped: readonly number[];
   /** Indexes of the tasks whose causes the visitor has asked to see. */
   readonly revealed: readonly number[];
+  /** How many hints each task shows, by its index. The solution counts as the last. */
+  readonly hints: Readonly<Record<number, number>>;
+  /** What is wrong with the files that a writing lesson began with, until the learner keeps them. */
+  readonly startFailure?: StartFailure | undefined;
   readonly exam: ExamResult | undefined;
 }
 
 /** What the learner has guessed and asked for. */
-export type Answers = Pick<Lasting, 'guesses' | 'firstGuesses' | 'helped' | 'revealed'>;
+export type Answers = Pick<Lasting, 'guesses' | 'firstGuesses' | 'helped' | 'revealed' | 'hints'>;
 
 interface Player extends Lasting {
   readonly entry: Entry | undefined;
@@ -60,8 +65,6 @@ interface Player extends Lasting {
   readonly forwarding: boolean;
   /** What the solution printed, unless the terminal shows it. */
   readonly outcome: Outcome | undefined;
-  /** How many hints each task shows, by its index. The solution counts as the last. */
-  readonly hints: Readonly<Record<number, number>>;
   /** Returns to where the learner was before a reset, until they go on. */
   readonly undoReset: (() => Promise<void>) | undefined;
   /** The lines that the solution changed while there was no room to show the editor. */
@@ -81,6 +84,7 @@ const IDLE = {
   outcome: undefined,
   hiddenChange: undefined,
   undoReset: undefined,
+  startFailure: undefined,
 } as const;
 
 /** The open lesson. */
@@ -190,12 +194,17 @@ function saveAgain(): void {
   if (lastSaved) write(lastSaved.visit);
 }
 
+/** Returns the answers alone. Earlier releases stored no hints. */
+export function answersIn({ guesses, firstGuesses, helped, revealed, hints }: Answers): Answers {
+  return { guesses, firstGuesses, helped, revealed, hints: { ...hints } };
+}
+
 /** Stores the open lesson for this tab's visit, or that there is none. Returns what it stores. */
 export function save(records: TaskRecord[]): Saved | undefined {
   const visit = visitId() ?? '';
-  const { entry, home, ownScreen, opened, guesses, firstGuesses, helped, revealed, exam } =
-    usePlayer.getState();
-  const lasting = { home, ownScreen, opened, guesses, firstGuesses, helped, revealed, exam };
+  const player = usePlayer.getState();
+  const { entry, home, ownScreen, opened, startFailure, exam } = player;
+  const lasting = { home, ownScreen, opened, startFailure, exam, ...answersIn(player) };
   lastSaved = entry && {
     visit,
     course: entry.course,
@@ -274,6 +283,11 @@ export function showStatus(status: TaskStatus): void {
 /** Shows why the cluster could not be prepared. */
 export function showLessonError(error: string): void {
   usePlayer.setState({ error });
+}
+
+/** Shows what is wrong with the first files of a writing lesson, or ends that. */
+export function showStartFailure(startFailure: StartFailure | undefined): void {
+  usePlayer.setState({ startFailure });
 }
 
 /** Names the command of a check that does not end; '' once it has. */

@@ -58,7 +58,16 @@ function holdPage(entry: Entry, undo: UndoReset): () => Promise<void> {
 }
 
 /** Rebuilds the cluster as the current task expects it, and offers the way back. Resolves to whether it did. */
-export async function resetTask(): Promise<boolean> {
+export function resetTask(): Promise<boolean> {
+  return reset('own');
+}
+
+/** Does the same, but a writing lesson gets the files for which its solution is written. */
+export function resetToReference(): Promise<boolean> {
+  return reset('reference');
+}
+
+async function reset(files: 'own' | 'reference'): Promise<boolean> {
   const { entry, status, undoReset } = usePlayer.getState();
   const attempt = currentAttempt();
   if (!entry || !status || !attempt) return false;
@@ -66,11 +75,15 @@ export async function resetTask(): Promise<boolean> {
   const undo = undoReset ?? holdPage(entry, await holdAttempt(attempt, PORT));
   if (attempt !== currentAttempt()) return false;
   // Only changed files stay open, and all of a file that the learner has created is a change.
+  const losesOwn = files === 'reference' && status.hasOwnFiles;
   setLessonFiles(
-    usePlayer.getState().opened.map((file) => (file.isUsers ? { ...file, text: '' } : file)),
+    usePlayer
+      .getState()
+      .opened.map((file) => (file.isUsers || losesOwn ? { ...file, text: '' } : file)),
   );
   const { name, text } = activeFile(useEditor.getState());
-  if (!(await prepareAgain(entry, status.index))) {
+  const stages = files === 'own' ? attempt.recordOf(status.index)?.stages : undefined;
+  if (!(await prepareAgain(entry, status.index, stages))) {
     // The learner's cluster is gone even if the new one could not be set up.
     const now = usePlayer.getState();
     if (now.entry === entry && now.error !== '') offerUndoReset(undo);
@@ -78,7 +91,7 @@ export async function resetTask(): Promise<boolean> {
   }
   // A task without a file of its own goes on with that of an earlier one.
   if (!entry.lesson.tasks[status.index]!.open && text !== '') {
-    if (isInFolder(name)) activateFileNamed(name);
+    if (entry.lesson.project ?? isInFolder(name)) activateFileNamed(name);
     else scripted(() => openFile(name.replace(/\.yaml$/, ''), text));
   }
   offerUndoReset(undo);

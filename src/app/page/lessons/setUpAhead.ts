@@ -1,10 +1,14 @@
 import { Attempt } from '../../../lessons/Attempt.ts';
 import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../lessons/project.ts';
+import type { StartFailure } from '../../../lessons/startProject.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import type { Results } from '../../../protocol/orders.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { templateText } from '../../base/stores/templateText.ts';
+import type { Entry } from '../curriculum/catalogue.ts';
+import { savedStages } from './project/savedProject.ts';
 import { endHidden, hiddenCluster, nextHidden } from './hiddenCluster.ts';
 
 /** A hidden cluster at the beginning of a lesson's first task, and what its setup has written. */
@@ -13,11 +17,14 @@ export interface SetUp {
   readonly end: Results['bookmark'];
   readonly records: readonly TaskRecord[];
   readonly files: ReadonlyMap<string, string>;
+  readonly stages: readonly ProjectFiles[] | undefined;
+  readonly failure: StartFailure | undefined;
 }
 
 const begun = new WeakMap<Lesson, Promise<SetUp | undefined>>();
 
-async function setUp(lesson: Lesson, signal: AbortSignal): Promise<SetUp> {
+async function setUp(entry: Entry, signal: AbortSignal): Promise<SetUp> {
+  const { lesson } = entry;
   const hidden = nextHidden();
   const cluster = hiddenCluster(hidden);
   const files = new Map<string, string>();
@@ -44,23 +51,30 @@ async function setUp(lesson: Lesson, signal: AbortSignal): Promise<SetUp> {
     keepsPast: true,
   });
   await cluster.order({ ask: 'now' });
-  await attempt.prepare(0);
-  return { hidden, end: await cluster.order({ ask: 'bookmark' }), records: attempt.records, files };
+  const stages = await savedStages(entry, 0);
+  const failure = await attempt.prepare(0, stages);
+  const end = await cluster.order({ ask: 'bookmark' });
+  return { hidden, end, records: attempt.records, files, stages, failure };
 }
 
 /** Runs the start of a lesson out of sight. If that fails, the lesson is set up as usual, which explains why. */
-export function setUpAhead(lesson: Lesson, signal: AbortSignal): void {
+export function setUpAhead(entry: Entry, signal: AbortSignal): void {
   begun.set(
-    lesson,
-    setUp(lesson, signal).catch(() => undefined),
+    entry.lesson,
+    setUp(entry, signal).catch(() => undefined),
   );
 }
 
 /** Hands over the result of `setUpAhead`, once. */
-export async function takeSetUp(lesson: Lesson): Promise<SetUp | undefined> {
+export async function takeSetUp(
+  lesson: Lesson,
+  stages: SetUp['stages'],
+): Promise<SetUp | undefined> {
   const work = begun.get(lesson);
   begun.delete(lesson);
   const done = await work;
+  // The learner may have gone on writing in the lesson before.
+  if (JSON.stringify(done?.stages) !== JSON.stringify(stages)) return undefined;
   // A worker that was restarted has lost it.
   return (
     done &&

@@ -39,7 +39,8 @@ export async function showSolution(attempt: Attempt, index: number): Promise<Out
     ? !window.matchMedia(NARROW).matches
     : usePanes.getState().visible.includes('editor');
   // The solution's own commands write the files in the lesson's folder.
-  if (hasRoom && !isInFolder(changed.file.name)) noteCommand('', 'editor:solved');
+  if (hasRoom && !isInFolder(changed.file.name, attempt.lesson.project))
+    noteCommand('', 'editor:solved');
   if (hasRoom) showEditor();
   else if (lines.length > 0) offerChange({ ...changed.file, text: changed.text }, lines);
   return translateOutcome(outcome);

@@ -1,8 +1,10 @@
 import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
+import { projectFiles } from '../../../lessons/project.ts';
 import { fill } from '../../../lessons/variables.ts';
 import { resetUnfolded } from '../../base/stores/applicationStore.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { panelNamed } from '../../base/stores/panels.ts';
@@ -25,6 +27,7 @@ import {
 } from '../../base/stores/paneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { scripted } from '../../base/stores/workStore.ts';
+import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { usePlayer, taskView } from './playerStore.ts';
 import { newClusterDrawn } from './spareProfile.ts';
@@ -113,17 +116,26 @@ export function arrangeLesson(lesson: Lesson, index: number): void {
   expectSelection(lesson.tasks[index]!.select ?? '');
 }
 
+/** Resolves to the name that the file of a task has in the learner's folder. */
+async function learnersFile(lesson: Lesson, index: number): Promise<string> {
+  const { project, tasks } = lesson;
+  if (!project) return tasks[index]!.open!;
+  const code = await fetchClicked(() => import('./project/projectFileFor.ts'));
+  return code?.projectFileFor(lesson, index, projectFiles(EDITOR_FILES, project)) ?? '';
+}
+
 /** Opens the view, the file and the tool of a task, and selects its object. */
 export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { lesson, records } = attempt;
   const { open, line, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
   unfoldSubject(lesson, index);
-  if (open && isInFolder(open, lesson.project)) activateFileNamed(open);
+  if (open && isInFolder(open, lesson.project))
+    activateFileNamed(await learnersFile(lesson, index));
   else if (open) {
     const text = await attempt.manifest(open);
     scripted(() => openFile(open, text));
-  } else if (records.length === 1) openFile('scratch', '');
+  } else if (records.length === 1 && !lesson.project) openFile('scratch', '');
   if (records.length === 1) dropBlankFile();
   if (line) activateFile(fileOf(lesson, index));
   const panel = panelNamed(panelOf(lesson, index));

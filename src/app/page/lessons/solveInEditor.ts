@@ -81,11 +81,11 @@ function writeEffect(effect: Effect, spares: readonly Manifest[]): readonly Solv
   return [...opened, ...claimed.toReversed().flatMap(([file, changes]) => write(file, changes))];
 }
 
-/** Returns the files in `~/lesson` that the solution's commands have changed themselves. */
-function rewrittenFiles(before: readonly EditorFile[]): readonly SolvedFile[] {
+/** Returns the files in the lesson's folder that the solution has changed itself. */
+function rewrittenFiles(before: readonly EditorFile[], project?: string): readonly SolvedFile[] {
   return useEditor.getState().files.flatMap((now) => {
     const file = before.find(({ id }) => id === now.id) ?? { ...now, text: '' };
-    return isInFolder(now.name) && file.text !== now.text ? { file, text: now.text } : [];
+    return isInFolder(now.name, project) && file.text !== now.text ? { file, text: now.text } : [];
   });
 }
 
@@ -97,6 +97,7 @@ export async function solveInEditor(
   attempt: Attempt,
   index: number,
 ): Promise<{ outcome: Outcome; files: readonly SolvedFile[] }> {
+  const { project } = attempt.lesson;
   const tasks = attempt.lesson.tasks.slice(0, index + 1);
   const read = (names: readonly string[]): Promise<readonly Manifest[]> =>
     Promise.all(names.map(async (name) => ({ name, text: await attempt.manifest(name) })));
@@ -106,7 +107,7 @@ export async function solveInEditor(
   );
   // The learner may have deleted the task's file, or made it unreadable.
   const originals = await read(
-    tasks.flatMap(({ open }) => (open && !isInFolder(open) ? open : [])),
+    tasks.flatMap(({ open }) => (open && !isInFolder(open, project) ? open : [])),
   );
   const spares = [...manifests, ...originals.toReversed()];
   const readCluster = (): Promise<Objects> =>
@@ -118,8 +119,8 @@ export async function solveInEditor(
   const applied = new Map(outcome.ok ? manifests.flatMap(objectsOf) : []);
   const effect = { before, after: await readCluster(), writes, applied };
   return scripted(() => {
-    const rewritten = rewrittenFiles(filesBefore);
-    const files = [...rewritten, ...writeEffect(effect, spares)];
+    const rewritten = rewrittenFiles(filesBefore, project);
+    const files = [...rewritten, ...(project ? [] : writeEffect(effect, spares))];
     // The file that stays in sight is one with a change.
     const changed = files.findLast(({ file, text }) => file.text !== text);
     if (changed)

@@ -21,7 +21,14 @@ import type { OfLearner } from '../curriculum/progress.ts';
 import { isOfCurrentLearner, UNFINISHED_KEY, useProgress } from '../curriculum/progress.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import type { Answers, Lasting } from './playerStore.ts';
-import { markOutdated, savedLessons, setLessonFiles, usePlayer, visitId } from './playerStore.ts';
+import {
+  answersIn,
+  markOutdated,
+  savedLessons,
+  setLessonFiles,
+  usePlayer,
+  visitId,
+} from './playerStore.ts';
 
 // A browser can close without warning, so an attempt is listed from the learner's first change on.
 
@@ -95,8 +102,8 @@ function isOf({ course, source, lesson }: Entry, left: Unfinished): boolean {
   return !!earlier && setupOf(earlier, begun) === setupOf(lesson, begun);
 }
 
-function attemptIn({ opened, guesses, firstGuesses, helped, revealed }: Lasting) {
-  return { opened, answers: { guesses, firstGuesses, helped, revealed } };
+function attemptIn(lasting: Lasting) {
+  return { opened: lasting.opened, answers: answersIn(lasting) };
 }
 
 /** Release 1.3 listed only the lessons that were left within the page. */

@@ -34,7 +34,9 @@ function Tick({
     <li data-id="lesson/condition" data-state={state}>
       <Mark size={14} strokeWidth={2.25} aria-label={t(`condition.${state}`)} />
       <p>
-        {state !== 'met' && !isMasked && <span className="dim">{t('condition.goal')} </span>}
+        {state !== 'met' && !isMasked && !lesson.project && (
+          <span className="dim">{t('condition.goal')} </span>
+        )}
         <LessonText text={label} vars={vars} language={languageOf(label === check.label)} />{' '}
         {found && (
           <span className="task-found">
@@ -59,7 +61,8 @@ export function Conditions({ lesson, status }: Props) {
   const hasTried = status.hasActed === true || status.phase !== 'open';
   return (
     // Findings change too often to be read aloud.
-    <div className="task-conditions" aria-live="off">
+    <div className="task-conditions" data-project={lesson.project} aria-live="off">
+      {lesson.project && <p className="dim">{t('project.goals')}</p>}
       <ul aria-label={t('conditions')}>
         {listed.map((condition) => (
           <Tick

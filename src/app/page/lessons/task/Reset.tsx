@@ -1,33 +1,27 @@
 import { RotateCcw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
-import { resetTask } from '../resetTask.ts';
+import { resetTask, resetToReference } from '../resetTask.ts';
+import { keepingFocus } from './keepingFocus.ts';
 import { keepInView } from './keepInView.ts';
 
-/** These buttons disappear when they are pressed, so the task's main button takes the focus. */
-async function keepingFocus(action: () => Promise<unknown>): Promise<void> {
-  await action();
-  requestAnimationFrame(() => {
-    if (document.activeElement === document.body)
-      document.querySelector<HTMLElement>('.task-actions > :last-child')?.focus();
-  });
-}
-
 async function resetAndSolve(): Promise<void> {
-  if (await resetTask()) await solveTask();
+  if (await resetToReference()) await solveTask();
 }
 
 /** Returns to the beginning of the task. */
 export function ResetButton() {
+  const project = useProject();
   const { t } = useTranslation('lessons');
   return (
     <Button
       look="bare"
       icon={RotateCcw}
       data-id="lesson/reset"
-      title={t('reset.about')}
+      title={t(project ? 'project.reset' : 'reset.about')}
       onClick={() => void keepingFocus(resetTask)}
     >
       {t('reset')}
@@ -37,16 +31,17 @@ export function ResetButton() {
 
 /** Says where a shown solution starts, and offers to go there. */
 export function ResetOffer() {
+  const project = useProject();
   const { t } = useTranslation('lessons');
   return (
     <p className="task-offer flex-wrap" data-id="lesson/offer">
-      {t('reset.offer')}
+      {t(project ? 'project.offer' : 'reset.offer')}
       <Button
         size="small"
         data-id="lesson/reset-first"
-        onClick={() => void keepingFocus(resetTask)}
+        onClick={() => void keepingFocus(project ? resetAndSolve : resetTask)}
       >
-        {t('do.reset')}
+        {t(project ? 'project.solve' : 'do.reset')}
       </Button>
     </p>
   );
@@ -60,13 +55,14 @@ function focusFirst(offer: HTMLParagraphElement): (() => void) | undefined {
 /** Asks where Do it for me should start. */
 export function SolveOffer({ onChosen }: { onChosen: () => void }) {
   const { t } = useTranslation('lessons');
-  const choose = (action: () => Promise<void>) => (): void => {
+  const project = useProject();
+  const choose = (action: () => unknown) => (): void => {
     onChosen();
     void keepingFocus(action);
   };
   return (
     <p ref={focusFirst} className="task-offer flex-wrap" role="alert" data-id="lesson/offer">
-      {t('reset.offer')}
+      {t(project ? 'project.offer' : 'reset.offer')}
       <span className="flex-row">
         <Button
           look="primary"
@@ -74,10 +70,14 @@ export function SolveOffer({ onChosen }: { onChosen: () => void }) {
           data-id="lesson/reset-solve"
           onClick={choose(resetAndSolve)}
         >
-          {t('reset.solve')}
+          {t(project ? 'project.solve' : 'reset.solve')}
         </Button>
-        <Button size="small" data-id="lesson/solve-here" onClick={choose(solveTask)}>
-          {t('reset.skip')}
+        <Button
+          size="small"
+          data-id="lesson/solve-here"
+          onClick={choose(project ? () => undefined : solveTask)}
+        >
+          {t(project ? 'project.cancel' : 'reset.skip')}
         </Button>
       </span>
     </p>

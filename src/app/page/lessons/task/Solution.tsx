@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { fill } from '../../../../lessons/variables.ts';
+import { SolutionFiles } from '../project/lateProject.ts';
 import { solutionLines } from '../solutionLines.ts';
 import { keepInView } from './keepInView.ts';
 import { TaskCommand } from './TaskCode.tsx';
@@ -20,6 +21,7 @@ export function Solution({ lesson, status, children }: Props) {
   const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
   return (
     <div ref={keepInView} aria-live="off">
+      {lesson.project && <SolutionFiles lesson={lesson} index={status.index} />}
       <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
         {lines.map((line, i) => (
           <li key={i}>

@@ -1,4 +1,4 @@
-import { Eye, FastForward, WandSparkles } from 'lucide-react';
+import { Download, Eye, FastForward, WandSparkles } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
@@ -14,8 +14,9 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
-import { currentAttempt, fastForward, markHelped, revealCauses, solveTask } from '../player.ts';
-import { showNextHint, usePlayer } from '../playerStore.ts';
+import { currentAttempt, fastForward, revealCauses, revealHint, solveTask } from '../player.ts';
+import { usePlayer } from '../playerStore.ts';
+import { downloadFiles, Example, ProjectStart } from '../project/lateProject.ts';
 import { ChangeLink } from './ChangeLink.tsx';
 import { Conditions } from './Conditions.tsx';
 import { keepInView } from './keepInView.ts';
@@ -135,10 +136,7 @@ export function TaskBody({ entry, status }: Props) {
   const say = (text: Text | undefined) => (
     <LessonText text={text} vars={vars} language={lesson.language} AsCode={TaskCode} />
   );
-  const showHint = (): void => {
-    if (hints === task.hints.length) markHelped(index);
-    showNextHint(index);
-  };
+  const showHint = (): void => revealHint(index, hints === task.hints.length);
   const hasHint = hints < task.hints.length;
   const label = hasHint ? t('hint', { n: hints + 1, all: task.hints.length }) : t('solution');
   const hasMore = !done && !exam && hints < task.hints.length + Number(hasSolution);
@@ -156,6 +154,7 @@ export function TaskBody({ entry, status }: Props) {
           <div>
             <UndoReset />
             <ChangeLink />
+            {lesson.project && <ProjectStart entry={entry} status={status} />}
             <div className="task-main">
               <div>
                 <p className="task-goal">
@@ -166,6 +165,7 @@ export function TaskBody({ entry, status }: Props) {
                   )}
                   {say(done && !exam ? task.after : task.text)}
                 </p>
+                {!done && task.example && <Example text={task.example} />}
                 {!exam && <Prediction lesson={lesson} status={status} />}
               </div>
               {!done && <Conditions lesson={lesson} status={status} />}
@@ -195,6 +195,16 @@ export function TaskBody({ entry, status }: Props) {
         {hint && !isHintMain && (
           <Button look="bare" data-id="lesson/hint" onClick={showHint}>
             {hint.label}
+          </Button>
+        )}
+        {done && lesson.project && !lesson.tasks[index + 1] && (
+          <Button
+            look="bare"
+            icon={Download}
+            data-id="lesson/download-files"
+            onClick={() => void downloadFiles(entry)}
+          >
+            {t('menu.download')}
           </Button>
         )}
         {done && !exam && !lesson.tasks[index + 1] && entry.course !== DRAFT && <HandIn />}

@@ -17,6 +17,7 @@ import { LessonText } from '../../curriculum/LessonText.tsx';
 import { lessonKey } from '../lessonKey.ts';
 import { openLesson } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
+import { downloadFiles } from '../project/lateProject.ts';
 import { resetTask } from '../resetTask.ts';
 import { ExamHead } from './ExamHead.tsx';
 import { UndoReset } from './Reset.tsx';
@@ -79,6 +80,7 @@ function TaskMenu({ entry }: { entry: Entry }) {
       : [
           item('rebuild', resetTask),
           item('restart', () => openLesson(entry)),
+          ...(entry.lesson.project ? [item('download', () => downloadFiles(entry))] : []),
           item('index', () => showIndex(entry.course.startsWith(OWN) ? entry.course : '')),
           item('edit', () => editLesson(entry.course === DRAFT ? undefined : entry.source)),
         ];

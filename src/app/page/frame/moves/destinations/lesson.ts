@@ -5,6 +5,7 @@ import { findLesson, listCourseOf } from '../../../curriculum/catalogue.ts';
 import { TaskPane, LessonBar } from '../../../lessons/LessonSlot.tsx';
 import { openLink } from '../../../lessons/openLink.ts';
 import { lessonPrepared } from '../../../lessons/player.ts';
+import { prepareProject } from '../../../lessons/project/lateProject.ts';
 import { setUpAhead } from '../../../lessons/setUpAhead.ts';
 import { LateLessonRoom } from '../../lesson/lateLessonRoom.ts';
 import { usePage } from '../pageStore.ts';
@@ -25,7 +26,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
       LateLessonRoom.prepare(),
       TaskPane.prepare(),
       LessonBar.prepare(),
-      listCourseOf(name),
+      listCourseOf(name).then(() => prepareProject(findLesson(name))),
     ]),
   );
   // The first lesson is set up while they download, and the first use of each reports its failure.
@@ -34,7 +35,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
   return {
     runAhead() {
       const entry = findLesson(name);
-      if (entry && usePage.getState().settings) setUpAhead(entry.lesson, signal);
+      if (entry && usePage.getState().settings) setUpAhead(entry, signal);
     },
     enter: (way) => openLink(query, url.hash, way),
     async ready() {

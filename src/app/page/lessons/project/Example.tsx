@@ -1,0 +1,22 @@
+import { useTranslation } from 'react-i18next';
+import { Verbatim } from '../../../base/kit/Verbatim.tsx';
+import { YamlLine } from '../../../base/kit/YamlLine.tsx';
+import './project.css';
+
+/** A task's example of YAML. */
+export function Example({ text }: { text: string }) {
+  const { t } = useTranslation('project');
+  return (
+    <figure className="task-yaml task-example" aria-live="off" data-id="lesson/example">
+      <figcaption>{t('example')}</figcaption>
+      <Verbatim className="code-block">
+        {text.split('\n').map((line, index) => (
+          <div key={index}>
+            <YamlLine text={line} />
+            {'\n'}
+          </div>
+        ))}
+      </Verbatim>
+    </figure>
+  );
+}

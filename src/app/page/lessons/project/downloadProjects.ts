@@ -1,0 +1,26 @@
+import { zipSync } from 'fflate/browser';
+import i18next from 'i18next';
+import { toBytes } from '../../../../engine/shell/text/bytes.ts';
+import type { ProjectFiles } from '../../../../lessons/project.ts';
+import { projectFiles, referenceFiles } from '../../../../lessons/project.ts';
+import { download } from '../../../base/kit/download.ts';
+import { safeNames } from '../../../panels/editor/opening/zipNames.ts';
+import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
+import type { Entry } from '../../curriculum/catalogue.ts';
+import { realClusterSteps } from './realClusterSteps.ts';
+import { carriedFiles, earlierLessons } from './savedProject.ts';
+
+/** Saves a zip of the open lesson's folder and the course's earlier projects, with the steps for a real cluster. */
+export function downloadProjects(entry: Entry): void {
+  const projects = new Map<string, ProjectFiles>();
+  for (const { lesson } of earlierLessons(entry)) {
+    const own = carriedFiles(entry, lesson.project);
+    projects.set(lesson.project!, own ?? referenceFiles(lesson, lesson.tasks.length));
+  }
+  projects.set(entry.lesson.project!, projectFiles(EDITOR_FILES, entry.lesson.project!));
+  const files = [...projects.values()].flatMap((folder) => Object.entries(folder));
+  files.push(['README.md', realClusterSteps(projects, i18next.getFixedT(null, 'project'))]);
+  const names = safeNames(files.map(([name]) => name));
+  const bytes = zipSync(Object.fromEntries(files.map(([, text], n) => [names[n]!, toBytes(text)])));
+  download(`${[...projects.keys()].join('-')}.zip`, new Blob([bytes.slice()]));
+}

@@ -1,0 +1,28 @@
+import { withTexts } from '../../../base/i18n/withTexts.ts';
+import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { late } from '../../../base/kit/late.tsx';
+import type { Entry } from '../../curriculum/catalogue.ts';
+
+// Only writing lessons download these.
+
+export const Example = late(
+  withTexts(['project'], async () => (await import('./Example.tsx')).Example),
+);
+
+export const ProjectStart = late(
+  withTexts(['project'], async () => (await import('./ProjectStart.tsx')).ProjectStart),
+);
+
+export const SolutionFiles = late(async () => (await import('./SolutionFiles.tsx')).SolutionFiles);
+
+/** Fetches what a writing lesson shows from its start. */
+export async function prepareProject(entry: Entry | undefined): Promise<void> {
+  if (entry?.lesson.project) await Promise.all([Example.prepare(), ProjectStart.prepare()]);
+}
+
+/** Downloads the learner's files. */
+export async function downloadFiles(entry: Entry): Promise<void> {
+  (
+    await fetchClicked(withTexts(['project'], () => import('./downloadProjects.ts')))
+  )?.downloadProjects(entry);
+}

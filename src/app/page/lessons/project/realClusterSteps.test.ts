@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import type { Translate } from '../../../base/kit/translate.ts';
+import { realClusterSteps } from './realClusterSteps.ts';
+
+const service = (name: string, port: unknown): string =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name },
+    spec: { ports: [{ port }] },
+  });
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata: { name: web }
+spec: { containers: [{ ports: [{ containerPort: 9898 }] }] }`;
+
+const INGRESS = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: shop }
+spec: { rules: [{ http: { paths: [{ backend: { service: { name: front } } }] } }] }`;
+
+function stepsFor(...texts: string[]): string {
+  const files = Object.fromEntries(texts.map((text, n) => [`shop/${n}.yaml`, text]));
+  return realClusterSteps(
+    new Map([['shop', files]]),
+    ((key: string) => key) as Translate<'project'>,
+  );
+}
+
+it.each([
+  ['pod/web 8080:9898', [POD]],
+  ['service/web 8080:80', [service('web', 80), service('cart', 6379), POD]],
+  ['service/front 8080:81', [service('front', 81), service('web', 80), INGRESS]],
+])('forwards %s, after checking the context', (target, texts) => {
+  expect(stepsFor(...texts)).toMatch(
+    new RegExp(`current-context.*apply -f shop/.*port-forward ${target}\n.*kind delete`, 's'),
+  );
+});
+
+it('explains only the kinds that the files have', () => {
+  expect(stepsFor(INGRESS)).toContain('readme.Ingress');
+  expect(stepsFor(POD)).not.toContain('readme.Ingress');
+});
+
+it('puts nothing into a command that is not a name or a port', () => {
+  expect(stepsFor(service('a; reboot', 80), service('b', '$(reboot)'), 'a: [')).not.toContain(
+    'reboot',
+  );
+});

@@ -1,0 +1,97 @@
+import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import type { ProjectFiles } from '../../../../lessons/project.ts';
+import type { Translate } from '../../../base/kit/translate.ts';
+
+const FIRST_LOCAL_PORT = 8080;
+
+/** What a kind needs on a real cluster. */
+const DIFFERENT = ['Ingress', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'Secret'] as const;
+
+interface Written {
+  readonly kind: string;
+  readonly name: string;
+  readonly object: object;
+}
+
+/** A name goes into a command for the learner's own computer, so only a valid one is taken. */
+function objectsIn(files: ProjectFiles): readonly Written[] {
+  return Object.values(files)
+    .flatMap((text) => [...writtenObjects(text, 'default')])
+    .flatMap(([key, { info }]) => {
+      const [, kind, name] = /^(\w+)\/default\/([a-z0-9][a-z0-9.-]*)$/.exec(key) ?? [];
+      return kind && name ? { kind, name, object: info.object } : [];
+    });
+}
+
+/** Returns the values of a field at any depth. The files may not be valid manifests. */
+function valuesOf(field: string, within: unknown): readonly unknown[] {
+  if (typeof within !== 'object' || !within) return [];
+  return Object.entries(within).flatMap(([key, value]) =>
+    key === field ? [value] : valuesOf(field, value),
+  );
+}
+
+/** Returns where visitors arrive: the Service of an Ingress, or else the last Service or container with a port. */
+function entranceOf(
+  objects: readonly Written[],
+): readonly [target: string, port: number] | undefined {
+  const routed = valuesOf('name', valuesOf('backend', objects));
+  const ports = objects.flatMap(({ kind, name, object }) => {
+    const isService = kind === 'Service';
+    const [port] = valuesOf(isService ? 'port' : 'containerPort', object);
+    const rank = isService ? 1 + Number(port === 80) + 2 * Number(routed.includes(name)) : 0;
+    return typeof port === 'number' ? { target: `${kind.toLowerCase()}/${name}`, port, rank } : [];
+  });
+  const best = ports.sort((a, b) => a.rank - b.rank).at(-1);
+  return best && [best.target, best.port];
+}
+
+const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n');
+
+function projectSteps(
+  project: string,
+  objects: readonly Written[],
+  local: number,
+  t: Translate<'project'>,
+): readonly string[] {
+  const entrance = entranceOf(objects);
+  const waits = objects.flatMap(({ kind, name }) => {
+    if (kind === 'Pod') return `kubectl wait --for=condition=Ready pod/${name} --timeout=5m`;
+    return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
+  });
+  const forward = entrance ? [`kubectl port-forward ${entrance[0]} ${local}:${entrance[1]}`] : [];
+  return [
+    `## ${t('readme.run', { project })}`,
+    commands(`kubectl apply -f ${project}/`, ...waits, ...forward),
+    ...(entrance ? [t('readme.open', { port: local })] : []),
+  ];
+}
+
+/** Returns the README that takes some projects to kind or minikube. */
+export function realClusterSteps(
+  projects: ReadonlyMap<string, ProjectFiles>,
+  t: Translate<'project'>,
+): string {
+  const written = [...projects].map(([project, files]) => [project, objectsIn(files)] as const);
+  const kinds = new Set(written.flatMap(([, objects]) => objects.map(({ kind }) => kind)));
+  const differences = DIFFERENT.filter((kind) => kinds.has(kind)).map((kind) =>
+    t(`readme.${kind}`),
+  );
+  const paragraphs = [
+    `# ${t('readme.title')}`,
+    t('readme.install'),
+    `## ${t('readme.create')}`,
+    commands('kind create cluster'),
+    t('readme.context'),
+    commands('kubectl config current-context'),
+    ...written.flatMap(([project, objects], n) =>
+      projectSteps(project, objects, FIRST_LOCAL_PORT + n, t),
+    ),
+    `## ${t('readme.different')}`,
+    [t('readme.images'), ...differences].map((text) => `- ${text}`).join('\n'),
+    `## ${t('readme.clean')}`,
+    commands('kind delete cluster'),
+    t('readme.deleted'),
+  ];
+  return `${paragraphs.join('\n\n')}\n`;
+}
