@@ -181,13 +181,13 @@ async function act(action: (attempt: Attempt) => Promise<void>): Promise<void> {
 
 type Stages = readonly ProjectFiles[] | undefined;
 
-function prepare(
-  entry: Entry,
-  task: number,
-  pace: Pace | undefined,
-  readStages: () => Stages | Promise<Stages>,
-  left?: Unfinished,
-): Promise<void> {
+interface Beginning {
+  readonly readStages: () => Stages | Promise<Stages>;
+  readonly pace?: Pace | undefined;
+  readonly left?: Unfinished | undefined;
+}
+
+function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginning): Promise<void> {
   replaceAttempt(new Attempt(entry.lesson, PORT));
   beginAttempt(entry);
   setLessonOpen(true);
@@ -264,12 +264,12 @@ export function openLesson(
   setAddress(exam ? { exam: String(exam.seed) } : parametersOf(entry));
   const paceIsChosen = queryParameters(window.location.search).has('pace');
   const pace = paceIsChosen ? undefined : entry.lesson.start.pace;
-  return prepare(entry, task, pace, () => savedStages(entry, task), left);
+  return prepare(entry, task, { readStages: () => savedStages(entry, task), pace, left });
 }
 
 /** Rebuilds the cluster as a task expects it. Resolves to whether that task is now open. */
 export async function prepareAgain(entry: Entry, index: number, stages: Stages): Promise<boolean> {
-  const prepared = prepare(entry, index, undefined, () => stages);
+  const prepared = prepare(entry, index, { readStages: () => stages });
   const attempt = current;
   await prepared;
   return attempt === current && usePlayer.getState().status !== undefined;
