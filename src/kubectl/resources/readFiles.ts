@@ -8,6 +8,7 @@ import { withChangeCause } from '../cli/changeCause.ts';
 import { KubectlError, quoted, UnknownTypeError } from '../client/errors.ts';
 import { buildEnv } from '../kustomize/buildEnv.ts';
 import { kustomize, manifestOf } from '../kustomize/kustomize.ts';
+import { isReadInDirectory } from '../manifest/isManifest.ts';
 import type { ManifestObjects } from '../manifest/manifestObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import { builtInText } from './builtInManifest.ts';
@@ -21,7 +22,7 @@ function manifestsIn(c: Invocation, directory: string): readonly string[] {
   return (c.env.listFiles?.(directory) ?? []).flatMap((name) => {
     const path = childPath(directory, name).replace(/^\.\//, '');
     if (c.env.listFiles?.(path)) return c.flags.bool('recursive') ? manifestsIn(c, path) : [];
-    return /\.(?:json|ya?ml)$/.test(name) ? [path] : [];
+    return isReadInDirectory(name) ? [path] : [];
   });
 }
 

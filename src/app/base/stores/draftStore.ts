@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import type { ForkResult } from '../../../protocol/draft.ts';
 import { useApplication } from './applicationStore.ts';
 import { lastEdit, showEditor, useEditor } from './editorStore.ts';
-import { useCausesHidden, useLessonOpen } from './lessonStore.ts';
+import { useCausesHidden, useLessonOpen, usePredicting, useProject } from './lessonStore.ts';
 import { useView } from './viewStore.ts';
 
 /** A new object that lacks a required field. Its name in the key is '' if it has none yet. */
@@ -63,9 +63,12 @@ const NOW = { wanted: undefined, noDraft: undefined, isUpdating: false, shows: '
 /** The files whose draft was shown last, and not the cluster. */
 const drafted = new Set<number>();
 
+/** All files of a writing lesson share one draft. No file has the id 0. */
+const ownerOf = (file = useEditor.getState().active): number => (useProject.getState() ? 0 : file);
+
 /** Shows the cluster until the next edit. */
 export function showNow(): void {
-  drafted.delete(useEditor.getState().active);
+  drafted.delete(ownerOf());
   useDraft.setState(NOW);
 }
 
@@ -76,7 +79,8 @@ export function suspendDraft(): void {
 
 /** Asks again for the draft of a file that has come back. */
 export function resumeDraft(file: number): void {
-  if (drafted.has(file) && !useDraft.getState().wanted) useDraft.setState({ wanted: 'edit' });
+  if (drafted.has(ownerOf(file)) && !useDraft.getState().wanted)
+    useDraft.setState({ wanted: 'edit' });
 }
 
 /** Shows the cluster until the next edit, and frees the places that the draft has kept. */
@@ -106,7 +110,7 @@ export function offerDraft(isOffered: boolean): void {
 
 /** Records how far the wanted draft has come. */
 export function updateDraft(news: Partial<Omit<DraftState, 'isOffered'>>): void {
-  if (news.shows) drafted[news.shows === 'draft' ? 'add' : 'delete'](useEditor.getState().active);
+  if (news.shows) drafted[news.shows === 'draft' ? 'add' : 'delete'](ownerOf());
   useDraft.setState(news);
 }
 
@@ -121,13 +125,14 @@ export const useDiagramOpen = create<boolean>(showsDiagram);
 
 for (const store of [useView, useApplication])
   store.subscribe(() => useDiagramOpen.setState(showsDiagram(), true));
-useEditor.subscribe(({ active }, was) => active === was.active || suspendDraft());
+useEditor.subscribe(({ active }, was) => ownerOf(active) === ownerOf(was.active) || suspendDraft());
 
 // An edit in a lesson or a puzzle must not bring up a draft when that ends.
-for (const store of [useLessonOpen, useCausesHidden]) store.subscribe(endDraft);
+for (const store of [useLessonOpen, useProject, usePredicting, useCausesHidden])
+  store.subscribe(endDraft);
 
 // The code of drafts loads only after the first edit, which must not be missed.
 lastEdit.subscribe(({ file }) => {
-  const isInSight = useDiagramOpen.getState() && file === useEditor.getState().active;
+  const isInSight = useDiagramOpen.getState() && ownerOf(file) === ownerOf();
   if (isInSight && !useDraft.getState().wanted) useDraft.setState({ wanted: 'edit' });
 });

@@ -4,6 +4,7 @@ import { withTexts } from '../../base/i18n/withTexts.ts';
 import { hasOwnKeys, keyIn } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
+import { useProject } from '../../base/stores/lessonStore.ts';
 import { applyActive } from './apply/applying.ts';
 import { LateConvertRow } from './compose/lateCompose.ts';
 import './editor.css';
@@ -26,6 +27,12 @@ const Gallery = late(
 );
 const FilesNotes = late(
   withTexts(['files'], async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles),
+);
+const NewFile = late(
+  withTexts(['files'], async () => (await import('./files/NewFile.tsx')).NewFile),
+);
+const OutsideNote = late(
+  withTexts(['files'], async () => (await import('./files/OutsideNote.tsx')).OutsideNote),
 );
 
 /** Applies on Ctrl+Enter wherever the focus is, before Monaco or the terminal can take the key. */
@@ -50,9 +57,11 @@ export function Editor() {
   const applies = useEditor(
     (s) => isManifest(activeFile(s)) || isKustomization(activeFile(s).name),
   );
+  const project = useProject();
   const hasNotes = useFilesNotes((notes) => Object.values(notes).some(Boolean));
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
-  const [isGalleryOpen, setGalleryOpen] = useState(false);
+  const [isAdding, setAdding] = useState(false);
+  const AddFile = project ? NewFile : Gallery;
   useEffect(() => {
     window.addEventListener('keydown', applyOnKey, true);
     return () => window.removeEventListener('keydown', applyOnKey, true);
@@ -65,16 +74,17 @@ export function Editor() {
       onKeyDownCapture={saveOnKey}
     >
       <Headline />
-      <FileTabs onTemplates={() => setGalleryOpen(true)} />
+      <FileTabs onAdd={() => setAdding(true)} />
       {broken !== '' && (
         <p role="alert" className="editor-broken error-text">
           {t('broken')} <code>{broken}</code>
         </p>
       )}
       {hasNotes && <FilesNotes />}
+      {project && <OutsideNote />}
       <Text />
-      {applies ? <Outcome /> : converts ? <LateConvertRow /> : <SaveRow />}
-      {isGalleryOpen && <Gallery onClose={() => setGalleryOpen(false)} />}
+      {applies || project ? <Outcome /> : converts ? <LateConvertRow /> : <SaveRow />}
+      {isAdding && <AddFile onClose={() => setAdding(false)} />}
     </section>
   );
 }

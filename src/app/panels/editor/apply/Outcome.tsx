@@ -2,6 +2,7 @@ import { ChevronDown, Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/react/shallow';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import type { TextKey } from '../../../base/kit/translate.ts';
@@ -18,10 +19,12 @@ import {
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { useFirstScreen } from '../../../base/stores/firstScreen.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen, useProject } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { appliedWith } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
+import { useUnapplied } from '../text/unapplied.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { setBesideApply } from './besideApply.ts';
@@ -51,10 +54,13 @@ export const AFTER_APPLY = 'after-apply';
 function ApplyButton({ first }: { first: boolean }) {
   const { t } = useTranslation('editor');
   const sent = useApplying((s) => s.sent);
-  const due = useEditor((s) => {
+  const isUnsent = useEditor((s) => {
     const { id, text } = activeFile(s);
     return !s.verdicts[id] || (sent[id] ?? text) !== text;
   });
+  // A writing lesson applies its folder itself, so only the cluster knows what is left.
+  const isUnapplied = useUnapplied(({ files }) => files.length > 0);
+  const due = useProject() ? isUnapplied : isUnsent;
   return (
     <Button
       className={`apply-button ${due ? 'due' : ''} ${first ? 'first' : ''}`}
@@ -87,7 +93,8 @@ function ProgressText({ stopped, done, documents }: Progress) {
 function Prompt({ first }: { first: boolean }) {
   const { t } = useTranslation('editor');
   const name = useEditor((s) => activeFile(s).name);
-  if (!first) return <code className="dim">{applyCommand(name)}</code>;
+  const project = useProject();
+  if (!first) return <code className="dim">{applyCommand(project ? `${project}/` : name)}</code>;
   return (
     <p className="invitation">
       <b>{t('invite.press')}</b> {t('invite.watch')}
@@ -135,10 +142,25 @@ function Summary({ verdicts, open, onToggle }: SummaryProps) {
   );
 }
 
+/** Returns the results of the last Apply. Those of a folder give way to its command when a file changes. */
+function useResults(): readonly Verdict[] {
+  const project = useProject();
+  const sent = useApplying((state) => state.sent);
+  return useEditor(
+    useShallow((state) => {
+      if (!project) return activeVerdicts(state);
+      const files = appliedWith(activeFile(state), state.files);
+      const isCurrent = files.every(({ id, text }) => (sent[id] ?? '') === text);
+      return isCurrent ? files.flatMap(({ id }) => state.verdicts[id] ?? []) : [];
+    }),
+  );
+}
+
 /** Renders Apply with its result in one line, and above them what needs attention. */
 export function Outcome() {
   const first = useFirstScreen();
-  const verdicts = useEditor(activeVerdicts);
+  const verdicts = useResults();
+  const project = useProject();
   const { pending, progress } = useApplying();
   const [unfolded, setUnfolded] = useState<readonly Verdict[]>();
   const open = unfolded === verdicts;
@@ -156,7 +178,11 @@ export function Outcome() {
   const isUntouched = [useLessonOpen(), useCaret(({ line }) => line === 0)].every(Boolean);
   const hasEdited = lastEdit(({ file }) => file !== 0);
   const isChecked =
-    ((noted || hasEdited) && !isUntouched) || troubled || isRejected || verdicts.length > 0;
+    project !== '' ||
+    ((noted || hasEdited) && !isUntouched) ||
+    troubled ||
+    isRejected ||
+    verdicts.length > 0;
   // A difference could give a hidden cause away, and an error has said more already.
   const compares = noted && !hidden && !pending && !isRejected;
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
@@ -175,7 +201,7 @@ export function Outcome() {
           {compares && !isDraft && <DiffersNote key={active} />}
         </div>
         <div className="beside-apply" ref={setBesideApply}>
-          {noted && !hidden && <CompareButton />}
+          {noted && !hidden && !project && <CompareButton />}
         </div>
         <ApplyButton first={first} />
       </div>

@@ -16,6 +16,7 @@ import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { leaveReplay } from '../../../base/stores/replay.ts';
+import { projectFolder } from '../files/projectFolder.ts';
 import { applyCommand } from './applyCommand.ts';
 import { clearCommandNote } from './commandNote.ts';
 import { closeNotesForApply, setFilesNotes } from '../files/filesNotes.ts';
@@ -165,9 +166,10 @@ export async function applySeveral<T>(
   }
 }
 
-/** Applies every manifest and kustomization of the editor. */
+/** Applies every manifest and kustomization of the editor, or the folder of a writing lesson. */
 export async function applyAllFiles(): Promise<void> {
-  await (await fetchClicked(() => import('../files/applyAll.ts')))?.applyAll();
+  const code = await fetchClicked(() => import('../files/applyAll.ts'));
+  await (projectFolder() ? code?.applyProject() : code?.applyAll());
 }
 
 /** Work that precedes an Apply in the same action. Its error is shown as the result. */
@@ -177,12 +179,17 @@ export type Preparation = (signal: AbortSignal) => Promise<void>;
  * Applies the active file, or `only` the object with this key, and stores the results with the file.
  * Resolves to whether all was accepted. A kustomization is built first. A Compose file is only
  * converted, and any other file only saved. The errors in `kept` stay among the results.
+ * A writing lesson applies its folder in place of the active file.
  */
 export async function applyActive(
   prepare?: Preparation,
   only?: string,
   kept: readonly Verdict[] = [],
 ): Promise<boolean> {
+  if (projectFolder() && only === undefined)
+    return (
+      (await fetchClicked(() => import('../files/applyAll.ts')))?.applyProject(prepare) ?? false
+    );
   if (isComposeFile(activeFile(useEditor.getState()))) {
     (await fetchClicked(() => import('../compose/converting.ts')))?.convertActive();
     return false;

@@ -10,6 +10,7 @@ import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { applyActive, markApplied, useApplying } from '../apply/applying.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import { deleteToReplace } from '../apply/deleteAtOnce.ts';
+import { appliedWith } from '../files/projectFolder.ts';
 import { storedObject } from '../text/showField.ts';
 import { caughtUp, differsElsewhere, noteCaughtUp } from './catchUp.ts';
 import { changeText } from './changeManifest.ts';
@@ -92,9 +93,11 @@ export function applyChange(
 /** Deletes an object of the active file, whose text is `text`, and applies the file again. */
 export function recreateObject(text: string, object: string): Promise<boolean> {
   const prepare = (signal: AbortSignal): Promise<void> => deleteToReplace(text, [object], signal);
-  if (namespaceFor(text, object) === namespaceFor(text)) return applyActive(prepare);
-  // The whole file would go to the context's namespace, and the object would not come back.
-  return applyActive(prepare, object, otherErrors(activeFile(useEditor.getState()), text, object));
+  const file = activeFile(useEditor.getState());
+  const isSent = appliedWith(file, [file]).length > 0;
+  if (isSent && namespaceFor(text, object) === namespaceFor(text)) return applyActive(prepare);
+  // Apply would leave the file out or send it to the context's namespace, and the object would not come back.
+  return applyActive(prepare, object, otherErrors(file, text, object));
 }
 
 /** Returns the object that a file's new text changes or makes readable, if there is exactly one. */

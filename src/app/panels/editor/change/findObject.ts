@@ -12,6 +12,7 @@ import {
   isKustomization,
   isManifest,
 } from '../../../../kubectl/manifest/isManifest.ts';
+import { isInProject } from '../files/projectFolder.ts';
 
 /**
  * Returns the namespace for those objects of a text that name none. It is the context's, unless the
@@ -74,6 +75,7 @@ export function isNamedByKustomization({ name }: EditorFile): boolean {
 
 /** Returns whether a file reaches the cluster as it is, and is not the input of a kustomization. */
 export function isPlainManifest(file: EditorFile): boolean {
+  if (isInProject(file.name)) return true;
   return isManifest(file) && (!isNamedByKustomization(file) || appliedKeys(file).length > 0);
 }
 

@@ -8,6 +8,7 @@ import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { freeName, showEditor, useEditor, writeFile } from '../../../base/stores/editorStore.ts';
 import { applyCommand } from '../apply/applyCommand.ts';
 import { noteCommand } from '../apply/commandNote.ts';
+import { pathForNew } from '../files/projectFolder.ts';
 import { openObject, storedObject } from '../text/showField.ts';
 import type { FixTarget } from './applyChange.ts';
 import { applyChange } from './applyChange.ts';
@@ -98,7 +99,7 @@ export async function addObject(manifest: KubeObject, beside: string): Promise<b
   if (file && /\.ya?ml$/.test(file.name) && !kustomizationOf(built, file, beside, stored)) {
     return applyChange(file, addDocument(file, document).text, { object });
   }
-  const name = freeName(useEditor.getState().files, `${manifest.metadata?.name}.yaml`);
+  const name = freeName(useEditor.getState().files, pathForNew(`${manifest.metadata?.name}.yaml`));
   const created = changeText({ id: writeFile(name, ''), name, text: '' }, document);
   return applyChange(created, document, { object });
 }

@@ -5,7 +5,13 @@ import type { ObjectChange } from '../change/changeManifest.ts';
 /** What a diagnostic's button does. */
 export type Repair =
   /** `edited` takes the text as it is at the click, which may have a line that was typed since. */
-  | { readonly do: 'edit'; readonly label: string; readonly edited: (text: string) => string }
+  | {
+      readonly do: 'edit';
+      readonly label: string;
+      readonly edited: (text: string) => string;
+      /** The file to edit, if that is not the active one. */
+      readonly file?: string | undefined;
+    }
   /** Does what its label says, and no more. */
   | { readonly do: 'act'; readonly label: string; readonly act: () => void }
   | { readonly do: 'keepRunning'; readonly change: ObjectChange }

@@ -11,6 +11,7 @@ import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { pressedNumber } from '../../../base/stores/draftStore.ts';
 import { activateFileNamed, revealLine, showEditor } from '../../../base/stores/editorStore.ts';
+import { shortName } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
 import { useUnderlines } from '../text/underlines.ts';
 import type { Diagnostic } from './Diagnostic.ts';
@@ -56,7 +57,7 @@ function Row({ diagnostic, children }: { diagnostic: Diagnostic; children: React
       <p>
         {line > 0 && (
           <Button look="link" onClick={() => goTo(diagnostic)}>
-            {t(file ? 'fileLine' : 'line', { ns: 'editor', file, line })}
+            {t(file ? 'fileLine' : 'line', { ns: 'editor', file: file && shortName(file), line })}
           </Button>
         )}{' '}
         {sentence ? <RichText text={sentence} /> : <Verbatim message={message ?? ''} />}
@@ -92,7 +93,7 @@ function News({ diagnostics }: { diagnostics: readonly Diagnostic[] }) {
     told.current = new Set(diagnostics.map(keyOf));
     if (first)
       region.current!.textContent = [
-        first.line && t('line', { line: first.line }),
+        first.line && t(first.file ? 'fileLine' : 'line', { file: first.file, line: first.line }),
         plainText(first.sentence) || first.message,
       ]
         .filter(Boolean)

@@ -13,6 +13,7 @@ import { setUnderlines } from '../text/underlines.ts';
 import type { Diagnostic } from './Diagnostic.ts';
 import { DiagnosticList } from './DiagnosticList.tsx';
 import './diagnostics.css';
+import { setListed } from './draftFindings.ts';
 import type { CheckedText } from './followText.ts';
 import { followText } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
@@ -54,7 +55,11 @@ function OfFile({ checked }: { checked: CheckedText }) {
   useEffect(() => {
     if (diagnostics.length === 0) return undefined;
     setUnderlines(underlinesOf(diagnostics, settled));
-    return () => setUnderlines([]);
+    setListed(diagnostics);
+    return () => {
+      setUnderlines([]);
+      setListed([]);
+    };
   }, [diagnostics, settled]);
   const isRejected = diagnostics.some(({ group }) => group === 'syntax' || group === 'rejection');
   return (

@@ -5,7 +5,7 @@ import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { reveal } from '../../../base/kit/reveal.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { activeFile, useEditor, activateFile } from '../../../base/stores/editorStore.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { recreateObject } from '../change/applyChange.ts';
 
@@ -13,16 +13,23 @@ interface Props {
   /** Key of the object whose change was refused, and the manifest that was applied. */
   readonly object: string;
   readonly text: string;
+  /** Its file, if that is not the active one. */
+  readonly file: string | undefined;
 }
 
 /** Offers to delete an object and apply its manifest again, as long as the manifest is unchanged. */
-export function Recreate({ object, text }: Props) {
+export function Recreate({ object, text, file }: Props) {
   const { t } = useTranslation('diagnostics');
   const worded = useWorded();
   const warning = useId();
   const second = useTime((s) => Math.floor(s.now / SECOND));
   const { asking, value: files } = useAsked({ ask: 'lostFiles', key: object }, second);
-  if (!useEditor((s) => activeFile(s).text === text) || asking) return null;
+  const source = useEditor((s) => s.files.find(({ name }) => name === file) ?? activeFile(s));
+  if (source.text !== text || asking) return null;
+  const recreate = (): void => {
+    activateFile(source.id);
+    void recreateObject(text, object);
+  };
   return (
     <>
       {files && (
@@ -36,7 +43,7 @@ export function Recreate({ object, text }: Props) {
         data-id="button/recreate"
         aria-describedby={files && warning}
         ref={reveal}
-        onClick={() => void recreateObject(text, object)}
+        onClick={recreate}
       >
         {t('recreate')}
       </Button>

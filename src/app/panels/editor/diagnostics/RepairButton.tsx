@@ -9,12 +9,13 @@ import {
   activeVerdicts,
   revealLine,
   useEditor,
+  activateFileNamed,
 } from '../../../base/stores/editorStore.ts';
 import { repairText } from '../change/applyChange.ts';
 import { changeText } from '../change/changeManifest.ts';
 import { fixObject } from '../change/fixObject.ts';
 import { proposeAddon } from '../draft/proposeAddon.ts';
-import type { Diagnostic } from './Diagnostic.ts';
+import type { Diagnostic, Repair } from './Diagnostic.ts';
 import { Recreate } from './Recreate.tsx';
 
 const EnableGateway = late(async () => (await import('./EnableGateway.tsx')).EnableGateway);
@@ -25,19 +26,22 @@ const isApplied = (state: ReturnType<typeof useEditor.getState>): boolean =>
   activeVerdicts(state).some(({ text }) => text === activeFile(state).text);
 
 /** A repair completes the Apply of the same text. A text that is still being written is only edited. */
-function edit(line: number, edited: (text: string) => string): void {
+function edit(place: Diagnostic, { edited, file: name }: Extract<Repair, { do: 'edit' }>): void {
+  const { line } = place;
+  if (name !== undefined) activateFileNamed(name);
   const file = activeFile(useEditor.getState());
   const text = edited(file.text);
   if (text === file.text) return;
-  if (isApplied(useEditor.getState())) return void repairText(file, text);
+  if (name === undefined && isApplied(useEditor.getState())) return void repairText(file, text);
   changeText(file, text);
   // On a touchscreen, the caret would bring the keyboard back.
-  if (!matchMedia('(pointer: coarse)').matches)
+  if (name === place.file && !matchMedia('(pointer: coarse)').matches)
     revealLine(line, (text.split('\n')[line - 1] ?? '').length + 1);
 }
 
 /** Renders the button of a diagnostic, if it has a repair. */
-export function RepairButton({ diagnostic: { code, line, repair } }: { diagnostic: Diagnostic }) {
+export function RepairButton({ diagnostic }: { diagnostic: Diagnostic }) {
+  const { code, repair } = diagnostic;
   const { t } = useTranslation('editor');
   const isDraft = useDraft(({ shows }) => shows === 'draft');
   const applies = useEditor(isApplied);
@@ -55,8 +59,8 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
     case 'edit':
       return (
         <>
-          {applies && note}
-          {button(plainText(repair.label), () => edit(line, repair.edited))}
+          {applies && !repair.file && note}
+          {button(plainText(repair.label), () => edit(diagnostic, repair))}
         </>
       );
     case 'act':
@@ -67,7 +71,7 @@ export function RepairButton({ diagnostic: { code, line, repair } }: { diagnosti
       return (
         <>
           {isDraft && note}
-          <Recreate object={repair.object} text={repair.text} />
+          <Recreate object={repair.object} text={repair.text} file={diagnostic.file} />
         </>
       );
     case 'enableGateway':

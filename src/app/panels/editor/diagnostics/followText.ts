@@ -1,8 +1,9 @@
+import { shallow } from 'zustand/shallow';
 import { GATEWAY_GROUP } from '../../../../engine/api/gateway/fields.ts';
 import type { Kind } from '../../../../engine/api/Kind.ts';
 import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
 import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
-import { searchSteps } from '../../../../kubectl/repair/findMistakes.ts';
+import { findMistakes, searchSteps } from '../../../../kubectl/repair/findMistakes.ts';
 import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
 import { stillOpen, withoutUnfinished } from '../../../../kubectl/repair/whileTyping.ts';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
@@ -10,11 +11,13 @@ import type { Clock } from '../../../base/kit/Timer.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { isNamedByKustomization } from '../change/findObject.ts';
+import { appliedWith } from '../files/projectFolder.ts';
 import { finishTyping, useCaret } from '../text/caret.ts';
 
-/** The active file with its mistakes. It does not change with further keys in the same line. */
-export interface CheckedText {
+/** A file with its mistakes. */
+export interface CheckedFile {
   readonly file: EditorFile;
   /** The text in which the line `typed`, if that is not 0, is as it was before. */
   readonly settled: string;
@@ -24,6 +27,17 @@ export interface CheckedText {
   /** The mistakes of the settled text, divided by whether further typing may end them. */
   readonly finished: readonly Mistake[];
   readonly unfinished: readonly Mistake[];
+}
+
+/** The active file. It does not change with further keys in the same line. */
+export interface CheckedText extends CheckedFile {
+  /** The files that Apply sends: this one, or those of a writing lesson's folder. */
+  readonly sent: readonly CheckedFile[];
+}
+
+/** Returns those of the sent files that are not in front. */
+export function filesBehind({ file, sent }: CheckedText): readonly CheckedFile[] {
+  return sent.filter((one) => one.file.id !== file.id);
 }
 
 interface Search {
@@ -56,14 +70,28 @@ function mayBePartial(file: EditorFile, line: number): boolean {
   );
 }
 
+const checkedBehind = new WeakMap<EditorFile, CheckedFile>();
+
+/** Nobody types in such a file, so it is checked once. */
+function checkBehind(file: EditorFile): CheckedFile {
+  if (!checkedBehind.has(file)) {
+    const text = file.text.length <= CHECKED_MAX ? file.text : '';
+    const mistakes = findMistakes(text, customKinds).mistakes.slice(0, MISTAKES_MAX);
+    const found = { mistakes, finished: mistakes, unfinished: [] };
+    checkedBehind.set(file, { file, settled: file.text, typed: 0, ...found });
+  }
+  return checkedBehind.get(file)!;
+}
+
 function isSame(a: CheckedText | undefined, b: CheckedText): boolean {
   if (a?.file.id !== b.file.id || a.file.name !== b.file.name) return false;
   const isAtSameLine = a.settled === b.settled && a.typed === b.typed;
   return (
     isAtSameLine &&
     a.unfinished.length === b.unfinished.length &&
-    a.mistakes.length === b.mistakes.length &&
-    a.mistakes.every((one, i) => one === b.mistakes[i])
+    a.sent.length === b.sent.length &&
+    shallow(a.mistakes, b.mistakes) &&
+    shallow(filesBehind(a), filesBehind(b))
   );
 }
 
@@ -104,12 +132,17 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
     const due = withoutUnfinished(all, text, caret.written, caret.line);
     const mistakes = typed === 0 ? due : stillOpen(due, file.text, typed, customKinds);
     const unfinished = all.filter((one) => !due.includes(one));
-    const checked = { file, settled, typed, mistakes, finished: due, unfinished };
+    const front = { file, settled, typed, mistakes, finished: due, unfinished };
+    const sent = appliedWith(file, useEditor.getState().files).map((one) =>
+      one === file ? front : checkBehind(one),
+    );
+    const checked = { ...front, sent };
     if (!isSame(shown, checked)) onChecked((shown = checked));
   }
   const stops = [
     () => timer.clear(),
     useCaret.subscribe(checkSoon),
+    useProject.subscribe(checkSoon),
     useEditor.subscribe((now, was) => {
       // An Apply begins with no results. Those that follow must not interrupt the next edit.
       const isApplied = now.verdicts[now.active]?.length === 0 && now.verdicts !== was.verdicts;

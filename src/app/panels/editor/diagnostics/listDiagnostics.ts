@@ -7,13 +7,18 @@ import { adviceDiagnostic, explains, rejectionDiagnostic } from './textDiagnosti
 /** How much may be said before Apply: everything, or only syntax and field names, with or without repairs. */
 export type Help = 'all' | 'form' | 'exam';
 
-/** All that is known about a file. */
-export interface Sources {
+interface AdvisedFile {
   readonly name: string;
   readonly text: string;
+  readonly advice: readonly Advice[];
+}
+
+/** All that is known about a file. */
+export interface Sources extends AdvisedFile {
   /** The line that is being typed, or 0. */
   readonly typed: number;
-  readonly advice: readonly Advice[];
+  /** The files that are applied with it. Their errors are listed too. */
+  readonly behind?: readonly AdvisedFile[];
   readonly rejections: readonly Rejection[];
   /** The problems and the notes that come from the cluster, and the number of all its problems. */
   readonly fromCluster: readonly Diagnostic[];
@@ -32,27 +37,40 @@ function withoutRepair(advice: Advice): Advice {
   return edit ? { ...rest, code: 'misfit', params: {} } : rest;
 }
 
+function inFile({ repair, ...diagnostic }: Diagnostic, file: string): Diagnostic {
+  return { ...diagnostic, file, repair: repair?.do === 'edit' ? { ...repair, file } : repair };
+}
+
 /** Merges all sources into the one list. Whatever a task withholds is left out here, and so in every view of it. */
 export function listDiagnostics(
   sources: Sources,
   help: Help,
   language: keyof Worded,
 ): readonly Diagnostic[] {
-  const { name, text, typed, rejections, fromCluster } = sources;
+  const { name, typed, rejections, fromCluster, behind = [] } = sources;
   const explained = new Set<Rejection>();
-  const advised = sources.advice
-    .filter((advice) => help === 'all' || isAboutForm(advice))
-    .map((advice) => {
-      const errors = rejections.filter((one) => one.file === name && explains(advice, one, text));
-      for (const error of errors) explained.add(error);
-      const error = errors.find(({ line }) => line === advice.line) ?? errors[0];
-      return adviceDiagnostic(
-        help === 'exam' ? withoutRepair(advice) : advice,
-        text,
-        error,
-        language,
-      );
-    });
+  const advise = ({ name: file, text, advice: all }: AdvisedFile) =>
+    all
+      .filter((advice) => help === 'all' || isAboutForm(advice))
+      .map((advice) => {
+        const errors = rejections.filter((one) => one.file === file && explains(advice, one, text));
+        for (const error of errors) explained.add(error);
+        const error = errors.find(({ line }) => line === advice.line) ?? errors[0];
+        return adviceDiagnostic(
+          help === 'exam' ? withoutRepair(advice) : advice,
+          text,
+          error,
+          language,
+        );
+      });
+  const advised = [
+    ...advise(sources),
+    ...behind.flatMap((other) =>
+      advise(other)
+        .filter(({ group }) => group !== 'note')
+        .map((one) => inFile(one, other.name)),
+    ),
+  ];
   const rejected = rejections
     .filter((error) => !explained.has(error))
     .map((error) => ({
@@ -61,7 +79,9 @@ export function listDiagnostics(
       ...(help === 'exam' && { sentence: '', repair: undefined }),
     }));
   const others = help === 'all' ? fromCluster : [];
-  const troubled = new Set(others.flatMap(({ group, line }) => (group === 'problem' ? line : [])));
+  const troubled = new Set(
+    others.flatMap(({ group, line, file }) => (group === 'problem' && !file ? line : [])),
+  );
   let last = sources.problemCount;
   return [
     ...advised,

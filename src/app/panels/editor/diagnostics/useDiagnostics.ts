@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
 import { formattedAdvice } from '../../../../errors/manifestAdvice.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literal } from '../../../../protocol/markup.ts';
@@ -19,7 +20,8 @@ import type { Advice } from './advice.ts';
 import { adviceFor, shellAdvice } from './advice.ts';
 import type { Diagnostic } from './Diagnostic.ts';
 import { useDraftFindings } from './draftFindings.ts';
-import type { CheckedText } from './followText.ts';
+import type { CheckedFile, CheckedText } from './followText.ts';
+import { filesBehind } from './followText.ts';
 import type { Help } from './listDiagnostics.ts';
 import { listDiagnostics } from './listDiagnostics.ts';
 import { hasEnded, podsOf } from './podsOf.ts';
@@ -32,19 +34,26 @@ const REJECTIONS_MAX = 50;
 /** Following them would render with each key. */
 const readFiles = () => useEditor.getState().files;
 
-function useCurrentRejections(file: EditorFile): readonly Rejection[] {
+function useCurrentRejections(
+  file: EditorFile,
+  behind: readonly CheckedFile[],
+): readonly Rejection[] {
   const verdicts = useEditor((state) => state.verdicts);
   return useMemo(() => {
     const files = readFiles();
     // A kustomization lists the errors in the files that it reads, and each of those has its own.
-    const sources = new Set([file.name, ...(verdicts[file.id] ?? []).map((one) => one.file)]);
+    const sources = new Set([
+      file.name,
+      ...behind.map((one) => one.file.name),
+      ...(verdicts[file.id] ?? []).map((one) => one.file),
+    ]);
     const textOf = (name: string): string =>
       [file, ...files].find((one) => one.name === name)?.text ?? '';
     return rejectionsIn({ files, verdicts })
       .filter((error) => sources.has(error.file))
       .slice(0, REJECTIONS_MAX)
       .flatMap((error) => currentRejection(error, textOf(error.file)) ?? []);
-  }, [file, verdicts]);
+  }, [file, behind, verdicts]);
 }
 
 /** Returns the advice on a shell whose restarts have begun, unless its scene on the map explains them. */
@@ -61,14 +70,18 @@ function useRestartingShell({ id }: EditorFile, text: string): Advice | undefine
   );
 }
 
-function useProblemsIn(text: string, language: keyof Worded): readonly Diagnostic[] {
+function useProblemsIn(
+  text: string,
+  behind: readonly CheckedFile[],
+  language: keyof Worded,
+): readonly Diagnostic[] {
   const problems = useProblems();
   const namespace = useContextOf(namespaceOf);
   const verdicts = useEditor((state) => state.verdicts);
   const line = useStore(endedLine);
   const version = useMemo(() => [problems, verdicts, line], [problems, verdicts, line]);
   const keys = [...new Set(problems.map(({ object }) => object))].filter((key) =>
-    text.includes(parseKey(key).name),
+    [text, ...behind.map(({ settled }) => settled)].some((one) => one.includes(parseKey(key).name)),
   );
   const { value } = useAsked(
     keys.length > 0 ? { ask: 'currentObjects', keys } : undefined,
@@ -77,25 +90,37 @@ function useProblemsIn(text: string, language: keyof Worded): readonly Diagnosti
   // The rows stay while a further problem is looked up.
   const [stored, setStored] = useState(value);
   if (value && value !== stored) setStored(value);
-  return useMemo(
-    () => (stored ? problemDiagnostics(problems, { text, namespace, stored }, language) : []),
-    [problems, text, namespace, stored, language],
-  );
+  return useMemo(() => {
+    if (!stored) return [];
+    const within = (one: string) =>
+      problemDiagnostics(problems, { text: one, namespace, stored }, language);
+    const elsewhere = behind.flatMap(({ file }) =>
+      within(file.text).map((one) => ({ ...one, file: file.name })),
+    );
+    return [...within(text), ...elsewhere];
+  }, [problems, text, behind, namespace, stored, language]);
 }
 
 /** Returns the diagnostics of the active file, as its text and the cluster change. */
 export function useDiagnostics(
-  { file, settled: text, typed, mistakes }: CheckedText,
+  checked: CheckedText,
   imageNotes: readonly Diagnostic[],
   help: Help,
 ): readonly Diagnostic[] {
   const { t, i18n } = useTranslation('diagnostics');
   const language = i18n.language === 'ko' ? 'ko' : 'en';
+  const { file, settled: text, typed, mistakes } = checked;
+  const others = useShallow(filesBehind)(checked);
+  const behind = useMemo(
+    () =>
+      others.map((one) => ({ ...one.file, advice: [...one.mistakes, ...adviceFor(one.settled)] })),
+    [others],
+  );
   const notes = useMemo(() => adviceFor(text), [text]);
   const shell = useRestartingShell(file, text);
-  const rejections = useCurrentRejections(file);
+  const rejections = useCurrentRejections(file, others);
   const problems = useProblems();
-  const found = useProblemsIn(text, language);
+  const found = useProblemsIn(text, others, language);
   const { draft, notes: fileNotes } = useDraftFindings();
   return useMemo(() => {
     // The problem says only that the container exits. The advice knows why, and takes its place.
@@ -122,7 +147,7 @@ export function useDiagnostics(
       ...imageNotes,
     ];
     const advice = [...mistakes, ...notes];
-    const sources = { name: file.name, text, typed, advice, rejections, fromCluster };
+    const sources = { name: file.name, text, typed, advice, behind, rejections, fromCluster };
     return listDiagnostics({ ...sources, problemCount: problems.length, ...draft }, help, language);
   }, [
     file,
@@ -130,6 +155,7 @@ export function useDiagnostics(
     typed,
     mistakes,
     notes,
+    behind,
     shell,
     rejections,
     problems,

@@ -5,6 +5,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useDraft } from '../../../base/stores/draftStore.ts';
 import { showEditor, useEditor } from '../../../base/stores/editorStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useUnapplied } from '../text/unapplied.ts';
 import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
 import { isWritten } from './diffOf.ts';
@@ -26,6 +27,7 @@ export function DraftCaption() {
   const details = useDraftDetails();
   const isOpen = useChangesOpen();
   const active = useEditor((state) => state.active);
+  const project = useProject();
   const hasOthers = useUnapplied(({ files }) => files.some((id) => id !== active));
   const sentence = (): string => {
     if (isUpdating) return t('updating');
@@ -36,7 +38,7 @@ export function DraftCaption() {
     <>
       <output data-id="caption" data-owner="draft">
         <RichText text={sentence()} />
-        {details && hasOthers && ` ${t('onlyThisFile')}`}
+        {details && hasOthers && !project && ` ${t('onlyThisFile')}`}
       </output>
       {details?.run.applied.some(isWritten) && (
         <Button look="link" data-id="button/changes" aria-expanded={isOpen} onClick={toggleChanges}>

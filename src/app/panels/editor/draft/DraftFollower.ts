@@ -63,7 +63,7 @@ async function draftOf({ input, run }: DraftDetails, earlier?: DraftInput): Prom
   };
 }
 
-/** Computes the draft of one file whenever it is wanted and its text has changed. Passing time computes none. */
+/** Computes the draft of a file or a folder whenever it is wanted and its text has changed. Passing time computes none. */
 export class DraftFollower {
   readonly #updating: Timer;
   readonly #subscriptions: readonly (() => void)[];
@@ -147,7 +147,7 @@ export class DraftFollower {
     const { wanted } = useDraft.getState();
     const checked = this.#checked;
     if (checked?.file.id !== useEditor.getState().active) return;
-    const isLong = checked.settled.length > TEXT_MAX;
+    const isLong = checked.sent.reduce((sum, { settled }) => sum + settled.length, 0) > TEXT_MAX;
     const isAsked = wanted === 'button';
     if (isLong && !isAsked) return wanted && this.#showCluster({ why: 'costly' });
     // The valid versions are followed even while no draft is wanted.

@@ -2,6 +2,7 @@ import { useEffect, useRef } from 'react';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { offerDraft, useDiagramOpen } from '../../../base/stores/draftStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { isPlainManifest } from '../change/findObject.ts';
 import { useDifferences } from '../change/useDifferences.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
@@ -45,7 +46,9 @@ function BesideDiagram({ checked }: { checked: CheckedText }) {
 
 function OfManifest({ checked }: { checked: CheckedText }) {
   const { file } = checked;
-  const isUnapplied = useUnapplied(({ files }) => files.includes(file.id));
+  const isUnapplied = useUnapplied(({ files }) =>
+    checked.sent.some((one) => files.includes(one.file.id)),
+  );
   const differs = useDifferences().length > 0;
   const isOffered = isUnapplied || differs || file.text.length > TEXT_MAX;
   useEffect(() => {
@@ -64,5 +67,7 @@ export function Drafting({ checked }: { checked: CheckedText | undefined }) {
   const hasDraft = useEditor(
     ({ active }) => checked?.file.id === active && isPlainManifest(checked.file),
   );
+  // The draft of a folder stays while its files take turns in front.
+  if (useProject()) return checked && <OfManifest checked={checked} />;
   return hasDraft && <OfManifest key={checked!.file.id} checked={checked!} />;
 }

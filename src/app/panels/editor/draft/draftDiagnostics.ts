@@ -12,9 +12,11 @@ import { applyAllFiles } from '../apply/applying.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import type { Diagnostic } from '../diagnostics/Diagnostic.ts';
 import type { DraftFindings } from '../diagnostics/draftFindings.ts';
-import type { CheckedText } from '../diagnostics/followText.ts';
+import type { CheckedFile, CheckedText } from '../diagnostics/followText.ts';
+import { filesBehind } from '../diagnostics/followText.ts';
 import { problemDiagnostics, unplacedProblem } from '../diagnostics/problemDiagnostics.ts';
 import { currentRejection } from '../diagnostics/textDiagnostics.ts';
+import { isInProject, shortName } from '../files/projectFolder.ts';
 import type { DraftDetails } from './draftDetails.ts';
 import { draftRepair } from './draftRepair.ts';
 import type { FileDocument, Manifest } from './fileDocuments.ts';
@@ -37,9 +39,10 @@ interface Sources {
 type Documents = readonly FileDocument[];
 
 /** The checks of the text have already explained the documents in which they found a mistake. */
-function rejectionsOf({ checked, details }: Sources, documents: Documents): readonly Rejection[] {
+function rejectionsOf(checked: CheckedFile, details: DraftDetails): readonly Rejection[] {
   const { file, settled: text, finished } = checked;
   const { run, input } = details;
+  const documents = fileDocuments(text, input.namespace);
   const errors = finished.filter(({ subject }) => subject !== 'implausible');
   const explained = documents.filter((one) => errors.some(({ line }) => hasLine(one, line)));
   const failed = run.applied.filter(({ verb }) => verb === 'failed');
@@ -73,7 +76,7 @@ function placeElsewhere(problem: Finding, documents: Documents, others: readonly
 
 /** Says so if the object that a problem misses only waits in another file. */
 function inUnappliedFile(problem: Finding, { others, absent, t }: Sources) {
-  for (const { file, documents } of others) {
+  for (const { file, documents } of others.filter((one) => !isInProject(one.file.name))) {
     const missed = documents
       .flatMap(({ objects }) => objects)
       .filter(({ key, info }) => info && absent.includes(key))
@@ -97,15 +100,19 @@ function writtenValue(documents: Documents, { object, field }: Finding): unknown
 function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic[] {
   const { checked, details, problems, present, others, t, language } = sources;
   const { namespace } = details.input;
-  const place = { text: readablePart(checked.settled, documents), namespace, stored: {} };
-  const placed = problemDiagnostics(problems, place, language);
+  const placed = [checked, ...filesBehind(checked)].flatMap(({ file, settled }) => {
+    const text = readablePart(settled, fileDocuments(settled, namespace));
+    const found = problemDiagnostics(problems, { text, namespace, stored: {} }, language);
+    return file === checked.file ? found : found.map((one) => ({ ...one, file: file.name }));
+  });
   const known = new Set(present.map(problemKey));
   const drafted = details.input.versions.flatMap(({ document }) =>
     fileDocuments(document.text, namespace),
   );
+  const written = checked.sent.flatMap(({ settled }) => fileDocuments(settled, namespace));
   return problems.flatMap((problem, index) => {
     // A fixed line must not turn red again while the next draft is computed.
-    if (!equalJson(writtenValue(drafted, problem), writtenValue(documents, problem))) return [];
+    if (!equalJson(writtenValue(drafted, problem), writtenValue(written, problem))) return [];
     const own = placed.find(({ number }) => number === index + 1) ?? {
       ...unplacedProblem(problem, index, language),
       ...placeElsewhere(problem, documents, others),
@@ -128,7 +135,7 @@ function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Di
     return document.objects.flatMap(({ key, name }): Diagnostic[] => {
       const other = places.find((one) => name !== '' && documentWith(one.documents, key));
       if (!other) return [];
-      const at = { file: other.file.name, line: lineIn(other.documents, key, []) };
+      const at = { file: shortName(other.file.name), line: lineIn(other.documents, key, []) };
       const sentence = t('duplicate', literals({ object: kindAndName(key), ...at }));
       const line = lineIn([document], key, [])!;
       return [{ code: 'twice', group: 'note', tone: 'amber', line, word: name, sentence }];
@@ -140,7 +147,7 @@ function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Di
 export function draftDiagnostics(sources: Sources): DraftFindings {
   return sources.details.run.withKinds(() => {
     const documents = fileDocuments(sources.checked.settled, sources.details.input.namespace);
-    const rejections = rejectionsOf(sources, documents);
+    const rejections = sources.checked.sent.flatMap((one) => rejectionsOf(one, sources.details));
     const problems = problemsOf(sources, documents);
     const draft = { rejections, problems, problemCount: sources.problems.length };
     return { notes: duplicatesOf(sources, documents), draft };

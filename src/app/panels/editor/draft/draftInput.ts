@@ -1,12 +1,14 @@
 import type { Mistake } from '../../../../kubectl/repair/RepairSearch.ts';
 import type { UnfinishedObject } from '../../../base/stores/draftStore.ts';
-import type { CheckedText } from '../diagnostics/followText.ts';
+import type { EditorFile } from '../../../base/stores/editorStore.ts';
+import type { CheckedFile, CheckedText } from '../diagnostics/followText.ts';
 import type { FileDocument, FileObject } from './fileDocuments.ts';
 import { fileDocuments, hasLine } from './fileDocuments.ts';
 
 /** A document, as it is followed from edit to edit. */
 interface Version {
   readonly id: number;
+  readonly file: EditorFile;
   readonly document: FileDocument;
   /** What the draft applies for it: itself, an earlier version, or nothing. */
   readonly applied: FileDocument | undefined;
@@ -21,6 +23,8 @@ interface Version {
 /** What a draft is computed from. */
 export interface DraftInput {
   readonly versions: readonly Version[];
+  /** The id of the file in front. */
+  readonly front: number;
   readonly namespace: string;
   /** The manifest to apply. */
   readonly text: string;
@@ -57,13 +61,13 @@ function neededField(lacks: readonly Mistake[]): string {
 function versionOf(
   document: FileDocument,
   old: Version | undefined,
-  checked: CheckedText,
+  checked: CheckedFile,
 ): Version {
   const isOwn = ({ line }: Mistake): boolean => hasLine(document, line);
   const [lacks, mistakes] = [checked.unfinished.filter(isOwn), checked.finished.filter(isOwn)];
   const { id = ++ids, valid } = old ?? {};
   const errors = mistakes.filter(({ subject }) => subject !== 'implausible');
-  const kept = { id, document, valid, outline: undefined };
+  const kept = { id, file: checked.file, document, valid, outline: undefined };
   if (document.brokenAt === 0 && lacks.length === 0)
     return { ...kept, applied: document, valid: errors[0] ? valid : document, waitsFor: 0 };
   if (lacks.length === 0) {
@@ -77,22 +81,25 @@ function versionOf(
   return { ...kept, applied: undefined, outline, waitsFor: 0 };
 }
 
-/** Decides what the draft of a text applies. A document that is not whole is taken from the `earlier` input. */
+/** Decides what a draft applies. A document that is not whole is taken from the `earlier` input. */
 export function draftInput(
   checked: CheckedText,
   namespace: string,
   earlier: DraftInput | undefined,
 ): DraftInput {
-  const documents = fileDocuments(checked.settled, namespace);
-  const olds = earlierVersions(documents, earlier?.versions ?? []);
-  const versions = documents.map((document) => versionOf(document, olds.get(document), checked));
+  const versions = checked.sent.flatMap((one) => {
+    const documents = fileDocuments(one.settled, namespace);
+    const own = earlier?.versions.filter(({ file }) => file.id === one.file.id);
+    const olds = earlierVersions(documents, own ?? []);
+    return documents.map((document) => versionOf(document, olds.get(document), one));
+  });
   // Blank lines at the end mean something only in a block that keeps them.
   const texts = versions.flatMap(({ applied }) =>
     !applied || /[|>]\d?\+/.test(applied.text)
       ? (applied?.text ?? [])
       : applied.text.replace(/\n\s*$|$/, '\n'),
   );
-  return { versions, namespace, text: texts.join('---\n') };
+  return { versions, front: checked.file.id, namespace, text: texts.join('---\n') };
 }
 
 const drawnKey = ({ applied, outline }: Version) => (applied?.objects[0] ?? outline)?.key;

@@ -35,7 +35,7 @@ function addOnce(file: EditorFile, document: string): void {
 }
 
 /**
- * Returns the repair of a draft's problem: an edit of the open file, or a command that the user still has to run.
+ * Returns the repair of a draft's problem: an edit of one of its files, or a command that the user still has to run.
  * The other remedies look into Pods that do not exist, or would change another file and so end this draft.
  */
 export function draftRepair(
@@ -54,12 +54,14 @@ export function draftRepair(
       label: button[language],
       act: () => addOnce(file(), newDocument(remedy.manifest)),
     };
-  const documents = details.input.versions.map(({ document }) => document);
-  if (remedy.do !== 'edit' || documentWith(documents, remedy.object)?.brokenAt !== 0)
-    return undefined;
+  if (remedy.do !== 'edit') return undefined;
+  const { versions, front } = details.input;
+  const version = versions.find(({ document }) => documentWith([document], remedy.object));
+  if (version?.document.brokenAt !== 0) return undefined;
   const edit = (text: string): string =>
     details.run.withKinds(() => edited(text, remedy, details)) ?? text;
   // Those buttons also promise what only an Apply does.
   const label = (remedy.restart ?? remedy.recreate) ? t('fixInFile') : button[language];
-  return { do: 'edit', label, edited: edit };
+  const behind = version.file.id === front ? undefined : version.file.name;
+  return { do: 'edit', label, edited: edit, file: behind };
 }

@@ -3,6 +3,7 @@ import { kindAndName } from '../../../../protocol/keys.ts';
 import { literal, literals } from '../../../../protocol/markup.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
+import { shortName } from '../files/projectFolder.ts';
 import { outcomeOf } from './diffOf.ts';
 import type { DraftDetails } from './draftDetails.ts';
 
@@ -21,6 +22,11 @@ export function draftSentence(
   t: Translate<'draft'>,
 ): string {
   const waiting = input.versions.find(({ waitsFor }) => waitsFor > 0);
+  if (waiting && waiting.file.id !== input.front)
+    return t('waiting.file', {
+      line: waiting.waitsFor,
+      file: literal(shortName(waiting.file.name)),
+    });
   if (waiting)
     return t(waiting.applied ? 'waiting.lastValid' : 'waiting', { line: waiting.waitsFor });
   const [created, changed, rejected] = (['created', 'configured', 'failed'] as const).map((verb) =>

@@ -6,9 +6,14 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
-import { setLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { reportFailure } from '../../../base/stores/failureStore.ts';
+import { setLeftovers, useEarlierTexts } from '../../../base/stores/leftoverStore.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { Rejection } from '../../../base/stores/rejections.ts';
+import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { dropResolved } from '../change/dropResolved.ts';
 import { appliedKeys, isPlainManifest } from '../change/findObject.ts';
+import { isInProject } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
 import { ALL_APPLIED, setUnapplied, useUnapplied } from '../text/unapplied.ts';
 import { fileDocuments, TEXT_MAX } from './fileDocuments.ts';
@@ -70,6 +75,10 @@ function show(found: Awaited<ReturnType<typeof compare>>): void {
   const unapplied = manifests.filter(
     ({ file, documents }) => !isExample(file) && documents.some((one) => isUnapplied(one, stored)),
   );
+  // A lesson's own Apply is no line in the terminal, after which errors are checked again.
+  const isResolved = ({ file: name }: Rejection): boolean =>
+    isInProject(name) && !unapplied.some(({ file }) => file.name === name);
+  if (rejectionsIn(useEditor.getState()).some(isResolved)) dropResolved().catch(reportFailure);
   const shown = unapplied.find(({ file }) => file.id === active)?.documents ?? [];
   setUnapplied({
     files: unapplied.map(({ file }) => file.id),
@@ -95,6 +104,7 @@ export function followFiles(): () => void {
       if (epoch !== was.epoch || objects !== was.objects || pods !== was.pods) refresh();
     }),
     useApplication.subscribe(({ action }, was) => action === was.action || refresh()),
+    useEarlierTexts.subscribe(refresh),
     endedLine.subscribe(refresh),
     useContextOf.subscribe(refresh),
   ];

@@ -8,9 +8,9 @@ import { shownDraft, updateDraft, useDraft } from '../../../base/stores/draftSto
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { NO_FINDINGS, setDraftFindings } from '../diagnostics/draftFindings.ts';
+import { NO_FINDINGS, setDraftFindings, useListed } from '../diagnostics/draftFindings.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
-import { useUnderlines } from '../text/underlines.ts';
+import { isInProject, projectFolder } from '../files/projectFolder.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { draftDiagnostics } from './draftDiagnostics.ts';
 import { hasLine } from './fileDocuments.ts';
@@ -18,8 +18,9 @@ import { readManifests, settledFiles, useAbsentKeys } from './followFiles.ts';
 import { leftoverNote, userOf } from './leftoverNote.ts';
 import { originOf } from './leftovers.ts';
 
-/** An object is noted below the file that it has left, or below every file if that one is gone. */
+/** An object is noted below the file that it has left, or below every file if that one is gone or all are applied together. */
 function isNotedIn(file: number, key: string): boolean {
+  if (projectFolder()) return true;
   const origin = originOf(key);
   return origin === file || !useEditor.getState().files.some(({ id }) => id === origin);
 }
@@ -44,7 +45,7 @@ export function useFindings(checked: CheckedText): void {
     );
     if (!details || !problems) return setDraftFindings(left[0] ? { notes: left } : NO_FINDINGS);
     const others = readManifests(settledFiles(), context).filter(
-      ({ file }) => file.id !== id && !isExample(file),
+      ({ file }) => file.id !== id && (projectFolder() ? isInProject(file.name) : !isExample(file)),
     );
     const present = useProblems.getState();
     const sources = { checked, details, problems, present, others, absent, t, language } as const;
@@ -59,16 +60,19 @@ export function useFindings(checked: CheckedText): void {
 /** Tells the diagram the numbers that the list has given to rejections. They follow those of the problems. */
 export function useRejectionNumbers(): void {
   const details = useDraftDetails();
-  const underlines = useUnderlines();
+  const listed = useListed();
   useEffect(() => {
     const { draft, rejectionNumbers: old } = useDraft.getState();
-    const errors = underlines.filter(({ number = 0 }) => number > (draft?.problems.length ?? 0));
+    const errors = listed.filter(({ number = 0 }) => number > (draft?.problems.length ?? 0));
     const rejectionNumbers = Object.fromEntries(
-      (details?.input.versions ?? []).flatMap(({ document }) => {
-        const number = errors.find(({ line }) => hasLine(document, line))?.number;
+      (details?.input.versions ?? []).flatMap(({ document, file }) => {
+        const name = file.id === details!.input.front ? undefined : file.name;
+        const number = errors.find(
+          (one) => one.file === name && hasLine(document, one.line),
+        )?.number;
         return number ? document.objects.map(({ key }) => [key, number] as const) : [];
       }),
     );
     if (!equalJson(rejectionNumbers, old)) updateDraft({ rejectionNumbers });
-  }, [details, underlines]);
+  }, [details, listed]);
 }

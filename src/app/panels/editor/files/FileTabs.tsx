@@ -17,18 +17,23 @@ import {
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { useDiagramOpen, useDraft } from '../../../base/stores/draftStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import { wantPicture } from '../apply/besideApply.ts';
 import { openDraft } from '../draft/openDraft.ts';
 import { useUnapplied } from '../text/unapplied.ts';
 import { setFileListOpen, useFileListOpen } from './fileListOpen.ts';
 import { noteClosed } from './filesNotes.ts';
+import { isInProject } from './projectFolder.ts';
 import { visibleTabs } from './visibleTabs.ts';
 
 const FileList = late(withTexts(['files'], async () => (await import('./FileList.tsx')).FileList));
 
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;
+
+/** The room for a name such as `ingress.yaml`, px. */
+const WHOLE_TAB = 96;
 
 /** Leads from an edited file to its draft, wherever the cluster is shown instead. */
 function DraftLink({ file }: { file: number }) {
@@ -58,8 +63,8 @@ function DraftLink({ file }: { file: number }) {
   );
 }
 
-/** The tabs of the open files, and the buttons for the file list and the templates. */
-export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
+/** The tabs of the open files, and the buttons for the file list and for another file. */
+export function FileTabs({ onAdd }: { onAdd: () => void }) {
   const { t } = useTranslation('editor');
   // Subscribes to the names only: the texts change with every keystroke.
   const ids = useEditor(useShallow((s) => s.files.filter((f) => !f.isClosed).map((f) => f.id)));
@@ -69,6 +74,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
   const active = useEditor((s) => s.active);
   const untouched = useEditor((s) => s.untouched);
   const unapplied = useUnapplied(useShallow(({ files }) => files));
+  const project = useProject();
   const isListOpen = useFileListOpen();
   const [row, setRow] = useState<HTMLElement | null>(null);
   const width = useSize(row).width || USUAL_WIDTH;
@@ -76,7 +82,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
   const { start, end } = visibleTabs(ids.length, ids.indexOf(active), width, startBefore);
   if (start !== startBefore) setStart(start);
   // Tabs that are short of room drop the extension, which tells them apart least.
-  const isCrowded = end - start > 2;
+  const isCrowded = end - start > (project ? width / WHOLE_TAB : 2);
   const hidden = tabs.length - (end - start);
   const close = (id: number, name: string): void => {
     flushSync(() => closeFile(id));
@@ -103,7 +109,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
                 ? baseName(name).replace(/(.)\.ya?ml$/, '$1')
                 : baseName(name)}
             </Button>
-            {id === active && !untouched && tabs.length > 1 && (
+            {id === active && !untouched && tabs.length > 1 && !isInProject(name) && (
               <CloseButton
                 size="small"
                 label={t('close', { name })}
@@ -114,8 +120,13 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
         ))}
       </fieldset>
       <DraftLink file={active} />
-      <Button look="bare" icon={Plus} data-id="button/templates" onClick={onTemplates}>
-        {t('templates')}
+      <Button
+        look="bare"
+        icon={Plus}
+        data-id={project ? 'button/new-file' : 'button/templates'}
+        onClick={onAdd}
+      >
+        {t(project ? 'menu.new' : 'templates')}
       </Button>
       {(!handedIn().isBlock || count > end - start) && (
         <Button
@@ -129,7 +140,7 @@ export function FileTabs({ onTemplates }: { onTemplates: () => void }) {
           {hidden > 0 && <sup aria-hidden>+{hidden}</sup>}
         </Button>
       )}
-      {isListOpen && <FileList onTemplates={onTemplates} onClose={() => setFileListOpen(false)} />}
+      {isListOpen && <FileList onTemplates={onAdd} onClose={() => setFileListOpen(false)} />}
     </div>
   );
 }

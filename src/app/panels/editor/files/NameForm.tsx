@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { MAX_FILES } from '../../../../engine/shell/fileNames.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import type { Named } from './nameFiles.ts';
 import { createFile, renamePath } from './nameFiles.ts';
 
@@ -28,6 +29,7 @@ function selectedPart({ action, path }: Naming): [start: number, end: number] {
 /** Asks for the name of a new or a renamed file or folder, and says why one cannot be used. */
 export function NameForm({ action, path, onDone, onCancel }: Props) {
   const { t } = useTranslation('files');
+  const project = useProject();
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   const [failed, setFailed] = useState<Exclude<Named, { path: string }>>();
@@ -69,7 +71,9 @@ export function NameForm({ action, path, onDone, onCancel }: Props) {
         aria-live="polite"
         className={failed ? 'fine-print error-text' : 'fine-print'}
       >
-        {failed ? t(`name.${failed.problem}`, { most: MAX_FILES }) : t('name.hint')}
+        {failed
+          ? t(`name.${failed.problem}`, { most: MAX_FILES })
+          : t(project ? 'name.inProject' : 'name.hint', { project })}
       </p>
     </form>
   );

@@ -1,3 +1,4 @@
+import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
 import { whileSending } from '../../../base/session/fileReads.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import {
@@ -21,6 +22,7 @@ import { placeInSources } from './buildKustomization.ts';
 import { setFilesNotes } from './filesNotes.ts';
 import type { ApplyStep } from './planApply.ts';
 import { kustomizeStep, planApply } from './planApply.ts';
+import { appliedWith } from './projectFolder.ts';
 
 type Send = (text: string) => ReturnType<typeof sendManifest>;
 
@@ -92,6 +94,18 @@ async function applySteps(
 export async function applyKustomization(name: string, prepare?: Preparation): Promise<boolean> {
   const contents = allContents();
   const verdicts = await applySteps([kustomizeStep(name, contents)], contents, prepare);
+  return verdicts?.every(({ ok }) => ok) ?? false;
+}
+
+/** Runs `kubectl apply -f` on the folder of a writing lesson. Resolves to whether all was accepted. */
+export async function applyProject(prepare?: Preparation): Promise<boolean> {
+  const front = activeFile(useEditor.getState());
+  const files = appliedWith(front, useEditor.getState().files);
+  const written = files.filter(({ text }) => readManifest(text).length > 0);
+  for (const file of files) markSent(file);
+  // kubectl minds a blank file only if no other has an object.
+  const steps = written.length > 0 ? written : [{ name: (files[0] ?? front).name, text: '' }];
+  const verdicts = await applySteps(steps, allContents(), prepare);
   return verdicts?.every(({ ok }) => ok) ?? false;
 }
 

@@ -11,6 +11,7 @@ import { noteFileWork } from '../../../base/stores/workStore.ts';
 import { fileNames } from '../opening/fileContents.ts';
 import { covers, foldersAbove } from './fileRows.ts';
 import { closeFilesNotes } from './filesNotes.ts';
+import { pathForNew } from './projectFolder.ts';
 
 /** The path that a file or a folder has got, or why the typed name cannot be used. */
 export type Named =
@@ -39,7 +40,7 @@ function checkName(typed: string, others: readonly string[]): Named {
 export function createFile(typed: string): Named {
   const names = fileNames();
   if (names.length >= MAX_FILES) return { problem: 'full' };
-  const named = checkName(typed, names);
+  const named = checkName(pathForNew(typed), names);
   if ('path' in named) activateFile(writeFile(named.path, ''));
   return named;
 }
@@ -48,7 +49,7 @@ export function createFile(typed: string): Named {
 export function renamePath(from: string, typed: string): Named {
   const isFolder = from.endsWith('/');
   const others = fileNames().filter((name) => !covers(from, name));
-  const named = checkName(isFolder ? typed.replace(/\/$/, '') : typed, others);
+  const named = checkName(isFolder ? typed.replace(/\/$/, '') : pathForNew(typed), others);
   if ('problem' in named) return named;
   const path = isFolder ? `${named.path}/` : named.path;
   if (path === from) return { path };

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, usePredicting, useProject } from '../../../base/stores/lessonStore.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
@@ -245,10 +245,11 @@ function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: Edit
   }, [editor, isPasted]);
 }
 
-/** Says in an empty manifest how to get a skeleton. */
+/** Says in an empty manifest how to begin. */
 function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boolean): void {
   const { t } = useTranslation('hints');
-  const placeholder = !usePredicting() && isOffered ? t('suggestion.prompt') : '';
+  const prompt = t(useProject() ? 'suggestion.begin' : 'suggestion.prompt');
+  const placeholder = !usePredicting() && isOffered ? prompt : '';
   useEffect(() => {
     editor.current?.updateOptions({ placeholder });
   }, [editor, placeholder]);

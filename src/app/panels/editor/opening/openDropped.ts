@@ -10,6 +10,7 @@ import { notePasted } from '../../../base/stores/pastedFiles.ts';
 import { useLive } from '../../../base/stores/liveStore.ts';
 import { returnToMap, useView } from '../../../base/stores/viewStore.ts';
 import { openBackup } from '../../../base/stores/visitStore.ts';
+import { pathForDropped } from '../files/projectFolder.ts';
 import { editorText, unusedName } from './fileContents.ts';
 import type { Omitted, Refused } from '../files/filesNotes.ts';
 import { setFilesNotes, showRefused } from '../files/filesNotes.ts';
@@ -57,7 +58,7 @@ function openLink(text: string): void {
 
 /** The terminal gets the bytes of a file in any case, and the editor its text if it has one. */
 function sortContent(path: string, bytes: Uint8Array, into: Sorted): void {
-  let name = normalizeFileName(path);
+  let name = normalizeFileName(pathForDropped(path));
   if (bytes.length > MANIFEST_MAX)
     return void into.refused.push({ code: 'tooLarge', params: { name } });
   const content = fromBytes(bytes);

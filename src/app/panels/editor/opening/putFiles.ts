@@ -9,6 +9,7 @@ import {
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { noteFileWork } from '../../../base/stores/workStore.ts';
+import { isInProject, pathForNew, projectFolder } from '../files/projectFolder.ts';
 import { allContents, changeContents, fileNames, isUneditedExample } from './fileContents.ts';
 import {
   folderPrefix,
@@ -63,7 +64,16 @@ export function deletePath(path: string): () => void {
   const names = fileNames().filter((name) => covers(path, name));
   closeFilesNotes();
   noteFileWork();
-  return changeUndoably(new Map(names.map((name) => [name, undefined])), 'deleted');
+  const changes = new Map<string, string | undefined>(names.map((name) => [name, undefined]));
+  // A writing lesson always has a file to write in.
+  if (
+    projectFolder() &&
+    fileNames()
+      .filter(isInProject)
+      .every((name) => changes.has(name))
+  )
+    changes.set(pathForNew('new.yaml'), '');
+  return changeUndoably(changes, 'deleted');
 }
 
 /** Puts the file in front with which the user will probably go on. */

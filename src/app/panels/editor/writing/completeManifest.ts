@@ -30,6 +30,7 @@ export interface ValueSources {
   readonly texts: () => readonly string[];
   /** The Namespace of objects that name none. */
   readonly namespace: string;
+  readonly withholdsSkeletons?: boolean;
   readonly stored: (kinds: readonly string[], namespace: string) => Promise<readonly unknown[]>;
 }
 
@@ -202,7 +203,8 @@ async function atKey(caret: Caret): Promise<readonly ManifestCompletion[]> {
       return { label: text, text, kind: 'value' };
     });
   const isBlank = entriesBelow(root).length === 1 && !hasColon && !root.bracket;
-  const skeletons = isBlank && caret.sources ? [...SKELETONS] : [];
+  const skeletons =
+    isBlank && caret.sources && !caret.sources.withholdsSkeletons ? [...SKELETONS] : [];
   return [
     ...skeletons.map(([label, text]): Completion => ({ label, text, kind: 'skeleton' })),
     ...labels,

@@ -2,7 +2,12 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { session } from '../../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import {
+  useCausesHidden,
+  useInExam,
+  usePredicting,
+  useProject,
+} from '../../../base/stores/lessonStore.ts';
 import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import type { ValueSources } from './completeManifest.ts';
 
@@ -32,5 +37,6 @@ const stored: ValueSources['stored'] = (kinds, namespace) =>
 export function valueSources(): ValueSources | undefined {
   if (useCausesHidden.getState() || useInExam.getState() || usePredicting.getState())
     return undefined;
-  return { texts, stored, namespace: namespaceOf(useContextOf.getState()) };
+  const withholdsSkeletons = useProject.getState() !== '';
+  return { texts, stored, withholdsSkeletons, namespace: namespaceOf(useContextOf.getState()) };
 }
