@@ -80,3 +80,11 @@ export const usePredicting = create<boolean>(() => false);
 export function setPredicting(isOpen: boolean): void {
   usePredicting.setState(isOpen, true);
 }
+
+/** The address at which a writing lesson's app has its page, such as `pod/web:9898`, or ''. */
+export const useProjectAddress = create<string>(() => '');
+
+/** Records the address of the task that begins. */
+export function setProjectAddress(address: string): void {
+  useProjectAddress.setState(address, true);
+}

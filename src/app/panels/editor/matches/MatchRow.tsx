@@ -6,6 +6,7 @@ import { literals } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { activateFileNamed, revealLine, useEditor } from '../../../base/stores/editorStore.ts';
+import { shortName } from '../files/projectFolder.ts';
 import type { CodeEditor } from './caretEditor.ts';
 import { drawMarks } from './drawMarks.ts';
 import { followMatches } from './followMatches.ts';
@@ -91,7 +92,7 @@ export function MatchRow({ editor }: { editor: CodeEditor }) {
       style={{ height: ROW_HEIGHT, [isAbove ? 'top' : 'bottom']: 0 }}
     >
       <Button look="link" onMouseDown={keepFocus} onClick={go}>
-        <span>{t(file ? 'fileLine' : 'line', { file, line })}</span>
+        <span>{t(file ? 'fileLine' : 'line', { file: shortName(file), line })}</span>
       </Button>
       <span>
         <RichText text={t(`row.${is}`, literals({ kind, name }))} />

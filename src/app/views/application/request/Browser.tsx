@@ -69,7 +69,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
       <datalist id={list}>
         {[...new Map(addresses.map((a) => [a.address, a.object]))].map(([value, object]) => (
           <option key={value} value={value}>
-            {kindAndName(object)}
+            {object && kindAndName(object)}
           </option>
         ))}
       </datalist>

@@ -1,7 +1,9 @@
 import { useEffect } from 'react';
+import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
+import { useProjectAddress } from '../../../base/stores/lessonStore.ts';
 import { setAddresses } from './requestStore.ts';
 
 /** Reads the addresses that the browser can open, again whenever an entrance, a Service or a port-forward changes. */
@@ -17,11 +19,13 @@ export function useAddresses(): void {
   );
   const { value } = useAsked({ ask: 'outsideAddresses' }, version);
   const forwards = useForwards();
+  const page = useProjectAddress();
   useEffect(() => {
     const local = forwards.map(({ localPort, pod }) => ({
       address: `localhost:${localPort}/`,
       object: pod,
     }));
-    if (value) setAddresses([...value, ...local]);
-  }, [value, forwards]);
+    const own = objectAddress(page) ? [{ address: page, object: '' }] : [];
+    if (value) setAddresses([...value, ...local, ...own]);
+  }, [value, forwards, page]);
 }
