@@ -14,6 +14,7 @@ const FOLDERS = [
   'incidents',
   // New lessons go here, so that a finished course of an earlier release stays finished.
   'chapters',
+  'shop',
 ];
 
 const FILES = import.meta.glob<string>('../scenarios/courses/*/*.yaml', {

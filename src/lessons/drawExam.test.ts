@@ -17,7 +17,7 @@ describe('an exam', () => {
   });
 
   it('draws no lesson that was added after 1.2.0, so that shared seeds keep their tasks', () => {
-    const released = BUILT_IN_COURSES.filter(({ id }) => id !== 'chapters');
+    const released = BUILT_IN_COURSES.filter(({ id }) => id !== 'chapters' && id !== 'shop');
     expect(EXAMS.map((_, seed) => drawExam(released, seed))).toEqual(EXAMS);
   });
 

@@ -1,0 +1,194 @@
+id: write-blog
+title:
+  en: 'Project: a blog'
+  ko: '프로젝트: 블로그'
+minutes: 30
+domains: [ckad/design, ckad/configuration, ckad/networking]
+background: chapter-ingress/dry-run
+about:
+  en: Write a blog and its database from a specification alone.
+  ko: 요구 사항만 보고 블로그와 데이터베이스를 작성합니다.
+captions: state
+project: blog
+start:
+  steps:
+    - run: minikube addons enable ingress
+    - wait: 20s
+tasks:
+  - id: blog
+    text:
+      en: The shop wants a blog. Write it from this specification, in any order.
+      ko: 쇼핑몰에 블로그가 필요합니다. 아래 요구 사항을 원하는 순서로 작성하세요.
+    files:
+      blog/db.yaml: ''
+      blog/blog.yaml: ''
+    view: application
+    open: blog/db.yaml
+    visit: http://blog.example.com/
+    hints:
+      - en: You need a Secret, two Deployments with different labels, a Service for each, and an Ingress. Start with the database, and apply as you go.
+        ko: Secret 1개, 레이블이 서로 다른 Deployment 2개, 각각의 Service, Ingress 1개가 필요합니다. 데이터베이스부터 하나씩 적용해 보세요.
+      - en: '`kubectl create deployment NAME --image=IMAGE --dry-run=client -o yaml` prints a manifest to start from. `kubectl explain pod.spec.containers.env --recursive` lists the fields of a variable.'
+        ko: '`kubectl create deployment NAME --image=IMAGE --dry-run=client -o yaml` 명령은 기본 매니페스트를 출력합니다. 환경 변수의 필드는 `kubectl explain pod.spec.containers.env --recursive` 명령으로 확인하세요.'
+      - en: Choose a user name other than `root`, and give both containers the same user and password. The host is the name of the database’s Service. Values are strings, so `"1"` needs its quotes.
+        ko: 사용자 이름은 `root`가 아닌 것으로 정하고, 두 컨테이너에 같은 사용자와 비밀번호를 설정하세요. 호스트는 데이터베이스의 Service 이름입니다. 값은 문자열이어야 하므로 `"1"`에는 따옴표가 필요합니다.
+      - en: If a Pod crashes, read `kubectl logs deployment/NAME`. After you change the Secret, restart both Deployments with `kubectl rollout restart deployment NAME`.
+        ko: Pod가 계속 종료되면 `kubectl logs deployment/NAME` 명령으로 로그를 읽으세요. Secret을 고친 뒤에는 `kubectl rollout restart deployment NAME` 명령으로 두 Deployment를 재시작하세요.
+    check:
+      - get: pods
+        cel: |-
+          [items.filter(p, has(p.metadata.ownerReferences) && !has(p.metadata.deletionTimestamp))].all(pods,
+            pods.size() > 0 && pods.all(p, p.spec.containers.filter(c, c.image.matches('mariadb|wordpress')).all(c,
+              (has(c.envFrom) && c.envFrom.exists(e, has(e.secretRef)) ||
+                has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)) ||
+                has(p.spec.volumes) && p.spec.volumes.exists(v, has(v.secret))) &&
+              !(has(c.env) && c.env.exists(e, e.name.matches('(DB|MYSQL)_PASSWORD$') &&
+                (has(e.value) && !e.value.contains('$(') || has(e.valueFrom) && !has(e.valueFrom.secretKeyRef)))))))
+        label:
+          en: '**Pods read the password from a Secret**'
+          ko: '**비밀번호는 Secret에서 읽습니다**'
+        found:
+          en: A container spells it out, or uses no Secret.
+          ko: 비밀번호를 직접 적었거나 Secret을 쓰지 않는 컨테이너가 있습니다.
+      - run: kubectl get service/db endpoints/db --ignore-not-found -o jsonpath='port {.items[0].spec.ports[*].port}, ready {.items[1].subsets[?(@.addresses)].ports[*].port}' || true
+        matches: port .*\b3306\b.*, ready .*\b3306\b
+        label:
+          en: '**A database answers at db:3306** Run `mariadb:12.3`. Set `MARIADB_USER`, `MARIADB_PASSWORD`, `MARIADB_DATABASE` to `wordpress`, and `MARIADB_RANDOM_ROOT_PASSWORD` to `"1"`.'
+          ko: '**db:3306에서 데이터베이스가 응답합니다** 이미지는 `mariadb:12.3`입니다. `MARIADB_USER`, `MARIADB_PASSWORD`를 정하고 `MARIADB_DATABASE`는 `wordpress`, `MARIADB_RANDOM_ROOT_PASSWORD`는 `"1"`로 설정하세요.'
+        found:
+          en: No Service `db` leads to a ready Pod on this port.
+          ko: 이 포트로 준비된 Pod에 연결되는 Service `db`가 없습니다.
+      - request: deployment/blog:80/wp-admin/install.php
+        contains: Install WordPress
+        label:
+          en: '**The blog logs in to it** Run `wordpress:7` as the Deployment `blog`. Set `WORDPRESS_DB_HOST`, `WORDPRESS_DB_USER`, and `WORDPRESS_DB_PASSWORD`.'
+          ko: '**블로그가 데이터베이스에 로그인합니다** Deployment `blog`로 `wordpress:7`을 실행하고 `WORDPRESS_DB_HOST`, `WORDPRESS_DB_USER`, `WORDPRESS_DB_PASSWORD`를 설정하세요.'
+      - ready: deployment/blog
+        cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
+        label:
+          en: '**It gets visitors only when ready** WordPress answers `/` on port 80.'
+          ko: '**준비된 뒤에만 요청을 받습니다** WordPress는 80번 포트의 `/`에서 응답합니다.'
+        found:
+          en: It has no readiness probe.
+          ko: readiness 프로브가 없습니다.
+      - request: http://blog.example.com/wp-admin/install.php
+        contains: Install WordPress
+        label:
+          en: '**blog.example.com opens the blog**'
+          ko: '**blog.example.com으로 접속됩니다**'
+      - run: kubectl diff -f blog/
+        label:
+          en: '**Everything is in your files**'
+          ko: '**모든 내용이 파일에 있습니다**'
+    within: 2m
+    writes:
+      blog/db.yaml: |
+        # For practice only. Keep real passwords out of Git.
+        apiVersion: v1
+        kind: Secret
+        metadata:
+          name: db
+        stringData:
+          password: practice-only
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: db
+        spec:
+          selector:
+            matchLabels:
+              app: db
+          template:
+            metadata:
+              labels:
+                app: db
+            spec:
+              containers:
+                - name: mariadb
+                  image: mariadb:12.3
+                  env:
+                    - name: MARIADB_RANDOM_ROOT_PASSWORD
+                      value: "1"
+                    - name: MARIADB_DATABASE
+                      value: wordpress
+                    - name: MARIADB_USER
+                      value: blog
+                    - name: MARIADB_PASSWORD
+                      valueFrom:
+                        secretKeyRef:
+                          name: db
+                          key: password
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: db
+        spec:
+          selector:
+            app: db
+          ports:
+            - port: 3306
+      blog/blog.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: blog
+        spec:
+          selector:
+            matchLabels:
+              app: blog
+          template:
+            metadata:
+              labels:
+                app: blog
+            spec:
+              containers:
+                - name: wordpress
+                  image: wordpress:7
+                  env:
+                    - name: WORDPRESS_DB_HOST
+                      value: db
+                    - name: WORDPRESS_DB_USER
+                      value: blog
+                    - name: WORDPRESS_DB_PASSWORD
+                      valueFrom:
+                        secretKeyRef:
+                          name: db
+                          key: password
+                  readinessProbe:
+                    httpGet:
+                      path: /
+                      port: 80
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: blog
+        spec:
+          selector:
+            app: blog
+          ports:
+            - port: 80
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: blog
+        spec:
+          rules:
+            - host: blog.example.com
+              http:
+                paths:
+                  - path: /
+                    pathType: Prefix
+                    backend:
+                      service:
+                        name: blog
+                        port:
+                          number: 80
+    solution:
+      - run: kubectl apply -f blog/
+    after:
+      en: You wrote a whole application from blank files. Its database has no claim, so the posts would be lost with its Pod. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
+      ko: 빈 파일에서 애플리케이션 하나를 완성했습니다. 다만 데이터베이스에 PVC가 없어서 Pod가 사라지면 글도 사라집니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.

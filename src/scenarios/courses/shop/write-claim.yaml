@@ -1,0 +1,340 @@
+id: write-claim
+title:
+  en: Write a claim for the cart
+  ko: 장바구니의 PVC 작성하기
+minutes: 6
+domains: [cka/storage, ckad/design]
+background: chapter-storage/pending
+about:
+  en: Keep your customers’ carts when Redis’s Pod is replaced.
+  ko: Redis의 Pod가 교체되어도 장바구니가 남게 합니다.
+captions: state
+project: shop
+start:
+  steps:
+    - run: minikube addons enable ingress
+    - run: minikube addons enable metrics-server
+    - wait: 20s
+  check:
+    - ready: deployment/web
+      label:
+        en: The Deployment `web` is ready
+        ko: Deployment `web`이 준비되었습니다
+    - ready: deployment/cart
+      label:
+        en: The Deployment `cart` is ready
+        ko: Deployment `cart`가 준비되었습니다
+    - request: service/web:80
+      label:
+        en: The Service `web` answers on port 80
+        ko: Service `web`이 80번 포트에서 응답합니다
+    - run: kubectl exec deployment/web -- sh -c 'curl -s -m 1 -d book localhost:9898/cache/check; curl -s -m 1 localhost:9898/cache/check; true'
+      matches: (?m)^book$
+      label:
+        en: '`web` can store an item in the cart'
+        ko: '`web`이 장바구니에 상품을 담을 수 있습니다'
+      found:
+        en: It cannot connect or log in to `cart`.
+        ko: '`cart`에 연결하거나 로그인하지 못합니다.'
+tasks:
+  - id: claim
+    text:
+      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. Two Redis Pods must never share these files, so also set the Deployment’s `strategy.type` to `Recreate`.
+      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. Redis Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 `strategy.type`도 `Recreate`로 설정하세요.
+    view: application
+    open: shop/cart.yaml
+    hints:
+      - en: The claim needs `accessModes` with the item `ReadWriteOnce`, and `resources.requests.storage`. Without a class, it gets the default one. See `kubectl explain pvc.spec`.
+        ko: PVC에는 `ReadWriteOnce` 항목이 든 `accessModes`와 `resources.requests.storage`가 필요합니다. 클래스를 생략하면 기본 클래스를 씁니다. `kubectl explain pvc.spec` 명령을 참고하세요.
+      - en: '`volumes` lines up with `containers`. Its item has a `name` and `persistentVolumeClaim.claimName`. The container’s `volumeMounts` repeats that `name`, with a `mountPath`.'
+        ko: '`volumes`는 `containers`와 열을 맞추고, 항목에 `name`과 `persistentVolumeClaim.claimName`을 적습니다. 컨테이너의 `volumeMounts`에는 같은 `name`과 `mountPath`를 적습니다.'
+      - en: 'A dot stands for one level of indentation: `strategy` lines up with `template`, and `type: Recreate` goes under it.'
+        ko: '점은 한 단계 들여 쓴다는 뜻입니다. `strategy`를 `template`과 같은 열에 쓰고, 그 아래에 `type: Recreate`를 적으세요.'
+    check:
+      - get: pvc/cart
+        jsonpath: '{.spec.resources.requests.storage}'
+        atLeast: 1G
+        label:
+          en: The claim `cart` asks for `1Gi`
+          ko: PVC `cart`가 `1Gi`를 요청합니다
+      - ready: deployment/cart
+        cel: |-
+          [object.spec.template.spec].exists(pod, has(pod.volumes) && pod.volumes.exists(v,
+            has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == 'cart' &&
+            pod.containers.exists(c, has(c.volumeMounts) && c.volumeMounts.exists(m,
+              m.name == v.name && m.mountPath.matches('^/data/?$') && !(has(m.readOnly) && m.readOnly)))))
+        label:
+          en: '`cart` runs with the claim at `/data`'
+          ko: '`cart`가 PVC를 `/data`에 마운트합니다'
+        found:
+          en: Redis cannot write to the claim there. Check `volumes` and `volumeMounts`.
+          ko: Redis가 이 경로로 PVC에 쓸 수 없습니다. `volumes`와 `volumeMounts`를 확인하세요.
+      - get: deployment/cart
+        jsonpath: '{.spec.strategy.type}'
+        equals: Recreate
+        label:
+          en: Its strategy is `Recreate`
+          ko: 배포 전략이 `Recreate`입니다
+      - run: kubectl diff -f shop/
+        label:
+          en: Your files match the cluster
+          ko: 파일과 클러스터가 일치합니다
+    writes:
+      shop/cart.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: cart
+        spec:
+          strategy:
+            type: Recreate
+          selector:
+            matchLabels:
+              app: cart
+          template:
+            metadata:
+              labels:
+                app: cart
+            spec:
+              containers:
+                - name: redis
+                  image: redis:8
+                  args:
+                    - --requirepass
+                    - $(PASSWORD)
+                  env:
+                    - name: PASSWORD
+                      valueFrom:
+                        secretKeyRef:
+                          name: cart
+                          key: password
+                  volumeMounts:
+                    - name: data
+                      mountPath: /data
+              volumes:
+                - name: data
+                  persistentVolumeClaim:
+                    claimName: cart
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: cart
+        spec:
+          selector:
+            app: cart
+          ports:
+            - port: 6379
+        ---
+        apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata:
+          name: cart
+        spec:
+          accessModes:
+            - ReadWriteOnce
+          resources:
+            requests:
+              storage: 1Gi
+    solution:
+      - run: kubectl apply -f shop/
+    after:
+      en: The claim is bound to a volume. With `Recreate`, the old Pod stops before the new one starts, so each update briefly closes the cart.
+      ko: PVC가 볼륨에 연결되었습니다. `Recreate`는 이전 Pod를 종료한 뒤에 새 Pod를 시작하므로, 업데이트할 때마다 장바구니를 잠시 쓸 수 없습니다.
+
+  - id: fill
+    text:
+      en: 'Test it. First, put a book in the cart: `kubectl exec deploy/web -- curl -s -d book web/cache/cart`'
+      ko: '시험해 봅시다. 먼저 장바구니에 책을 담으세요: `kubectl exec deploy/web -- curl -s -d book web/cache/cart`'
+    panel: terminal
+    check:
+      - request: deployment/web:9898/cache/cart
+        found:
+          en: The cart is empty.
+          ko: 장바구니가 비어 있습니다.
+        label:
+          en: The cart holds an item
+          ko: 장바구니에 상품이 있습니다
+    solution:
+      - run: kubectl exec deploy/web -- curl -s -d book web/cache/cart
+    after:
+      en: '`web` stored it in Redis, which saves its data to `/data` before it stops.'
+      ko: '`web`이 상품을 Redis에 저장했습니다. Redis는 종료하기 전에 데이터를 `/data`에 기록합니다.'
+
+  - id: replace
+    text:
+      en: Now replace the Pod of `cart`, and see whether the book is still there.
+      ko: 이제 `cart`의 Pod를 교체하고 책이 남아 있는지 확인하세요.
+    panel: terminal
+    hints:
+      - en: Delete the Pod, or use `kubectl rollout restart deployment NAME`.
+        ko: Pod를 삭제하거나 `kubectl rollout restart deployment NAME` 명령을 쓰세요.
+    check:
+      - get: pods
+        cel: items.filter(p, p.metadata.name.startsWith('cart-'))[0].metadata.name
+        same: false
+        label:
+          en: '`cart` has a new Pod'
+          ko: '`cart`의 Pod가 교체되었습니다'
+      - ready: deployment/cart
+        label:
+          en: The Deployment `cart` is ready
+          ko: Deployment `cart`가 준비되었습니다
+      - request: deployment/web:9898/cache/cart
+        found:
+          en: The cart is empty.
+          ko: 장바구니가 비어 있습니다.
+        label:
+          en: The item is still in the cart
+          ko: 장바구니에 상품이 남아 있습니다
+      - run: kubectl diff -f shop/
+        label:
+          en: Your files match the cluster
+          ko: 파일과 클러스터가 일치합니다
+    solution:
+      - run: kubectl rollout restart deployment cart
+    after:
+      en: 'The new Pod loaded the cart from your claim. See for yourself: `kubectl exec deploy/web -- curl -s web/cache/cart`. A claim at `/var/lib/mysql` would do the same for the blog’s database.'
+      ko: 새 Pod가 PVC에서 장바구니를 읽어 왔습니다. `kubectl exec deploy/web -- curl -s web/cache/cart` 명령으로 확인해 보세요. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 글이 보존됩니다.
+files:
+  shop/web.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: web
+              image: stefanprodan/podinfo:6.14.1
+              envFrom:
+                - configMapRef:
+                    name: web
+              env:
+                - name: PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: cart
+                      key: password
+                - name: PODINFO_CACHE_SERVER
+                  value: tcp://:$(PASSWORD)@cart:6379
+              readinessProbe:
+                httpGet:
+                  path: /readyz
+                  port: 9898
+              livenessProbe:
+                httpGet:
+                  path: /healthz
+                  port: 9898
+              resources:
+                requests:
+                  cpu: 100m
+                  memory: 64Mi
+                limits:
+                  memory: 256Mi
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      selector:
+        app: web
+      ports:
+        - port: 80
+          targetPort: 9898
+  shop/config.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: web
+    data:
+      PODINFO_UI_MESSAGE: Corner Books
+      PODINFO_UI_COLOR: teal
+    ---
+    # For practice only. Keep real passwords out of Git.
+    apiVersion: v1
+    kind: Secret
+    metadata:
+      name: cart
+    stringData:
+      password: practice-only
+  shop/cart.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cart
+    spec:
+      selector:
+        matchLabels:
+          app: cart
+      template:
+        metadata:
+          labels:
+            app: cart
+        spec:
+          containers:
+            - name: redis
+              image: redis:8
+              args:
+                - --requirepass
+                - $(PASSWORD)
+              env:
+                - name: PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: cart
+                      key: password
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: cart
+    spec:
+      selector:
+        app: cart
+      ports:
+        - port: 6379
+  shop/ingress.yaml: |
+    apiVersion: networking.k8s.io/v1
+    kind: Ingress
+    metadata:
+      name: shop
+    spec:
+      rules:
+        - host: shop.example.com
+          http:
+            paths:
+              - path: /
+                pathType: Prefix
+                backend:
+                  service:
+                    name: web
+                    port:
+                      number: 80
+  shop/autoscaler.yaml: |
+    apiVersion: autoscaling/v2
+    kind: HorizontalPodAutoscaler
+    metadata:
+      name: web
+    spec:
+      scaleTargetRef:
+        apiVersion: apps/v1
+        kind: Deployment
+        name: web
+      minReplicas: 2
+      maxReplicas: 5
+      metrics:
+        - type: Resource
+          resource:
+            name: cpu
+            target:
+              type: Utilization
+              averageUtilization: 50

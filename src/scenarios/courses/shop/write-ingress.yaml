@@ -1,0 +1,187 @@
+id: write-ingress
+title:
+  en: Write an Ingress
+  ko: Ingress 작성하기
+minutes: 5
+domains: [cka/networking, ckad/networking]
+background: chapter-ingress/dry-run
+about:
+  en: Open your shop to visitors, with kubectl in place of an example.
+  ko: 예시 대신 kubectl의 도움을 받아 쇼핑몰을 외부에 공개합니다.
+captions: state
+project: shop
+start:
+  steps:
+    - run: minikube addons enable ingress
+    - wait: 20s
+  check:
+    - ready: deployment/web
+      label:
+        en: The Deployment `web` is ready
+        ko: Deployment `web`이 준비되었습니다
+    - request: service/web:80
+      label:
+        en: The Service `web` answers on port 80
+        ko: Service `web`이 80번 포트에서 응답합니다
+tasks:
+  - id: ingress
+    text:
+      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Look up the fields with `kubectl explain ingress.spec --recursive`, or print a manifest with `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml`. Leave out `ingressClassName`.
+      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `kubectl explain ingress.spec --recursive` 명령으로 필드를 찾거나, `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml` 명령으로 매니페스트를 출력해 보세요. `ingressClassName`은 생략합니다.'
+    files:
+      shop/ingress.yaml: ''
+    view: application
+    open: shop/ingress.yaml
+    visit: http://shop.example.com/
+    hints:
+      - en: Replace the four words in capitals, and choose any name. To write the output to the file, add `> shop/ingress.yaml` to the command.
+        ko: 대문자로 된 네 단어를 바꾸세요. 이름은 자유입니다. 명령 끝에 `> shop/ingress.yaml`을 붙이면 출력이 파일에 저장됩니다.
+      - en: '`path: /` with `pathType: Prefix` matches every path. The backend’s port is the Service’s, not the container’s.'
+        ko: '`path: /`와 `pathType: Prefix`를 함께 쓰면 모든 경로와 일치합니다. 백엔드의 포트에는 컨테이너가 아닌 Service의 포트를 적습니다.'
+    warnings:
+      - when:
+          get: ingresses
+          jsonpath: '{.items[*].spec.rules[*].http.paths[*].pathType}'
+          equals: Exact
+        text:
+          en: '`pathType: Exact` matches only one path. Use `Prefix`.'
+          ko: '`pathType: Exact`는 경로 하나와만 일치합니다. `Prefix`를 쓰세요.'
+    check:
+      - get: ingresses
+        jsonpath: '{.items[*].spec.rules[*].host}'
+        matches: (^| )shop\.example\.com( |$)
+        label:
+          en: A rule names `shop.example.com`
+          ko: '`shop.example.com` 규칙이 있습니다'
+      - request: http://shop.example.com/api/info
+        label:
+          en: Every path reaches your shop
+          ko: 모든 경로가 쇼핑몰로 연결됩니다
+      - run: kubectl diff -f shop/
+        label:
+          en: Your files match the cluster
+          ko: 파일과 클러스터가 일치합니다
+    writes:
+      shop/ingress.yaml: |
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: shop
+        spec:
+          rules:
+            - host: shop.example.com
+              http:
+                paths:
+                  - path: /
+                    pathType: Prefix
+                    backend:
+                      service:
+                        name: web
+                        port:
+                          number: 80
+    solution:
+      - run: kubectl apply -f shop/
+    after:
+      en: 'Visitors now reach your shop from outside. An Ingress without a class gets the cluster’s default, which is `nginx` here. A file that says `ingressClassName: nginx` would not work on a cluster with another controller.'
+      ko: '이제 외부에서 쇼핑몰에 접속할 수 있습니다. 클래스를 생략한 Ingress는 클러스터의 기본 클래스를 쓰며, 여기서는 `nginx`입니다. 파일에 `ingressClassName: nginx`라고 적으면 다른 컨트롤러를 쓰는 클러스터에서는 동작하지 않습니다.'
+files:
+  shop/web.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: web
+    spec:
+      replicas: 3
+      selector:
+        matchLabels:
+          app: web
+      template:
+        metadata:
+          labels:
+            app: web
+        spec:
+          containers:
+            - name: web
+              image: stefanprodan/podinfo:6.14.1
+              envFrom:
+                - configMapRef:
+                    name: web
+              env:
+                - name: PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: cart
+                      key: password
+                - name: PODINFO_CACHE_SERVER
+                  value: tcp://:$(PASSWORD)@cart:6379
+              readinessProbe:
+                httpGet:
+                  path: /readyz
+                  port: 9898
+              livenessProbe:
+                httpGet:
+                  path: /healthz
+                  port: 9898
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: web
+    spec:
+      selector:
+        app: web
+      ports:
+        - port: 80
+          targetPort: 9898
+  shop/config.yaml: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: web
+    data:
+      PODINFO_UI_MESSAGE: Corner Books
+      PODINFO_UI_COLOR: teal
+    ---
+    # For practice only. Keep real passwords out of Git.
+    apiVersion: v1
+    kind: Secret
+    metadata:
+      name: cart
+    stringData:
+      password: practice-only
+  shop/cart.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata:
+      name: cart
+    spec:
+      selector:
+        matchLabels:
+          app: cart
+      template:
+        metadata:
+          labels:
+            app: cart
+        spec:
+          containers:
+            - name: redis
+              image: redis:8
+              args:
+                - --requirepass
+                - $(PASSWORD)
+              env:
+                - name: PASSWORD
+                  valueFrom:
+                    secretKeyRef:
+                      name: cart
+                      key: password
+    ---
+    apiVersion: v1
+    kind: Service
+    metadata:
+      name: cart
+    spec:
+      selector:
+        app: cart
+      ports:
+        - port: 6379
