@@ -70,6 +70,7 @@ import {
 } from './unfinished.ts';
 import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
+import { followTask } from './project/followTask.ts';
 import { keepProject, stopKeepingProject } from './project/keepProject.ts';
 import { savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
@@ -89,6 +90,8 @@ let waitingTool: Tool | undefined;
 
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
+
+usePlayer.subscribe(({ status }) => followTask(status && current, status));
 
 /** Returns the attempt whose task is shown. */
 export function currentAttempt(): Attempt | undefined {
