@@ -3,6 +3,7 @@ import * as v from 'valibot';
 /** The `format` of a progress file. */
 export const PROGRESS_FORMAT = 'kubarium-progress-1';
 const EXAMS_MAX = 20;
+const EDITION = 2;
 
 /** Carries along the fields that a later release adds, without making them a part of the type. */
 const extensible = v.looseObject as unknown as typeof v.object;
@@ -33,6 +34,8 @@ export const PROGRESS = extensible({
   /** The IDs of the same learner's progress in other browsers, which was merged into this one. */
   otherIds: v.optional(v.array(v.string())),
   name: v.optional(v.string(), ''),
+  /** The edition of the built-in course in which the first task was done. Up to 1.3, there was none. */
+  edition: v.optional(v.number()),
   /** Tasks that are done, as `lesson.task`. */
   done: v.optional(v.array(v.string()), []),
   /** Those of them that were only ever done with the solution shown or run. */
@@ -118,6 +121,13 @@ export function mergeGuesses(
   return Object.fromEntries(merged);
 }
 
+/** A whole progress, which has a name, brings its edition along. Other tasks were done just now. */
+function mergedEdition(own: Progress, given: Partial<Progress>): number | undefined {
+  if (!given.done?.some((task) => !own.done.includes(task))) return own.edition;
+  const edition = given.name === undefined ? EDITION : given.edition;
+  return own.done.length > 0 && edition !== undefined ? own.edition : edition;
+}
+
 /** Returns the progress of both. Nothing that is done in either is lost. A learner who moves to a new browser keeps the id. */
 export function mergeProgress(own: Progress, given: Partial<Progress>): Progress {
   const added = v.parse(PROGRESS, given);
@@ -135,6 +145,7 @@ export function mergeProgress(own: Progress, given: Partial<Progress>): Progress
     id,
     otherIds: otherIds.size > 0 ? [...otherIds] : undefined,
     name,
+    edition: mergedEdition(own, given),
     done,
     helped: done.filter((key) => !unaided.has(key)),
     exams: [...exams.values()].sort((a, b) => b.begun - a.begun).slice(0, EXAMS_MAX),

@@ -54,8 +54,9 @@ chapters:
         ko: 내 노트북에 있는 이미지는 노드에서도 쓸 수 있습니다.
     understand: [lecture/chapter-pods]
     predict: [experiment/ubuntu, experiment/local-image]
-    practice: [lesson/template, lesson/build-image]
+    practice: [lesson/write-pod, lesson/build-image]
     fix: [lesson/bad-image]
+    optional: [lesson/template]
 
   - id: controllers
     title:
@@ -77,11 +78,12 @@ chapters:
         ko: 무엇이든 Deployment로 실행하면 됩니다.
     understand: [lecture/chapter-controllers]
     predict: [experiment/controllers]
-    practice: [lesson/controllers, lesson/jobs]
+    practice: [lesson/write-deployment, lesson/jobs]
     fix: [lesson/undeletable-pod]
     optional:
       [
         lecture/more-controllers,
+        lesson/controllers,
         lesson/init-and-sidecar,
         experiment/cronjob,
         lesson/custom-resources,
@@ -107,9 +109,16 @@ chapters:
         ko: 네임스페이스는 별개의 클러스터입니다.
     understand: [lecture/chapter-services]
     predict: [experiment/service-unreachable]
-    practice: [lesson/pod-network, lesson/endpoints, lesson/namespaces, lesson/dns]
+    practice: [lesson/write-service, lesson/namespaces, lesson/dns]
     fix: [lesson/wrong-selector, lesson/logs-and-debug, lesson/page-not-found]
-    optional: [lecture/more-services, lesson/wrong-port, lesson/broken-dns]
+    optional:
+      [
+        lecture/more-services,
+        lesson/pod-network,
+        lesson/endpoints,
+        lesson/wrong-port,
+        lesson/broken-dns,
+      ]
 
   - id: updates
     part:
@@ -134,13 +143,14 @@ chapters:
         ko: 롤링 업데이트 중에는 요청이 실패하지 않습니다.
     understand: [lecture/chapter-updates]
     predict: [experiment/slow-start, experiment/deploy]
-    practice: [lesson/rollout, lesson/rollback]
+    practice: [lesson/write-probes, lesson/rollback]
     fix: [lesson/failing-probe, lesson/bad-gateway]
     optional:
       - experiment/probes
       - experiment/readiness
       - experiment/rollout
       - experiment/same-tag
+      - lesson/rollout
       - lesson/kubelet
       - lesson/canary
 
@@ -164,10 +174,12 @@ chapters:
         ko: Helm은 클러스터 안에서 실행됩니다.
     understand: [lecture/chapter-config]
     predict: [experiment/configmap]
-    practice: [lesson/config-variables, lesson/secrets, lesson/helm]
+    practice: [lesson/write-config, lesson/helm]
     fix: [lesson/missing-configmap]
     optional:
       - lecture/more-config
+      - lesson/config-variables
+      - lesson/secrets
       - lesson/helm-repository
       - experiment/private-image
       - lesson/config-files
@@ -191,9 +203,10 @@ chapters:
         ko: Ingress는 컨트롤러 없이도 동작합니다.
     understand: [lecture/chapter-ingress]
     predict: [experiment/service-types, experiment/ingress]
-    practice: [lesson/node-port, lesson/ingress]
+    practice: [lesson/write-ingress]
     fix: [lesson/wrong-class, lesson/nothing-changed]
-    optional: [lesson/gateway]
+    build: [lesson/write-blog, lecture/real-cluster]
+    optional: [lesson/node-port, lesson/ingress, lesson/gateway]
 
   - id: scheduling
     part:
@@ -242,9 +255,9 @@ chapters:
         ko: “50%”는 노드 용량의 절반이라는 뜻입니다.
     understand: [lecture/chapter-resources]
     predict: [experiment/limits, experiment/autoscaler]
-    practice: [lesson/limits, lesson/autoscaling]
+    practice: [lesson/limits, lesson/write-autoscaler]
     fix: [lesson/out-of-memory]
-    optional: [lesson/quota, lesson/rush-hour]
+    optional: [lesson/autoscaling, lesson/quota, lesson/rush-hour]
 
   - id: storage
     title:
@@ -266,9 +279,16 @@ chapters:
         ko: StatefulSet이 데이터를 복제해 줍니다.
     understand: [lecture/chapter-storage]
     predict: [experiment/volumes, experiment/access-modes]
-    practice: [lesson/claims, lesson/static-volume, lesson/stateful-sets]
+    practice: [lesson/write-claim, lesson/stateful-sets]
     fix: [lesson/cloud-disk]
-    optional: [experiment/pending-claim, lesson/what-survives, lesson/objects]
+    optional:
+      [
+        lesson/claims,
+        lesson/static-volume,
+        experiment/pending-claim,
+        lesson/what-survives,
+        lesson/objects,
+      ]
 
   - id: security
     title:
@@ -290,9 +310,9 @@ chapters:
         ko: 실행 사용자는 `runAsNonRoot`로 바꿉니다.
     understand: [lecture/chapter-security]
     predict: [experiment/access, experiment/network-policy]
-    practice: [lesson/service-account, lesson/policy-ingress, lesson/security-context]
+    practice: [lesson/service-account, lesson/write-policy, lesson/security-context]
     fix: [lesson/who-may, lesson/endless-spinner]
-    optional: [lesson/pod-security, lesson/policy-egress]
+    optional: [lesson/pod-security, lesson/policy-ingress, lesson/policy-egress]
 
   - id: proxy
     part:

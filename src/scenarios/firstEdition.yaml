@@ -1,5 +1,5 @@
-# The items of each chapter in 1.3. Teachers' courses without an `edition` have these, and whoever has
-# finished the main ones has finished the chapter. Never remove or move an item here.
+# The items of each chapter in 1.3. Teachers' courses without an `edition` have these, and for learners who
+# began then, the main ones still finish the chapter. Never remove or move an item here.
 # The lectures `more-*` were then parts of the chapters' own.
 id: kubernetes
 title: Kubernetes

@@ -69,6 +69,16 @@ describe('the search', () => {
     },
   );
 
+  it.each([
+    ['HPA가 파드를 안 줄여요', 'step=scale-down'],
+    ['HPA 파드가 안 줄어들어요', 'step=scale-down'],
+    ['HPA is not scaling down', 'step=scale-down'],
+    ['HPA가 파드를 안 늘려요', 'experiment=autoscaler'],
+    ['run my app on a real cluster', 'lecture=real-cluster'],
+  ])('answers %s first with %s', (query, url) => {
+    expect(topThree(query)[0]).toContain(url);
+  });
+
   it('shows the question as the title of its answer', () => {
     expect(search.find('are Secrets encrypted', 'en')[0]).toMatchObject({
       title: expect.stringMatching(/Secret.*\?/),

@@ -93,7 +93,7 @@ paragraph:
   resources/eviction: node out of memory, killed first
   resources/quota: limit team resources, ResourceQuota LimitRange
   resources/autoscaler: autoscaling, scale automatically
-  resources/scale-down: HPA scale down slow, immediately, cooldown
+  resources/scale-down: HPA scale down slow, immediately, cooldown, HPA does not scale down Pods, HPA가 Pod를 줄이지 않음
   resources/autoscalers: horizontal vertical scaling, scale nodes automatically
   storage/volume: volumes volumeMounts
   storage/empty-dir: containers share files

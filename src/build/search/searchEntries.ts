@@ -219,7 +219,7 @@ function paragraphKey(lecture: string, step: LectureStep): string {
   return `${lecture.replace(/^(chapter|more)-/, '')}/${step.id}`;
 }
 
-/** Returns the paragraphs of a chapter's article that have a picture of their own. A question opens at its answer. */
+/** Returns the paragraphs of a chapter's article, without its closing summary. A question opens at its answer. */
 function paragraphEntries(
   { id, chapters }: Lecture,
   title: Text,
@@ -227,7 +227,7 @@ function paragraphEntries(
 ): readonly SearchEntry[] {
   return chapters.flatMap(({ steps }, section) =>
     steps
-      .filter(({ kind }) => kind !== 'recap')
+      .filter((step) => step.kind !== 'recap' || step !== steps.at(-1))
       .flatMap((step) =>
         Array.from({ length: listedSlides(step) }, (_, slide): SearchEntry => ({
           kind: 'paragraph',

@@ -67,6 +67,7 @@ function joined(lectures: readonly WrittenLecture[]): WrittenLecture {
       renamed.set(step.id, id);
       ids.push(id);
       step.id = id;
+      step.recalls &&= renamed.get(step.recalls) ?? step.recalls;
     }
     return sections.map(({ title, steps }) => ({
       // The only chapter of a recorded lecture has no name of its own.

@@ -8,7 +8,7 @@ export interface WrittenLecture {
   readonly order?: readonly { readonly title: Text; readonly steps: readonly string[] }[];
   readonly chapters: readonly {
     readonly title: Text;
-    readonly steps: readonly { id: string; notes?: Text; ask?: Text }[];
+    readonly steps: readonly { id: string; recalls?: string; notes?: Text; ask?: Text }[];
   }[];
   readonly files?: Readonly<Record<string, string>>;
 }

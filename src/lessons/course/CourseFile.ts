@@ -31,6 +31,7 @@ const chapter = v.pipe(
     predict: items,
     practice: items,
     fix: items,
+    build: items,
     optional: items,
   }),
   v.check((entry) => !!(entry.use ?? entry.id), 'missing id'),

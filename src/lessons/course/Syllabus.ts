@@ -3,7 +3,7 @@ import type { Text } from '../Lesson.ts';
 // A course as the page lists it: plain data, without the content of its items.
 
 /** The phases that a chapter needs, in the order in which Next visits them. */
-export const MAIN_PHASES = ['understand', 'predict', 'practice', 'fix'] as const;
+export const MAIN_PHASES = ['understand', 'predict', 'practice', 'fix', 'build'] as const;
 
 /** The lists of items that a chapter can have. */
 export const PHASES = [...MAIN_PHASES, 'optional'] as const;

@@ -16,7 +16,7 @@ export type Destination =
   | { readonly kind: 'chapter'; readonly chapter: CourseChapter }
   | { readonly kind: 'test' };
 
-type Finished = Pick<Progress, 'done' | 'seen'>;
+type Finished = Pick<Progress, 'done' | 'seen' | 'edition'>;
 
 /** Returns the items that a chapter needs, in order and each once, without the unavailable ones. */
 export function mainItems(chapter: CourseChapter): readonly CourseItem[] {
@@ -27,14 +27,20 @@ export function mainItems(chapter: CourseChapter): readonly CourseItem[] {
   );
 }
 
+/** Returns the main items that Present covers. Building an app takes too long for a class. */
+export function classItems(chapter: CourseChapter): readonly CourseItem[] {
+  return mainItems({ ...chapter, build: [] });
+}
+
 /** Returns whether an item is done. A lesson is done once all of its tasks are. */
 export function isItemDone({ key, tasks }: CourseItem, { done, seen }: Finished): boolean {
   return tasks ? tasks.every((task) => done.includes(task)) : seen.includes(key);
 }
 
-/** Returns whether a chapter has main items, and all of them are done. New items do not reopen it. */
+/** Returns whether a chapter has main items, and all of them are done. Items added since the learner began do not reopen it. */
 export function isChapterDone(chapter: CourseChapter, progress: Finished): boolean {
-  if (chapter.firstEdition && isChapterDone(chapter.firstEdition, progress)) return true;
+  const earlier = progress.edition === undefined && chapter.firstEdition;
+  if (earlier && isChapterDone(earlier, progress)) return true;
   const items = mainItems(chapter);
   return items.length > 0 && items.every((item) => isItemDone(item, progress));
 }

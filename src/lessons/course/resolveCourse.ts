@@ -36,6 +36,7 @@ function resolveChapter(
     predict: itemsIn('predict'),
     practice: itemsIn('practice'),
     fix: itemsIn('fix'),
+    build: itemsIn('build'),
     optional: itemsIn('optional'),
     ...(MAIN_PHASES.every((phase) => !entry[phase]) && { firstEdition: lists?.firstEdition }),
   };

@@ -132,6 +132,13 @@ describe('order', () => {
   });
 });
 
+it('names a step that a recap recalls but the lecture lacks', () => {
+  const tour = '- {id: map, kind: tour, text: T}';
+  const recap = '- {id: end, kind: recap, text: T, points: [P], recalls: map}';
+  expect(problems(tour, recap)).toEqual([]);
+  expect(problems(tour, recap.replace('map', 'mpa'))).toEqual(['7 noStep mpa']);
+});
+
 it('takes a marked answer only if it is an option, and the only source', () => {
   const question = '- {id: s, kind: question, text: T, options: [value: 0, value: 1.30],';
   for (const answer of ['0', '1.30'])

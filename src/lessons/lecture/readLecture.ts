@@ -24,7 +24,7 @@ function mayBeLit(name: string, { start, steps }: Chapter): boolean {
   return JSON.stringify([start, steps.map((step) => 'do' in step && step.do)]).includes(name);
 }
 
-/** Finds repeated ids, questions without one source, and names of missing files and variables. */
+/** Finds repeated ids, questions without one source, and names of missing files, steps and variables. */
 function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Problem[] {
   const problems: Problem[] = [];
   const add = (path: Path, code: string, detail: string): void =>
@@ -42,6 +42,7 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
     }
   };
   const experiments = [...Object.keys(lecture.files), ...BUILT_IN_EXPERIMENTS];
+  const stepIds = lecture.chapters.flatMap(({ steps }) => steps.map(({ id }) => id));
   const ids = new Set<string>();
   for (const [c, { steps, start }] of lecture.chapters.entries()) {
     const defined: string[] = [];
@@ -62,6 +63,8 @@ function referenceProblems(lecture: Lecture, { lineOf }: Located): readonly Prob
         add([...path, 'experiment'], 'notInLecture', step.experiment);
         add([...path, 'experiment'], 'builtInExperiments', BUILT_IN_EXPERIMENTS.join(', '));
       }
+      if (step.kind === 'recap' && step.recalls && !stepIds.includes(step.recalls))
+        add([...path, 'recalls'], 'noStep', step.recalls);
       if (step.kind === 'scene' && step.beat && step.beats)
         add([...path, 'beat'], 'oneOf', 'beat, beats');
       for (const [i, name] of ('light' in step ? step.light : []).entries())

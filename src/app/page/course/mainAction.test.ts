@@ -13,6 +13,7 @@ const chapterOf = (id: string): CourseChapter => ({
   predict: [],
   practice: [{ key: `lesson/${id}`, kind: 'lesson', id, title: id, tasks: [`${id}.task`] }],
   fix: [],
+  build: [],
   optional: [],
 });
 

@@ -30,7 +30,7 @@ it('visits every main item once with Next, and ends at the test', () => {
 
 it('has exactly one place for each lesson, experiment and lecture of a chapter', () => {
   const all = [...BUILT_IN_ITEMS.values()].filter(
-    ({ kind, id }) => kind !== 'lecture' || /^(chapter|more)-/.test(id),
+    ({ kind, id }) => kind !== 'lecture' || /^(chapter|more|real)-/.test(id),
   );
   expect(keysIn(PHASES).sort()).toEqual(all.map(({ key }) => key).sort());
 });

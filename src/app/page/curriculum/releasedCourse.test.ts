@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { chapterOutlines } from '../../../lessons/class/chapterOutlines.ts';
 import { classTable } from '../../../lessons/class/classTable.ts';
 import { continueOf, isChapterDone, isItemDone } from '../../../lessons/course/itinerary.ts';
@@ -8,9 +8,15 @@ import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
 import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import { lectureOutline } from '../../../lessons/lecture/outline.ts';
-import { PROGRESS_FILE } from '../../../lessons/Progress.ts';
+import { mergeProgress, PROGRESS_FILE } from '../../../lessons/Progress.ts';
 import { findLecture } from '../lectures/findLecture.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from './builtInSyllabus.ts';
+
+vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
+vi.mock('./courses.ts', () => ({
+  loadCourses: () => Promise.resolve(),
+  findCourse: () => BUILT_IN_COURSE,
+}));
 
 /** The items of 1.3.0, each with its tasks or steps. */
 const RELEASED = readFileSync(
@@ -21,8 +27,8 @@ const RELEASED = readFileSync(
   .split(/\r?\n/)
   .map((line) => {
     const [chapter, phase, key = '', ...parts] = line.split(' ');
-    const [kind, id] = key.split('/');
-    return { place: `${chapter} ${phase} ${key}`, phase, key, kind, id, parts };
+    const [kind, id = ''] = key.split('/');
+    return { place: `${chapter} ${phase} ${key}`, chapter, phase, key, kind, id, parts };
   });
 
 function progressIn(items: typeof RELEASED) {
@@ -62,6 +68,27 @@ it('continues with a new item of the chapter that a learner is in', () => {
   });
 });
 
+it('asks a new learner for the writing lessons, even after the ones that they replaced', () => {
+  const { done, seen } = graduate;
+  const learner = mergeProgress(progressIn([]), { done, seen });
+  const moved = mergeProgress(progressIn([]), learner);
+  for (const progress of [learner, moved]) {
+    expect(isChapterDone(BUILT_IN_COURSE.chapters[1]!, progress)).toBe(false);
+    expect(continueOf(BUILT_IN_COURSE, progress)).toMatchObject({ item: { id: 'write-pod' } });
+  }
+});
+
+it('keeps a graduate’s chapters after a new task, in the same browser or another', () => {
+  const task = { done: ['new.one'] };
+  const elsewhere = mergeProgress(progressIn([]), task);
+  for (const progress of [
+    mergeProgress(graduate, task),
+    mergeProgress(graduate, elsewhere),
+    mergeProgress(elsewhere, graduate),
+  ])
+    expect(continueOf(BUILT_IN_COURSE, progress)).toEqual({ kind: 'test' });
+});
+
 it('keeps every finished item finished', () => {
   const progress = progressIn(RELEASED);
   expect(RELEASED.filter(({ key }) => !isItemDone(BUILT_IN_ITEMS.get(key)!, progress))).toEqual([]);
@@ -97,15 +124,22 @@ it.each(COURSES)('shows a class its finished lessons under their titles, %s', (_
   expect(columns.filter(({ counts }) => counts.stuck)).toEqual([]);
 });
 
-it.each(RELEASED.filter(({ kind }) => kind === 'lecture'))(
-  'opens each step of $id by its ID and by its number',
-  async ({ id, parts }) => {
-    const open = async (step: string | number) => {
-      const found = (await findLecture({ search: `?lecture=${id}&step=${step}`, hash: '' }))!;
-      if ('problems' in found) return found;
-      return lectureOutline(found.value.entry.lecture)[found.value.place.step]!.step.id;
-    };
-    expect(await Promise.all(parts.map(open))).toEqual(parts);
-    expect(await Promise.all(parts.map((_, index) => open(index + 1)))).toEqual(parts);
-  },
-);
+const LECTURES = RELEASED.filter(({ kind }) => kind === 'lecture');
+
+async function openedStep(lecture: string, step: string | number) {
+  const found = (await findLecture({ search: `?lecture=${lecture}&step=${step}`, hash: '' }))!;
+  if ('problems' in found) return found;
+  return lectureOutline(found.value.entry.lecture)[found.value.place.step]!.step.id;
+}
+
+it.each(LECTURES)('opens each step of $id by its ID and by its number', async ({ id, parts }) => {
+  expect(await Promise.all(parts.map((step) => openedStep(id, step)))).toEqual(parts);
+  expect(await Promise.all(parts.map((_, index) => openedStep(id, index + 1)))).toEqual(parts);
+});
+
+it.each(LECTURES)('numbers the class on $chapter as before', async ({ chapter, parts }) => {
+  const votes = RELEASED.filter((item) => item.chapter === chapter && item.phase === 'predict');
+  const steps = [...parts, ...votes.map((_, index) => `vote-${index + 1}`), 'lab'];
+  const name = `class:kubernetes:${chapter}`;
+  expect(await Promise.all(steps.map((_, index) => openedStep(name, index + 1)))).toEqual(steps);
+});

@@ -12,6 +12,8 @@ export interface NamedLecture {
   readonly lecture: Lecture;
   /** A built-in lecture opens without its file. */
   readonly source?: string;
+  /** The steps of a class in the order in which links number them. */
+  readonly numbered?: readonly string[];
 }
 
 /** Returns the name of the visitor's lecture with an id. */

@@ -416,11 +416,14 @@ describe('the lecture running-apps', () => {
   });
 });
 
-const CHAPTERS = import.meta.glob<string>('../../../scenarios/lectures/{chapter,more}-*.yaml', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
+const CHAPTERS = import.meta.glob<string>(
+  '../../../scenarios/lectures/{chapter,more,real}-*.yaml',
+  {
+    query: '?raw',
+    import: 'default',
+    eager: true,
+  },
+);
 
 /** The answers that the explanations of each chapter's questions assume. */
 const ANSWERS = import.meta.glob<string>('../../../scenarios/answers/lectures/*.yaml', {

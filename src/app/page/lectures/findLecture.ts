@@ -1,4 +1,5 @@
 import { movedTo } from '../../../lessons/lecture/movedTo.ts';
+import { lectureOutline } from '../../../lessons/lecture/outline.ts';
 import { releasedSteps } from '../../../lessons/lecture/releasedSteps.ts';
 import type { Read } from '../../../lessons/readDocument.ts';
 import { fragmentParameters, queryParameters } from '../../base/link/address.ts';
@@ -20,13 +21,15 @@ async function findNamed(name: string, query: URLSearchParams): Promise<Read<Nam
   return 'value' in read ? { value: { name, lecture: read.value } } : read;
 }
 
-function movedLink(name: string, text: string): string | undefined {
-  const step = text.replace(
-    /^\d+/,
-    (number) => releasedSteps(name)?.[Number(number) - 1] ?? number,
-  );
-  const lecture = movedTo(name, step.split('.')[0]);
-  return lecture && `?${String(new URLSearchParams({ lecture, step }))}`;
+function movedLink({ name, lecture, numbered }: NamedLecture, text: string): string | undefined {
+  const steps = numbered ?? releasedSteps(name);
+  const step = text.replace(/^\d+/, (number) => steps?.[Number(number) - 1] ?? number);
+  const [id] = step.split('.');
+  if (lectureOutline(lecture).some((entry) => entry.step.id === id)) return undefined;
+  // A class has the steps of its chapter's lecture.
+  const chapter = readClassName(name)?.chapter;
+  const moved = movedTo(chapter ? `chapter-${chapter}` : name, id);
+  return moved && `?${String(new URLSearchParams({ lecture: moved, step }))}`;
 }
 
 /** Reads `?lecture=` or `#lecture=CODE`, and `step=`. It needs no cluster. */
@@ -42,9 +45,7 @@ export async function findLecture({
   if ('problems' in found) return found;
   const step = source.get('step') ?? '';
   const place = findPlace(found.value, step);
-  // A class has the steps of its chapter's lecture.
-  const chapter = 'problems' in place && readClassName(name)?.chapter;
-  const moved = movedLink(chapter ? `chapter-${chapter}` : name, step);
+  const moved = movedLink(found.value, step);
   if (moved) return findLecture({ search: moved, hash: '' });
   return 'value' in place ? { value: { entry: found.value, place: place.value } } : place;
 }

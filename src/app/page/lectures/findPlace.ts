@@ -8,10 +8,10 @@ import type { Place } from './Walk.ts';
  * Reads a step's id or its number from 1, with the number of a slide after a dot. A released step that
  * was dropped leads to the next one that is left.
  */
-export function findPlace({ name: lectureName, lecture }: NamedLecture, text: string): Read<Place> {
+export function findPlace(entry: NamedLecture, text: string): Read<Place> {
   const [, name = '.', slide = '1'] = /^([^.]*)(?:\.([1-9]\d*))?$/.exec(text) ?? [];
-  const ids = lectureOutline(lecture).map(({ step }) => step.id);
-  const numbered = releasedSteps(lectureName) ?? ids;
+  const ids = lectureOutline(entry.lecture).map(({ step }) => step.id);
+  const numbered = entry.numbered ?? releasedSteps(entry.name) ?? ids;
   const id = ids.includes(name) || numbered.includes(name) ? name : numbered[Number(name || 1) - 1];
   // `refusal` would bring the YAML parser into an article's first download.
   if (id === undefined) return { problems: [{ line: 0, code: 'noStep', detail: text }] };

@@ -12,7 +12,7 @@ import type { NamedLecture } from './NamedLecture.ts';
 import { isOwn, ownName } from './NamedLecture.ts';
 
 /** A lecture with its text. */
-export type LectureEntry = Required<NamedLecture>;
+export type LectureEntry = Required<Omit<NamedLecture, 'numbered'>>;
 
 /** A lecture is checked just before it is saved, and listing it must not parse it again. */
 let lastRead: { readonly source: string; readonly read: Read<Lecture> } | undefined;

@@ -14,6 +14,7 @@ import { FurtherReading } from '../lectures/FurtherReading.tsx';
 import { SlideText } from '../lectures/SlideText.tsx';
 import type { Passage } from './passages.ts';
 import { figureOf, quotedCommands } from './passages.ts';
+import { Points } from './Points.tsx';
 import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
 
@@ -120,13 +121,7 @@ export const PassageView = memo(function PassageView(props: Props) {
         )}
       </div>
       {figure && <p className="sr">{say(figure.alt)}</p>}
-      {written.kind === 'recap' && (
-        <ul>
-          {[...written.points.entries()].map(([index, point]) => (
-            <li key={index}>{say(point)}</li>
-          ))}
-        </ul>
-      )}
+      {written.kind === 'recap' && <Points points={written.points} language={language} />}
       {written.kind === 'recap' && written.link && (
         <a className="link" href={`./${written.link}`} target="_blank" rel="noreferrer">
           {t('practice')}

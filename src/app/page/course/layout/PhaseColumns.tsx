@@ -1,4 +1,4 @@
-import { BookOpen, FlaskConical, SquareTerminal, Wrench } from 'lucide-react';
+import { BookOpen, FlaskConical, Rocket, SquareTerminal, Wrench } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import './phaseColumns.css';
@@ -8,6 +8,7 @@ const ICONS = {
   predict: FlaskConical,
   practice: SquareTerminal,
   fix: Wrench,
+  build: Rocket,
 };
 
 interface Column {

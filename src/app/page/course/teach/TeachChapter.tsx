@@ -2,7 +2,7 @@ import { Plus, Printer } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { missingNeeds } from '../../../../lessons/class/courseEdits.ts';
-import { mainItems } from '../../../../lessons/course/itinerary.ts';
+import { classItems } from '../../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
 import { MAIN_PHASES } from '../../../../lessons/course/Syllabus.ts';
 import { Button } from '../../../base/kit/Button.tsx';
@@ -33,7 +33,7 @@ function Plan({ course, chapter }: Props) {
   useEffect(() => {
     void labLink(course, chapter).then((link) => setHasCode(link !== undefined));
   }, [course, chapter]);
-  const kinds = mainItems(chapter).map(({ kind }) => kind);
+  const kinds = classItems(chapter).map(({ kind }) => kind);
   if (kinds.length === 0) return t('plan.empty');
   const counted = (['lecture', 'experiment'] as const).flatMap((kind) => {
     const count = kinds.filter((other) => other === kind).length;
@@ -46,7 +46,7 @@ function Plan({ course, chapter }: Props) {
 function Actions({ course, chapter }: Props) {
   const { t } = useTranslation('teach');
   const [isBusy, setBusy] = useState(false);
-  const isEmpty = mainItems(chapter).length === 0;
+  const isEmpty = classItems(chapter).length === 0;
   const play = async (how: 'openLecture' | 'printLecture'): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
@@ -106,7 +106,8 @@ export function TeachChapter({
         </HeroButton>
       </ChapterHero>
     );
-  const columns = MAIN_PHASES.map((phase) => ({
+  const phases = MAIN_PHASES.filter((phase) => phase !== 'build' || chapter.build.length > 0);
+  const columns = phases.map((phase) => ({
     phase,
     subtitle: t(chapter[phase].length > 0 ? `time.${phase}` : 'emptyPhase'),
     content: <EditableItems course={course} list={{ chapter, phase }} />,

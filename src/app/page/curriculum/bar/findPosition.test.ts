@@ -3,7 +3,15 @@ import type { CourseItem, Syllabus } from '../../../../lessons/course/Syllabus.t
 import { findPosition } from './findPosition.ts';
 
 const DNS: CourseItem = { key: 'lesson/dns', kind: 'lesson', id: 'dns', title: 'DNS' };
-const EMPTY = { needs: [], misconceptions: [], understand: [], predict: [], fix: [], optional: [] };
+const EMPTY = {
+  needs: [],
+  misconceptions: [],
+  understand: [],
+  predict: [],
+  fix: [],
+  build: [],
+  optional: [],
+};
 
 function courseWith(id: string, ...lists: readonly CourseItem[][]): Syllabus {
   const chapters = lists.map((practice, i) => ({

@@ -1,6 +1,6 @@
 import { classLecture } from '../../../../lessons/class/classLecture.ts';
 import { readQuestions } from '../../../../lessons/class/readQuestions.ts';
-import { mainItems } from '../../../../lessons/course/itinerary.ts';
+import { classItems } from '../../../../lessons/course/itinerary.ts';
 import type { CourseItem, ItemKind, Syllabus } from '../../../../lessons/course/Syllabus.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import type { Read } from '../../../../lessons/readDocument.ts';
@@ -10,6 +10,7 @@ import { itemSource } from '../../curriculum/itemSource.ts';
 import type { NamedLecture } from '../NamedLecture.ts';
 import { readClassName } from './className.ts';
 import { labLink } from './courseLink.ts';
+import { numberedSteps } from './numberedSteps.ts';
 import { loadTexts } from '../../../base/i18n/loadTexts.ts';
 import { inLanguage, translate } from '../../../base/kit/translate.ts';
 
@@ -40,7 +41,7 @@ export async function findClass(name: string): Promise<Read<Required<NamedLectur
   const course = named && findCourse(named.course);
   const chapter = course?.chapters.find(({ id }) => id === named?.chapter);
   if (!course || !chapter) return refusal('noLecture', name, 0);
-  const all = (kind: ItemKind) => mainItems(chapter).filter((item) => item.kind === kind);
+  const all = (kind: ItemKind) => classItems(chapter).filter((item) => item.kind === kind);
   const [lectures, votes, link, headings] = await Promise.all([
     Promise.all(all('lecture').map((item) => itemSource(course, item))),
     Promise.all(all('experiment').map((item) => voteOn(course, item))),
@@ -50,5 +51,7 @@ export async function findClass(name: string): Promise<Read<Required<NamedLectur
   const labs = all('lesson').map(({ title }) => title);
   const source = classLecture({ ...chapter, lectures, votes, labs, link, headings });
   const read = readLecture(source);
-  return 'value' in read ? { value: { name, lecture: read.value, source } } : read;
+  if ('problems' in read) return read;
+  const numbered = numberedSteps(read.value, all('lecture'), lectures);
+  return { value: { name, lecture: read.value, source, numbered } };
 }
