@@ -32,8 +32,8 @@ const FileList = late(withTexts(['files'], async () => (await import('./FileList
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;
 
-/** The room for a name such as `ingress.yaml`, px. */
-const WHOLE_TAB = 96;
+/** The room for a name such as `config.yaml`, px. */
+const WHOLE_TAB = 84;
 
 /** Leads from an edited file to its draft, wherever the cluster is shown instead. */
 function DraftLink({ file }: { file: number }) {

@@ -20,7 +20,7 @@ export function NewFile({ onClose }: { onClose: () => void }) {
     revealLine(1);
   };
   return (
-    <Dialog className="fields" title={t('menu.new')} onClose={onClose}>
+    <Dialog className="new-file fields" title={t('menu.new')} onClose={onClose}>
       <NameForm action="newFile" path={path} onDone={write} onCancel={onClose} />
     </Dialog>
   );

@@ -13,6 +13,7 @@ import { scrollsToLit } from '../text/scrollsToLit.ts';
 import { useUnderlines } from '../text/underlines.ts';
 import { actAsField } from './actAsField.ts';
 import { followCaret } from './followCaret.ts';
+import { IndentKeys } from './IndentKeys.tsx';
 import { letTabLeave } from './letTabLeave.ts';
 import { LineMarks } from './LineMarks.tsx';
 import { replaceText } from './replaceText.ts';
@@ -248,7 +249,7 @@ function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: Edit
 /** Says in an empty manifest how to begin. */
 function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boolean): void {
   const { t } = useTranslation('hints');
-  const prompt = t(useProject() ? 'suggestion.begin' : 'suggestion.prompt');
+  const prompt = useProject() ? t('begin', { ns: 'editor' }) : t('suggestion.prompt');
   const placeholder = !usePredicting() && isOffered ? prompt : '';
   useEffect(() => {
     editor.current?.updateOptions({ placeholder });
@@ -338,17 +339,21 @@ export function MonacoPane({ file, from }: Props) {
   useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);
+  const project = useProject();
   const byKey = useFocusByKey(editor);
 
   return (
-    <div className="monaco-pane">
-      <div ref={host} className="overlay" />
-      <LineMarks editor={editor} />
-      {byKey && (
-        <p className="leave-hint surface" aria-hidden>
-          {t('leave')}
-        </p>
-      )}
-    </div>
+    <>
+      <div className="monaco-pane">
+        <div ref={host} className="overlay" />
+        <LineMarks editor={editor} />
+        {byKey && (
+          <p className="leave-hint surface" aria-hidden>
+            {t('leave')}
+          </p>
+        )}
+      </div>
+      {project && <IndentKeys editor={editor} />}
+    </>
   );
 }

@@ -5,6 +5,7 @@ import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
 import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
@@ -182,6 +183,7 @@ export function PlainText({ file }: { file: EditorFile }) {
     revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
+  const project = useProject();
   const coloured = file.text.length <= COLOURED_MAX;
   return (
     <div className={coloured ? 'plain-text coloured' : 'plain-text'}>
@@ -191,6 +193,7 @@ export function PlainText({ file }: { file: EditorFile }) {
           className="overlay"
           ref={field}
           aria-label={t('yamlEditor')}
+          placeholder={project ? t('begin') : undefined}
           wrap="off"
           spellCheck={false}
           autoCapitalize="off"

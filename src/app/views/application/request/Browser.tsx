@@ -18,6 +18,7 @@ import type { Visited } from './requestStore.ts';
 import {
   addressIn,
   isUnderWay,
+  namesObject,
   resultOf,
   typeAddress,
   useRequest,
@@ -81,6 +82,7 @@ function AddressBar({ journey }: { journey: Journey | undefined }) {
 function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean }) {
   const { t } = useTranslation('request');
   const hasAddress = useRequest((s) => s.addresses.length > 0);
+  const isOfObject = useRequest(namesObject);
   const past = useRequest(whyPast);
   const inLesson = useLessonOpen();
   if (waits) return <div className="browser-skeleton" />;
@@ -102,7 +104,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
     );
   }
   if (visited) return <BrowserPage visited={visited} />;
-  if (hasAddress) return <p className="dim">{t('page.start')}</p>;
+  if (hasAddress) return <p className="dim">{t(isOfObject ? 'page.open' : 'page.start')}</p>;
   return (
     <p className="dim">
       {t('page.nothing')} {!inLesson && t('page.add')}
@@ -143,6 +145,7 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
   const { t } = useTranslation('request');
   const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
+  const isOfObject = useRequest(namesObject);
   const visited = useRequest((s) => s.visited);
   const own = visited && 'journey' in visited ? visited.journey : undefined;
   const waits = useRequest((s) => s.sending === 'browser' || (s.journey === own && isUnderWay(s)));
@@ -165,6 +168,7 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
       className="browser-window surface"
       data-id="browser"
       hidden={!isNeeded}
+      data-forwarded={isOfObject || undefined}
       data-unused={isUnused || undefined}
       aria-label={t('browser.name')}
       onClickCapture={showNow}
@@ -174,7 +178,7 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
         <p>
           <Globe {...ICON} />
           <b>{t('browser')}</b>
-          <span className="dim">{t('browser.outside')}</span>
+          <span className="dim">{isOfObject ? 'port-forward' : t('browser.outside')}</span>
         </p>
         <AddressBar journey={shown?.address === address ? shown.journey : undefined} />
       </header>

@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Journey, JourneyAnswer, OutsideAddress } from '../../../../protocol/journey.ts';
+import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import { createPinnable } from '../../../base/kit/pinnable.ts';
 
 /** How a request of the browser ended. One through a port-forward has no stops, and so no journey. */
@@ -57,6 +58,11 @@ export const useRequest = createPinnable<RequestState>(() => ({
 /** Returns the text of the address bar. */
 export function addressIn({ typed, repeated, addresses }: RequestState): string {
   return typed ?? repeated ?? addresses[0]?.address ?? '';
+}
+
+/** Returns whether the address bar names an object, to which a port-forward leads. */
+export function namesObject(state: RequestState): boolean {
+  return objectAddress(addressIn(state)) !== undefined;
 }
 
 /** Returns whether the dot has stops ahead of it. */

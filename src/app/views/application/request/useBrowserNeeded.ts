@@ -1,6 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useLessonOpen, useProjectAddress } from '../../../base/stores/lessonStore.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { isOpenToOutside } from '../diagram/layout/units.ts';
@@ -27,5 +27,7 @@ export function useBrowserNeeded(isLow: boolean, draft: Application | undefined)
     (s) =>
       s.addresses.length > 0 || s.sending === 'browser' || (s.visited ?? s.cover) !== undefined,
   );
-  return useBrowserRequested() || !(isInLesson || isLow) || hasEntrance || isInUse;
+  // In a writing lesson, it must not push the draft down when the first entrance is typed.
+  const isAwaited = useProjectAddress() !== '';
+  return useBrowserRequested() || !(isInLesson || isLow) || hasEntrance || isInUse || isAwaited;
 }
