@@ -46,7 +46,12 @@ export function draftRepair(
   const isNew = details.run.applied.some(({ key, before }) => key === problem.object && !before);
   const { remedy, button } =
     (isNew && problem.remedy.do === 'line' && problem.remedy.inDraft) || problem;
-  const file = (): EditorFile => activeFile(useEditor.getState());
+  const { versions, front } = details.input;
+  const versionWith = (key: string) =>
+    versions.find(({ document }) => documentWith([document], key));
+  // The file in front may be one that Apply leaves out.
+  const target = (versionWith(problem.object) ?? versions[0])?.file.id ?? front;
+  const file = (): EditorFile => activeFile({ ...useEditor.getState(), active: target });
   if (remedy.do === 'install') return { do: 'proposeAddon', addon: remedy.addon };
   if (remedy.do === 'create' && /\.ya?ml$/.test(file().name))
     return {
@@ -55,8 +60,7 @@ export function draftRepair(
       act: () => addOnce(file(), newDocument(remedy.manifest)),
     };
   if (remedy.do !== 'edit') return undefined;
-  const { versions, front } = details.input;
-  const version = versions.find(({ document }) => documentWith([document], remedy.object));
+  const version = versionWith(remedy.object);
   if (version?.document.brokenAt !== 0) return undefined;
   const edit = (text: string): string =>
     details.run.withKinds(() => edited(text, remedy, details)) ?? text;

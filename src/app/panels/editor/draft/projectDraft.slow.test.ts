@@ -230,6 +230,26 @@ describe("a writing lesson's folder", { timeout: 60_000 }, () => {
     expect(fileNames()).toEqual(['shop/web.yaml', 'shop/cart.yml']);
   });
 
+  it('keeps its own name, and lets a file be taken out on purpose', () => {
+    expect(renamePath('shop/', 'store')).toEqual({ problem: 'project' });
+    writeFile('shop/old.yaml', POD);
+    expect(renamePath('shop/old.yaml', 'old.txt')).toEqual({ path: 'shop/old.txt' });
+    expect(renamePath('shop/old.txt', 'blog/old.yaml')).toEqual({ path: 'blog/old.yaml' });
+    expect(outsideProject(useEditor.getState())).toBeUndefined();
+  });
+
+  it('gets a missing object beside its user, and not in a file outside', async () => {
+    await edit(`${POD}    envFrom:\n    - configMapRef:\n        name: colors\n`);
+    activateFile(writeFile('notes.yaml', ''));
+    await settle();
+    const { repair } = findings().problems[0]!;
+    if (repair?.do === 'act') repair.act();
+    expect(useEditor.getState().files.map(({ text }) => text.includes('kind: ConfigMap'))).toEqual([
+      true,
+      false,
+    ]);
+  });
+
   it('takes in a file from outside, in place of a blank one only', async () => {
     for (const text of [POD, SERVICE]) {
       writeFile('web.yaml', text);

@@ -11,12 +11,12 @@ import { noteFileWork } from '../../../base/stores/workStore.ts';
 import { fileNames } from '../opening/fileContents.ts';
 import { covers, foldersAbove } from './fileRows.ts';
 import { closeFilesNotes } from './filesNotes.ts';
-import { pathForNew } from './projectFolder.ts';
+import { pathForTyped, projectFolder } from './projectFolder.ts';
 
 /** The path that a file or a folder has got, or why the typed name cannot be used. */
 export type Named =
   | { readonly path: string }
-  | { readonly problem: 'empty' | 'invalid' | 'long' | 'taken' | 'notFolder' | 'full' };
+  | { readonly problem: 'empty' | 'invalid' | 'long' | 'taken' | 'notFolder' | 'full' | 'project' };
 
 /** The longest name of a file or a folder that the usual file systems accept. */
 const NAME_MAX = 255;
@@ -40,7 +40,7 @@ function checkName(typed: string, others: readonly string[]): Named {
 export function createFile(typed: string): Named {
   const names = fileNames();
   if (names.length >= MAX_FILES) return { problem: 'full' };
-  const named = checkName(pathForNew(typed), names);
+  const named = checkName(pathForTyped(typed), names);
   if ('path' in named) activateFile(writeFile(named.path, ''));
   return named;
 }
@@ -49,10 +49,11 @@ export function createFile(typed: string): Named {
 export function renamePath(from: string, typed: string): Named {
   const isFolder = from.endsWith('/');
   const others = fileNames().filter((name) => !covers(from, name));
-  const named = checkName(isFolder ? typed.replace(/\/$/, '') : pathForNew(typed), others);
+  const named = checkName(isFolder ? typed.replace(/\/$/, '') : pathForTyped(typed), others);
   if ('problem' in named) return named;
   const path = isFolder ? `${named.path}/` : named.path;
   if (path === from) return { path };
+  if (from === projectFolder()) return { problem: 'project' };
   const moved = (name: string): string =>
     covers(from, name) ? path + name.slice(from.length) : name;
   const { files, binaries, verdicts } = useEditor.getState();

@@ -8,7 +8,9 @@ import { isInProject, pathForNew } from './projectFolder.ts';
 
 /** Returns the name of a manifest that has a tab, and that a writing lesson's Apply leaves out. */
 export function outsideProject(state: ReturnType<typeof useEditor.getState>): string | undefined {
-  return [activeFile(state), ...state.files].find(
+  // A file in another folder, or with another extension, was probably put there on purpose.
+  const loose = state.files.filter(({ name }) => !name.includes('/'));
+  return [activeFile(state), ...loose].find(
     (file) => !file.isClosed && !isInProject(file.name) && file.text !== '' && isManifest(file),
   )?.name;
 }

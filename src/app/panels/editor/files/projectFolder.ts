@@ -43,3 +43,10 @@ export function pathForDropped(path: string): string {
 export function shortName(name: string): string {
   return isInProject(name) ? baseName(name) : name;
 }
+
+/** Adds the folder and the extension that a typed name lacks in a writing lesson. */
+export function pathForTyped(typed: string): string {
+  const hasExtension = /\.\w+\s*$/.test(typed);
+  if (!['', projectFolder()].includes(folderPrefix(typed))) return typed;
+  return hasExtension ? projectFolder() + baseName(typed) : pathForNew(typed);
+}
