@@ -15,9 +15,10 @@ export const ProjectStart = late(
 
 export const SolutionFiles = late(async () => (await import('./SolutionFiles.tsx')).SolutionFiles);
 
-/** Fetches what a writing lesson shows from its start. */
+/** Fetches the parts of a writing lesson, so that none moves the task's text when it arrives. */
 export async function prepareProject(entry: Entry | undefined): Promise<void> {
-  if (entry?.lesson.project) await Promise.all([Example.prepare(), ProjectStart.prepare()]);
+  if (entry?.lesson.project)
+    await Promise.all([Example, ProjectStart, SolutionFiles].map((part) => part.prepare()));
 }
 
 /** Downloads the learner's files. */

@@ -1,0 +1,55 @@
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { strFromU8, unzipSync } from 'fflate';
+import { test } from '../../fixtures/diskTest.ts';
+import { EditorPanel } from '../../fixtures/EditorPanel.ts';
+import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+
+const POD = `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+spec:
+  containers:
+    - name: mine
+      image: stefanprodan/podinfo:6.14.0
+`;
+
+test("the learner's files survive a restart, a reset and the reference files, and are downloaded", async ({
+  page: first,
+  openBrowser,
+}) => {
+  await first.goto('/?lang=en&lesson=write-pod');
+  await expect(new TaskStrip(first).part('example')).toContainText('kind: Pod');
+  await new EditorPanel(first).paste(POD);
+  await expect(first.getByText('not applied yet')).toBeVisible();
+  await new EditorPanel(first).apply.click();
+  await new TaskStrip(first).expectPhase('done');
+
+  const page = await openBrowser('restarted');
+  const [task, editor] = [new TaskStrip(page), new EditorPanel(page)];
+  // The lesson in between, which writes the Deployment, is skipped.
+  await page.goto('/?lang=en&lesson=write-service');
+  await task.part('start-failure').getByRole('button', { name: 'Use the reference files' }).click();
+  await expect(editor.region).toContainText('Deployment');
+  await task.press('undo-reset');
+  await expect(editor.region).toContainText('mine');
+
+  await editor.paste('ruined');
+  await task.press('reset');
+  await task.region.getByRole('button', { name: 'Keep mine' }).click();
+  await task.press('hint');
+  await page.reload();
+  await expect(task.part('hint-text')).toBeVisible();
+  await expect(task.part('start-failure')).toHaveCount(0);
+
+  await task.press('menu');
+  const [download] = await Promise.all([page.waitForEvent('download'), task.press('download')]);
+  const zip = unzipSync(readFileSync(await download.path()));
+  expect(strFromU8(zip['shop/web.yaml']!)).toBe(POD);
+  expect(strFromU8(zip['README.md']!)).toContain('kubectl apply -f shop/');
+
+  await task.press('help');
+  await task.press('reset-solve');
+  await task.expectPhase('done');
+});
