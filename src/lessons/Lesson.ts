@@ -110,7 +110,7 @@ const step = v.pipe(
   v.check((s) => s.scheduler === undefined || s.mode === 'ipvs', 'missing mode: ipvs'),
 );
 
-const SOURCES = ['get', 'ready', 'run', 'request', 'load', 'sent'];
+const SOURCES = ['get', 'ready', 'run', 'request', 'load', 'sent', 'inFiles'];
 const check = v.pipe(
   v.strictObject({
     get: v.optional(target),
@@ -123,6 +123,7 @@ const check = v.pipe(
     host: v.optional(words),
     load: v.optional(address),
     sent: v.optional(pattern),
+    inFiles: v.optional(list(target)),
     response: v.optional(pattern),
     cel: v.optional(parsedBy(compileExpression)),
     jsonpath: v.optional(parsedBy((t) => new JsonPath(t))),

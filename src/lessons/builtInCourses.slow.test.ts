@@ -37,7 +37,10 @@ function textsOf({ title, about, tasks }: Lesson): readonly (Text | undefined)[]
     text,
     after,
     ...hints,
-    ...check.flatMap((c) => (c.found ? [c.label, c.found] : [c.label])),
+    // The generated label of `inFiles` is the same in every lesson.
+    ...check
+      .filter((c) => c.label ?? !c.inFiles)
+      .flatMap((c) => (c.found ? [c.label, c.found] : [c.label])),
     ...warnings.map((w) => w.text),
     ...(question
       ? [question.text, ...question.options.flatMap((o) => (o.text ? [o.text] : []))]
@@ -140,7 +143,10 @@ async function playAtRandom(lesson: Lesson, random: Prng): Promise<void> {
   const world = new LessonWorld();
   let attempt = await world.open(lesson);
   const pick = <T>(list: readonly T[]): T => list[random.int(list.length)]!;
-  const files = ['deployment', ...lesson.tasks.flatMap((t) => t.open ?? [])];
+  const files = [
+    'deployment',
+    ...lesson.tasks.flatMap((t) => (lesson.project ? [] : (t.open ?? []))),
+  ];
   const { order, transport } = world;
   const context = {
     order,
@@ -211,7 +217,7 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
       if (en.endsWith('.')) expect(ko).toMatch(/[가-힣]/);
     }
     expect(lesson.domains).not.toEqual([]);
-    expect([2, 3, 4, 5, 6]).toContain(lesson.minutes);
+    expect(lesson.project ? [5, 6, 7, 10, 30] : [2, 3, 4, 5, 6]).toContain(lesson.minutes);
   });
 });
 

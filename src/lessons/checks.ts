@@ -85,7 +85,7 @@ export function kindsOf({ start, tasks }: Lesson): readonly string[] {
 
 /** Returns the kinds of the objects that some checks read. */
 export function kindsRead(checks: readonly (Check | undefined)[]): readonly string[] {
-  const targets = checks.flatMap((c) => c?.get ?? c?.ready ?? []);
+  const targets = checks.flatMap((c) => c?.get ?? c?.ready ?? c?.inFiles ?? []);
   return [...new Set(targets.map((t) => kindNamed(t.split('/')[0]!).kind))];
 }
 
@@ -176,10 +176,19 @@ function sendRequest(
   });
 }
 
+async function readInFiles(targets: readonly string[], context: CheckContext): Promise<Source> {
+  // Most lessons can be shown without the code that compares manifests.
+  const { filesFinding } = await import('./inFiles.ts');
+  const needed = targets.flatMap((target) => readObjects(target, {}, context).items!);
+  const finding = await filesFinding(needed, context.files, context.order);
+  return { ok: !finding, output: '', ...(finding && { finding }) };
+}
+
 async function readSource(check: Check, context: CheckContext): Promise<Source> {
   const { get = check.ready, run, request, load, sent } = check;
   const { vars, scene } = context;
   if (get) return readObjects(get, check, context);
+  if (check.inFiles) return readInFiles(check.inFiles, context);
   if (load) return readLoad(fill(load, vars), scene);
   if (request) return sendRequest(fill(request, vars), check, context);
   if (run)
@@ -270,6 +279,7 @@ function sourceFinding(check: Check, source: Source, { scene, vars }: CheckConte
   }
   if (check.request) return ok ? { code: 'answers' } : requestFinding(source.output);
   if (check.run) return ok ? { code: 'succeeded' } : commandFinding(source.output);
+  if (check.inFiles) return { code: 'false' };
   return { code: ok ? 'sent' : 'unsent' };
 }
 

@@ -38,6 +38,13 @@ export interface Finding {
     | 'unsent'
     | 'unanswered'
     | 'sent'
+    | 'blankFiles'
+    | 'brokenFile'
+    | 'onlyInFile'
+    | 'inNoFile'
+    | 'twice'
+    | 'unapplied'
+    | 'byCommand'
     | 'value'
     | 'unset'
     | 'false'
@@ -90,12 +97,15 @@ export function requestFinding(output: string): Finding {
   if (exit === '7') return { code: 'refused' };
   if (exit === '28') return { code: 'timeout' };
   if (exit === '22') return { code: 'status', values: { status: message.slice(-3) } };
-  return { code: 'failed', values: { output: excerpt(output) } };
+  return commandFinding(output);
 }
 
 /** Describes a failed command by its output. */
 export function commandFinding(output: string): Finding {
-  const hasNoContainer = /container not found|does not have a host assigned/.test(output);
+  const [, name] = /^Error from server \(NotFound\): \S+ "(.+)" not found$/.exec(output) ?? [];
+  if (name) return { code: 'missing', values: { name } };
+  const hasNoContainer =
+    /container not found|does not have a host assigned|pod is not running/.test(output);
   return hasNoContainer
     ? { code: 'noContainer' }
     : { code: 'failed', values: { output: excerpt(output) } };

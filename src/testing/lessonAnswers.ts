@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parse } from 'yaml';
-import type { Lesson, Step } from '../lessons/Lesson.ts';
+import type { Lesson, Step, Task } from '../lessons/Lesson.ts';
 import { PARTS } from '../lessons/Lesson.ts';
 
 const SCENARIOS = join(import.meta.dirname, '../scenarios');
@@ -26,23 +26,45 @@ export interface TaskAnswers {
   readonly wrong: readonly Answer[];
 }
 
-function editStep({ edit, replace }: v.InferOutput<typeof EDIT>, { files }: Lesson): Step {
-  let text = files[edit] ?? readFileSync(join(SCENARIOS, `templates/${edit}.yaml`), 'utf8');
-  for (const [from, to] of Object.entries(replace)) {
-    if (!text.includes(from)) throw new Error(`${edit} does not contain ${from}`);
-    text = text.replace(from, () => to);
-  }
-  return { run: `kubectl apply -f - <<'END'\n${text.trim()}\nEND` };
+/** Replaces the first occurrence of each key by its value. Throws if there is none. */
+export function replaced(original: string, replace: Readonly<Record<string, string>>): string {
+  return Object.entries(replace).reduce((text, [from, to]) => {
+    if (!text.includes(from)) throw new Error(`${from} is not in ${text}`);
+    return text.replace(from, () => to);
+  }, original);
 }
 
-function answersIn(byName: Readonly<Record<string, unknown>>, lesson: Lesson): readonly Answer[] {
+/** Returns the commands that write some files. */
+export function writeSteps(files: Task['writes'] = {}): readonly Step[] {
+  return Object.entries(files).map(([name, text]) => ({
+    run: `cat > ${name} <<'END'\n${text.trim()}\nEND`,
+  }));
+}
+
+function editSteps(
+  { edit, replace }: v.InferOutput<typeof EDIT>,
+  { files, tasks }: Lesson,
+  task: string,
+): readonly Step[] {
+  const { writes, solution } = tasks.find(({ id }) => id === task)!;
+  if (writes)
+    return [...writeSteps({ ...writes, [edit]: replaced(writes[edit]!, replace) }), ...solution];
+  const text = files[edit] ?? readFileSync(join(SCENARIOS, `templates/${edit}.yaml`), 'utf8');
+  return [{ run: `kubectl apply -f - <<'END'\n${replaced(text, replace).trim()}\nEND` }];
+}
+
+function answersIn(
+  byName: Readonly<Record<string, unknown>>,
+  lesson: Lesson,
+  task: string,
+): readonly Answer[] {
   const stepOf = (step: unknown): unknown => {
     if (typeof step === 'string') return { run: step };
-    return v.is(EDIT, step) ? editStep(step, lesson) : step;
+    return v.is(EDIT, step) ? editSteps(step, lesson, task) : step;
   };
   return Object.entries(byName).map(([name, steps]) => [
     name,
-    v.parse(v.array(PARTS.step), [steps].flat().map(stepOf)),
+    v.parse(v.array(PARTS.step), [steps].flat().flatMap(stepOf)),
   ]);
 }
 
@@ -53,7 +75,7 @@ export function lessonAnswers(lesson: Lesson): Readonly<Record<string, TaskAnswe
   return Object.fromEntries(
     Object.entries(file).map(([task, { observed, right, wrong }]) => [
       task,
-      { observed, right: answersIn(right, lesson), wrong: answersIn(wrong, lesson) },
+      { observed, right: answersIn(right, lesson, task), wrong: answersIn(wrong, lesson, task) },
     ]),
   );
 }

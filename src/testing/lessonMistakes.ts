@@ -3,7 +3,7 @@ import type { Attempt } from '../lessons/Attempt.ts';
 import type { Step } from '../lessons/Lesson.ts';
 import { runSteps } from '../lessons/steps.ts';
 import { fill } from '../lessons/variables.ts';
-import { lessonAnswers } from './lessonAnswers.ts';
+import { lessonAnswers, writeSteps } from './lessonAnswers.ts';
 import type { LessonWorld } from './LessonWorld.ts';
 
 /** Takes steps as a learner does: the attempt is not told, and a failure stops nothing. */
@@ -25,8 +25,9 @@ export async function takeSteps(
 /** Returns the solution of the open task, with each manifest and variable written out in its command. */
 export async function typedSolution(attempt: Attempt): Promise<readonly Step[]> {
   const { index, vars } = await attempt.unchecked();
+  const { writes, solution } = attempt.lesson.tasks[index]!;
   return Promise.all(
-    attempt.lesson.tasks[index]!.solution.map(async (step) => {
+    [...writeSteps(writes), ...solution].map(async (step) => {
       if (step.apply)
         return { run: `kubectl apply -f - <<'END'\n${await attempt.manifest(step.apply)}\nEND` };
       return step.run ? { run: fill(step.run, vars) } : step;

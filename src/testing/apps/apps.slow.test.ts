@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, expect, it } from 'vitest';
+import { BUILT_IN_COURSES } from '../../lessons/builtInCourses.ts';
 import { evaluate } from '../../lessons/checks.ts';
+import { referenceFiles, setProjectFiles } from '../../lessons/project.ts';
 import { LessonWorld } from '../LessonWorld.ts';
 
 const PAGE = '-A Mozilla/5.0 shop.example.com';
@@ -29,19 +30,22 @@ async function check(request: string) {
 const problems = async () => (await world.order({ ask: 'problems' })).map(({ id }) => id);
 
 beforeAll(() => {
-  for (const name of ['shop.yaml', 'blog.yaml'])
-    world.files.write(name, readFileSync(new URL(name, import.meta.url), 'utf8'));
+  const lessons = BUILT_IN_COURSES.flatMap((course) => course.lessons);
+  for (const project of ['shop', 'blog']) {
+    const last = lessons.findLast((lesson) => lesson.project === project)!;
+    setProjectFiles(world.files, project, referenceFiles(last, last.tasks.length));
+  }
 });
 
 beforeEach(async () => {
   world.boot({ cluster: 'small', seed: 1 });
   await change(
-    'minikube addons enable ingress && minikube addons enable metrics-server && kubectl apply -f shop.yaml -f blog.yaml',
+    'minikube addons enable ingress && minikube addons enable metrics-server && kubectl apply -f shop/ -f blog/',
   );
 });
 
 it('the shop shows its message on its color, and both stay data', async () => {
-  expect(await curl(PAGE)).toMatch(/^200 .*#08735a.*<h1>Corner Books is open<.*Pod web-.*v6.14.1/s);
+  expect(await curl(PAGE)).toMatch(/^200 .*teal.*<h1>Corner Books<.*Pod web-.*v6.14.1/s);
   expect(await problems()).toEqual([]);
   await change(`kubectl set env deploy/web 'PODINFO_UI_MESSAGE=<i>&' 'PODINFO_UI_COLOR=red"><p>'`);
   expect(await curl(PAGE)).toContain(
@@ -50,7 +54,7 @@ it('the shop shows its message on its color, and both stay data', async () => {
 });
 
 it('a probe on a misspelled path fails', async () => {
-  await change('sed s/readyz/redy/ shop.yaml | kubectl apply -f -');
+  await change('sed s/readyz/redy/ shop/web.yaml | kubectl apply -f -');
   expect((await world.run('kubectl get events')).output).toContain(
     'Readiness probe failed: HTTP probe failed with statuscode: 404',
   );

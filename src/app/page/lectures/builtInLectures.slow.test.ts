@@ -5,6 +5,7 @@ import { stringsIn } from '../../../lessons/readLesson.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { fieldsIn, fieldsToQuote } from '../../../testing/writtenFields.ts';
 import type { Choices } from '../../../lessons/experiment/Experiment.ts';
 import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
@@ -432,20 +433,6 @@ const ANSWERS = import.meta.glob<string>('../../../scenarios/answers/lectures/*.
   eager: true,
 });
 
-/** What the shop and the blog need from each chapter. */
-const FIELDS: Readonly<Record<string, string>> = {
-  'chapter-pods': 'apiVersion kind metadata spec containers image ports containerPort env value',
-  'chapter-controllers': 'apiVersion replicas selector matchLabels template labels',
-  'chapter-services': 'apiVersion selector ports port targetPort',
-  'chapter-updates': 'readinessProbe livenessProbe httpGet path tcpSocket strategy type',
-  'chapter-config': 'apiVersion data envFrom configMapRef stringData valueFrom secretKeyRef key',
-  'chapter-ingress': 'apiVersion rules host http paths pathType backend service number',
-  'chapter-resources':
-    'requests limits cpu memory scaleTargetRef minReplicas maxReplicas metrics averageUtilization',
-  'chapter-storage': 'accessModes storage volumeMounts mountPath persistentVolumeClaim claimName',
-  'chapter-security': 'apiVersion podSelector matchLabels ingress from ports port',
-};
-
 describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (entry) => {
   let slides: Slides;
   beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
@@ -464,8 +451,8 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
       .flatMap(([first]) => first!.evidence ?? [])
       .flatMap(({ is, rows }) => (is === 'yaml' ? rows.map(({ text }) => ` ${text}`) : []))
       .join('\n');
-    const needed = FIELDS[entry.lecture.id]?.split(' ') ?? [];
-    expect(needed.filter((field) => !quoted.includes(` ${field}:`))).toEqual([]);
+    const shown = fieldsIn(quoted);
+    expect(fieldsToQuote(entry.lecture.id).filter((field) => !shown.includes(field))).toEqual([]);
     expect(quoted).not.toMatch(/\{ ?\w+:/);
   });
 });

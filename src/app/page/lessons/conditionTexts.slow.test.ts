@@ -56,6 +56,16 @@ const CASES = [
     'You have sent a request like curl',
     'You have not sent a matching request in this task.',
   ],
+  [
+    'inFiles: [services]',
+    'Your files match the cluster',
+    'The Service web is in no file. Write it in one, or delete it with kubectl.',
+  ],
+  [
+    'request: deployment/none:80',
+    'A request to deployment/none:80 succeeds',
+    'none does not exist.',
+  ],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],
   ['get: cm/none, jsonpath: "{.data}", label: L, found: F', 'L', 'none does not exist.'],
   ['run: echo, equals: b, label: L, found: "${{ value }}"', 'L', 'No value is set.'],

@@ -33,6 +33,7 @@ function objectsPhrase(check: Check, name: string, t: Translate<'lessons'>): str
 function sourcePhrase(check: Check, t: Translate<'lessons'>): string {
   const { get = check.ready, run, request, from, host, load, sent, fails } = check;
   if (get) return objectsPhrase(check, get, t);
+  if (check.inFiles) return t(fails ? 'label.notInFiles' : 'label.inFiles');
   if (load) return t(fails ? 'label.loadFails' : 'label.load', { address: literal(load) });
   if (sent !== undefined)
     return t(fails ? 'label.notSent' : 'label.sent', { pattern: literal(sent) });

@@ -56,10 +56,7 @@ tasks:
         label:
           en: The Deployment `web` is ready
           ko: Deployment `web`이 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1
@@ -156,10 +153,7 @@ tasks:
         found:
           en: It was last applied with `replicas`.
           ko: 마지막으로 적용한 Deployment에 `replicas`가 있습니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web, hpa/web]
     within: 2m
     writes:
       shop/autoscaler.yaml: |
@@ -267,10 +261,7 @@ tasks:
         found:
           en: It has ${{ value }}.
           ko: 현재 ${{ value }}개입니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web, hpa/web]
     within: 3m
     solution:
       - run: kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.2; do wget -qO- web; done"

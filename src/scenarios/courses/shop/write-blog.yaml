@@ -76,7 +76,7 @@ tasks:
         label:
           en: '**blog.example.com opens the blog**'
           ko: '**blog.example.com으로 접속됩니다**'
-      - run: kubectl diff -f blog/
+      - inFiles: [deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
         label:
           en: '**Everything is in your files**'
           ko: '**모든 내용이 파일에 있습니다**'

@@ -75,10 +75,7 @@ tasks:
         label:
           en: Its strategy is `Recreate`
           ko: 배포 전략이 `Recreate`입니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/cart, pvc/cart]
     writes:
       shop/cart.yaml: |
         apiVersion: apps/v1
@@ -187,10 +184,7 @@ tasks:
         label:
           en: The item is still in the cart
           ko: 장바구니에 상품이 남아 있습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/cart, pvc/cart]
     solution:
       - run: kubectl rollout restart deployment cart
     after:

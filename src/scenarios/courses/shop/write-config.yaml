@@ -56,10 +56,7 @@ tasks:
         found:
           en: One is missing. Check the keys. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
           ko: 빠진 값이 있으니 키를 확인하세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web, configmaps]
     writes:
       shop/config.yaml: |
         apiVersion: v1
@@ -170,10 +167,7 @@ tasks:
         label:
           en: The Deployment `cart` is ready
           ko: Deployment `cart`가 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/cart, service/cart, secret/cart]
     writes:
       shop/config.yaml: |
         apiVersion: v1
@@ -229,10 +223,7 @@ tasks:
         found:
           en: It cannot log in. Check the URL, and that `PASSWORD` is above it.
           ko: 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지 확인하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployments, configmaps, secrets]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1

@@ -63,10 +63,7 @@ tasks:
         found:
           en: The container gets no `PODINFO_UI_MESSAGE`.
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1
@@ -114,10 +111,7 @@ tasks:
         label:
           en: The Deployment `web` is ready
           ko: Deployment `web`이 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     solution:
       - run: kubectl apply -f shop/
       - run: kubectl delete pod web --ignore-not-found --wait=false

@@ -57,10 +57,7 @@ tasks:
         label:
           en: Every path reaches your shop
           ko: 모든 경로가 쇼핑몰로 연결됩니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [services, ingresses]
     writes:
       shop/ingress.yaml: |
         apiVersion: networking.k8s.io/v1

@@ -44,10 +44,7 @@ tasks:
         found:
           en: Its image is `${{ value }}`.
           ko: 현재 이미지는 `${{ value }}`입니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [pod/web]
     writes:
       shop/web.yaml: |
         apiVersion: v1
@@ -91,10 +88,7 @@ tasks:
         found:
           en: The container gets no `PODINFO_UI_MESSAGE`.
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [pod/web]
     writes:
       shop/web.yaml: |
         apiVersion: v1

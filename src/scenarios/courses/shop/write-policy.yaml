@@ -76,10 +76,7 @@ tasks:
         found:
           en: It gets no answer. Select only the cart’s Pod.
           ko: 응답이 없습니다. 장바구니의 Pod만 선택하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployments, networkpolicies]
     writes:
       shop/policy.yaml: |
         apiVersion: networking.k8s.io/v1

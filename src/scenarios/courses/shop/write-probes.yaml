@@ -63,10 +63,7 @@ tasks:
         label:
           en: The Deployment `web` is ready
           ko: Deployment `web`이 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1
@@ -133,10 +130,7 @@ tasks:
         found:
           en: The image is `${{ value }}`.
           ko: 현재 이미지는 `${{ value }}`입니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1

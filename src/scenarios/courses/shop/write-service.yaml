@@ -50,10 +50,7 @@ tasks:
         found:
           en: No Pod answers. Check `selector` and `targetPort`.
           ko: 응답하는 Pod가 없습니다. `selector`와 `targetPort`를 확인하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web, service/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1

@@ -1,0 +1,15 @@
+blog:
+  right:
+    a host with its port: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db:3306' } }
+  wrong:
+    another user: { edit: blog/blog.yaml, replace: { 'value: blog': 'value: other' } }
+    another database: { edit: blog/db.yaml, replace: { 'value: wordpress': 'value: blog' } }
+    no root password: { edit: blog/db.yaml, replace: { MARIADB_RANDOM_ROOT_PASSWORD: RANDOM } }
+    another port: { edit: blog/db.yaml, replace: { 'port: 3306': 'port: 80' } }
+    no readiness probe: { edit: blog/blog.yaml, replace: { readinessProbe: livenessProbe } }
+    one path: { edit: blog/blog.yaml, replace: { Prefix: Exact } }
+    the password spelled out:
+      edit: blog/blog.yaml
+      replace:
+        WORDPRESS_DB_PASSWORD: "WORDPRESS_DB_PASSWORD\n              value: practice-only\n            - name: UNUSED"
+    a file is gone: [{ edit: blog/db.yaml, replace: {} }, rm blog/db.yaml]

@@ -1,0 +1,17 @@
+claim:
+  right:
+    a trailing slash: { edit: shop/cart.yaml, replace: { /data: /data/ } }
+  wrong:
+    another folder: { edit: shop/cart.yaml, replace: { /data: /cart } }
+    a rolling update: { edit: shop/cart.yaml, replace: { Recreate: RollingUpdate } }
+    another claim: { edit: shop/cart.yaml, replace: { 'claimName: cart': 'claimName: data' } }
+fill:
+  right:
+    from outside: curl -s -d pen shop.example.com/cache/cart
+  wrong:
+    only a look: kubectl exec deploy/web -- curl -s web/cache/cart
+replace:
+  right:
+    delete the Pod: kubectl delete pod -l app=cart --wait=false
+  wrong:
+    the other Deployment: kubectl rollout restart deployment web

@@ -1,0 +1,29 @@
+settings:
+  right:
+    a corrected key and a restart:
+      - { edit: shop/config.yaml, replace: { UI_COLOR: COLOR } }
+      - wait: 20s
+      - { edit: shop/config.yaml, replace: { teal: '"#08735a"' } }
+      - kubectl rollout restart deployment web
+  wrong:
+    a color that is a comment: { edit: shop/config.yaml, replace: { teal: '#08735a' } }
+    the variable stays:
+      edit: shop/web.yaml
+      replace:
+        { 'envFrom:': "env: [{ name: PODINFO_UI_MESSAGE, value: Books }]\n          envFrom:" }
+password:
+  right:
+    base64: { edit: shop/config.yaml, replace: { stringData: data, practice-only: Ym9va3M= } }
+  wrong:
+    another key: { edit: shop/config.yaml, replace: { 'password:': 'PASSWORD:' } }
+    only a command:
+      - kubectl create secret generic cart --from-literal=password=books
+      - kubectl apply -f shop/
+cart:
+  right:
+    the full host name:
+      { edit: shop/web.yaml, replace: { '@cart': '@cart.default.svc.cluster.local' } }
+  wrong:
+    the password spelled out: { edit: shop/web.yaml, replace: { $(PASSWORD): practice-only } }
+    braces: { edit: shop/web.yaml, replace: { $(PASSWORD): '${PASSWORD}' } }
+    another port: { edit: shop/web.yaml, replace: { 'cart:6379': 'cart:80' } }
