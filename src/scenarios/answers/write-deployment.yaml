@@ -14,4 +14,5 @@ old-pod:
     the Deployment: kubectl delete deployment web --wait=false
     it is still in a file:
       - kubectl run web --image=stefanprodan/podinfo:6.14.0 --dry-run=client -o yaml > shop/pod.yaml
-      - kubectl delete pod web
+      - kubectl delete pod web --wait=false
+      - wait: 5s

@@ -11,5 +11,6 @@ name:
   wrong:
     a misspelled variable: { edit: shop/web.yaml, replace: { UI_MESSAGE: MESSAGE } }
     only commands:
-      - kubectl delete pod web
+      - kubectl delete pod web --wait=false
+      - wait: 5s
       - kubectl run web --image=stefanprodan/podinfo:6.14.0 --env=PODINFO_UI_MESSAGE=Books

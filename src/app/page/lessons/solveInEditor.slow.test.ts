@@ -43,7 +43,7 @@ const litText = (): readonly string[] =>
 
 async function openTask(attempt: Attempt, index: number): Promise<void> {
   const { open } = attempt.lesson.tasks[index]!;
-  if (open && isInFolder(open)) activateFileNamed(open);
+  if (open && isInFolder(open, attempt.lesson.project)) activateFileNamed(open);
   else if (open) openFile(open, await attempt.manifest(open));
 }
 

@@ -15,9 +15,9 @@ start:
     - run: minikube addons enable ingress
     - run: minikube addons enable metrics-server
     - image: stefanprodan/podinfo:6.14.0
-      description: cpu=100ms
+      description: cpu=40ms
     - image: stefanprodan/podinfo:6.14.1
-      description: cpu=100ms
+      description: cpu=40ms
     - wait: 20s
   check:
     - ready: deployment/web
@@ -236,8 +236,8 @@ tasks:
 
   - id: visitors
     text:
-      en: 'Test it with a Pod that calls your shop in a loop: `kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.2; do wget -qO- web; done"`'
-      ko: '쇼핑몰을 계속 호출하는 Pod로 시험해 보세요: `kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.2; do wget -qO- web; done"`'
+      en: 'Test it with a Pod that calls your shop in a loop: `kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.1; do wget -qO- web; done"`'
+      ko: '쇼핑몰을 계속 호출하는 Pod로 시험해 보세요: `kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.1; do wget -qO- web; done"`'
     panel: terminal
     hints:
       - en: The autoscaler measures every 15 seconds. `kubectl get hpa web` shows the usage.
@@ -264,7 +264,7 @@ tasks:
       - inFiles: [deployment/web, hpa/web]
     within: 3m
     solution:
-      - run: kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.2; do wget -qO- web; done"
+      - run: kubectl run visitors --image=busybox:1.36 -- sh -c "while sleep 0.1; do wget -qO- web; done"
     after:
       en: Your shop grew without a change to your files. It shrinks about 5 minutes after the visitors leave. This lesson makes each request expensive, so the real podinfo needs far more traffic.
       ko: 파일을 고치지 않았는데도 Pod가 늘었습니다. 요청이 끊기면 약 5분 뒤에 다시 줄어듭니다. 이 수업에서는 요청마다 CPU를 많이 쓰게 해 두었으므로, 실제 podinfo에는 트래픽이 훨씬 많이 필요합니다.
@@ -356,6 +356,8 @@ files:
               args:
                 - --requirepass
                 - $(PASSWORD)
+                - --appendonly
+                - "yes"
               env:
                 - name: PASSWORD
                   valueFrom:

@@ -22,6 +22,11 @@ tasks:
     files:
       blog/db.yaml: ''
       blog/blog.yaml: ''
+    let:
+      ip:
+        get: service/ingress-nginx-controller
+        namespace: ingress-nginx
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     view: application
     open: blog/db.yaml
     visit: http://blog.example.com/
@@ -71,7 +76,8 @@ tasks:
         found:
           en: It has no readiness probe.
           ko: readiness 프로브가 없습니다.
-      - request: http://blog.example.com/wp-admin/install.php
+      - request: http://${{ ip }}/wp-admin/install.php
+        host: blog.example.com
         contains: Install WordPress
         label:
           en: '**blog.example.com opens the blog**'

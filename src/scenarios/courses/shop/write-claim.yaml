@@ -39,8 +39,8 @@ start:
 tasks:
   - id: claim
     text:
-      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. Two Redis Pods must never share these files, so also set the Deployment’s `strategy.type` to `Recreate`.
-      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. Redis Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 `strategy.type`도 `Recreate`로 설정하세요.
+      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. An update must not run two Pods on these files, so also set the Deployment’s `strategy.type` to `Recreate`.
+      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 `strategy.type`도 `Recreate`로 설정하세요.
     view: application
     open: shop/cart.yaml
     hints:
@@ -99,6 +99,8 @@ tasks:
                   args:
                     - --requirepass
                     - $(PASSWORD)
+                    - --appendonly
+                    - "yes"
                   env:
                     - name: PASSWORD
                       valueFrom:
@@ -155,8 +157,8 @@ tasks:
     solution:
       - run: kubectl exec deploy/web -- curl -s -d book web/cache/cart
     after:
-      en: '`web` stored it in Redis, which saves its data to `/data` before it stops.'
-      ko: '`web`이 상품을 Redis에 저장했습니다. Redis는 종료하기 전에 데이터를 `/data`에 기록합니다.'
+      en: '`web` stored it in Redis, which writes each change to `/data`.'
+      ko: '`web`이 상품을 Redis에 저장했습니다. Redis는 데이터가 바뀔 때마다 `/data`에 기록합니다.'
 
   - id: replace
     text:
@@ -280,6 +282,8 @@ files:
               args:
                 - --requirepass
                 - $(PASSWORD)
+                - --appendonly
+                - "yes"
               env:
                 - name: PASSWORD
                   valueFrom:

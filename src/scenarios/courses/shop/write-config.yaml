@@ -50,6 +50,7 @@ tasks:
           ko: '`envFrom`이 없거나, `env`에 남은 값이 우선 적용됩니다.'
       - request: deployment/web:9898
         cel: ok && !output.contains('greetings from podinfo') && !output.contains('#34577c')
+        equals: 'true'
         label:
           en: The page has your name and color
           ko: 페이지에 이름과 색이 반영됩니다
@@ -114,7 +115,7 @@ tasks:
 
   - id: password
     text:
-      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one like your ConfigMap, with `stringData` in place of `data`. Make up a password from letters and digits.
+      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one like your ConfigMap, with `stringData` in place of `data`. Make up a password of letters and digits.
       ko: 새 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap처럼 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 지으세요.
     files:
       shop/cart.yaml: |
@@ -137,6 +138,8 @@ tasks:
                   args:
                     - --requirepass
                     - $(PASSWORD)
+                    - --appendonly
+                    - "yes"
                   env:
                     - name: PASSWORD
                       valueFrom:

@@ -57,6 +57,7 @@ tasks:
           ko: 현재 `replicas` 값은 ${{ value }}입니다.
       - request: deployment/web:9898
         cel: ok && output.contains('"message"') && !output.contains('greetings from podinfo')
+        equals: 'true'
         label:
           en: They show your shop’s name
           ko: 쇼핑몰 이름이 나옵니다

@@ -30,6 +30,11 @@ tasks:
       ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `kubectl explain ingress.spec --recursive` 명령으로 필드를 찾거나, `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml` 명령으로 매니페스트를 출력해 보세요. `ingressClassName`은 생략합니다.'
     files:
       shop/ingress.yaml: ''
+    let:
+      ip:
+        get: service/ingress-nginx-controller
+        namespace: ingress-nginx
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     view: application
     open: shop/ingress.yaml
     visit: http://shop.example.com/
@@ -53,7 +58,8 @@ tasks:
         label:
           en: A rule names `shop.example.com`
           ko: '`shop.example.com` 규칙이 있습니다'
-      - request: http://shop.example.com/api/info
+      - request: http://${{ ip }}/api/info
+        host: shop.example.com
         label:
           en: Every path reaches your shop
           ko: 모든 경로가 쇼핑몰로 연결됩니다
@@ -166,6 +172,8 @@ files:
               args:
                 - --requirepass
                 - $(PASSWORD)
+                - --appendonly
+                - "yes"
               env:
                 - name: PASSWORD
                   valueFrom:

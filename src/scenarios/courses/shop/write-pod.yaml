@@ -82,6 +82,7 @@ tasks:
     check:
       - request: pod/web:9898
         cel: ok && output.contains('"message"') && !output.contains('greetings from podinfo')
+        equals: 'true'
         label:
           en: The page shows your shop’s name
           ko: 페이지에 쇼핑몰 이름이 나옵니다
@@ -103,7 +104,8 @@ tasks:
                 - name: PODINFO_UI_MESSAGE
                   value: Corner Books
     solution:
-      - run: kubectl delete pod web --ignore-not-found
+      - run: kubectl delete pod web --ignore-not-found --wait=false
+      - wait: 5s
       - run: kubectl apply -f shop/
     after:
       en: Your shop is open. Your file is kept for the next chapter, where a Deployment takes over the job of replacing Pods.

@@ -69,7 +69,8 @@ tasks:
         found:
           en: It cannot connect. Check the labels under `from`. Redis’s port is 6379.
           ko: 연결하지 못합니다. `from` 아래의 레이블을 확인하세요. Redis의 포트는 6379번입니다.
-      - run: kubectl exec stranger -- wget -qO- -T 1 web
+      - run: kubectl exec stranger -- sh -c 'wget -qO- -T 1 web; true'
+        contains: hostname
         label:
           en: '`stranger` can still visit the shop'
           ko: '`stranger`도 쇼핑몰에는 접속됩니다'
@@ -191,6 +192,8 @@ files:
               args:
                 - --requirepass
                 - $(PASSWORD)
+                - --appendonly
+                - "yes"
               env:
                 - name: PASSWORD
                   valueFrom:
