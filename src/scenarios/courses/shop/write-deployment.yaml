@@ -19,7 +19,7 @@ start:
 tasks:
   - id: deployment
     text:
-      en: Rewrite your Pod as a Deployment `web` with 3 replicas. The Pod’s whole `spec` moves under `template`.
+      en: Turn your Pod into a Deployment `web` with 3 replicas. Move the Pod’s `spec` under `template`.
       ko: Pod를 레플리카가 3개인 Deployment `web`으로 고쳐 쓰세요. Pod의 `spec`은 통째로 `template` 아래로 옮깁니다.
     example: |
       apiVersion: apps/v1
@@ -35,8 +35,7 @@ tasks:
           metadata:
             labels:
               app: news
-          spec:
-            containers: …
+          spec: …
     view: application
     open: shop/web.yaml
     visit: deployment/web:9898
