@@ -44,10 +44,7 @@ tasks:
         found:
           en: Its image is `${{ value }}`.
           ko: 현재 이미지는 `${{ value }}`입니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [pod/web]
     writes:
       shop/web.yaml: |
         apiVersion: v1
@@ -85,16 +82,14 @@ tasks:
     check:
       - request: pod/web:9898
         cel: ok && output.contains('"message"') && !output.contains('greetings from podinfo')
+        equals: 'true'
         label:
           en: The page shows your shop’s name
           ko: 페이지에 쇼핑몰 이름이 나옵니다
         found:
           en: The container gets no `PODINFO_UI_MESSAGE`.
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [pod/web]
     writes:
       shop/web.yaml: |
         apiVersion: v1
@@ -109,7 +104,8 @@ tasks:
                 - name: PODINFO_UI_MESSAGE
                   value: Corner Books
     solution:
-      - run: kubectl delete pod web --ignore-not-found
+      - run: kubectl delete pod web --ignore-not-found --wait=false
+      - wait: 5s
       - run: kubectl apply -f shop/
     after:
       en: Your shop is open. Your file is kept for the next chapter, where a Deployment takes over the job of replacing Pods.

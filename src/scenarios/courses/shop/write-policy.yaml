@@ -69,17 +69,15 @@ tasks:
         found:
           en: It cannot connect. Check the labels under `from`. Redis’s port is 6379.
           ko: 연결하지 못합니다. `from` 아래의 레이블을 확인하세요. Redis의 포트는 6379번입니다.
-      - run: kubectl exec stranger -- wget -qO- -T 1 web
+      - run: kubectl exec stranger -- sh -c 'wget -qO- -T 1 web; true'
+        contains: hostname
         label:
           en: '`stranger` can still visit the shop'
           ko: '`stranger`도 쇼핑몰에는 접속됩니다'
         found:
           en: It gets no answer. Select only the cart’s Pod.
           ko: 응답이 없습니다. 장바구니의 Pod만 선택하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployments, networkpolicies]
     writes:
       shop/policy.yaml: |
         apiVersion: networking.k8s.io/v1
@@ -194,6 +192,8 @@ files:
               args:
                 - --requirepass
                 - $(PASSWORD)
+                - --appendonly
+                - "yes"
               env:
                 - name: PASSWORD
                   valueFrom:
