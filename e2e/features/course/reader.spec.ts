@@ -66,6 +66,14 @@ test('an article is read before the engine arrives, pauses at a question, and is
   await expect(byId(page, 'reader/replay')).toHaveText('다시 재생');
   await expectStep(page, 'scale.1');
 
+  await page.goto(`${ARTICLE}&step=wrong-kind`);
+  await expectStep(page, 'wrong-kind.1');
+  await byId(page, 'reader/live').click();
+  await byId(page, 'reader/tried').locator('[data-id^="guess/option/"]').first().click();
+  await expect(byId(page, 'guess/result')).toBeFocused();
+  await byId(page, 'lecture/return').click();
+  await expectStep(page, 'wrong-kind.2');
+
   await page.goto(`${ARTICLE}&step=recap`);
   await expect(byId(page, 'course/next')).toBeVisible();
   await expect

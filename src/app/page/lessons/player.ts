@@ -31,9 +31,7 @@ import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from '.
 import { closeLessonFiles } from './lessonFiles.ts';
 import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
 import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
-import { pageClock } from '../../base/kit/pageClock.ts';
-import { Timer } from '../../base/kit/Timer.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
+import { skipLongWaits } from './skipLongWaits.ts';
 import { lessonKey } from './lessonKey.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
@@ -451,22 +449,4 @@ export function fastForward(goesOn?: (status: TaskStatus) => boolean): Promise<v
   });
 }
 
-/** A wait is watched for this long, and the rest of it is skipped, ms. */
-const WATCHED_MS = 8000;
-const skipping = new Timer(pageClock);
-
-const isWait = ({ phase }: TaskStatus): boolean => phase === 'waiting' || phase === 'holding';
-
-function skipWait(): void {
-  const { status, forwarding, solving } = usePlayer.getState();
-  if (!current || !status || forwarding || isWatched(current, status.index)) return;
-  const isRunning = usePlayback.getState().playing && !readCluster().past?.inPast;
-  if (isRunning && !solving && useView.getState().pace === 1)
-    void fastForward((now) => isWait(now) && usePlayback.getState().playing);
-  else skipping.set(skipWait, WATCHED_MS);
-}
-
-usePlayer.subscribe(({ status }) => {
-  if (!status || !isWait(status)) skipping.clear();
-  else if (!skipping.running) skipping.set(skipWait, WATCHED_MS);
-});
+skipLongWaits(fastForward, (index) => !current || isWatched(current, index));

@@ -1,11 +1,11 @@
 import { Fragment, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { asksForGuess, lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
+import { lectureOutline, lectureSections } from '../../../lessons/lecture/outline.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { noteStep } from '../curriculum/bar/place.ts';
 import { NextButton } from '../curriculum/bar/NextButton.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
-import { addProgress, useProgress } from '../curriculum/progress.ts';
+import { addProgress } from '../curriculum/progress.ts';
 import type { Article } from '../lectures/articleStore.ts';
 import { useRehearsed } from '../lectures/articleStore.ts';
 import { writeSlideUrl } from '../lectures/lectureLink.ts';
@@ -13,6 +13,7 @@ import { minutesLeft } from './minutesLeft.ts';
 import { passagesOf } from './passages.ts';
 import { PassageView } from './PassageView.tsx';
 import { PicturePane } from './PicturePane.tsx';
+import { useIsUnanswered } from './useIsUnanswered.ts';
 import { useReadingLine } from './useReadingLine.ts';
 import '../../base/kit/progressBar.css';
 import './reader.css';
@@ -27,7 +28,7 @@ interface Props {
 }
 
 /** A lecture as an article, beside the picture of its selected passage. */
-export function Reader({ article: { entry, place, passed }, itemKey }: Props) {
+export function Reader({ article: { entry, place }, itemKey }: Props) {
   const { t } = useTranslation('reader');
   const { lecture } = entry;
   const { language, title } = lecture;
@@ -35,11 +36,8 @@ export function Reader({ article: { entry, place, passed }, itemKey }: Props) {
   const sections = useMemo(() => lectureSections(lecture), [lecture]);
   const rehearsed = useRehearsed();
   const all = useMemo(() => passagesOf(outline, rehearsed), [outline, rehearsed]);
-  const guesses = useProgress((progress) => progress.guesses);
-  const pause = all.findIndex(
-    ({ step, written }) =>
-      asksForGuess(written) && step >= passed && !guesses[`${itemKey}.${written.id}`],
-  );
+  const isUnanswered = useIsUnanswered();
+  const pause = all.findIndex((passage) => isUnanswered(passage, itemKey));
   const passages = pause < 0 ? all : all.slice(0, pause + 1);
   const index = passages.findLastIndex(
     ({ step, slide }) => step === place.step && slide <= place.slide,

@@ -10,6 +10,7 @@ import { PassageView } from './PassageView.tsx';
 import { selectedPassages } from './selectedPassages.ts';
 import { triedCommand } from './triedCommand.ts';
 import { TriedFigure } from './TriedFigure.tsx';
+import { useIsUnanswered } from './useIsUnanswered.ts';
 import './triedPassage.css';
 
 /** The passage that its reader tries, in the place of a lesson's task. */
@@ -19,7 +20,11 @@ export function TriedPassage() {
   const place = useResultPlace();
   const clicks = useView((s) => s.viewClicks);
   const [firstClicks] = useState(clicks);
+  const isUnanswered = useIsUnanswered();
+  // An answer takes over the focus from the option that was chosen here.
+  const [firstPlace] = useState(article?.place);
   if (!article) return null;
+  const itemKey = itemKeyOf('lecture', article.entry.name);
   const { language } = article.entry.lecture;
   const { read, pictured = read } = selectedPassages(article);
   const { written: step, run } = pictured;
@@ -31,11 +36,13 @@ export function TriedPassage() {
       <PassageView
         passage={read}
         language={language}
-        itemKey={itemKeyOf('lecture', article.entry.name)}
-        isSelected={false}
-        isAsking={false}
+        itemKey={itemKey}
+        isSelected={article.place !== firstPlace}
+        isAsking={isUnanswered(read, itemKey)}
       />
-      {run && 'do' in step && triedCommand(step, run).line !== '' && <p>{t('pressEnter')}</p>}
+      {run && 'do' in step && triedCommand(step, run).line !== '' && (
+        <p>{t(step.choices?.forwards ? 'pressEnterToForward' : 'pressEnter')}</p>
+      )}
       {place && clicks === firstClicks && createPortal(figure, place)}
     </article>
   );

@@ -22,8 +22,9 @@ export function tryPassage(): Promise<void> {
     const step = pictured.written;
     const isAboutFile = ('file' in step && !!step.file) || step.do.some(({ apply }) => apply);
     const tools = ['terminal', isAboutFile ? 'editor' : undefined] as const;
-    // The terminal itself takes the place of a picture of commands.
-    const pictures = traitsOf(step).drawsCommands ? [] : [step];
+    const { drawsCommands, hasTimeAxis } = traitsOf(step);
+    // The terminal itself takes the place of a picture of commands. Above it, Over time would merge its rows.
+    const pictures = drawsCommands || hasTimeAxis ? [] : [step];
     arrangePanes(arrangementFor(tools, pictures), 'terminal');
     await goLive({
       startsBefore: (slide) => triedCommand(step, slide).worksOnce,

@@ -31,6 +31,14 @@ it("keeps the rule of a Pod off the neighboring nodes if the Pod's own has room"
   expect(overlaps(anchor, spot!.box, 10)).toBe(true);
 });
 
+it('does not cover its own card when that is the only free room', () => {
+  const anchor = rectAt(20, 60, 300, 60);
+  const open = { width: 200, height: 90, above: 0 };
+  const full = ground(anchor, rectAt(0, 140, 800, 260), rectAt(340, 0, 460, 140));
+  const [spot] = placeRules([{ anchor, edge: 'bottom', tab: undefined, open }], full);
+  expect(overlaps(anchor, spot!.box)).toBe(false);
+});
+
 it('docks a rule without free room, unless the user has selected it', () => {
   const full = ground(rectAt(0, 70, 800, 330));
   expect(placeRules([OPEN], full)).toMatchObject([

@@ -103,15 +103,18 @@ function below({ x, y, w, h }: Rect, { width, height }: Size): Candidate[] {
   );
 }
 
-function away(home: Rect): Candidate[] {
+/** Returns the places further away. None is on the card or tile that the rule is about. */
+function away({ anchor, edge }: RuleWish, home: Rect): Candidate[] {
   const offsets = steps(-AWAY_MAX / 2, AWAY_MAX / 2).map((offset) => 2 * offset);
-  return offsets.flatMap((dx) =>
+  const all = offsets.flatMap((dx) =>
     offsets.map((dy) => ({
       box: { ...home, x: home.x + dx, y: home.y + dy },
       isAway: true,
       cost: Math.abs(dx) + Math.abs(dy),
     })),
   );
+  if (edge === 'top' || edge === 'inside') return all;
+  return all.filter(({ box }) => box.y >= home.y || !overlaps(box, anchor));
 }
 
 /** Returns the places within an anchor. Its free room is scarce, so every height is tried. */
@@ -248,7 +251,7 @@ export function placeRules(
     const spot =
       near ??
       (insists ? { box: keptIn(area, home) } : undefined) ??
-      (stays || isConfined ? undefined : freeSpot(anchor, away(home), rest));
+      (stays || isConfined ? undefined : freeSpot(anchor, away(wish, home), rest));
     if (spot) {
       opened.push(spot.box);
       return insists ? spot : { ...spot, ...wanted };

@@ -24,6 +24,7 @@ import { LateScrubber } from '../../../panels/timeline/LateScrubber.ts';
 import { Inspector } from '../../../views/inspector/Inspector.tsx';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import { Caption } from '../Caption.tsx';
+import { ClusterNotes } from '../ClusterNotes.tsx';
 import { historyFormOf, HistoryForms } from '../HistoryForms.tsx';
 import { Shown } from '../MapArea.tsx';
 import { PanelBody } from '../PanelBody.tsx';
@@ -62,6 +63,7 @@ const Picture = memo(function Picture({ machines }: Props) {
               onClick={() => toggleChoice('hasAllControls')}
             />
           </ViewBar>
+          <ClusterNotes />
         </div>
         <div id={`panel-${domName(view)}`} className="panel">
           <Shown machines={machines} />

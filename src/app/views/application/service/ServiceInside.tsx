@@ -57,6 +57,13 @@ function Opened({ id, subject }: { id: string; subject: string }) {
   const [chosenWay, setWay] = useState<Way>();
   if (access && !chosenWay)
     setWay(failedCallers(access)[0] === 'entrance' ? 'entrance' : 'service');
+  // A narrow picture has room for one way, and a tunnel that opens must be seen.
+  const hasForward = access?.callers.forward !== undefined;
+  const [hadForward, setHadForward] = useState(false);
+  if (access && hasForward !== hadForward) {
+    setHadForward(hasForward);
+    if (hasForward && chosenWay) setWay('forward');
+  }
   const [pressed, setPressed] = useState<CallerId>();
   const problems = useProblems();
   const isEditable = can('change');

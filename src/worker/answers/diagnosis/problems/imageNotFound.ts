@@ -18,7 +18,9 @@ function intendedImage(image: string): string | undefined {
   const { tag } = parseImageName(image);
   const suffix = image.endsWith(`:${tag}`) ? `:${tag}` : '';
   const words = ['latest', 'alpine', 'stable'].filter((word) => isMistyped(tag, word));
-  const tags = lookup.kind === 'noTag' && suffix ? [...words, tag.replace(/\.?.$/, '')] : [];
+  // Two digits are a plausible version, and one of them alone would be many years older.
+  const shorter = /(?<!\d)\d\d$/.test(tag) ? [] : [tag.replace(/\.?.$/, '')];
+  const tags = lookup.kind === 'noTag' && suffix ? [...words, ...shorter] : [];
   const names =
     lookup.kind === 'slip'
       ? [lookup.meant + suffix]

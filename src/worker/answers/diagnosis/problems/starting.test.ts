@@ -100,6 +100,10 @@ describeRule('image-not-found', {
       pulling('no-such', { oldPods: [unready(), {}] }),
       { ...missing('no-such'), fix: 'Roll back: rollBack Deployment/web' },
     ],
+    'a rollback from a version that is not released yet': [
+      pulling('nginx:1.99', { oldPods: [{}] }),
+      { ...missing('nginx:1.99'), fix: 'Roll back: rollBack Deployment/web' },
+    ],
     'a correction before a rollback': [
       pulling('ngnix', { oldPods: [{}] }),
       missing('ngnix', 'nginx'),

@@ -52,6 +52,15 @@ function sharedStart({ was, now }: FieldChange): string {
   return /^.*[:/= ]/.exec(was.slice(0, end))?.[0] ?? '';
 }
 
+/** Returns two values without the last words that they share, so that shortening keeps what differs. */
+function withoutSharedEnd(was: string, now: string): readonly [string, string] {
+  const [a, b] = [was.split(' '), now.split(' ')];
+  let shared = 0;
+  while (shared < a.length && a.at(-1 - shared) === b.at(-1 - shared)) shared++;
+  const own = (words: string[]) => words.slice(0, Math.max(1, words.length - shared)).join(' ');
+  return [own(a), own(b)];
+}
+
 /** Returns `replicas 1 → 5` in one line if that fits a width, and otherwise in its shortest form. */
 export function fieldSpans(
   written: FieldChange,
@@ -69,11 +78,12 @@ export function fieldSpans(
     // Two tags tell that they are an image's, and two types that they are a Service's.
     repository || field.path === 'spec.type' ? [] : [name, span(start && '…', 'code')],
   ];
-  const lineOf = (lead: Span[], most: number): Span[] => [
+  const lineOf = (lead: Span[], most: number, [from, to] = withoutSharedEnd(was, now)): Span[] => [
     ...lead,
-    valueSpan({ was: shortName(was, most), now: shortName(now, most) }, setting),
+    valueSpan({ was: shortName(from, most), now: shortName(to, most) }, setting),
+    ...(from === was && to === now ? [] : [span('…', 'code')]),
   ];
-  const whole = lineOf(leads[0]!, VALUE_MOST);
+  const whole = lineOf(leads[0]!, VALUE_MOST, [was, now]);
   if (widthOf(...whole) <= width) return whole;
   // Values that move to a line of their own have all of its width.
   const beside = wraps && widthOf(...lineOf(leads[1]!, VALUE_LEAST)) > width ? [] : leads[1]!;
