@@ -134,7 +134,7 @@ describe('the chapters after First steps', () => {
   it.each(Object.entries(LATER_TERMS))('have no task that needs %s too early', (id, terms) => {
     const earlier = course.chapters
       .slice(0, ids.indexOf(id))
-      .flatMap(({ practice, fix, optional }) => [practice, fix, optional].flat());
+      .flatMap(({ practice, fix, build, optional }) => [practice, fix, build, optional].flat());
     const texts = BUILT_IN_COURSES.flatMap((folder) => folder.lessons)
       .filter((lesson) => earlier.includes(`lesson/${lesson.id}`))
       .flatMap((lesson) => lesson.tasks)

@@ -58,13 +58,20 @@ function svgUrl(svg: string): string {
   return `data:image/svg+xml;base64,${btoa(bytes)}`;
 }
 
+/** Decides an SVG's media queries for a theme, because Safari does not pass the page's on to an image. */
+function inTheme(svg: string, theme: string): string {
+  return svg.replaceAll(/\(\s*prefers-color-scheme\s*:\s*(\w+)\s*\)/g, (_, asked: string) =>
+    asked === theme ? '(min-width: 0)' : '(min-width: 9999999px)',
+  );
+}
+
 /**
  * Returns the URL that shows a file as an image, or undefined if it is none. An SVG gets `styles` before its own.
  *
  * Browsers allow an SVG neither scripts nor requests while it is an image, but both once it is saved
  * or opened in its own tab. Nested in an SVG of ours, it remains an image there too.
  */
-export function imageUrl(content: string, styles = ''): string | undefined {
+export function imageUrl(content: string, styles = '', theme?: string): string | undefined {
   if (isBitmap(content)) return content.replaceAll(/\s/g, '');
   const [width, height] = svgSize(content) ?? [];
   if (!width) return undefined;
@@ -72,7 +79,7 @@ export function imageUrl(content: string, styles = ''): string | undefined {
   // A drawing without a dark version was made for white paper.
   const paper = /color-scheme/.test(content) ? '' : `<rect ${size} fill="white"/>`;
   const svg = content.trim().replace(SVG_ROOT, (root) => `${root}<style>${styles}</style>`);
-  const image = `<image ${size} style="color-scheme:light dark" href="${svgUrl(svg)}"/>`;
+  const image = `<image ${size} style="color-scheme:light dark" href="${svgUrl(theme ? inTheme(svg, theme) : svg)}"/>`;
   return svgUrl(
     `<svg xmlns="${SVG_NAMESPACE}" ${size} viewBox="0 0 ${width} ${height}">${paper}${image}</svg>`,
   );

@@ -84,7 +84,7 @@ export function HandoutRow({ lecture, outline, photo }: Deck & { photo: Photo })
   // A question's explanation is printed only with its answer.
   const prose = proseOf([...withoutAnswer(step, photo.slides).keys()]);
   const figure = 'figure' in step && step.figure && (
-    <Figure figure={step.figure} {...{ files, language }} />
+    <Figure figure={step.figure} {...{ files, language }} isPrinted />
   );
   if (step.kind === 'recap')
     return (

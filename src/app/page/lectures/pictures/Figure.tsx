@@ -1,6 +1,8 @@
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
+import { IsCopied } from '../../../base/stores/motion.ts';
 import { useImageUrl } from './useImageUrl.ts';
 import './figure.css';
 
@@ -9,13 +11,14 @@ interface Props {
   readonly files: Lecture['files'];
   /** The lecture's own language. */
   readonly language?: string | undefined;
+  readonly isPrinted?: boolean;
 }
 
 /** A still image of a lecture, in the page's language and theme. It is as large as its parent allows. */
-export function Figure({ figure, files, language = '' }: Props) {
+export function Figure({ figure, files, language = '', isPrinted = false }: Props) {
   const { i18n } = useTranslation('lecture');
   const content = files[versionIn(figure.file, i18n.language, language).words] ?? '';
-  const { url, isWaiting } = useImageUrl(content);
+  const { url, isWaiting } = useImageUrl(content, use(IsCopied) || isPrinted);
   const { lang, words } = versionIn(figure.alt, i18n.language, language);
   return (
     <img

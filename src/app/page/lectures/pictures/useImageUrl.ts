@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { imageUrl } from '../../../../lessons/lecture/figureImage.ts';
 import { fontsInUse } from '../../../base/kit/picture/fontsInUse.ts';
 
@@ -14,8 +14,22 @@ async function fontStyles(svg: string): Promise<string> {
   return `${faces}:root{font-family:${fontFamily}}`;
 }
 
+function onThemeChange(notify: () => void): () => void {
+  const observer = new MutationObserver(notify);
+  observer.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+  return () => observer.disconnect();
+}
+
+/** Forced colors replace the page's theme. */
+function pageTheme(): string | undefined {
+  if (window.matchMedia('(forced-colors: active)').matches) return undefined;
+  return document.documentElement.dataset['theme'];
+}
+
 /** Returns the URL of a figure's file, and whether its labels still wait for their font. */
-export function useImageUrl(content: string) {
+export function useImageUrl(content: string, mayBePrinted: boolean) {
+  // Printing turns the page light without waiting for a new image, so the browser must choose.
+  const theme = useSyncExternalStore(onThemeChange, () => (mayBePrinted ? undefined : pageTheme()));
   const [loaded, setLoaded] = useState({ content: '', styles: '' });
   const hasLabels = content.includes('<text');
   useEffect(() => {
@@ -24,6 +38,9 @@ export function useImageUrl(content: string) {
     if (hasLabels) fontStyles(content).then(finish, () => finish(''));
     return () => void (isWanted = false);
   }, [content, hasLabels]);
-  const url = useMemo(() => imageUrl(content, loaded.styles), [content, loaded.styles]);
+  const url = useMemo(
+    () => imageUrl(content, loaded.styles, theme),
+    [content, loaded.styles, theme],
+  );
   return { url, isWaiting: hasLabels && loaded.content !== content };
 }
