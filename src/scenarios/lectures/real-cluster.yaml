@@ -197,8 +197,8 @@ chapters:
           en: If a step behaves differently on your computer, trust the tool’s own documentation. To find the cause, use `kubectl get`, `describe`, and `logs`, just as you did here.
           ko: 내 컴퓨터에서 결과가 다르면 해당 도구의 문서를 따르세요. 원인은 여기서 하던 대로 `kubectl get`, `describe`, `logs`로 찾으면 됩니다.
         points:
-          - en: A real API server accepted our reference manifests for both apps.
-            ko: 두 앱의 예시 매니페스트는 실제 API 서버가 받아들이는 것을 확인했습니다.
+          - en: A real API server accepted our reference files for both apps.
+            ko: 두 앱의 기준 파일은 실제 API 서버가 받아들이는 것을 확인했습니다.
           - en: '**We did not run kind, minikube, their add-ons, or the images.** Those steps are based on documentation.'
             ko: '**kind와 minikube, 애드온, 이미지는 직접 실행해 보지 못했습니다.** 해당 단계는 문서를 바탕으로 썼습니다.'
 files:

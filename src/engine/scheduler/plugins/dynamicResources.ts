@@ -9,8 +9,8 @@ export const NO_CLAIMS = 'no new claims to deallocate';
 export const STATE_MISSING = 'not found';
 
 /**
- * Dynamic resource allocation, as far as it shows without ResourceClaims: claims are not modelled
- * and refused by the API server. Models: plugins/dynamicresources/dynamicresources.go
+ * Dynamic resource allocation, as far as it shows without ResourceClaims: the API server stores
+ * them, but they have no effect. Models: plugins/dynamicresources/dynamicresources.go
  */
 export function dynamicResources(): Plugin {
   return {
