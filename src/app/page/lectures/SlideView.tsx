@@ -17,7 +17,7 @@ import { isOnCard } from './evidence/isOnCard.ts';
 import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
-import { Figure } from './pictures/Figure.tsx';
+import { SlideFigure } from './pictures/SlideFigure.tsx';
 import { isUpright, pictureHeight, pictureWidth } from './slideSize.ts';
 import { type SlideProps, SlideText } from './SlideText.tsx';
 import { extraLines, isProse } from './textShape.ts';
@@ -100,7 +100,7 @@ function FigureSlide({ step, lecture }: Pick<DrawnSlide, 'lecture'> & { step: St
   const { files, language } = lecture;
   return (
     <div className="slide slide-figure flex-column fills">
-      <Figure figure={step.figure} {...{ files, language }} />
+      <SlideFigure figure={step.figure} {...{ files, language }} />
       <Fitted>
         <h1 data-id="caption" aria-live="polite" data-prose={isProse(step.text) || undefined}>
           <LessonText text={step.text} language={language} />

@@ -9,7 +9,7 @@ import { isLoopback } from '../../base/link/isLoopback.ts';
 import { TOUCH } from '../presenter/screens.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { QR_LINK_MAX } from './qrLimit.ts';
-import { Figure } from './pictures/Figure.tsx';
+import { SlideFigure } from './pictures/SlideFigure.tsx';
 
 const QrCode = late(async () => (await import('./QrCode.tsx')).QrCode);
 
@@ -61,7 +61,9 @@ export function TitleSlide({ step, lecture, isFirst }: TitleProps) {
           <LessonText text={step.about} language={language} />
         </p>
       </div>
-      {step.figure && <Figure figure={step.figure} files={lecture.files} language={language} />}
+      {step.figure && (
+        <SlideFigure figure={step.figure} files={lecture.files} language={language} />
+      )}
       {isFirst && !step.figure && chapters.length > 1 && (
         <ol className="surface" aria-label={t('chapters')}>
           {[...chapters.entries()].map(([i, chapter]) => (

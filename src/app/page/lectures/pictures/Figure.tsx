@@ -1,8 +1,6 @@
-import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
-import { IsCopied } from '../../../base/stores/motion.ts';
 import { useImageUrl } from './useImageUrl.ts';
 import './figure.css';
 
@@ -18,7 +16,7 @@ interface Props {
 export function Figure({ figure, files, language = '', isPrinted = false }: Props) {
   const { i18n } = useTranslation('lecture');
   const content = files[versionIn(figure.file, i18n.language, language).words] ?? '';
-  const { url, isWaiting } = useImageUrl(content, use(IsCopied) || isPrinted);
+  const { url, isWaiting } = useImageUrl(content, isPrinted);
   const { lang, words } = versionIn(figure.alt, i18n.language, language);
   return (
     <img
