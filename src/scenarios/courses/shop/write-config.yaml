@@ -50,16 +50,14 @@ tasks:
           ko: '`envFrom`이 없거나, `env`에 남은 값이 우선 적용됩니다.'
       - request: deployment/web:9898
         cel: ok && !output.contains('greetings from podinfo') && !output.contains('#34577c')
+        equals: 'true'
         label:
           en: The page has your name and color
           ko: 페이지에 이름과 색이 반영됩니다
         found:
           en: One is missing. Check the keys. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
           ko: 빠진 값이 있으니 키를 확인하세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web, configmaps]
     writes:
       shop/config.yaml: |
         apiVersion: v1
@@ -117,7 +115,7 @@ tasks:
 
   - id: password
     text:
-      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one like your ConfigMap, with `stringData` in place of `data`. Make up a password from letters and digits.
+      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one like your ConfigMap, with `stringData` in place of `data`. Make up a password of letters and digits.
       ko: 새 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap처럼 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 지으세요.
     files:
       shop/cart.yaml: |
@@ -140,6 +138,8 @@ tasks:
                   args:
                     - --requirepass
                     - $(PASSWORD)
+                    - --appendonly
+                    - "yes"
                   env:
                     - name: PASSWORD
                       valueFrom:
@@ -170,10 +170,7 @@ tasks:
         label:
           en: The Deployment `cart` is ready
           ko: Deployment `cart`가 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/cart, service/cart, secret/cart]
     writes:
       shop/config.yaml: |
         apiVersion: v1
@@ -229,10 +226,7 @@ tasks:
         found:
           en: It cannot log in. Check the URL, and that `PASSWORD` is above it.
           ko: 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지 확인하세요.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployments, configmaps, secrets]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1
