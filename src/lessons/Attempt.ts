@@ -70,8 +70,10 @@ export interface TaskStatus {
   readonly hasActed?: boolean;
   /** The learner has changed the cluster or the lesson's folder, in this task or an earlier one. */
   readonly hasChanged?: boolean;
-  /** The task began with other files than those that its solution is written for. */
+  /** The task began with other files than the reference files. */
   readonly hasOwnFiles?: boolean;
+  /** Its solution writes the reference files. */
+  readonly writesFiles?: boolean;
 }
 
 /** Real time after which a check that still runs is reported, ms. */
@@ -135,6 +137,7 @@ export class Attempt {
     stages?: readonly ProjectFiles[],
   ): Promise<StartFailure | undefined> {
     const { lesson } = this;
+    this.#abort.signal.throwIfAborted();
     const run = async (steps: readonly Step[], mayFail = false): Promise<void> => {
       for (const step of steps) {
         const { ok, output } = await withTimeLimit(
@@ -176,6 +179,8 @@ export class Attempt {
   }
 
   #setProjectFiles(files: ProjectFiles): void {
+    // The editor has the user's own files again.
+    this.#abort.signal.throwIfAborted();
     if (this.lesson.project) setProjectFiles(this.#port.files, this.lesson.project, files);
   }
 
@@ -211,7 +216,7 @@ export class Attempt {
     record.solved = solved;
     this.#solving = true;
     const { solution } = this.#task(record);
-    if ((steps ?? solution) === solution)
+    if (this.#task(record).writes && (steps ?? solution) === solution)
       this.#setProjectFiles(referenceFiles(this.lesson, record.index + 1));
     const transport = writes?.watching(this.#port.transport) ?? this.#port.transport;
     const outcome = await this.#run(steps ?? solution, transport, record.vars);
@@ -270,7 +275,10 @@ export class Attempt {
         (!record.stages && isEdited('begun')) ||
         scene.commands.slice(begun.commands).some((c) => c.isChange),
       hasChanged: (!this.#solving && isEdited('written')) || hasOwnWrites(this.records, scene),
-      ...(record.stages && { hasOwnFiles: !followsReference(this.lesson, record.stages) }),
+      ...(record.stages && {
+        hasOwnFiles: !followsReference(this.lesson, record.stages),
+        writesFiles: this.#task(record).writes !== undefined,
+      }),
     };
   }
 

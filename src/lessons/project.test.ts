@@ -9,6 +9,7 @@ it.each([
   [{ 'a/b.yaml': 'mine' }, '', { 'a/b.yaml': 'mine' }],
   [{ 'a/b.yaml': 'mine' }, 'given', { 'a/b.yaml': 'mine', 'a/b-2.yaml': 'given' }],
   [{ 'a/c.yaml': 'given' }, 'given', { 'a/c.yaml': 'given' }],
+  [{ 'a/b.yaml': 'given\nmore' }, 'given', { 'a/b.yaml': 'given\nmore' }],
 ])('never overwrites or repeats a file of %j with %j', (files, text, expected) => {
   const task: Partial<Task> = { files: { 'a/b.yaml': text } };
   expect(withSupplied(files, task as Task)).toEqual(expected);

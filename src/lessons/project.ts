@@ -31,11 +31,18 @@ export function referenceFiles({ files, tasks, project }: Lesson, index: number)
     );
 }
 
+/** The learner may have a supplied file from an earlier attempt, with a few lines changed. */
+function isEditOf(own: string, supplied: string): boolean {
+  const [kept, lines] = [new Set(own.split('\n')), supplied.split('\n')];
+  return own !== '' && lines.filter((line) => kept.has(line)).length > 0.75 * lines.length;
+}
+
 /** Adds the files that a task supplies. If the learner has used a name, the new file gets a number. */
 export function withSupplied(files: ProjectFiles, task: Task): ProjectFiles {
   const all = { ...files };
   for (const [name, text] of Object.entries(task.files ?? {})) {
     if (text === '' ? name in all : Object.values(all).includes(text)) continue;
+    if (isEditOf(all[name] ?? '', text)) continue;
     let free = name;
     for (let n = 2; all[free]; n++) free = name.replace(/(\.\w+)?$/, `-${n}$1`);
     all[free] = text;

@@ -10,8 +10,9 @@ export function wayOn({
   phase,
   hasChanged,
   hasOwnFiles,
+  writesFiles,
 }: TaskStatus): 'solve' | 'forward' | 'reset' {
-  if (phase === 'open') return hasChanged || hasOwnFiles ? 'reset' : 'solve';
+  if (phase === 'open') return hasChanged || (hasOwnFiles && writesFiles) ? 'reset' : 'solve';
   return phase === 'stuck' ? 'reset' : 'forward';
 }
 

@@ -1,7 +1,7 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
 import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
 import { OWN } from '../../../lessons/course/Syllabus.ts';
-import { haveDifferentNames } from '../../../lessons/Progress.ts';
+import { haveDifferentNames, idsOf } from '../../../lessons/Progress.ts';
 import { readProgress } from '../../../lessons/readProgress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { documentsOf, listTrash } from '../../base/documents/documents.ts';
@@ -30,6 +30,7 @@ import {
   trashProgress,
   useProgress,
 } from '../curriculum/progress.ts';
+import { adoptProjects } from '../lessons/project/projectOwners.ts';
 import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
 
 const loadCoursePage = () => fetchLate(() => import('../curriculum/coursePage.ts'));
@@ -68,6 +69,11 @@ async function putFilesBack({ files }: SavedDocument): Promise<Restored> {
   // They leave the trash, so this visit must be kept even if it already had the same files.
   noteOwnFiles();
   return { is: 'changed', replaced: opened?.replaced };
+}
+
+async function openProject({ files }: SavedDocument): Promise<void> {
+  const code = await fetchLate(() => import('../../panels/editor/opening/openDropped.ts'));
+  code.openContents(new Map(files.map(({ name, content }) => [name, content])));
 }
 
 function moveCourse(from: string, to: string): () => void {
@@ -125,12 +131,13 @@ async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Prom
     keepProgressInTrash(progress, 'replaced');
     return { is: 'changed' };
   }
+  adoptProjects(idsOf(progress));
   return { is: contentOf(progressDocument()) === before ? 'unchanged' : 'changed' };
 }
 
 /** How each kind of document is opened, moved and restored. */
 export const DOCUMENT_ACTIONS: DocumentKinds = {
-  project: { open: async (document) => void (await putFilesBack(document)) },
+  project: { open: openProject },
   lecture: { open: openLecture, move: moveLecture },
   course: { open: openCourse, move: moveCourse },
   experiment: { open: openExperiment },

@@ -25,9 +25,6 @@ export const ATTEMPTS_KEY = 'kubarium.attempts.1';
 /** The lessons that can be continued. */
 export const UNFINISHED_KEY = 'kubarium.unfinished.1';
 
-/** The IDs of those whose progress was cleared or replaced in this browser. */
-const FORMER_LEARNERS_KEY = 'kubarium.formerLearners.1';
-
 /** An entry under `ATTEMPTS_KEY` or `UNFINISHED_KEY`. */
 export interface OfLearner {
   /** The ID of its learner's progress. It is set when someone else takes over the browser. */
@@ -119,15 +116,6 @@ export function isOfCurrentLearner({ learner }: OfLearner): boolean {
   return learner === undefined || idsOf(useProgress.getState()).includes(learner);
 }
 
-function formerLearners(): readonly unknown[] {
-  return [storage.readJson(FORMER_LEARNERS_KEY) ?? []].flat();
-}
-
-/** Returns whether someone else has used this browser with an ID. An unknown one is from the learner's backup. */
-export function isFormerLearner(learner: string): boolean {
-  return !isOfCurrentLearner({ learner }) && formerLearners().includes(learner);
-}
-
 /** Moves the progress to the trash, and returns that entry. The next learner gets clean lessons. */
 export function trashProgress(next = NO_PROGRESS): SavedDocument | undefined {
   const own = latestProgress();
@@ -136,7 +124,6 @@ export function trashProgress(next = NO_PROGRESS): SavedDocument | undefined {
     if (!Array.isArray(attempts)) continue;
     storage.write(key, JSON.stringify(attempts.map((one) => ({ learner: own.id ?? '', ...one }))));
   }
-  storage.write(FORMER_LEARNERS_KEY, JSON.stringify([...formerLearners(), ...idsOf(own)]));
   const trashed = keepProgressInTrash(own, next === NO_PROGRESS ? 'deleted' : 'replaced');
   replaceProgress(next);
   return trashed;

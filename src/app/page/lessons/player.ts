@@ -69,7 +69,7 @@ import {
 import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { followTask } from './project/followTask.ts';
-import { keepProject, stopKeepingProject } from './project/keepProject.ts';
+import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
 import { savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
 import { itemOf } from '../../base/link/destinations.ts';
@@ -145,6 +145,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   showStatus(status);
   if (status.phase === 'done') recordDone(entry, status);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  if (justDone) saveOpenProject();
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
   // A condition can be met by a response, which only the records keep through a reload.

@@ -19,7 +19,15 @@ import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { PORT } from './lessonCluster.ts';
 import { continueAttempt, currentAttempt, prepareAgain } from './player.ts';
-import { offerUndoReset, rememberHome, setLessonFiles, usePlayer } from './playerStore.ts';
+import {
+  offerUndoReset,
+  rememberHome,
+  setLessonFiles,
+  showStartFailure,
+  usePlayer,
+} from './playerStore.ts';
+import { saveOpenProject } from './project/keepProject.ts';
+import { savedFiles, savedStages } from './project/savedProject.ts';
 import { clearForProfile } from './spareProfile.ts';
 
 /** Returns a function that brings back the editor's files as they are now. What was typed meanwhile goes to the trash. */
@@ -46,15 +54,19 @@ function holdPage(entry: Entry, undo: UndoReset): () => Promise<void> {
   const restoreFiles = holdFiles();
   const namespace = useContextOf.getState().namespaces[LESSON_PROFILE] ?? 'default';
   const { playing } = usePlayback.getState();
-  return () =>
-    continueAttempt(entry, async () => {
+  const { startFailure } = usePlayer.getState();
+  return async () => {
+    await continueAttempt(entry, async () => {
       clearForProfile(LESSON_PROFILE, rememberHome);
       const records = await undo();
       restoreFiles();
       chooseNamespace(namespace, LESSON_PROFILE);
       if (playing) director.play();
+      showStartFailure(startFailure);
       return records;
     });
+    if (savedFiles(entry)) saveOpenProject();
+  };
 }
 
 /** Rebuilds the cluster as the current task expects it, and offers the way back. Resolves to whether it did. */
@@ -82,7 +94,10 @@ async function reset(files: 'own' | 'reference'): Promise<boolean> {
       .opened.map((file) => (file.isUsers || losesOwn ? { ...file, text: '' } : file)),
   );
   const { name, text } = activeFile(useEditor.getState());
-  const stages = files === 'own' ? attempt.recordOf(status.index)?.stages : undefined;
+  const stages =
+    files === 'own'
+      ? (attempt.recordOf(status.index)?.stages ?? (await savedStages(entry, status.index)))
+      : undefined;
   if (!(await prepareAgain(entry, status.index, stages))) {
     // The learner's cluster is gone even if the new one could not be set up.
     const now = usePlayer.getState();
@@ -94,6 +109,7 @@ async function reset(files: 'own' | 'reference'): Promise<boolean> {
     if (entry.lesson.project ?? isInFolder(name)) activateFileNamed(name);
     else scripted(() => openFile(name.replace(/\.yaml$/, ''), text));
   }
+  if (savedFiles(entry)) saveOpenProject();
   offerUndoReset(undo);
   return true;
 }

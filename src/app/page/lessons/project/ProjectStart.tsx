@@ -2,19 +2,25 @@ import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import { excerpt } from '../../../../lessons/findings.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
-import { hasText, referenceFiles, setProjectFiles } from '../../../../lessons/project.ts';
+import {
+  hasText,
+  isSameFolder,
+  projectFiles,
+  referenceFiles,
+  setProjectFiles,
+} from '../../../../lessons/project.ts';
 import type { StartFailure } from '../../../../lessons/startProject.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
-import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { checkLabel, foundOf } from '../conditionTexts.ts';
-import { dismissStartFailure } from '../player.ts';
+import { PORT } from '../lessonCluster.ts';
+import { currentAttempt, dismissStartFailure, openLesson } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { resetToReference } from '../resetTask.ts';
 import { keepingFocus } from '../task/keepingFocus.ts';
-import { carriedFiles, savedFiles } from './savedProject.ts';
+import { carriedFiles, hasNewerStart, savedFiles } from './savedProject.ts';
 import './project.css';
 
 function Reason({ lesson, failure }: { lesson: Lesson; failure: StartFailure }) {
@@ -42,10 +48,11 @@ function Reason({ lesson, failure }: { lesson: Lesson; failure: StartFailure }) 
 /** Says which files a writing lesson has begun with, if that could surprise the learner. */
 export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStatus }) {
   const { t } = useTranslation('project');
+  const { t: lessonText } = useTranslation('lessons');
   const { startFailure, undoReset } = usePlayer();
   const { lesson } = entry;
-  if (status.index > 0 || status.phase !== 'open') return null;
-  if (startFailure) {
+  if (status.phase !== 'open') return null;
+  if (startFailure && status.index === 0) {
     return (
       <div className="project-failure" role="alert" data-id="lesson/start-failure">
         <b>{t('rejection' in startFailure ? 'rejected' : 'unmet')}</b>
@@ -53,7 +60,7 @@ export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStat
         <div className="flex-wrap">
           {status.hasOwnFiles && (
             <Button look="primary" size="small" onClick={() => void keepingFocus(resetToReference)}>
-              {t('useReference')}
+              {lessonText('do.reference')}
             </Button>
           )}
           <Button size="small" onClick={() => void keepingFocus(dismissStartFailure)}>
@@ -63,18 +70,23 @@ export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStat
       </div>
     );
   }
-  const earlier = status.hasChanged || undoReset ? undefined : savedFiles(entry);
-  if (earlier) {
-    const open = (): void => setProjectFiles(EDITOR_FILES, lesson.project!, earlier);
-    return (
-      <p>
-        <Button look="link" data-id="lesson/earlier-files" onClick={() => void keepingFocus(open)}>
-          {t('openEarlier')}
-        </Button>
-      </p>
-    );
-  }
+  const link = (name: 'openEarlier' | 'restart', action: () => unknown) => (
+    <p>
+      <Button look="link" onClick={() => void keepingFocus(action)}>
+        {t(name)}
+      </Button>
+    </p>
+  );
+  const [first] = currentAttempt()?.records ?? [];
+  const [carried, earlier] = [carriedFiles(entry), savedFiles(entry)];
+  if (carried && hasNewerStart(entry) && !isSameFolder(carried, first?.stages?.[0] ?? {}))
+    return link('restart', () => openLesson(entry));
+  const isUntouched = status.index === 0 && !status.hasChanged && !undoReset;
+  if (earlier && isUntouched && !isSameFolder(earlier, projectFiles(PORT.files, lesson.project!)))
+    return link('openEarlier', () => setProjectFiles(PORT.files, lesson.project!, earlier));
   const isReference =
-    !status.hasOwnFiles && !carriedFiles(entry) && hasText(referenceFiles(lesson, 0));
+    status.index === first?.index &&
+    !status.hasOwnFiles &&
+    hasText(referenceFiles(lesson, status.index));
   return isReference && <p className="dim">{t('reference')}</p>;
 }

@@ -7,8 +7,9 @@ import { download } from '../../../base/kit/download.ts';
 import { safeNames } from '../../../panels/editor/opening/zipNames.ts';
 import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
+import { usePlayer } from '../playerStore.ts';
 import { realClusterSteps } from './realClusterSteps.ts';
-import { carriedFiles, earlierLessons } from './savedProject.ts';
+import { carriedFiles, earlierLessons, savedFiles } from './savedProject.ts';
 
 /** Saves a zip of the open lesson's folder and the course's earlier projects, with the steps for a real cluster. */
 export function downloadProjects(entry: Entry): void {
@@ -17,9 +18,16 @@ export function downloadProjects(entry: Entry): void {
     const own = carriedFiles(entry, lesson.project);
     projects.set(lesson.project!, own ?? referenceFiles(lesson, lesson.tasks.length));
   }
-  projects.set(entry.lesson.project!, projectFiles(EDITOR_FILES, entry.lesson.project!));
+  const { project = '', tasks } = entry.lesson;
+  const { status } = usePlayer.getState();
+  // A finished lesson opens at its start again.
+  const earlier = status?.index === 0 && status.hasChanged === false && savedFiles(entry);
+  projects.set(project, earlier || projectFiles(EDITOR_FILES, project));
   const files = [...projects.values()].flatMap((folder) => Object.entries(folder));
-  files.push(['README.md', realClusterSteps(projects, i18next.getFixedT(null, 'project'))]);
+  files.push([
+    'README.md',
+    realClusterSteps(projects, i18next.getFixedT(null, 'project'), tasks.at(-1)!.visit),
+  ]);
   const names = safeNames(files.map(([name]) => name));
   const bytes = zipSync(Object.fromEntries(files.map(([, text], n) => [names[n]!, toBytes(text)])));
   download(`${[...projects.keys()].join('-')}.zip`, new Blob([bytes.slice()]));

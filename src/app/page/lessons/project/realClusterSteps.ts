@@ -1,5 +1,6 @@
 import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import type { ProjectFiles } from '../../../../lessons/project.ts';
+import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 
 const FIRST_LOCAL_PORT = 8080;
@@ -34,6 +35,7 @@ function valuesOf(field: string, within: unknown): readonly unknown[] {
 /** Returns where visitors arrive: the Service of an Ingress, or else the last Service or container with a port. */
 function entranceOf(
   objects: readonly Written[],
+  visit: string,
 ): readonly [target: string, port: number] | undefined {
   const routed = valuesOf('name', valuesOf('backend', objects));
   const ports = objects.flatMap(({ kind, name, object }) => {
@@ -43,7 +45,9 @@ function entranceOf(
     return typeof port === 'number' ? { target: `${kind.toLowerCase()}/${name}`, port, rank } : [];
   });
   const best = ports.sort((a, b) => a.rank - b.rank).at(-1);
-  return best && [best.target, best.port];
+  // A container need not declare the port that its lesson visits.
+  const visited = objectAddress(visit);
+  return best ? [best.target, best.port] : visited && [visited.host, visited.port];
 }
 
 const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n');
@@ -51,10 +55,10 @@ const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '`
 function projectSteps(
   project: string,
   objects: readonly Written[],
-  local: number,
+  { local, visit }: { local: number; visit: string },
   t: Translate<'project'>,
 ): readonly string[] {
-  const entrance = entranceOf(objects);
+  const entrance = entranceOf(objects, visit);
   const waits = objects.flatMap(({ kind, name }) => {
     if (kind === 'Pod') return `kubectl wait --for=condition=Ready pod/${name} --timeout=5m`;
     return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
@@ -71,6 +75,7 @@ function projectSteps(
 export function realClusterSteps(
   projects: ReadonlyMap<string, ProjectFiles>,
   t: Translate<'project'>,
+  visit = '',
 ): string {
   const written = [...projects].map(([project, files]) => [project, objectsIn(files)] as const);
   const kinds = new Set(written.flatMap(([, objects]) => objects.map(({ kind }) => kind)));
@@ -85,7 +90,7 @@ export function realClusterSteps(
     t('readme.context'),
     commands('kubectl config current-context'),
     ...written.flatMap(([project, objects], n) =>
-      projectSteps(project, objects, FIRST_LOCAL_PORT + n, t),
+      projectSteps(project, objects, { local: FIRST_LOCAL_PORT + n, visit }, t),
     ),
     `## ${t('readme.different')}`,
     [t('readme.images'), ...differences].map((text) => `- ${text}`).join('\n'),

@@ -41,17 +41,19 @@ async function loadPage() {
     ...(await import('../../curriculum/progress.ts')),
     ...(await import('../playerStore.ts')),
     ...(await import('./keepProject.ts')),
+    ...(await import('./projectOwners.ts')),
     ...(await import('./savedProject.ts')),
   };
   const read = readCourse(Object.fromEntries(['a', 'b', 'c'].map((id) => [id, lessonFile(id)])));
   if ('problems' in read) throw new Error(JSON.stringify(read));
   page.listBuiltInCourses(['one', 'other'].map((id) => ({ ...read.value, id })));
-  const write = (id: string, text: string): void => {
+  const write = (id: string, text: string, from = 'reference'): void => {
     const entry = page.findLesson(id, 'one')!;
     page.beginAttempt(entry);
+    page.writeFile('shop/web.yaml', from);
     page.keepProject({
       lesson: entry.lesson,
-      records: [{ stages: [folder('reference')] }],
+      records: [],
     } as unknown as Attempt);
     page.writeFile('shop/web.yaml', text);
     page.stopKeepingProject();
@@ -75,6 +77,15 @@ it('carries the files of the nearest earlier lesson in which the learner wrote, 
   page.write('a', 'again');
   expect(await page.start('c')).toEqual([folder('second')]);
   expect((await page.listTrash()).map(({ files }) => files[0]!.content)).toEqual(['first']);
+}, 60_000);
+
+it('keeps a result when an older tab is closed, or when its finished lesson is begun again', async () => {
+  const page = await loadPage();
+  page.write('a', 'finished');
+  page.write('a', 'older', 'older');
+  page.addProgress({ done: ['a.a'] });
+  page.write('a', 'one key');
+  expect(await page.start('b')).toEqual([folder('finished')]);
 }, 60_000);
 
 it('gives them to no other course, embed or learner', async () => {
@@ -102,6 +113,9 @@ it('carries the files of a backup, and follows a course to another key', async (
   await (
     await import('../../../base/documents/importDocuments.ts')
   ).mergeDocuments(before.documentsOf('project'));
+  expect(await page.start('b')).toBeUndefined();
+  page.addProgress(before.useProgress.getState());
+  page.adoptProjects([before.useProgress.getState().id!]);
   page.copyProjects('one', 'other');
   expect(await page.start('b', 'other')).toEqual([folder('mine')]);
 }, 60_000);

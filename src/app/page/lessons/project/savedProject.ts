@@ -1,18 +1,13 @@
 import type { ProjectFiles } from '../../../../lessons/project.ts';
 import { hasText, isSameFolder, referenceFiles } from '../../../../lessons/project.ts';
-import {
-  documentsOf,
-  findDocument,
-  replaceDocument,
-  saveDocument,
-} from '../../../base/documents/documents.ts';
+import { documentsOf, replaceDocument, saveDocument } from '../../../base/documents/documents.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT, entriesOf, useCatalogue } from '../../curriculum/catalogue.ts';
-import { isFormerLearner, setProgress, useProgress } from '../../curriculum/progress.ts';
+import { isOfCurrentLearner, setProgress, useProgress } from '../../curriculum/progress.ts';
 import { folderIn } from '../../curriculum/readSavedCourse.ts';
 
 /** Another course, or the next person at this computer, has other keys. */
@@ -28,7 +23,7 @@ function isSaved({ course, lesson }: Entry): boolean {
 function documentOf(entry: Entry): SavedDocument | undefined {
   return documentsOf('project').findLast(({ key }) => {
     const [learner = ''] = key.split('/');
-    return isSaved(entry) && key === keyOf(entry, learner) && !isFormerLearner(learner);
+    return isSaved(entry) && key === keyOf(entry, learner) && isOfCurrentLearner({ learner });
   });
 }
 
@@ -48,15 +43,22 @@ export function earlierLessons({ course, lesson }: Entry): readonly Entry[] {
   return all.slice(0, Math.max(0, index)).filter((other) => other.lesson.project);
 }
 
-/** Returns the learner's files from the nearest earlier lesson of a project. */
-export function carriedFiles(
-  entry: Entry,
-  project = entry.lesson.project,
-): ProjectFiles | undefined {
+function carriedDocument(entry: Entry, project = entry.lesson.project): SavedDocument | undefined {
   return earlierLessons(entry)
     .filter(({ lesson }) => lesson.project === project)
-    .map(savedFiles)
+    .map(documentOf)
     .findLast(Boolean);
+}
+
+/** Returns the learner's files from the nearest earlier lesson of a project. */
+export function carriedFiles(entry: Entry, project?: string): ProjectFiles | undefined {
+  const document = carriedDocument(entry, project);
+  return document && folderIn(document);
+}
+
+/** Returns whether the learner has worked on the files that a lesson carries since they last wrote in it. */
+export function hasNewerStart(entry: Entry): boolean {
+  return (carriedDocument(entry)?.at ?? 0) > (documentOf(entry)?.at ?? Infinity);
 }
 
 /** Resolves to the learner's folder before each task up to this one, unless the reference files must stand in. */
@@ -73,29 +75,16 @@ export async function savedStages(
   );
 }
 
-/** Gives a course under its new key the folders that it lacks. They stay under the old one too, for Undo. */
-export function copyProjects(from: string, course: string): void {
-  for (const { kind, key: before, name, files } of documentsOf('project')) {
-    const key = before.replace(`/${from}/`, `/${course}/`);
-    if (!findDocument(kind, key)) saveDocument({ kind, key, name, files });
-  }
-}
-
-/** Saves a lesson's folder, and returns that version's ID. Any version but the one that it `continues` goes to the trash. */
-export function saveProject(
-  entry: Entry,
-  files: ProjectFiles,
-  continues: string | undefined,
-): string | undefined {
-  if (!isSaved(entry) || !hasText(files)) return undefined;
+/** Saves a lesson's folder. A saved version other than the one that was `edited` goes to the trash. */
+export function saveProject(entry: Entry, files: ProjectFiles, edited: ProjectFiles): void {
   const before = documentOf(entry);
-  if (before && isSameFolder(folderIn(before), files)) return before.id;
+  const has = (folder: ProjectFiles): boolean => !!before && isSameFolder(folderIn(before), folder);
+  if (!isSaved(entry) || !hasText(files) || has(files)) return;
   if (!useProgress.getState().id) setProgress({});
-  (before?.id === continues ? saveDocument : replaceDocument)({
+  (!before || has(edited) ? saveDocument : replaceDocument)({
     kind: 'project',
     key: before?.key ?? keyOf(entry, useProgress.getState().id!),
     name: `${entry.lesson.project} · ${plainTitle(entry.lesson.title)}`,
     files: Object.entries(files).map(([name, content]) => ({ name, content })),
   });
-  return documentOf(entry)?.id;
 }

@@ -15,7 +15,7 @@ import { finishExam, openExamTask } from '../exam.ts';
 import { lessonKey } from '../lessonKey.ts';
 import { fastForward, nextTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
-import { resetTask } from '../resetTask.ts';
+import { resetTask, resetToReference } from '../resetTask.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 
 type Action = readonly [id: KeyAfter<'lessons:do.'> | 'hint' | 'next', run: () => unknown];
@@ -33,7 +33,9 @@ function lessonAction({ entry, status, onSolve }: Props, next: Next | undefined)
   const { tasks } = entry.lesson;
   if (phase === 'open') return ['help', onSolve];
   if (phase !== 'done')
-    return wayOn(status) === 'reset' ? ['reset', resetTask] : ['forward', fastForward];
+    return wayOn(status) === 'reset'
+      ? [status.hasOwnFiles ? 'reference' : 'reset', resetToReference]
+      : ['forward', fastForward];
   if (tasks[index + 1]) return ['continue', nextTask];
   if (entry.course === DRAFT) return ['back', () => editLesson()];
   return next ? ['next', next.open] : ['all', () => showIndex('')];

@@ -9,7 +9,8 @@ import { keepingFocus } from './keepingFocus.ts';
 import { keepInView } from './keepInView.ts';
 
 async function resetAndSolve(): Promise<void> {
-  if (await resetToReference()) await solveTask();
+  const reset = usePlayer.getState().status?.writesFiles ? resetToReference : resetTask;
+  if (await reset()) await solveTask();
 }
 
 /** Returns to the beginning of the task. */
@@ -31,17 +32,17 @@ export function ResetButton() {
 
 /** Says where a shown solution starts, and offers to go there. */
 export function ResetOffer() {
-  const project = useProject();
+  const writes = usePlayer((p) => p.status?.writesFiles);
   const { t } = useTranslation('lessons');
   return (
     <p className="task-offer flex-wrap" data-id="lesson/offer">
-      {t(project ? 'project.offer' : 'reset.offer')}
+      {t(writes ? 'project.offer' : 'reset.offer')}
       <Button
         size="small"
         data-id="lesson/reset-first"
-        onClick={() => void keepingFocus(project ? resetAndSolve : resetTask)}
+        onClick={() => void keepingFocus(writes ? resetAndSolve : resetTask)}
       >
-        {t(project ? 'project.solve' : 'do.reset')}
+        {t(writes ? 'project.solve' : 'do.reset')}
       </Button>
     </p>
   );
@@ -55,14 +56,14 @@ function focusFirst(offer: HTMLParagraphElement): (() => void) | undefined {
 /** Asks where Do it for me should start. */
 export function SolveOffer({ onChosen }: { onChosen: () => void }) {
   const { t } = useTranslation('lessons');
-  const project = useProject();
+  const writes = usePlayer((p) => p.status?.writesFiles);
   const choose = (action: () => unknown) => (): void => {
     onChosen();
     void keepingFocus(action);
   };
   return (
     <p ref={focusFirst} className="task-offer flex-wrap" role="alert" data-id="lesson/offer">
-      {t(project ? 'project.offer' : 'reset.offer')}
+      {t(writes ? 'project.offer' : 'reset.offer')}
       <span className="flex-row">
         <Button
           look="primary"
@@ -70,14 +71,14 @@ export function SolveOffer({ onChosen }: { onChosen: () => void }) {
           data-id="lesson/reset-solve"
           onClick={choose(resetAndSolve)}
         >
-          {t(project ? 'project.solve' : 'reset.solve')}
+          {t(writes ? 'project.solve' : 'reset.solve')}
         </Button>
         <Button
           size="small"
           data-id="lesson/solve-here"
-          onClick={choose(project ? () => undefined : solveTask)}
+          onClick={choose(writes ? () => undefined : solveTask)}
         >
-          {t(project ? 'project.cancel' : 'reset.skip')}
+          {t(writes ? 'project.cancel' : 'reset.skip')}
         </Button>
       </span>
     </p>

@@ -120,10 +120,17 @@ async function sortFolder(name: string, folder: Folder | Refused, into: Sorted):
   }
 }
 
+/** Puts files into the editor, with a note that can undo this. Returns whether there was room. */
+export function openContents(contents: ReadonlyMap<string, string>): boolean {
+  const hasRoom = hasRoomFor(contents.keys());
+  if (hasRoom) setFilesNotes({ opened: putFiles(contents), applied: undefined, zipped: undefined });
+  else tell({ code: 'full', params: { most: MAX_FILES } });
+  return hasRoom;
+}
+
 function deliver({ contents, course, refused, omitted }: Sorted): void {
   if (contents.size > 0) {
-    if (!hasRoomFor(contents.keys())) return tell({ code: 'full', params: { most: MAX_FILES } });
-    setFilesNotes({ opened: putFiles(contents), applied: undefined, zipped: undefined });
+    if (!openContents(contents)) return;
     notePasted();
   }
   setFilesNotes({ omitted: omitted.length > 0 ? omitted : undefined });
