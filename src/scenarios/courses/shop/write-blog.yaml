@@ -22,6 +22,11 @@ tasks:
     files:
       blog/db.yaml: ''
       blog/blog.yaml: ''
+    let:
+      ip:
+        get: service/ingress-nginx-controller
+        namespace: ingress-nginx
+        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
     view: application
     open: blog/db.yaml
     visit: http://blog.example.com/
@@ -71,12 +76,13 @@ tasks:
         found:
           en: It has no readiness probe.
           ko: readiness 프로브가 없습니다.
-      - request: http://blog.example.com/wp-admin/install.php
+      - request: http://${{ ip }}/wp-admin/install.php
+        host: blog.example.com
         contains: Install WordPress
         label:
           en: '**blog.example.com opens the blog**'
           ko: '**blog.example.com으로 접속됩니다**'
-      - run: kubectl diff -f blog/
+      - inFiles: [deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
         label:
           en: '**Everything is in your files**'
           ko: '**모든 내용이 파일에 있습니다**'

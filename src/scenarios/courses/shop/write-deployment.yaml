@@ -19,7 +19,7 @@ start:
 tasks:
   - id: deployment
     text:
-      en: Rewrite your Pod as a Deployment `web` with 3 replicas. The Pod’s whole `spec` moves under `template`.
+      en: Turn your Pod into a Deployment `web` with 3 replicas. Move the Pod’s `spec` under `template`.
       ko: Pod를 레플리카가 3개인 Deployment `web`으로 고쳐 쓰세요. Pod의 `spec`은 통째로 `template` 아래로 옮깁니다.
     example: |
       apiVersion: apps/v1
@@ -35,8 +35,7 @@ tasks:
           metadata:
             labels:
               app: news
-          spec:
-            containers: …
+          spec: …
     view: application
     open: shop/web.yaml
     visit: deployment/web:9898
@@ -57,16 +56,14 @@ tasks:
           ko: 현재 `replicas` 값은 ${{ value }}입니다.
       - request: deployment/web:9898
         cel: ok && output.contains('"message"') && !output.contains('greetings from podinfo')
+        equals: 'true'
         label:
           en: They show your shop’s name
           ko: 쇼핑몰 이름이 나옵니다
         found:
           en: The container gets no `PODINFO_UI_MESSAGE`.
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
         apiVersion: apps/v1
@@ -114,10 +111,7 @@ tasks:
         label:
           en: The Deployment `web` is ready
           ko: Deployment `web`이 준비되었습니다
-      - run: kubectl diff -f shop/
-        label:
-          en: Your files match the cluster
-          ko: 파일과 클러스터가 일치합니다
+      - inFiles: [deployment/web]
     solution:
       - run: kubectl apply -f shop/
       - run: kubectl delete pod web --ignore-not-found --wait=false
