@@ -1,7 +1,9 @@
 import { useEffect, useMemo, useState } from 'react';
+import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { type Draft, shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import { useProjectAddress } from '../../../base/stores/lessonStore.ts';
 import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import type { Drafting } from '../diagram/states.ts';
 import { useDraftCode } from './useDraftCode.ts';
@@ -55,6 +57,11 @@ export function useDrafting(): Drafting | undefined {
   const applied = useApplied(open, isApplying);
   const source = open ?? applied;
   const code = useDraftCode(source !== undefined);
-  const draft = useMemo(() => source && code?.drawnDraft(source), [source, code]);
+  // A lesson that opens its page through a port-forward needs no room for an Ingress.
+  const grows = useProjectAddress((address) => !objectAddress(address));
+  const draft = useMemo(() => {
+    const drawn = source && code?.drawnDraft(source);
+    return drawn && { ...drawn, isFirst: drawn.isFirst && grows };
+  }, [source, code, grows]);
   return useMemo(() => draft && { draft, is }, [draft, is]);
 }
