@@ -10,6 +10,7 @@ import { skipLongWaits } from './skipLongWaits.ts';
 const past = vi.hoisted(() => ({ inPast: false }));
 vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => ({ visit: '' }) }));
 vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
+vi.mock('../curriculum/progress.ts', () => ({ ATTEMPTS_KEY: '', isOfCurrentLearner: vi.fn() }));
 vi.mock('../../base/stores/clusterStore.ts', async (original) => ({
   ...(await original<object>()),
   readCluster: () => ({ past }),
