@@ -81,6 +81,7 @@ function Results({ running, medium, question, retryButton, ...props }: ResultsPr
             state={state}
             heads={runHeads(state, titles, i18n.language)}
             medium={medium}
+            followsVote={medium === 'slide' && guessing?.onGuess !== undefined}
             grows={form === 'embed'}
             table={isTable && form !== 'slide'}
             plays={plays}

@@ -20,6 +20,7 @@ interface Props extends Omit<TimeRunsProps, 'runs'> {
   readonly state: ComparisonState<PictureFacts>;
   /** Leaves out what explains the result. */
   readonly isWithheld?: boolean;
+  readonly followsVote?: boolean;
 }
 
 function FittedRun(props: Omit<ComponentProps<typeof RunPicture>, 'box'>) {
@@ -50,7 +51,13 @@ function RunText({ facts }: { facts: PictureFacts }) {
 }
 
 /** The picture of one run, or those of Before and After. */
-export function Runs({ picture, state: { before, after }, isWithheld, ...shown }: Props) {
+export function Runs({
+  picture,
+  state: { before, after },
+  isWithheld,
+  followsVote,
+  ...shown
+}: Props) {
   const { heads, medium, table, plays, onPlayEnd } = shown;
   const runs = after ? [before, after] : [before];
   if ('view' in picture && traitsOf(picture).hasTimeAxis) {
@@ -66,7 +73,7 @@ export function Runs({ picture, state: { before, after }, isWithheld, ...shown }
   }
   const direction = directionOf(picture, medium === 'slide' && after !== undefined);
   return (
-    <RunPair heads={heads} medium={medium} direction={direction}>
+    <RunPair {...{ heads, medium, direction, followsVote }}>
       {(index, isEnlarged) => {
         const facts = runs[index]!.picture;
         if (!facts) return <Loading />;

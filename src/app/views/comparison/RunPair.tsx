@@ -26,6 +26,8 @@ interface Props {
   readonly medium: Medium;
   /** Whether the runs are above or beside each other. Bands are rows with the heading at the side. A phone always has rows. */
   readonly direction: 'rows' | 'bands' | 'columns';
+  /** A class that has just voted has seen Before, so After gets the whole slide. */
+  readonly followsVote?: boolean | undefined;
   /** Returns the picture of a run, which is placed in a flex column. */
   readonly children: (index: number, isEnlarged: boolean) => ReactNode;
 }
@@ -34,7 +36,7 @@ interface Props {
  * The pictures of one or two runs with their headings. It fills a flex column, except on a phone.
  * Two runs that would be illegible together become one picture with a switch.
  */
-export function RunPair({ heads, medium, direction, children }: Props) {
+export function RunPair({ heads, medium, direction, followsVote = false, children }: Props) {
   const { t } = useTranslation('comparison');
   const names = useRunNames(heads);
   const scale = useLeastScale();
@@ -54,7 +56,7 @@ export function RunPair({ heads, medium, direction, children }: Props) {
   const onCramped = useCallback(() => setCrampedIn(room), [room]);
   const isTooHigh = use(PicturePlace).dropsUnlit || height > PHONE_HEIGHT_MAX;
   if (isPair && medium === 'phone' && isTooHigh && crampedIn !== room) onCramped();
-  const hasSwitch = isPair && crampedIn === room;
+  const hasSwitch = isPair && (followsVote || crampedIn === room);
   // Half of a slide can be too small for the back of a room.
   const canEnlarge = isPair && medium === 'slide' && !hasSwitch;
   const enlarged = canEnlarge ? chosen : undefined;
