@@ -114,12 +114,8 @@ test(
       await expect(strip.region).toContainText('수업 완료');
       await strip.press('next');
     };
-    await page.goto('/?lang=ko&lesson=write-pod&pace=story');
-    await play('write-pod');
-    await expect(page).toHaveURL(/lesson=build-image/);
-    await expect(byId(page, 'task/build-image.build')).toHaveAttribute('aria-current', 'true');
-    await strip.expectPhase('open');
-    await byId(page, 'course/skip').click();
+    await page.goto('/?lang=ko&lesson=build-image&pace=story');
+    await play('build-image');
     await expect(page).toHaveURL(/lesson=bad-image/);
     await choosePace(page, 'story');
     await play('bad-image');

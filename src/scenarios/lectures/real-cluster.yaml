@@ -128,7 +128,7 @@ chapters:
           en: Add a controller to kind or minikube
           ko: kind나 minikube에 컨트롤러를 추가합니다
         prose:
-          en: Use a second terminal, and leave it open. These commands may need administrator rights.
+          en: Use a second terminal, and leave it open. These commands may need administrator permissions.
           ko: 터미널을 하나 더 열어 실행하고 그대로 두세요. 관리자 권한이 필요할 수 있습니다.
         points:
           - en: 'With kind, install and run cloud-provider-kind:'
@@ -150,7 +150,7 @@ chapters:
           en: Create the shop again, and call its address
           ko: 쇼핑몰을 다시 만들고 그 주소를 호출합니다
         prose:
-          en: The default class is filled in only when an Ingress is created, so start afresh. Real DNS does not lead `shop.example.com` to your computer. Send that name in a header, and replace ADDRESS with the one that kubectl shows. On Windows, type `curl.exe`.
+          en: The default class is filled in only when an Ingress is created, so delete the shop first. Real DNS does not lead `shop.example.com` to your computer. Send that name in a header, and replace ADDRESS with the one that kubectl shows. On Windows, type `curl.exe`.
           ko: 기본 클래스는 Ingress를 만들 때만 채워지므로 지우고 다시 만듭니다. 실제 DNS에서는 `shop.example.com`이 내 컴퓨터를 가리키지 않습니다. 이 이름은 헤더로 보내고, ADDRESS 자리에는 kubectl이 보여 준 주소를 적으세요. Windows에서는 `curl.exe`로 입력하세요.
         points:
           - '`kubectl delete -f shop/`'
@@ -179,8 +179,8 @@ chapters:
       - id: clean-up
         kind: recap
         text:
-          en: Clean up when you are done
-          ko: 다 쓴 클러스터는 정리합니다
+          en: Clean up with kind or minikube
+          ko: 다 쓴 kind나 minikube 클러스터는 정리합니다
         prose:
           en: The cluster keeps using memory after you close the terminal. Press Ctrl+C wherever a command is still running, and then run the line for your tool. It deletes the cluster with all its data. Your files stay, so you can create both apps again.
           ko: 터미널을 닫아도 클러스터는 계속 메모리를 씁니다. 실행 중인 명령을 Ctrl+C로 끝낸 뒤, 사용한 도구에 맞는 명령을 실행하세요. 클러스터와 그 안의 데이터가 모두 삭제됩니다. 파일은 남으므로 두 앱은 언제든 다시 만들 수 있습니다.

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import i18next from 'i18next';
 import * as v from 'valibot';
 import { expect, it, vi } from 'vitest';
 import { chapterOutlines } from '../../../lessons/class/chapterOutlines.ts';
@@ -9,14 +10,18 @@ import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { PHASES } from '../../../lessons/course/Syllabus.ts';
 import { lectureOutline } from '../../../lessons/lecture/outline.ts';
 import { mergeProgress, PROGRESS_FILE } from '../../../lessons/Progress.ts';
+import { findClass } from '../lectures/class/findClass.ts';
 import { findLecture } from '../lectures/findLecture.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from './builtInSyllabus.ts';
 
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
+vi.mock('../lectures/class/courseLink.ts', () => ({ labLink: () => undefined }));
 vi.mock('./courses.ts', () => ({
   loadCourses: () => Promise.resolve(),
   findCourse: () => BUILT_IN_COURSE,
 }));
+
+await i18next.init({ lng: 'en', resources: {} });
 
 /** The items of 1.3.0, each with its tasks or steps. */
 const RELEASED = readFileSync(
@@ -141,5 +146,13 @@ it.each(LECTURES)('numbers the class on $chapter as before', async ({ chapter, p
   const votes = RELEASED.filter((item) => item.chapter === chapter && item.phase === 'predict');
   const steps = [...parts, ...votes.map((_, index) => `vote-${index + 1}`), 'lab'];
   const name = `class:kubernetes:${chapter}`;
-  expect(await Promise.all(steps.map((_, index) => openedStep(name, index + 1)))).toEqual(steps);
+  expect(await findClass(name)).toMatchObject({ value: { numbered: steps } });
+});
+
+it.each([
+  [16, 'headless'],
+  [17, 'namespaces'],
+  [24, 'lab'],
+])('opens step %i of a class at %s, wherever that is now', async (number, id) => {
+  expect(await openedStep('class:kubernetes:services', number)).toBe(id);
 });
