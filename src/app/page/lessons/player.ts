@@ -32,9 +32,7 @@ import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from '.
 import { closeLessonFiles } from './lessonFiles.ts';
 import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
 import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
-import { pageClock } from '../../base/kit/pageClock.ts';
-import { Timer } from '../../base/kit/Timer.ts';
-import { usePlayback } from '../../base/stores/playback.ts';
+import { skipLongWaits } from './skipLongWaits.ts';
 import { lessonKey } from './lessonKey.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
@@ -71,7 +69,7 @@ import {
 import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { followTask } from './project/followTask.ts';
-import { keepProject, stopKeepingProject } from './project/keepProject.ts';
+import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
 import { savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
 import { itemOf } from '../../base/link/destinations.ts';
@@ -147,6 +145,7 @@ function show(attempt: Attempt, status: TaskStatus): TaskStatus {
   showStatus(status);
   if (status.phase === 'done') recordDone(entry, status);
   const justDone = !moved && status.phase === 'done' && !readCluster().past?.inPast;
+  if (justDone) saveOpenProject();
   if (justDone && isWatched(attempt, status.index + 1)) director.pause();
   if (justDone && !usePlayer.getState().exam) void visitAfter(attempt, status);
   // A condition can be met by a response, which only the records keep through a reload.
@@ -477,22 +476,4 @@ export function fastForward(goesOn?: (status: TaskStatus) => boolean): Promise<v
   });
 }
 
-/** A wait is watched for this long, and the rest of it is skipped, ms. */
-const WATCHED_MS = 8000;
-const skipping = new Timer(pageClock);
-
-const isWait = ({ phase }: TaskStatus): boolean => phase === 'waiting' || phase === 'holding';
-
-function skipWait(): void {
-  const { status, forwarding, solving } = usePlayer.getState();
-  if (!current || !status || forwarding || isWatched(current, status.index)) return;
-  const isRunning = usePlayback.getState().playing && !readCluster().past?.inPast;
-  if (isRunning && !solving && useView.getState().pace === 1)
-    void fastForward((now) => isWait(now) && usePlayback.getState().playing);
-  else skipping.set(skipWait, WATCHED_MS);
-}
-
-usePlayer.subscribe(({ status }) => {
-  if (!status || !isWait(status)) skipping.clear();
-  else if (!skipping.running) skipping.set(skipWait, WATCHED_MS);
-});
+skipLongWaits(fastForward, (index) => !current || isWatched(current, index));
