@@ -27,7 +27,7 @@ chapters:
           ko: 내 앱을 실제 클러스터에서 실행하려면 어떻게 할까요?
         prose:
           en: The files that you wrote are ordinary manifests. Let’s take them to a cluster on your own computer, which costs nothing. Run this article’s commands in your computer’s terminal, not in Kubarium. If you cannot install programs now, read on and come back later. The rest of the course does not depend on it.
-          ko: 지금까지 작성한 파일은 평범한 매니페스트입니다. 이제 내 컴퓨터에 클러스터를 만들어 실행해 봅니다. 비용은 들지 않습니다. 이 글의 명령은 Kubarium이 아니라 내 컴퓨터의 터미널에서 실행하세요. 지금 프로그램을 설치할 수 없다면 읽어만 두어도 됩니다. 남은 코스에는 지장이 없습니다.
+          ko: 지금까지 작성한 파일은 표준 매니페스트입니다. 이제 내 컴퓨터에 클러스터를 만들어 실행해 봅니다. 비용은 들지 않습니다. 이 글의 명령은 Kubarium이 아니라 내 컴퓨터의 터미널에서 실행하세요. 지금 프로그램을 설치할 수 없다면 읽어만 두어도 됩니다. 남은 코스에는 지장이 없습니다.
 
       - id: download
         kind: recap
@@ -36,9 +36,9 @@ chapters:
           ko: 파일을 내려받고 도구를 설치합니다
         prose:
           en: '**kind** and **minikube** each run a small, real cluster inside a container. You need only one of them. kind starts quickly, while minikube installs add-ons with one command.'
-          ko: '**kind**와 **minikube**는 컨테이너 안에 작은 실제 클러스터를 만들어 주는 도구입니다. 둘 중 하나만 있으면 됩니다. kind는 빨리 시작되고, minikube는 명령 하나로 애드온을 설치해 줍니다.'
+          ko: '**kind**와 **minikube**는 컨테이너 안에 작지만 실제로 동작하는 클러스터를 만들어 주는 도구입니다. 둘 중 하나만 있으면 됩니다. kind는 빨리 시작되고, minikube는 명령 하나로 애드온을 설치해 줍니다.'
         points:
-          - en: Click **Download my files** at the end of the blog’s lesson.
+          - en: Click **Download my files** at the end of the blog lesson.
             ko: 블로그 수업의 끝에서 **내 파일 내려받기**를 누르세요.
           - en: Unzip the file, and open a terminal in the folder that contains `shop/` and `blog/`.
             ko: 압축을 풀고, `shop/`과 `blog/`가 들어 있는 폴더에서 터미널을 여세요.
@@ -60,8 +60,8 @@ chapters:
           en: Create a cluster with kind or minikube
           ko: kind나 minikube로 클러스터를 만듭니다
         prose:
-          en: Start Docker, and run one of these two commands. The first run can take several minutes. You get a single node, which runs both the control plane and your Pods. Calico is a network plugin, without which minikube ignores the NetworkPolicy that you will write later.
-          ko: Docker를 실행한 뒤 두 명령 중 하나를 입력하세요. 처음에는 몇 분 걸릴 수 있습니다. 노드는 1개이며, 컨트롤 플레인과 내 Pod가 함께 실행됩니다. Calico는 네트워크 플러그인입니다. 이것이 없으면 minikube는 나중에 작성할 NetworkPolicy를 무시합니다.
+          en: Start Docker, and run one of these two commands. The first run can take several minutes. You get a single node, which runs both the control plane and your Pods. `--cni calico` adds a network plugin, without which minikube ignores the NetworkPolicy that you will write later.
+          ko: Docker를 실행한 뒤 두 명령 중 하나를 입력하세요. 처음에는 몇 분 걸릴 수 있습니다. 노드는 1개이며, 컨트롤 플레인과 내 Pod가 함께 실행됩니다. `--cni calico`는 네트워크 플러그인인 Calico를 설치합니다. 이것이 없으면 minikube는 나중에 작성할 NetworkPolicy를 무시합니다.
         points:
           - '`kind create cluster`'
           - '`minikube start --cni calico`'
@@ -83,7 +83,7 @@ chapters:
         kind: recap
         text:
           en: Apply the folder, and wait for the images
-          ko: 폴더를 적용하고 이미지를 기다립니다
+          ko: 폴더를 적용하고 이미지 다운로드를 기다립니다
         prose:
           en: This time the node really downloads the images, so Pods can stay in ContainerCreating for minutes. If you see ImagePullBackOff, read the events in `kubectl describe pod`. Docker Hub limits anonymous pulls for each IP address, and a classroom often shares one.
           ko: 이번에는 노드가 이미지를 실제로 내려받으므로 Pod가 몇 분 동안 ContainerCreating에 머물 수 있습니다. ImagePullBackOff가 나오면 `kubectl describe pod`로 이벤트를 확인하세요. Docker Hub는 익명 다운로드 횟수를 IP 주소별로 제한하는데, 강의실에서는 흔히 주소 하나를 함께 씁니다.
@@ -104,8 +104,9 @@ chapters:
           - en: Open `http://localhost:8080`, and press Ctrl+C in the terminal when you are done.
             ko: '`http://localhost:8080`을 열어 보고, 다 보았으면 터미널에서 Ctrl+C를 누르세요.'
           - '`kubectl apply -f blog/`'
-          - en: Once the blog’s Pods are ready, forward a port to its Service in the same way.
-            ko: 블로그의 Pod가 준비되면 블로그의 Service에도 같은 방법으로 포트 포워딩을 하세요.
+          - en: Once the blog’s Pods are ready, run this with your Service’s name and port, and open `http://localhost:8081`.
+            ko: 블로그의 Pod가 준비되면 내 Service의 이름과 포트로 다음 명령을 실행하고 `http://localhost:8081`을 여세요.
+          - '`kubectl port-forward service/blog 8081:80`'
 
       - id: no-controller
         kind: tour
@@ -118,7 +119,7 @@ chapters:
           en: '**A new cluster has no Ingress controller.** Your Ingress gets no address.'
           ko: '**새 클러스터에는 Ingress 컨트롤러가 없습니다.** Ingress에 주소가 생기지 않습니다.'
         prose:
-          en: 'This simulated cluster has the same gap: the Pods are ready, but ADDRESS is empty. In the lessons, the controller was ingress-nginx. That project is retired, so you will install another one. If your files say `ingressClassName: nginx`, remove that line. An Ingress without a class gets the cluster’s default class.'
+          en: 'This simulated cluster has no controller either: the Pods are ready, but ADDRESS is empty. In the lessons, the controller was ingress-nginx. That project is retired, so you will install another one. If your files say `ingressClassName: nginx`, remove that line. An Ingress without a class gets the cluster’s default class.'
           ko: '그림의 시뮬레이션도 같은 상황입니다. Pod는 준비되었지만 ADDRESS가 비어 있습니다. 수업에서 쓴 컨트롤러인 ingress-nginx는 개발이 종료되었으므로 다른 것을 설치합니다. 파일에 `ingressClassName: nginx`가 있다면 그 줄을 지우세요. 클래스를 적지 않은 Ingress에는 클러스터의 기본 클래스가 지정됩니다.'
 
       - id: controller
@@ -128,8 +129,8 @@ chapters:
           en: Add a controller to kind or minikube
           ko: kind나 minikube에 컨트롤러를 추가합니다
         prose:
-          en: Use a second terminal, and leave it open. These commands may need administrator permissions.
-          ko: 터미널을 하나 더 열어 실행하고 그대로 두세요. 관리자 권한이 필요할 수 있습니다.
+          en: Use a second terminal, and leave it open. On Windows, open it as an administrator. On macOS, put `sudo` before `cloud-provider-kind`.
+          ko: 터미널을 하나 더 열어 실행하고 그대로 두세요. Windows에서는 터미널을 관리자 권한으로 열고, macOS에서는 `cloud-provider-kind` 앞에 `sudo`를 붙이세요.
         points:
           - en: 'With kind, install and run cloud-provider-kind:'
             ko: kind에서는 cloud-provider-kind를 설치하고 실행하세요.
@@ -147,14 +148,14 @@ chapters:
       - id: address
         kind: recap
         text:
-          en: Create the shop again, and call its address
-          ko: 쇼핑몰을 다시 만들고 그 주소를 호출합니다
+          en: Create each Ingress again, and call its address
+          ko: Ingress를 다시 만들고 그 주소를 호출합니다
         prose:
-          en: The default class is filled in only when an Ingress is created, so delete the shop first. Real DNS does not lead `shop.example.com` to your computer. Send that name in a header, and replace ADDRESS with the one that kubectl shows. On Windows, type `curl.exe`.
-          ko: 기본 클래스는 Ingress를 만들 때만 채워지므로 지우고 다시 만듭니다. 실제 DNS에서는 `shop.example.com`이 내 컴퓨터를 가리키지 않습니다. 이 이름은 헤더로 보내고, ADDRESS 자리에는 kubectl이 보여 준 주소를 적으세요. Windows에서는 `curl.exe`로 입력하세요.
+          en: The default class is filled in only when an Ingress is created. Run these in the first terminal, with your own Ingresses’ names. Replace ADDRESS with the one that kubectl shows, which can take a minute. `shop.example.com` does not resolve to your computer, so curl sends it in a header, and prints your message as JSON. On Windows, type `curl.exe`.
+          ko: 기본 클래스는 Ingress를 만들 때만 채워지므로 지우고 다시 만듭니다. 첫 번째 터미널에서 내 Ingress의 이름으로 실행하세요. 실제 DNS에서는 `shop.example.com`이 내 컴퓨터를 가리키지 않습니다. 이 이름은 헤더로 보내고, ADDRESS 자리에는 kubectl이 보여 준 주소를 적으세요. 주소가 나오기까지 1분쯤 걸릴 수 있고, 응답은 JSON으로 옵니다. Windows에서는 `curl.exe`로 입력하세요.
         points:
-          - '`kubectl delete -f shop/`'
-          - '`kubectl apply -f shop/`'
+          - '`kubectl delete ingress shop blog`'
+          - '`kubectl apply -f shop/ -f blog/`'
           - '`kubectl get ingress`'
           - '`curl -H "Host: shop.example.com" http://ADDRESS`'
 
@@ -169,8 +170,8 @@ chapters:
         points:
           - en: Volumes need no setup. NetworkPolicies work on kind 0.24 or later, and on minikube with Calico.
             ko: 볼륨은 따로 준비할 것이 없습니다. NetworkPolicy는 kind 0.24 이상, 또는 Calico를 켠 minikube에서 동작합니다.
-          - en: 'The autoscaler needs metrics-server. On kind, install it with `--kubelet-insecure-tls`, which is only for practice. On minikube, run:'
-            ko: 오토스케일러에는 metrics-server가 필요합니다. kind에서는 연습용 옵션인 `--kubelet-insecure-tls`를 붙여 설치하고, minikube에서는 다음 명령을 실행하세요.
+          - en: 'The autoscaler needs metrics-server. On kind, install it, and add `--kubelet-insecure-tls` to its container’s `args` (only for practice). On minikube, run:'
+            ko: 오토스케일러에는 metrics-server가 필요합니다. kind에서는 설치한 뒤 컨테이너의 `args`에 연습용 옵션인 `--kubelet-insecure-tls`를 추가하고, minikube에서는 다음 명령을 실행하세요.
           - '`minikube addons enable metrics-server`'
         reading:
           - text: { en: Install metrics-server, ko: metrics-server 설치 }
@@ -179,7 +180,7 @@ chapters:
       - id: clean-up
         kind: recap
         text:
-          en: Clean up with kind or minikube
+          en: Delete the kind or minikube cluster
           ko: 다 쓴 kind나 minikube 클러스터는 정리합니다
         prose:
           en: The cluster keeps using memory after you close the terminal. Press Ctrl+C wherever a command is still running, and then run the line for your tool. It deletes the cluster with all its data. Your files stay, so you can create both apps again.
@@ -198,7 +199,7 @@ chapters:
           ko: 내 컴퓨터에서 결과가 다르면 해당 도구의 문서를 따르세요. 원인은 여기서 하던 대로 `kubectl get`, `describe`, `logs`로 찾으면 됩니다.
         points:
           - en: A real API server accepted our reference files for both apps.
-            ko: 두 앱의 기준 파일은 실제 API 서버가 받아들이는 것을 확인했습니다.
+            ko: 실제 API 서버가 두 앱의 기준 파일을 받아들이는 것을 확인했습니다.
           - en: '**We did not run kind, minikube, their add-ons, or the images.** Those steps are based on documentation.'
             ko: '**kind와 minikube, 애드온, 이미지는 직접 실행해 보지 못했습니다.** 해당 단계는 문서를 바탕으로 썼습니다.'
 files:
