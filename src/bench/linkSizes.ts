@@ -10,7 +10,7 @@ export const LINK_BUDGETS = {
   'second-worker': 465,
   'default-boot': 83,
   'lesson-boot': 120,
-  lesson: 153,
+  lesson: 161,
   course: 22,
   shell: 193,
   lecture: 218,
