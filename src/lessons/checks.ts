@@ -176,9 +176,11 @@ function sendRequest(
   });
 }
 
+/** Only writing lessons need the code that compares manifests. */
+export const loadInFiles = () => import('./inFiles.ts');
+
 async function readInFiles(targets: readonly string[], context: CheckContext): Promise<Source> {
-  // Most lessons can be shown without the code that compares manifests.
-  const { filesFinding } = await import('./inFiles.ts');
+  const { filesFinding } = await loadInFiles();
   const needed = targets.flatMap((target) => readObjects(target, {}, context).items!);
   const finding = await filesFinding(needed, context.files, context.order);
   return { ok: !finding, output: '', ...(finding && { finding }) };

@@ -2,14 +2,16 @@ import { decode } from '../engine/api/fields/decode.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { infoKey } from '../kubectl/apply/applyObject.ts';
 import { clusterEdits } from '../kubectl/apply/clusterEdits.ts';
+import { isReadInDirectory } from '../kubectl/manifest/isManifest.ts';
 import type { Info } from '../kubectl/manifest/manifestObjects.ts';
 import { manifestObjects } from '../kubectl/manifest/manifestObjects.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
 import type { Finding } from './findings.ts';
 
-/** What `kubectl apply -f FOLDER/` reads. */
-const MANIFEST = /^[a-z0-9-]+\/[^/]+\.(?:json|ya?ml)$/;
+/** Returns whether `kubectl apply -f FOLDER/` reads a file. */
+const isApplied = (name: string): boolean =>
+  /^[a-z0-9-]+\/[^/]+$/.test(name) && isReadInDirectory(name);
 
 /** Returns the fields of a `managedFields` entry as `clusterEdits` takes them. */
 function ownedFields(owned: object, path: string): readonly string[] {
@@ -48,7 +50,7 @@ export async function filesFinding(
   order: SendOrder,
 ): Promise<Finding | undefined> {
   const written: Info[] = [];
-  for (const file of files?.names().filter((name) => MANIFEST.test(name)) ?? []) {
+  for (const file of files?.names().filter(isApplied) ?? []) {
     const text = files!.read(file);
     if (typeof text !== 'string') continue;
     const read = manifestObjects(text, file, { namespace: 'default', enforce: false });

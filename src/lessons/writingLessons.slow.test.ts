@@ -93,9 +93,11 @@ it.each(sweep(EXAMPLES, EXAMPLES.slice(0, 2)))(
   async ({ lesson, task, index }) => {
     const attempt = await world.open(lesson, index);
     for (const [name, text] of Object.entries(task.writes!)) {
-      // Only the last of a file's objects that has the example's first field is meant.
+      // Only the last of a file's objects that has the example's fields is meant.
       const documents = text.split('---\n');
-      const meant = documents.findLastIndex((own) => own.includes(task.example!.split(':')[0]!));
+      const meant = documents.findLastIndex((own) =>
+        task.example!.match(/\w+:(?=\s)/g)!.every((field) => own.includes(field)),
+      );
       if (meant >= 0) documents[meant] = withExample(documents[meant]!, task.example!);
       world.files.write(name, documents.join('---\n'));
     }

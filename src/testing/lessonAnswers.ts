@@ -58,14 +58,11 @@ function answersIn(
   lesson: Lesson,
   task: string,
 ): readonly Answer[] {
-  const stepOf = (step: unknown): unknown => {
-    if (typeof step === 'string') return { run: step };
-    return v.is(EDIT, step) ? editSteps(step, lesson, task) : step;
+  const stepsOf = (step: unknown): readonly Step[] => {
+    if (typeof step === 'string') return [{ run: step }];
+    return v.is(EDIT, step) ? editSteps(step, lesson, task) : [v.parse(PARTS.step, step)];
   };
-  return Object.entries(byName).map(([name, steps]) => [
-    name,
-    v.parse(v.array(PARTS.step), [steps].flat().flatMap(stepOf)),
-  ]);
+  return Object.entries(byName).map(([name, steps]) => [name, [steps].flat().flatMap(stepsOf)]);
 }
 
 /** Reads the answers to a built-in lesson, by the ids of its tasks. The page never loads them. */

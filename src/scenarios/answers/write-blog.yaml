@@ -2,6 +2,9 @@ blog:
   right:
     a host with its port: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db:3306' } }
   wrong:
+    a database from a command:
+      - { edit: blog/db.yaml, replace: { 'spec:': "spec:\n  replicas: 0" } }
+      - kubectl run db -l app=db --image=mariadb:12.3 --env=MARIADB_USER=blog --env=MARIADB_PASSWORD=practice-only --env=MARIADB_DATABASE=wordpress --env=MARIADB_RANDOM_ROOT_PASSWORD=1
     another user: { edit: blog/blog.yaml, replace: { 'value: blog': 'value: other' } }
     another database: { edit: blog/db.yaml, replace: { 'value: wordpress': 'value: blog' } }
     no root password: { edit: blog/db.yaml, replace: { MARIADB_RANDOM_ROOT_PASSWORD: RANDOM } }

@@ -63,7 +63,7 @@ const CASES = [
   ],
   [
     'request: deployment/none:80',
-    'A request to deployment/none:80 succeeds',
+    'A request to deployment/none:80 from outside succeeds',
     'none does not exist.',
   ],
   ['run: echo a, equals: b, label: L, found: F', 'L', 'F'],

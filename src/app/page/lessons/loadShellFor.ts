@@ -1,3 +1,4 @@
+import { loadInFiles } from '../../../lessons/checks.ts';
 import { loadShell, runsCommands } from '../../../lessons/runCommand.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 
@@ -7,4 +8,5 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
  */
 export async function loadShellFor(part: object, project?: string): Promise<void> {
   if (project !== undefined || runsCommands(part)) await fetchClicked(loadShell);
+  if (project !== undefined) await fetchClicked(loadInFiles);
 }

@@ -160,7 +160,10 @@ async function refresh(attempt: Attempt): Promise<void> {
 /** Checks the task whenever the page shows another moment, until the attempt is replaced. */
 async function watch(attempt: Attempt): Promise<void> {
   if (attempt === current) keepProject(attempt);
-  await loadShellFor(attempt.lesson.tasks.map(({ solution: _, ...checked }) => checked));
+  await loadShellFor(
+    attempt.lesson.tasks.map(({ solution: _, ...checked }) => checked),
+    attempt.lesson.project,
+  );
   if (attempt !== current) return;
   checking?.stop();
   checking = repeatAsking(

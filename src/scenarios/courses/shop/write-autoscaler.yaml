@@ -33,6 +33,10 @@ tasks:
     text:
       en: An autoscaler compares a Pod’s usage with its request. Make the container of `web` request `100m` of CPU and `64Mi` of memory, and limit its memory to `256Mi`.
       ko: 오토스케일러는 Pod의 사용량을 요청량과 비교합니다. `web`의 컨테이너가 CPU `100m`과 메모리 `64Mi`를 요청하게 하고, 메모리를 `256Mi`로 제한하세요.
+    example: |
+      resources:
+        requests:
+          cpu: 250m
     view: application
     open: shop/web.yaml
     hints:
@@ -116,12 +120,12 @@ tasks:
       - run: kubectl apply -f shop/
     after:
       en: The scheduler now reserves a tenth of a CPU for each Pod. To an autoscaler, that is 100%.
-      ko: 이제 스케줄러가 Pod마다 CPU 0.1개를 예약합니다. 오토스케일러에는 이 양이 100%입니다.
+      ko: 이제 스케줄러가 Pod마다 CPU 0.1개를 예약합니다. 오토스케일러는 이 양을 100%로 봅니다.
 
   - id: autoscaler
     text:
-      en: Write a HorizontalPodAutoscaler `web` that keeps `web` at 50% CPU, with 2 to 5 Pods. See `kubectl explain hpa.spec`. Remove `replicas` from the Deployment, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
-      ko: '`web`의 CPU 사용률을 Pod 2~5개로 50%에 맞추는 HorizontalPodAutoscaler `web`을 작성하세요. 필드는 `kubectl explain hpa.spec` 명령으로 찾습니다. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
+      en: Write a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 2 to 5 Pods. See `kubectl explain hpa.spec --recursive`. Remove `replicas` from the Deployment’s file, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
+      ko: '`web`의 Pod를 2~5개로 조절해 CPU 사용률을 50%로 유지하는 HorizontalPodAutoscaler `web`을 작성하세요. 필드는 `kubectl explain hpa.spec --recursive` 명령으로 찾습니다. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment 파일의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
     files:
       shop/autoscaler.yaml: ''
     open: shop/autoscaler.yaml
@@ -231,7 +235,7 @@ tasks:
     solution:
       - run: kubectl apply -f shop/
     after:
-      en: Without `replicas`, the Deployment fell back to its default of 1, and the autoscaler raised that to your minimum. This happens only once, so on a real shop, choose a quiet hour.
+      en: Without `replicas`, the Deployment fell back to its default of 1, and the autoscaler raised that to your minimum. This happens only once, so on a real shop, do it when traffic is low.
       ko: '`replicas`를 지우자 Pod 수가 기본값인 1개로 줄었고, 오토스케일러가 최솟값까지 다시 늘렸습니다. 처음 한 번만 생기는 일이지만, 실제 서비스라면 한가한 시간에 적용하세요.'
 
   - id: visitors

@@ -18,7 +18,7 @@ tasks:
   - id: blog
     text:
       en: The shop wants a blog. Write it from this specification, in any order.
-      ko: 쇼핑몰에 블로그가 필요합니다. 아래 요구 사항을 원하는 순서로 작성하세요.
+      ko: 요구 사항에 맞게 블로그의 매니페스트를 작성하세요. 순서는 상관없습니다.
     files:
       blog/db.yaml: ''
       blog/blog.yaml: ''
@@ -26,7 +26,7 @@ tasks:
       ip:
         get: service/ingress-nginx-controller
         namespace: ingress-nginx
-        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+        jsonpath: '{.spec.externalIPs[0]}'
     view: application
     open: blog/db.yaml
     visit: http://blog.example.com/
@@ -42,23 +42,23 @@ tasks:
     check:
       - get: pods
         cel: |-
-          [items.filter(p, has(p.metadata.ownerReferences) && !has(p.metadata.deletionTimestamp))].all(pods,
+          [items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.matches('mariadb|wordpress')))].all(pods,
             pods.size() > 0 && pods.all(p, p.spec.containers.filter(c, c.image.matches('mariadb|wordpress')).all(c,
               (has(c.envFrom) && c.envFrom.exists(e, has(e.secretRef)) ||
                 has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)) ||
                 has(p.spec.volumes) && p.spec.volumes.exists(v, has(v.secret))) &&
-              !(has(c.env) && c.env.exists(e, e.name.matches('(DB|MYSQL)_PASSWORD$') &&
+              !(has(c.env) && c.env.exists(e, e.name.matches('(DB|MYSQL)(_ROOT)?_PASSWORD$') &&
                 (has(e.value) && !e.value.contains('$(') || has(e.valueFrom) && !has(e.valueFrom.secretKeyRef)))))))
         label:
           en: '**Pods read the password from a Secret**'
           ko: '**비밀번호는 Secret에서 읽습니다**'
         found:
-          en: A container spells it out, or uses no Secret.
+          en: A container has it in plain text, or uses no Secret.
           ko: 비밀번호를 직접 적었거나 Secret을 쓰지 않는 컨테이너가 있습니다.
       - run: kubectl get service/db endpoints/db --ignore-not-found -o jsonpath='port {.items[0].spec.ports[*].port}, ready {.items[1].subsets[?(@.addresses)].ports[*].port}' || true
         matches: port .*\b3306\b.*, ready .*\b3306\b
         label:
-          en: '**A database answers at db:3306** Run `mariadb:12.3`. Set `MARIADB_USER`, `MARIADB_PASSWORD`, `MARIADB_DATABASE` to `wordpress`, and `MARIADB_RANDOM_ROOT_PASSWORD` to `"1"`.'
+          en: '**A database answers at db:3306** Run `mariadb:12.3`. Choose a `MARIADB_USER` and `MARIADB_PASSWORD`. Set `MARIADB_DATABASE` to `wordpress` and `MARIADB_RANDOM_ROOT_PASSWORD` to `"1"`.'
           ko: '**db:3306에서 데이터베이스가 응답합니다** 이미지는 `mariadb:12.3`입니다. `MARIADB_USER`, `MARIADB_PASSWORD`를 정하고 `MARIADB_DATABASE`는 `wordpress`, `MARIADB_RANDOM_ROOT_PASSWORD`는 `"1"`로 설정하세요.'
         found:
           en: No Service `db` leads to a ready Pod on this port.
@@ -71,8 +71,8 @@ tasks:
       - ready: deployment/blog
         cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
         label:
-          en: '**It gets visitors only when ready** WordPress answers `/` on port 80.'
-          ko: '**준비된 뒤에만 요청을 받습니다** WordPress는 80번 포트의 `/`에서 응답합니다.'
+          en: '**It receives traffic only when ready** WordPress serves `/readme.html` on port 80.'
+          ko: '**준비된 뒤에만 요청을 받습니다** WordPress는 80번 포트에서 `/readme.html`을 제공합니다.'
         found:
           en: It has no readiness probe.
           ko: readiness 프로브가 없습니다.
@@ -82,7 +82,17 @@ tasks:
         label:
           en: '**blog.example.com opens the blog**'
           ko: '**blog.example.com으로 접속됩니다**'
-      - inFiles: [deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
+      - get: ingresses
+        cel: |-
+          ok && !items.exists(i, has(i.metadata.annotations) &&
+            i.metadata.annotations.exists(key, i.metadata.annotations[key].contains('"ingressClassName"')))
+        label:
+          en: '**The Ingress names no class**'
+          ko: '**Ingress의 클래스는 생략합니다**'
+        found:
+          en: '`ingressClassName` ties your file to one controller. Remove it, delete the Ingress, and apply again.'
+          ko: '`ingressClassName`을 적으면 다른 컨트롤러에서는 쓸 수 없습니다. 이 줄을 지우고 Ingress를 삭제한 뒤 다시 적용하세요.'
+      - inFiles: [pods, deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
         label:
           en: '**Everything is in your files**'
           ko: '**모든 내용이 파일에 있습니다**'
@@ -164,7 +174,7 @@ tasks:
                           key: password
                   readinessProbe:
                     httpGet:
-                      path: /
+                      path: /readme.html
                       port: 80
         ---
         apiVersion: v1
@@ -196,5 +206,5 @@ tasks:
     solution:
       - run: kubectl apply -f blog/
     after:
-      en: You wrote a whole application from blank files. Its database has no claim, so the posts would be lost with its Pod. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
-      ko: 빈 파일에서 애플리케이션 하나를 완성했습니다. 다만 데이터베이스에 PVC가 없어서 Pod가 사라지면 글도 사라집니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.
+      en: You wrote a whole application from blank files. Its database has no claim for storage, so the posts would be lost with its Pod. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
+      ko: 빈 파일에서 애플리케이션 하나를 완성했습니다. 다만 데이터베이스에 데이터를 보존할 PVC가 없어서 Pod가 사라지면 게시물도 사라집니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.

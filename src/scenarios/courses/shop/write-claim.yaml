@@ -39,17 +39,19 @@ start:
 tasks:
   - id: claim
     text:
-      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. An update must not run two Pods on these files, so also set the Deployment’s `strategy.type` to `Recreate`.
-      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 `strategy.type`도 `Recreate`로 설정하세요.
+      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. An update must not run two Pods on these files, so also set the Deployment’s strategy to `Recreate`.
+      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 배포 전략도 `Recreate`로 설정하세요.
+    example: |
+      spec:
+        strategy:
+          type: RollingUpdate
     view: application
     open: shop/cart.yaml
     hints:
-      - en: The claim needs `accessModes` with the item `ReadWriteOnce`, and `resources.requests.storage`. Without a class, it gets the default one. See `kubectl explain pvc.spec`.
-        ko: PVC에는 `ReadWriteOnce` 항목이 든 `accessModes`와 `resources.requests.storage`가 필요합니다. 클래스를 생략하면 기본 클래스를 씁니다. `kubectl explain pvc.spec` 명령을 참고하세요.
+      - en: 'The claim is a new object after `---`, with `apiVersion: v1`. Its `spec` needs `accessModes` with the item `ReadWriteOnce`, and `resources.requests.storage`, where each dot is one level of indentation. See `kubectl explain pvc.spec`.'
+        ko: 'PVC는 `---` 뒤에 `apiVersion: v1`로 새로 작성합니다. `spec`에는 `ReadWriteOnce` 항목이 든 `accessModes`와 `resources.requests.storage`가 필요합니다. 점은 한 단계 들여 쓴다는 뜻입니다. `kubectl explain pvc.spec` 명령을 참고하세요.'
       - en: '`volumes` lines up with `containers`. Its item has a `name` and `persistentVolumeClaim.claimName`. The container’s `volumeMounts` repeats that `name`, with a `mountPath`.'
         ko: '`volumes`는 `containers`와 열을 맞추고, 항목에 `name`과 `persistentVolumeClaim.claimName`을 적습니다. 컨테이너의 `volumeMounts`에는 같은 `name`과 `mountPath`를 적습니다.'
-      - en: 'A dot stands for one level of indentation: `strategy` lines up with `template`, and `type: Recreate` goes under it.'
-        ko: '점은 한 단계 들여 쓴다는 뜻입니다. `strategy`를 `template`과 같은 열에 쓰고, 그 아래에 `type: Recreate`를 적으세요.'
     check:
       - get: pvc/cart
         jsonpath: '{.spec.resources.requests.storage}'
@@ -138,7 +140,7 @@ tasks:
     solution:
       - run: kubectl apply -f shop/
     after:
-      en: The claim is bound to a volume. With `Recreate`, the old Pod stops before the new one starts, so each update briefly closes the cart.
+      en: The claim is bound to a volume. With `Recreate`, the old Pod stops before the new one starts, so the cart is briefly unavailable during each update.
       ko: PVC가 볼륨에 연결되었습니다. `Recreate`는 이전 Pod를 종료한 뒤에 새 Pod를 시작하므로, 업데이트할 때마다 장바구니를 잠시 쓸 수 없습니다.
 
   - id: fill
@@ -191,7 +193,7 @@ tasks:
       - run: kubectl rollout restart deployment cart
     after:
       en: 'The new Pod loaded the cart from your claim. See for yourself: `kubectl exec deploy/web -- curl -s web/cache/cart`. A claim at `/var/lib/mysql` would do the same for the blog’s database.'
-      ko: 새 Pod가 PVC에서 장바구니를 읽어 왔습니다. `kubectl exec deploy/web -- curl -s web/cache/cart` 명령으로 확인해 보세요. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 글이 보존됩니다.
+      ko: 새 Pod가 PVC에서 장바구니를 읽어 왔습니다. `kubectl exec deploy/web -- curl -s web/cache/cart` 명령으로 확인해 보세요. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 게시물이 보존됩니다.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

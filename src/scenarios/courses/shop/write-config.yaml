@@ -115,8 +115,8 @@ tasks:
 
   - id: password
     text:
-      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one like your ConfigMap, with `stringData` in place of `data`. Make up a password of letters and digits.
-      ko: 새 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap처럼 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 지으세요.
+      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password of letters and digits.
+      ko: 새 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 만드세요.
     files:
       shop/cart.yaml: |
         apiVersion: apps/v1
@@ -216,7 +216,7 @@ tasks:
           en: '`web` gets the password from the Secret'
           ko: '`web`이 비밀번호를 Secret에서 읽습니다'
         found:
-          en: '`secretKeyRef` is missing, or the URL spells out the password.'
+          en: '`secretKeyRef` is missing, or the URL has the password in plain text.'
           ko: '`secretKeyRef`가 없거나 URL에 비밀번호가 그대로 적혀 있습니다.'
       - run: kubectl exec deployment/web -- sh -c 'curl -s -m 1 -d book localhost:9898/cache/check; curl -s -m 1 localhost:9898/cache/check; true'
         matches: (?m)^book$
@@ -224,8 +224,8 @@ tasks:
           en: '`web` can store an item in the cart'
           ko: '`web`이 장바구니에 상품을 담을 수 있습니다'
         found:
-          en: It cannot log in. Check the URL, and that `PASSWORD` is above it.
-          ko: 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지 확인하세요.
+          en: It cannot connect or log in. Check the URL, and that `PASSWORD` is above it.
+          ko: 연결하거나 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지 확인하세요.
       - inFiles: [deployments, configmaps, secrets]
     writes:
       shop/web.yaml: |
@@ -280,7 +280,7 @@ tasks:
       - run: kubectl apply -f shop/
     after:
       en: Your shop now has two parts. `web` finds Redis through the Service `cart`, and both read the password from one Secret.
-      ko: 쇼핑몰이 두 부분으로 늘었습니다. `web`은 Service `cart`로 Redis를 찾고, 둘 다 같은 Secret에서 비밀번호를 읽습니다.
+      ko: 이제 쇼핑몰은 두 부분으로 이루어집니다. `web`은 Service `cart`로 Redis를 찾고, 둘 다 같은 Secret에서 비밀번호를 읽습니다.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

@@ -6,7 +6,7 @@ minutes: 7
 domains: [kcna/fundamentals, cka/workloads, ckad/deployment]
 background: chapter-controllers/number
 about:
-  en: Turn your shop’s Pod into a template for three.
+  en: Turn your shop’s Pod into a template for three replicas.
   ko: 쇼핑몰의 Pod를 템플릿으로 바꿔 Pod 3개를 실행합니다.
 captions: state
 project: shop
@@ -61,7 +61,7 @@ tasks:
           en: They show your shop’s name
           ko: 쇼핑몰 이름이 나옵니다
         found:
-          en: The container gets no `PODINFO_UI_MESSAGE`.
+          en: '`PODINFO_UI_MESSAGE` is not set in the container.'
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
       - inFiles: [deployment/web]
     writes:

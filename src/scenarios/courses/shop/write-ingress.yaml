@@ -34,7 +34,7 @@ tasks:
       ip:
         get: service/ingress-nginx-controller
         namespace: ingress-nginx
-        jsonpath: '{.status.loadBalancer.ingress[0].ip}'
+        jsonpath: '{.spec.externalIPs[0]}'
     view: application
     open: shop/ingress.yaml
     visit: http://shop.example.com/
@@ -63,6 +63,16 @@ tasks:
         label:
           en: Every path reaches your shop
           ko: 모든 경로가 쇼핑몰로 연결됩니다
+      - get: ingresses
+        cel: |-
+          ok && !items.exists(i, has(i.metadata.annotations) &&
+            i.metadata.annotations.exists(key, i.metadata.annotations[key].contains('"ingressClassName"')))
+        label:
+          en: The Ingress names no class
+          ko: Ingress의 클래스는 생략합니다
+        found:
+          en: '`ingressClassName` ties your file to one controller. Remove it, delete the Ingress, and apply again.'
+          ko: '`ingressClassName`을 적으면 다른 컨트롤러에서는 쓸 수 없습니다. 이 줄을 지우고 Ingress를 삭제한 뒤 다시 적용하세요.'
       - inFiles: [services, ingresses]
     writes:
       shop/ingress.yaml: |

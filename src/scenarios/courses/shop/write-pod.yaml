@@ -32,7 +32,7 @@ tasks:
     hints:
       - en: The `name` under `metadata` is the Pod’s. The one under `containers` is the container’s, and you can choose it.
         ko: '`metadata` 아래의 `name`이 Pod 이름입니다. `containers` 아래의 `name`은 컨테이너 이름이며 자유롭게 정해도 됩니다.'
-      - en: '`image` starts in the same column as the `name` above it. Capitals matter, as in `apiVersion` and `Pod`.'
+      - en: '`image` starts in the same column as the `name` above it. YAML is case-sensitive, as in `apiVersion` and `Pod`.'
         ko: '`image`는 바로 위의 `name`과 같은 열에서 시작합니다. `apiVersion`, `Pod`처럼 대소문자도 정확히 써야 합니다.'
     check:
       - ready: pod/web
@@ -87,7 +87,7 @@ tasks:
           en: The page shows your shop’s name
           ko: 페이지에 쇼핑몰 이름이 나옵니다
         found:
-          en: The container gets no `PODINFO_UI_MESSAGE`.
+          en: '`PODINFO_UI_MESSAGE` is not set in the container.'
           ko: 컨테이너에 `PODINFO_UI_MESSAGE` 값이 없습니다.
       - inFiles: [pod/web]
     writes:

@@ -53,14 +53,17 @@ tasks:
       - en: The `podSelector` under `spec` chooses the Pods to protect. The one under `ingress` and `from` chooses who may connect. `kubectl get pods --show-labels` shows the labels.
         ko: '`spec` 바로 아래의 `podSelector`는 보호할 Pod를, `ingress`의 `from` 아래에 있는 것은 연결을 허용할 Pod를 고릅니다. 레이블은 `kubectl get pods --show-labels` 명령으로 확인하세요.'
     check:
-      - run: kubectl exec stranger -- sh -c 'nc -z -w 1 cart 6379 && echo open || echo closed'
-        contains: closed
+      - run: |-
+          try() { kubectl exec stranger -- sh -c "sleep $1; nc -z -w 1 cart 6379 && echo open || echo closed"; }
+          # Without its label, it stands for any other Pod.
+          try 0 && kubectl label pod stranger run- >/dev/null && try 1
+        matches: ^closed\s+closed$
         label:
-          en: '`stranger` cannot connect to the cart'
-          ko: '`stranger`는 장바구니에 연결할 수 없습니다'
+          en: Other Pods cannot connect to the cart
+          ko: 다른 Pod는 장바구니에 연결할 수 없습니다
         found:
-          en: No policy selects the cart’s Pod, or a rule lets `stranger` in.
-          ko: 장바구니의 Pod를 선택하는 정책이 없거나, `stranger`를 허용하는 규칙이 있습니다.
+          en: No policy selects the cart’s Pod, or a rule lets other Pods in.
+          ko: 장바구니의 Pod를 선택하는 정책이 없거나, 다른 Pod까지 허용하는 규칙이 있습니다.
       - run: kubectl exec deployment/web -- sh -c 'curl -s -m 1 -d book localhost:9898/cache/check; curl -s -m 1 localhost:9898/cache/check; true'
         matches: (?m)^book$
         label:
@@ -99,7 +102,7 @@ tasks:
       - run: kubectl apply -f shop/
     after:
       en: Your shop is complete. Press **Download my files** to take it with you. On a real cluster, test the policy again, because some network plugins silently ignore policies.
-      ko: 쇼핑몰을 완성했습니다. **내 파일 내려받기**를 눌러 가져가세요. 정책을 오류 없이 무시하는 네트워크 플러그인도 있으니, 실제 클러스터에서는 차단되는지 다시 확인하세요.
+      ko: 쇼핑몰을 완성했습니다. **내 파일 내려받기**를 눌러 가져가세요. 아무 경고 없이 정책을 무시하는 네트워크 플러그인도 있으니, 실제 클러스터에서는 차단되는지 다시 확인하세요.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

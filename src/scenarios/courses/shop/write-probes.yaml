@@ -42,10 +42,10 @@ tasks:
               ? '9898' : string(c.readinessProbe.httpGet.port)) + c.readinessProbe.httpGet.path)[0]
         matches: ^9898/?readyz$
         label:
-          en: A readiness probe gets `/readyz`
+          en: A readiness probe checks `/readyz`
           ko: readiness 프로브가 `/readyz` 경로를 확인합니다
         found:
-          en: It gets `:${{ value }}`, not `:9898/readyz`.
+          en: It checks `:${{ value }}`, not `:9898/readyz`.
           ko: '`:9898/readyz` 대신 `:${{ value }}` 주소를 확인합니다.'
       - get: deployment/web
         cel: |-
@@ -54,10 +54,10 @@ tasks:
               ? '9898' : string(c.livenessProbe.httpGet.port)) + c.livenessProbe.httpGet.path)[0]
         matches: ^9898/?healthz$
         label:
-          en: A liveness probe gets `/healthz`
+          en: A liveness probe checks `/healthz`
           ko: liveness 프로브가 `/healthz` 경로를 확인합니다
         found:
-          en: It gets `:${{ value }}`, not `:9898/healthz`.
+          en: It checks `:${{ value }}`, not `:9898/healthz`.
           ko: '`:9898/healthz` 대신 `:${{ value }}` 주소를 확인합니다.'
       - ready: deployment/web
         label:
@@ -175,7 +175,7 @@ tasks:
     solution:
       - run: kubectl apply -f shop/
     after:
-      en: The page shows the new version. Each old Pod left only after a new one had passed your readiness probe. To go back, apply the old tag.
+      en: The page shows the new version. Each old Pod was stopped only after a new one had passed your readiness probe. To go back, apply the old tag.
       ko: 페이지에 새 버전이 나옵니다. 새 Pod가 readiness 프로브를 통과할 때마다 이전 Pod가 하나씩 종료되었습니다. 되돌리려면 이전 태그로 고쳐 적용하면 됩니다.
 files:
   shop/web.yaml: |

@@ -88,7 +88,7 @@ tasks:
       - run: kubectl apply -f shop/
     after:
       en: Pods can now call your shop by the name `web`. Run `kubectl exec deploy/web -- curl -s web` a few times. `hostname` shows which Pod answered.
-      ko: 이제 Pod에서 `web`이라는 이름으로 쇼핑몰을 호출할 수 있습니다. `kubectl exec deploy/web -- curl -s web` 명령을 여러 번 실행해 보세요. `hostname`이 응답한 Pod입니다.
+      ko: 이제 Pod에서 `web`이라는 이름으로 쇼핑몰을 호출할 수 있습니다. `kubectl exec deploy/web -- curl -s web` 명령을 여러 번 실행해 보세요. 어느 Pod가 응답했는지는 `hostname`에 나옵니다.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1
