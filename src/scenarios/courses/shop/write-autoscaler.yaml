@@ -16,7 +16,11 @@ start:
     - run: minikube addons enable metrics-server
     - image: stefanprodan/podinfo:6.14.0
       description: cpu=40ms
+    - image: ghcr.io/stefanprodan/podinfo:6.14.0
+      description: cpu=40ms
     - image: stefanprodan/podinfo:6.14.1
+      description: cpu=40ms
+    - image: ghcr.io/stefanprodan/podinfo:6.14.1
       description: cpu=40ms
     - wait: 20s
   check:
