@@ -239,15 +239,21 @@ describe("a writing lesson's folder", { timeout: 60_000 }, () => {
   });
 
   it('gets a missing object beside its user, and not in a file outside', async () => {
-    await edit(`${POD}    envFrom:\n    - configMapRef:\n        name: colors\n`);
+    const spec = {
+      serviceAccountName: 'clerk',
+      containers: [{ name: 'web', image: 'nginx:1.27' }],
+    };
+    const template = JSON.stringify({ metadata: { labels: { app: 'web' } }, spec });
+    await edit(
+      `${head('Deployment').replace('v1', 'apps/v1')}spec:\n  selector: {matchLabels: {app: web}}\n  template: ${template}\n`,
+    );
     activateFile(writeFile('notes.yaml', ''));
     await settle();
     const { repair } = findings().problems[0]!;
     if (repair?.do === 'act') repair.act();
-    expect(useEditor.getState().files.map(({ text }) => text.includes('kind: ConfigMap'))).toEqual([
-      true,
-      false,
-    ]);
+    expect(
+      useEditor.getState().files.map(({ text }) => text.includes('kind: ServiceAccount')),
+    ).toEqual([true, false]);
   });
 
   it('takes in a file from outside, in place of a blank one only', async () => {
