@@ -30,9 +30,12 @@ function Result({ result, subject }: { result: LoadResult; subject: string }) {
   );
 }
 
-/** A low pane shows only the first rows. */
-const failuresFirst = (a: LoadResult, b: LoadResult): number =>
-  Number(isSuccess(a.status)) - Number(isSuccess(b.status));
+/** A low pane shows only the first rows, so failures come first until they have ended. */
+function currentFirst(load: EndlessLoad): readonly LoadResult[] {
+  const isWell = percentOfResults(load, isSuccess) === 100;
+  const rank = ({ status }: LoadResult): number => Number(isSuccess(status) !== isWell);
+  return load.results.toSorted((a, b) => rank(a) - rank(b));
+}
 
 interface Props {
   readonly load: EndlessLoad;
@@ -41,7 +44,8 @@ interface Props {
 }
 
 /** The requests of a load, by their HTTP answer. */
-export function LoadResults({ load: { results, pod }, subject = '' }: Props) {
+export function LoadResults({ load, subject = '' }: Props) {
+  const { results, pod } = load;
   const { t } = useTranslation('loadResults');
   if (results.length === 0) return null;
   const title = pod === '' ? t('got') : t('gotPod', { pod: pod.split('/')[1] });
@@ -49,7 +53,7 @@ export function LoadResults({ load: { results, pod }, subject = '' }: Props) {
     <section className="load-results" aria-label={title}>
       <h3 className="subheading">{title}</h3>
       <ul>
-        {results.toSorted(failuresFirst).map((r) => (
+        {currentFirst(load).map((r) => (
           <Result key={r.status} result={r} subject={subject} />
         ))}
       </ul>
