@@ -4,13 +4,21 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { test } from '@playwright/test';
 import '../fixtures/kubarium.ts';
+import { openPlace } from '../fixtures/places.ts';
 
 /** These keep each picture below 1 MB. */
 const FRAMES_A_SECOND = 8;
 const WIDTH = 880;
 
+/** Fits what has been recorded so far into some seconds, because recording slows typing down. */
+type Shorten = (seconds: number) => void;
+
 /** Records the page while `act` runs, and writes `e2e/pictures/NAME.gif`. */
-async function record(page: Page, name: string, act: () => Promise<void>): Promise<void> {
+async function record(
+  page: Page,
+  name: string,
+  act: (shorten: Shorten) => Promise<void>,
+): Promise<void> {
   const folder = `test-results/movies/${name}`;
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -22,7 +30,11 @@ async function record(page: Page, name: string, act: () => Promise<void>): Promi
     cdp.send('Page.screencastFrameAck', { sessionId }).catch(() => undefined);
   });
   await cdp.send('Page.startScreencast', { format: 'png' });
-  await act();
+  await act((seconds) => {
+    const last = Math.max(...times);
+    const scale = Math.min(1, seconds / (last - Math.min(...times)));
+    for (const [n, at] of times.entries()) times[n] = last - (last - at) * scale;
+  });
   await cdp.detach();
   const end = Date.now() / 1000;
   // A busy browser delivers frames out of order.
@@ -84,24 +96,58 @@ test('movie modes', async ({ page }) => {
   });
 });
 
-for (const language of ['en', 'ko']) {
-  const name = language === 'ko' ? 'experiment.ko' : 'experiment';
+const DEPLOYMENT = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: web
+  template:
+    metadata:
+      labels:
+        app: web
+    spec:
+      containers:
+        - name: web
+          image: nginx:1.27
+---
+apiVersion: v1
+`;
+
+for (const [language, name, write] of [
+  ['en', 'draft', 'Write your own'],
+  ['ko', 'draft.ko', '직접 작성하기'],
+] as const)
   test(`movie ${name}`, async ({ page }) => {
-    await page.goto(`/?lang=${language}&theme=light&experiment=deploy`);
-    const drawn = page.locator('.experiment[aria-busy="false"]');
-    const sleep = page.getByRole('radiogroup', { name: 'sleep.seconds' });
-    const playing = page.locator('.time-runs[data-playing]');
-    await drawn.waitFor();
-    await page.waitForTimeout(5000);
-    await record(page, name, async () => {
-      await page.waitForTimeout(3500);
-      await sleep.getByRole('radio', { name: '5', exact: true }).click();
-      await drawn.waitFor();
-      await page.waitForTimeout(2500);
-      await page.locator('[data-id="experiment/action"]').click();
-      await playing.waitFor();
-      await playing.waitFor({ state: 'detached' });
+    const type = (text: string) => page.keyboard.type(text, { delay: 60 });
+    await page.goto(`/?lang=${language}&theme=light&pace=10&details=0`);
+    await page.evaluate(() => window.kubarium.ready);
+    await openPlace(page, 'templates');
+    await page.getByRole('button', { name: write }).click();
+    await page.locator('[data-id="draft"]').waitFor();
+    await page.locator('.monaco-editor').first().click();
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.evaluate((text) => navigator.clipboard.writeText(text), DEPLOYMENT);
+    await page.keyboard.press('ControlOrMeta+v');
+    await page.locator('[data-draft="new"]').first().waitFor();
+    await page.waitForTimeout(1000);
+    await record(page, name, async (shorten) => {
+      await page.waitForTimeout(1000);
+      await type('kind: Service\nmetadata:\nname: web\n');
+      await page.keyboard.press('Backspace');
+      await type('spec:\nports:\n- port: 80\n');
+      for (let level = 0; level < 2; level++) await page.keyboard.press('Backspace');
+      await type('selector:\napp: wbe');
+      const fix = page.locator('[data-id="fix/selector-matches-nothing"]');
+      await fix.waitFor();
+      shorten(8);
       await page.waitForTimeout(3000);
+      await fix.click();
+      await page.waitForTimeout(2500);
+      await page.locator('[data-id="button/apply"]').click();
+      await page.waitForTimeout(3500);
     });
   });
-}
