@@ -268,7 +268,7 @@ tasks:
           ko: '`web`의 Pod가 4개 이상으로 늘었습니다'
         found:
           en: It has ${{ value }}.
-          ko: 현재 ${{ value }}개입니다.
+          ko: ${{ value }}개입니다.
       - inFiles: [deployment/web, hpa/web]
     within: 3m
     solution:

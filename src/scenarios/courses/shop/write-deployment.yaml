@@ -53,7 +53,7 @@ tasks:
           ko: '`web`의 Pod 3개가 준비되었습니다'
         found:
           en: '`replicas` is ${{ value }}.'
-          ko: 현재 `replicas` 값은 ${{ value }}입니다.
+          ko: '`replicas` 값은 ${{ value }}입니다.'
       - request: deployment/web:9898
         cel: ok && output.contains('"message"') && !output.contains('greetings from podinfo')
         equals: 'true'

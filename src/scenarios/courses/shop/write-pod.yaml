@@ -43,7 +43,7 @@ tasks:
           ko: Pod `web`이 podinfo 6.14.0을 실행합니다
         found:
           en: Its image is `${{ value }}`.
-          ko: 현재 이미지는 `${{ value }}`입니다.
+          ko: 이미지는 `${{ value }}`입니다.
       - inFiles: [pod/web]
     writes:
       shop/web.yaml: |

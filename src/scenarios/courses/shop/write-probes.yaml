@@ -129,7 +129,7 @@ tasks:
           ko: 모든 Pod가 6.14.1 버전입니다
         found:
           en: The image is `${{ value }}`.
-          ko: 현재 이미지는 `${{ value }}`입니다.
+          ko: 이미지는 `${{ value }}`입니다.
       - inFiles: [deployment/web]
     writes:
       shop/web.yaml: |
