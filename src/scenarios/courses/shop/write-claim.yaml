@@ -78,6 +78,7 @@ tasks:
           en: Its strategy is `Recreate`
           ko: 배포 전략이 `Recreate`입니다
       - inFiles: [deployment/cart, pvc/cart]
+    for: 3s
     writes:
       shop/cart.yaml: |
         apiVersion: apps/v1
