@@ -30,7 +30,7 @@ import {
   trashProgress,
   useProgress,
 } from '../curriculum/progress.ts';
-import { adoptProjects } from '../lessons/project/projectOwners.ts';
+import { adoptProjects, copyProjects } from '../curriculum/projectOwners.ts';
 import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
 
 const loadCoursePage = () => fetchLate(() => import('../curriculum/coursePage.ts'));
@@ -132,6 +132,7 @@ async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Prom
     return { is: 'changed' };
   }
   adoptProjects(idsOf(progress));
+  for (const [from, to] of keys ?? []) copyProjects(OWN + from, OWN + to);
   return { is: contentOf(progressDocument()) === before ? 'unchanged' : 'changed' };
 }
 

@@ -1,5 +1,5 @@
 import type { Progress } from '../../../lessons/Progress.ts';
-import { comparableName, shareAnId } from '../../../lessons/Progress.ts';
+import { comparableName, idsOf, shareAnId } from '../../../lessons/Progress.ts';
 import { showNotice } from '../../base/documents/copyStore.ts';
 import { takeFromTrash } from '../../base/documents/documents.ts';
 import {
@@ -10,6 +10,7 @@ import {
   trashProgress,
   useProgress,
 } from './progress.ts';
+import { adoptProjects } from './projectOwners.ts';
 
 /** Returns whether nothing connects a progress with the learner's own, as when only one has a name. */
 export function mayBeOtherLearner(own: Progress, other: Progress): boolean {
@@ -33,11 +34,13 @@ export function switchLearner(next?: Progress): void {
 export function addImportedProgress(added: Progress): void {
   const before = useProgress.getState();
   addProgress(added);
+  const giveBack = adoptProjects(idsOf(added));
   const merged = useProgress.getState();
   const undo = (): void => {
     // The learner may have solved something since.
     if (useProgress.getState() !== merged) keepProgressInTrash(useProgress.getState(), 'replaced');
     replaceProgress(before);
+    giveBack();
   };
   showNotice({ is: 'progressAdded', name: added.name, undo });
 }

@@ -54,6 +54,6 @@ describe('a fork of the cluster', () => {
     expect(run.cluster.sim.hash()).toBe(other.cluster.sim.hash());
     const kv = run.cluster.etcds[0]!.etcd.state.kvs.get('/registry/pods/default/web');
     expect(kv?.value).toMatchObject({ spec: { nodeName: ahead!.pods[0]!.node } });
-    expect(() => forkRun(run, { fork })).toThrow('has ended');
+    expect(() => forkRun(run, { fork })).toThrow(expect.objectContaining({ code: 'Left' }));
   });
 });

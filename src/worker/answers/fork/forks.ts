@@ -1,5 +1,6 @@
 import type { ForkResult } from '../../../protocol/draft.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
+import { Refusal } from '../../run/Refusal.ts';
 import type { Run } from '../../run/Run.ts';
 import type { ForkAnswer, ForkGoal, ForkRequest } from './Fork.ts';
 import { Fork } from './Fork.ts';
@@ -25,7 +26,8 @@ let ids = 0;
 
 function forkOf(run: Run, { fork: id }: OfFork): Fork {
   const found = forks.get(run)?.get(id);
-  if (!found) throw new Error(`fork ${id} has ended`);
+  // A fork ends with its cluster, for which the page may still have a question under way.
+  if (!found) throw new Refusal('Left', `fork ${id} has ended`);
   return found.fork;
 }
 

@@ -41,7 +41,7 @@ async function loadPage() {
     ...(await import('../../curriculum/progress.ts')),
     ...(await import('../playerStore.ts')),
     ...(await import('./keepProject.ts')),
-    ...(await import('./projectOwners.ts')),
+    ...(await import('../../curriculum/projectOwners.ts')),
     ...(await import('./savedProject.ts')),
   };
   const read = readCourse(Object.fromEntries(['a', 'b', 'c'].map((id) => [id, lessonFile(id)])));
@@ -103,9 +103,22 @@ it('gives them to no other course, embed or learner', async () => {
   expect(await page.start('b')).toEqual([folder('mine')]);
 }, 60_000);
 
+it('takes the newer files along with an imported progress', async () => {
+  const page = await loadPage();
+  page.write('a', 'begun');
+  const school = page.useProgress.getState();
+  page.trashProgress();
+  page.write('a', 'finished');
+  const home = page.useProgress.getState();
+  page.trashProgress(school);
+  (await import('../../curriculum/importProgress.ts')).addImportedProgress(home);
+  expect(await page.start('b')).toEqual([folder('finished')]);
+}, 60_000);
+
 it('carries the files of a backup, and follows a course to another key', async () => {
   const before = await loadPage();
   before.write('a', 'mine');
+  before.addProgress({ done: ['a.a'] });
   await before.storeDocuments();
   newBrowser();
   const page = await loadPage();
@@ -114,8 +127,8 @@ it('carries the files of a backup, and follows a course to another key', async (
     await import('../../../base/documents/importDocuments.ts')
   ).mergeDocuments(before.documentsOf('project'));
   expect(await page.start('b')).toBeUndefined();
-  page.addProgress(before.useProgress.getState());
-  page.adoptProjects([before.useProgress.getState().id!]);
+  const { DOCUMENT_ACTIONS } = await import('../../course/documentKinds.ts');
+  await DOCUMENT_ACTIONS.progress!.putBack!(page.newVersion(before.progressDocument()!));
   page.copyProjects('one', 'other');
   expect(await page.start('b', 'other')).toEqual([folder('mine')]);
 }, 60_000);

@@ -32,10 +32,8 @@ function lessonAction({ entry, status, onSolve }: Props, next: Next | undefined)
   const { phase, index } = status;
   const { tasks } = entry.lesson;
   if (phase === 'open') return ['help', onSolve];
-  if (phase !== 'done')
-    return wayOn(status) === 'reset'
-      ? [status.hasOwnFiles ? 'reference' : 'reset', resetToReference]
-      : ['forward', fastForward];
+  const reset: Action = status.hasOwnFiles ? ['reference', resetToReference] : ['reset', resetTask];
+  if (phase !== 'done') return wayOn(status) === 'reset' ? reset : ['forward', fastForward];
   if (tasks[index + 1]) return ['continue', nextTask];
   if (entry.course === DRAFT) return ['back', () => editLesson()];
   return next ? ['next', next.open] : ['all', () => showIndex('')];

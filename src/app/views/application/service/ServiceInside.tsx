@@ -63,6 +63,7 @@ function Opened({ id, subject }: { id: string; subject: string }) {
   if (access && hasForward !== hadForward) {
     setHadForward(hasForward);
     if (hasForward && chosenWay) setWay('forward');
+    else if (chosenWay === 'forward') setWay('service');
   }
   const [pressed, setPressed] = useState<CallerId>();
   const problems = useProblems();
