@@ -9,9 +9,13 @@ function inFolder(files: Iterable<readonly [string, string]>, project?: string):
   return Object.fromEntries([...files].filter(([name]) => isInFolder(name, project)));
 }
 
-/** Returns a project's folder as it is now. */
+/** Returns a project's folder as it is now, in the order of its tabs. */
 export function projectFiles(home: ShellFiles, project: string): ProjectFiles {
-  return inFolder(sharedFiles(home, project), project);
+  const names = home.names();
+  const files = [...sharedFiles(home, project)].sort(
+    ([a], [b]) => names.indexOf(a) - names.indexOf(b),
+  );
+  return inFolder(files, project);
 }
 
 /** Makes `wanted` the only files of a project, without touching those that are already right. */

@@ -43,8 +43,8 @@ tasks:
               has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.configMapKeyRef))) &&
             !(has(c.env) && c.env.exists(e, e.name.startsWith('PODINFO_UI_') && has(e.value) && !e.value.contains('$('))))
         label:
-          en: '`web` gets both from the ConfigMap'
-          ko: '`web`이 두 값을 ConfigMap에서 읽습니다'
+          en: '`web` gets its settings from the ConfigMap'
+          ko: '`web`이 설정을 ConfigMap에서 읽습니다'
         found:
           en: '`envFrom` is missing, or a value in `env` overrides it.'
           ko: '`envFrom`이 없거나, `env`에 남은 값이 우선 적용됩니다.'
@@ -55,8 +55,8 @@ tasks:
           en: The page has your name and color
           ko: 페이지에 이름과 색이 반영됩니다
         found:
-          en: One is missing. Check the keys. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
-          ko: 빠진 값이 있으니 키를 확인하세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
+          en: One is missing. Check the keys, and quote a color that starts with `#`. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
+          ko: 빠진 값이 있습니다. 키를 확인하고, `#` 문자로 시작하는 색은 따옴표로 감싸세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
       - inFiles: [deployment/web, configmaps]
     writes:
       shop/config.yaml: |
@@ -115,8 +115,8 @@ tasks:
 
   - id: password
     text:
-      en: This new file runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password of letters and digits.
-      ko: 새 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 만드세요.
+      en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password of letters and digits.
+      ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 만드세요.
     files:
       shop/cart.yaml: |
         apiVersion: apps/v1

@@ -26,8 +26,8 @@ start:
 tasks:
   - id: ingress
     text:
-      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Look up the fields with `kubectl explain ingress.spec --recursive`, or print a manifest with `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml`. Leave out `ingressClassName`.
-      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `kubectl explain ingress.spec --recursive` 명령으로 필드를 찾거나, `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml` 명령으로 매니페스트를 출력해 보세요. `ingressClassName`은 생략합니다.'
+      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Look up the fields with `kubectl explain ingress.spec --recursive`, or generate the file with `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml`. Leave out `ingressClassName`.
+      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `kubectl explain ingress.spec --recursive` 명령으로 필드를 찾거나, `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml` 명령으로 파일을 만들어 보세요. `ingressClassName`은 생략합니다.'
     files:
       shop/ingress.yaml: ''
     let:
@@ -39,8 +39,8 @@ tasks:
     open: shop/ingress.yaml
     visit: http://shop.example.com/
     hints:
-      - en: Replace the four words in capitals, and choose any name. To write the output to the file, add `> shop/ingress.yaml` to the command.
-        ko: 대문자로 된 네 단어를 바꾸세요. 이름은 자유입니다. 명령 끝에 `> shop/ingress.yaml`을 붙이면 출력이 파일에 저장됩니다.
+      - en: Replace the four words in capitals, and choose any name. The command only writes the file, so read it in the editor and apply it.
+        ko: 대문자로 된 네 단어를 바꾸세요. 이름은 자유입니다. 이 명령은 파일만 만들므로 편집기에서 읽어 보고 적용하세요.
       - en: '`path: /` with `pathType: Prefix` matches every path. The backend’s port is the Service’s, not the container’s.'
         ko: '`path: /`와 `pathType: Prefix`를 함께 쓰면 모든 경로와 일치합니다. 백엔드의 포트에는 컨테이너가 아닌 Service의 포트를 적습니다.'
     warnings:
