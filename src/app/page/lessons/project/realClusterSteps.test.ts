@@ -43,6 +43,11 @@ it('explains only the kinds that the files have', () => {
   expect(stepsFor(POD)).not.toContain('readme.Ingress');
 });
 
+it('warns of two objects with one name', () => {
+  expect(stepsFor(INGRESS, INGRESS)).toContain('readme.repeated');
+  expect(stepsFor(POD, service('web', 80))).not.toContain('readme.repeated');
+});
+
 it('puts nothing into a command that is not a name or a port', () => {
   expect(stepsFor(service('a; reboot', 80), service('b', '$(reboot)'), 'a: [')).not.toContain(
     'reboot',

@@ -82,9 +82,14 @@ export function realClusterSteps(
   const differences = DIFFERENT.filter((kind) => kinds.has(kind)).map((kind) =>
     t(`readme.${kind}`),
   );
+  const names = written.flatMap(([, objects]) =>
+    objects.map(({ kind, name }) => `${kind}/${name}`),
+  );
+  const repeated = names.filter((name, n) => names.indexOf(name) < n);
   const paragraphs = [
     `# ${t('readme.title')}`,
     t('readme.install'),
+    ...repeated.map((name) => t('readme.repeated', { name })),
     `## ${t('readme.create')}`,
     commands('kind create cluster'),
     t('readme.context'),
