@@ -1,3 +1,4 @@
+import type { ProjectFiles } from '../../../lessons/project.ts';
 import { setFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
@@ -14,8 +15,8 @@ useEditor.subscribe((now, was) => {
   setLessonFiles([...usePlayer.getState().opened, ...added]);
 });
 
-/** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored. */
-export function closeLessonFiles(which: 'all' | 'unchanged'): void {
+/** Removes the files of a lesson, or only the unchanged ones. Those with the user's text can be restored, unless it is `saved`. */
+export function closeLessonFiles(which: 'all' | 'unchanged', saved: ProjectFiles = {}): void {
   const { files } = useEditor.getState();
   const texts = new Map(files.map(({ id, text }) => [id, text]));
   const open = usePlayer.getState().opened.filter(({ id }) => texts.has(id));
@@ -28,7 +29,9 @@ export function closeLessonFiles(which: 'all' | 'unchanged'): void {
     ({ id, text }) => leaving.has(id) && (leaving.get(id) !== text || addedByUser.has(id)),
   );
   keepCopy(
-    own.map(({ name, text, content = text }) => [name, content]),
+    own
+      .filter(({ name, text }) => saved[name] !== text)
+      .map(({ name, text, content = text }) => [name, content]),
     'replaced',
   );
   if (leaving.size > 0) setFiles(files.filter(({ id }) => !leaving.has(id)));

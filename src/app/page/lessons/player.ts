@@ -70,7 +70,7 @@ import { addProgress, useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { followTask } from './project/followTask.ts';
 import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
-import { savedStages } from './project/savedProject.ts';
+import { savedFiles, savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
 import { itemOf } from '../../base/link/destinations.ts';
 
@@ -241,12 +241,13 @@ function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginni
 /** Closes the files of the last lesson. What the user did in it is kept, with its cluster. */
 function putLessonAway(): void {
   stopKeepingProject();
-  const title = usePlayer.getState().entry?.lesson.title;
+  const { entry } = usePlayer.getState();
+  const title = entry?.lesson.title;
   if (current) noteAttempt(current);
   noteLeft(
     setLessonWorkAside(LESSON_PROFILE, title ? plainTitle(title) : useWork.getState().lesson),
   );
-  closeLessonFiles('all');
+  closeLessonFiles('all', entry && savedFiles(entry));
   resetUnfolded();
   setOpenedRollout('');
 }

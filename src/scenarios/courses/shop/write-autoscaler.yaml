@@ -128,14 +128,14 @@ tasks:
 
   - id: autoscaler
     text:
-      en: Write a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 2 to 5 Pods. See `kubectl explain hpa.spec --recursive`. Remove `replicas` from the Deployment’s file, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
-      ko: '`web`의 Pod를 2~5개로 조절해 CPU 사용률을 50%로 유지하는 HorizontalPodAutoscaler `web`을 작성하세요. 필드는 `kubectl explain hpa.spec --recursive` 명령으로 찾습니다. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment 파일의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
+      en: Write a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 2 to 5 Pods. Start with `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml`. Remove `replicas` from the Deployment’s file, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
+      ko: '`web`의 Pod를 2~5개로 조절해 CPU 사용률을 50%로 유지하는 HorizontalPodAutoscaler `web`을 작성하세요. `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml` 명령으로 시작하면 됩니다. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment 파일의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
     files:
       shop/autoscaler.yaml: ''
     open: shop/autoscaler.yaml
     hints:
-      - en: To print a manifest, use `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml`. You can leave out its `status`.
-        ko: '`kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml` 명령으로 매니페스트를 출력할 수 있습니다. `status`는 옮겨 적지 않아도 됩니다.'
+      - en: '`kubectl explain hpa.spec` describes the fields. You can delete `status` from the generated file.'
+        ko: 각 필드의 뜻은 `kubectl explain hpa.spec` 명령으로 확인하세요. 만들어진 파일의 `status`는 지워도 됩니다.
     check:
       - get: hpa/web
         jsonpath: '{.spec.minReplicas}–{.spec.maxReplicas}, {.spec.metrics[?(@.resource.name=="cpu")].resource.target.averageUtilization}%'

@@ -4,7 +4,7 @@ title:
   ko: 장바구니의 PVC 작성하기
 minutes: 6
 domains: [cka/storage, ckad/design]
-background: chapter-storage/pending
+background: chapter-storage/storage-class
 about:
   en: Keep your customers’ carts when Redis’s Pod is replaced.
   ko: Redis의 Pod가 교체되어도 장바구니가 남게 합니다.
@@ -39,8 +39,8 @@ start:
 tasks:
   - id: claim
     text:
-      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`. An update must not run two Pods on these files, so also set the Deployment’s strategy to `Recreate`.
-      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 배포 전략도 `Recreate`로 설정하세요.
+      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`, with `ReadWriteOnce` and no class. An update must not run two Pods on these files, so also set the Deployment’s strategy to `Recreate`.
+      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 접근 모드는 `ReadWriteOnce`이고 클래스는 생략합니다. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 배포 전략도 `Recreate`로 설정하세요.
     example: |
       spec:
         strategy:
@@ -52,6 +52,11 @@ tasks:
         ko: 'PVC는 `---` 뒤에 `apiVersion: v1`로 새로 작성합니다. `spec`에는 `ReadWriteOnce` 항목이 든 `accessModes`와 `resources.requests.storage`가 필요합니다. 점은 한 단계 들여 쓴다는 뜻입니다. `kubectl explain pvc.spec` 명령을 참고하세요.'
       - en: '`volumes` lines up with `containers`. Its item has a `name` and `persistentVolumeClaim.claimName`. The container’s `volumeMounts` repeats that `name`, with a `mountPath`.'
         ko: '`volumes`는 `containers`와 열을 맞추고, 항목에 `name`과 `persistentVolumeClaim.claimName`을 적습니다. 컨테이너의 `volumeMounts`에는 같은 `name`과 `mountPath`를 적습니다.'
+    warnings:
+      - when: { get: pvc/cart, jsonpath: '{.metadata.deletionTimestamp}' }
+        text:
+          en: A claim is not deleted while a Pod uses it. Run `kubectl delete deployment cart`, and apply again.
+          ko: Pod가 사용 중인 PVC는 삭제가 끝나지 않습니다. `kubectl delete deployment cart` 명령을 실행한 뒤 다시 적용하세요.
     check:
       - get: pvc/cart
         jsonpath: '{.spec.resources.requests.storage}'
@@ -59,6 +64,14 @@ tasks:
         label:
           en: The claim `cart` asks for `1Gi`
           ko: PVC `cart`가 `1Gi`를 요청합니다
+      - get: pvc/cart
+        cel: ok && object.spec.accessModes.all(mode, mode.startsWith('ReadWriteOnce'))
+        label:
+          en: Its access mode is `ReadWriteOnce`
+          ko: 접근 모드가 `ReadWriteOnce`입니다
+        found:
+          en: Most default classes offer no other mode. Fix the file, run `kubectl delete deploy,pvc cart`, and apply again.
+          ko: 기본 클래스는 대개 이 모드만 지원합니다. 파일을 고치고 `kubectl delete deploy,pvc cart` 명령을 실행한 뒤 다시 적용하세요.
       - ready: deployment/cart
         cel: |-
           [object.spec.template.spec].exists(pod, has(pod.volumes) && pod.volumes.exists(v,
@@ -189,6 +202,14 @@ tasks:
         label:
           en: The item is still in the cart
           ko: 장바구니에 상품이 남아 있습니다
+      - get: pvc/cart
+        same: true
+        label:
+          en: The claim is the same as before
+          ko: PVC는 그대로입니다
+        found:
+          en: Its data was deleted with it. Reset this task.
+          ko: PVC와 함께 데이터도 삭제되었습니다. 과제를 초기화하세요.
       - inFiles: [deployment/cart, pvc/cart]
     solution:
       - run: kubectl rollout restart deployment cart

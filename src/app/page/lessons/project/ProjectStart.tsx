@@ -45,8 +45,14 @@ function Reason({ lesson, failure }: { lesson: Lesson; failure: StartFailure }) 
   );
 }
 
+interface Props {
+  readonly entry: Entry;
+  readonly status: TaskStatus;
+  readonly onDownload: () => void;
+}
+
 /** Says which files a writing lesson has begun with, if that could surprise the learner. */
-export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStatus }) {
+export function ProjectStart({ entry, status, onDownload }: Props) {
   const { t } = useTranslation('project');
   const { t: lessonText } = useTranslation('lessons');
   const { startFailure, undoReset } = usePlayer();
@@ -54,7 +60,7 @@ export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStat
   if (status.phase !== 'open') return null;
   if (startFailure && status.index === 0) {
     return (
-      <div className="project-failure" role="alert" data-id="lesson/start-failure">
+      <div className="project-note" role="alert" data-id="lesson/start-failure">
         <b>{t('rejection' in startFailure ? 'rejected' : 'unmet')}</b>
         <Reason lesson={lesson} failure={startFailure} />
         <div className="flex-wrap">
@@ -70,20 +76,28 @@ export function ProjectStart({ entry, status }: { entry: Entry; status: TaskStat
       </div>
     );
   }
-  const link = (name: 'openEarlier' | 'restart', action: () => unknown) => (
-    <p>
-      <Button look="link" onClick={() => void keepingFocus(action)}>
-        {t(name)}
-      </Button>
-    </p>
+  const offer = (name: 'openEarlier' | 'restart', action: () => unknown) => (
+    <div className="project-note">
+      {t(`${name}.about`)}
+      <div className="flex-wrap">
+        <Button look="primary" size="small" onClick={() => void keepingFocus(action)}>
+          {t(name)}
+        </Button>
+        {name === 'openEarlier' && (
+          <Button size="small" onClick={onDownload}>
+            {lessonText('menu.download')}
+          </Button>
+        )}
+      </div>
+    </div>
   );
   const [first] = currentAttempt()?.records ?? [];
   const [carried, earlier] = [carriedFiles(entry), savedFiles(entry)];
   if (carried && hasNewerStart(entry) && !isSameFolder(carried, first?.stages?.[0] ?? {}))
-    return link('restart', () => openLesson(entry));
+    return offer('restart', () => openLesson(entry));
   const isUntouched = status.index === 0 && !status.hasChanged && !undoReset;
   if (earlier && isUntouched && !isSameFolder(earlier, projectFiles(PORT.files, lesson.project!)))
-    return link('openEarlier', () => setProjectFiles(PORT.files, lesson.project!, earlier));
+    return offer('openEarlier', () => setProjectFiles(PORT.files, lesson.project!, earlier));
   const isReference =
     status.index === first?.index &&
     !status.hasOwnFiles &&

@@ -1,23 +1,18 @@
 import { zipSync } from 'fflate/browser';
 import i18next from 'i18next';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
-import type { ProjectFiles } from '../../../../lessons/project.ts';
-import { projectFiles, referenceFiles } from '../../../../lessons/project.ts';
+import { projectFiles } from '../../../../lessons/project.ts';
 import { download } from '../../../base/kit/download.ts';
 import { safeNames } from '../../../panels/editor/opening/zipNames.ts';
 import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { usePlayer } from '../playerStore.ts';
 import { realClusterSteps } from './realClusterSteps.ts';
-import { carriedFiles, earlierLessons, savedFiles } from './savedProject.ts';
+import { courseProjects, savedFiles } from './savedProject.ts';
 
-/** Saves a zip of the open lesson's folder and the course's earlier projects, with the steps for a real cluster. */
+/** Saves a zip of the open lesson's folder and the course's other projects, with the steps for a real cluster. */
 export function downloadProjects(entry: Entry): void {
-  const projects = new Map<string, ProjectFiles>();
-  for (const { lesson } of earlierLessons(entry)) {
-    const own = carriedFiles(entry, lesson.project);
-    projects.set(lesson.project!, own ?? referenceFiles(lesson, lesson.tasks.length));
-  }
+  const projects = new Map(courseProjects(entry));
   const { project = '', tasks } = entry.lesson;
   const { status } = usePlayer.getState();
   // A finished lesson opens at its start again.

@@ -73,6 +73,7 @@ it('carries the files of the nearest earlier lesson in which the learner wrote, 
   expect(await page.start('a')).toBeUndefined();
   expect(await page.start('c')).toEqual([folder('first')]);
   expect(await page.start('c', 'one', 1)).toEqual([folder('first'), folder('third')]);
+  expect(page.courseProjects(page.findLesson('b')!).get('shop')).toEqual(folder('third'));
   page.write('b', 'second');
   page.write('a', 'again');
   expect(await page.start('c')).toEqual([folder('second')]);

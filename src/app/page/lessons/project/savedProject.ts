@@ -33,26 +33,44 @@ export function savedFiles(entry: Entry): ProjectFiles | undefined {
   return document && folderIn(document);
 }
 
-/** Returns the writing lessons that come before one in its course. */
-export function earlierLessons({ course, lesson }: Entry): readonly Entry[] {
-  const all = useCatalogue
-    .getState()
-    .courses.filter(({ id }) => id === course)
-    .flatMap(entriesOf);
-  const index = all.findIndex((other) => other.lesson.id === lesson.id);
-  return all.slice(0, Math.max(0, index)).filter((other) => other.lesson.project);
+function writingLessons({ course }: Entry): readonly Entry[] {
+  const listed = useCatalogue.getState().courses.filter(({ id }) => id === course);
+  return listed.flatMap(entriesOf).filter(({ lesson }) => lesson.project);
 }
 
-function carriedDocument(entry: Entry, project = entry.lesson.project): SavedDocument | undefined {
+function earlierLessons(entry: Entry): readonly Entry[] {
+  const all = writingLessons(entry);
+  return all.slice(
+    0,
+    Math.max(
+      0,
+      all.findIndex(({ lesson }) => lesson.id === entry.lesson.id),
+    ),
+  );
+}
+
+/** Returns each project of a lesson's course as far as the learner has written it. One that they have skipped has the reference files. */
+export function courseProjects(entry: Entry): ReadonlyMap<string, ProjectFiles> {
+  const projects = new Map<string, ProjectFiles>();
+  for (const { lesson } of earlierLessons(entry))
+    projects.set(lesson.project!, referenceFiles(lesson, lesson.tasks.length));
+  for (const other of writingLessons(entry)) {
+    const files = savedFiles(other);
+    if (files) projects.set(other.lesson.project!, files);
+  }
+  return projects;
+}
+
+function carriedDocument(entry: Entry): SavedDocument | undefined {
   return earlierLessons(entry)
-    .filter(({ lesson }) => lesson.project === project)
+    .filter(({ lesson }) => lesson.project === entry.lesson.project)
     .map(documentOf)
     .findLast(Boolean);
 }
 
-/** Returns the learner's files from the nearest earlier lesson of a project. */
-export function carriedFiles(entry: Entry, project?: string): ProjectFiles | undefined {
-  const document = carriedDocument(entry, project);
+/** Returns the learner's files from the nearest earlier lesson of the same project. */
+export function carriedFiles(entry: Entry): ProjectFiles | undefined {
+  const document = carriedDocument(entry);
   return document && folderIn(document);
 }
 

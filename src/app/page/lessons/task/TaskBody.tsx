@@ -154,7 +154,13 @@ export function TaskBody({ entry, status }: Props) {
           <div>
             <UndoReset />
             <ChangeLink />
-            {lesson.project && <ProjectStart entry={entry} status={status} />}
+            {lesson.project && (
+              <ProjectStart
+                onDownload={() => void downloadFiles(entry)}
+                entry={entry}
+                status={status}
+              />
+            )}
             <div className="task-main">
               <div>
                 <p className="task-goal">
