@@ -146,6 +146,7 @@ for (const [language, name, write] of [
       shorten(8);
       await page.waitForTimeout(3000);
       await fix.click();
+      await page.locator('.problem').first().waitFor({ state: 'detached' });
       await page.waitForTimeout(2500);
       await page.locator('[data-id="button/apply"]').click();
       await page.waitForTimeout(3500);

@@ -35,7 +35,7 @@ test("the learner's files survive a restart, a reset and the reference files, an
   await task.press('undo-reset');
   await expect(editor.region).toContainText('mine');
 
-  await editor.paste('ruined');
+  await editor.paste(POD.replace('mine', 'ruined'));
   await task.press('reset');
   await task.region.getByRole('button', { name: 'Keep mine' }).click();
   await task.press('hint');

@@ -11,6 +11,7 @@ import {
   showEditor,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
 import { fileWith, namespaceFor } from '../change/findObject.ts';
 
 /** A longer value lights its first line only. */
@@ -33,6 +34,12 @@ export function openObject(object: KubeObject): EditorFile {
 function linesOf({ line, endLine, exact }: NonNullable<ReturnType<typeof fieldPlace>>): number[] {
   const length = exact && endLine - line < LIT_MAX ? endLine - line + 1 : 1;
   return Array.from({ length }, (_, i) => line + i);
+}
+
+/** Returns the file in which a request or a rollout lights an object's lines. A writing lesson stays in the learner's file. */
+export function fileToLight(key: string): EditorFile | undefined {
+  const file = fileWith(key);
+  return useProject.getState() && file?.id !== useEditor.getState().active ? undefined : file;
 }
 
 /** Puts a file in front and lights a field in it until the text or the file changes. */

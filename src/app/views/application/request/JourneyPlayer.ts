@@ -1,7 +1,6 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightField } from '../../../panels/editor/text/showField.ts';
+import { fileToLight, lightField } from '../../../panels/editor/text/showField.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';
@@ -236,7 +235,7 @@ class JourneyPlayer {
   /** Lights the deciding field if an open file has it. */
   #light(field: Stop['field']): void {
     unlightLines(this.#lit);
-    const file = field && fileWith(field.object);
+    const file = field && fileToLight(field.object);
     if (file) lightField(file, field.object, field.path);
     this.#lit = file && useEditor.getState().lit;
   }

@@ -6,8 +6,7 @@ import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
-import { fileWith } from '../../../panels/editor/change/findObject.ts';
-import { lightFields } from '../../../panels/editor/text/showField.ts';
+import { fileToLight, lightFields } from '../../../panels/editor/text/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
@@ -64,7 +63,7 @@ function lightLines({ key, image }: Rollout): void {
     ['spec', strategy, 'type'],
     ...limits.map((field) => ['spec', strategy, 'rollingUpdate', field]),
   ];
-  const file = fileWith(key);
+  const file = fileToLight(key);
   if (file && (!image || file.text.includes(image.name))) lightFields(file, key, paths);
 }
 
