@@ -121,6 +121,15 @@ kubectl exec deploy/twins -- cat /var/lib/mysql/mark`;
   );
 });
 
+it('opens a snapshot of 1.4.0 with the shop, its cart and the blog', async () => {
+  const lab = labOn('1.4.0');
+  const get = (url: string) => lab.run(`kubectl exec client -- curl -sL ${url}`);
+  expect(await get('web/cache/cart')).toBe('책');
+  expect(await get('blog')).toContain('Install WordPress');
+  await lab.run('kubectl delete pod -l app=cart; sleep 30');
+  expect(await get('web/cache/cart')).toBe('책');
+});
+
 it.each([
   '14ba4a1',
   '14ba4a1-scripts',
@@ -131,6 +140,7 @@ it.each([
   '1.1.0-shop',
   '1.2.0',
   '1.3.0',
+  '1.4.0',
 ])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
   const lab = labOn(name);
   const { sim } = lab.driver.run.cluster;
