@@ -41,7 +41,9 @@ for (const [width, height, textHeight] of [
     ]);
     await page.getByRole('button', { name: 'Apply all' }).click();
     const caption = page.locator('[data-id="caption"]');
-    await expect(caption).toContainText('Deployment blog was rejected. Fix line 44 of web.yaml');
+    await expect(caption).toContainText(
+      'Deployment blog was rejected. Fix the marked line in web.yaml',
+    );
     await expect(page.locator('[data-id="problems/rejected"]')).toBeVisible();
     await expect(editor.region.getByRole('button', { name: /line 44/i })).toHaveCount(1);
     await expect(editor.region.locator('.problem-line.red').first()).toBeInViewport();

@@ -29,12 +29,12 @@ export function useRejections(): readonly Rejection[] {
   return rejectionsIn({ files, verdicts: useEditor((state) => state.verdicts) });
 }
 
-/** Returns the caption that names the first of some errors. */
+/** Returns the caption that names the first of some errors. Only the editor knows its line, which advice and edits move. */
 export function rejectionCaption(rejections: readonly Rejection[]) {
-  const { file, line, rejected } = rejections[0]!;
+  const { file, rejected } = rejections[0]!;
   const total = rejections.filter(({ verb }) => verb === 'failed').length;
   const sort = total > 1 ? 'several' : rejected ? 'object' : 'document';
-  const params = { object: kindAndName(rejected ?? ''), file, line, total };
+  const params = { object: kindAndName(rejected ?? ''), file, total };
   return { caption: `editor:rejected.${sort}`, params } as const;
 }
 
