@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Progress } from '../../../lessons/Progress.ts';
 import { idsOf, mergeProgress, PROGRESS, writeProgress } from '../../../lessons/Progress.ts';
-import { keepInTrash } from '../../base/documents/documents.ts';
+import { documentsOf, keepInTrash } from '../../base/documents/documents.ts';
 import { textDocument } from '../../base/documents/kinds.ts';
 import type {
   NewDocument,
@@ -96,7 +96,9 @@ export function recordFirstGuess(key: string, chosen: string | undefined, result
 /** Returns a progress as a document, or undefined if it is empty. */
 export function progressDocument(progress = useProgress.getState()): NewDocument | undefined {
   const { name, done, exams, seen, guesses } = progress;
-  const lists = [done, exams, seen, Object.keys(guesses)];
+  // Written files belong to the progress's ID, which must travel with them.
+  const projects = documentsOf('project').filter(({ key }) => key.startsWith(`${progress.id}/`));
+  const lists = [done, exams, seen, Object.keys(guesses), projects];
   if (name === '' && lists.every((list) => list.length === 0)) return undefined;
   const text = writeProgress(v.parse(PROGRESS, progress));
   return textDocument({ kind: 'progress', key: name, name }, text);

@@ -116,10 +116,9 @@ it('takes the newer files along with an imported progress', async () => {
   expect(await page.start('b')).toEqual([folder('finished')]);
 }, 60_000);
 
-it('carries the files of a backup, and follows a course to another key', async () => {
+it('carries the files of a backup without a finished task, and follows a course to another key', async () => {
   const before = await loadPage();
   before.write('a', 'mine');
-  before.addProgress({ done: ['a.a'] });
   await before.storeDocuments();
   newBrowser();
   const page = await loadPage();
