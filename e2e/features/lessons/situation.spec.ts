@@ -38,6 +38,17 @@ test('a lesson has only its own files, and the visitor’s return after a reload
   await page.reload();
   await strip.expectPhase('open');
   await expect(page.locator('body')).not.toHaveClass(/flashed/);
+  await page.addInitScript(() => {
+    const note = () =>
+      document.querySelector('.file-tab')?.textContent?.match(/^(?!nginx)/) &&
+      document.querySelector('[data-id="button/cluster"]') &&
+      document.body.classList.add('flashed');
+    new MutationObserver(note).observe(document, { childList: true, subtree: true });
+  });
+  // The plain URL does not show the lesson's files as the visitor's own.
+  await page.goto('/');
+  await strip.expectPhase('open');
+  await expect(page.locator('body')).not.toHaveClass(/flashed/);
   await strip.press('leave');
   await expect(tabs).toHaveText(['nginx.yaml', 'ubuntu.yaml']);
 });

@@ -10,6 +10,7 @@ import { readSettings } from '../../../base/link/readSettings.ts';
 import { replaceUrl } from '../../../base/link/writeUrl.ts';
 import { session } from '../../../base/session/session.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
 import { setLectureMode } from '../../../base/stores/lectureMode.ts';
 import { LESSON_PROFILE, useInExam } from '../../../base/stores/lessonStore.ts';
 import { closeVisitNote } from '../../../base/stores/visitStore.ts';
@@ -89,7 +90,11 @@ export async function enterFirstItem(
   const isLecture = name === 'article' || name === 'slides';
   if (isLecture) setLectureMode('script');
   setPage({ settings, isAwaited: name === 'lesson' });
-  await connect(settings);
+  // The restored files are the first sign that the plain URL will continue a lesson.
+  const stopWatching = useEditor.subscribe(({ aside }) => {
+    if (aside && name === 'playground') setPage({ isAwaited: true });
+  });
+  await connect(settings).finally(stopWatching);
   const item = await preparing;
   void preloadAfter(item ?? {});
   if (!item) setLectureMode('off');

@@ -150,7 +150,7 @@ export function TaskBody({ entry, status }: Props) {
     <>
       <div className="task-live" aria-live="polite">
         {/* A new box starts at its top. */}
-        <div className="task-text" key={`${index} ${done}`}>
+        <div className="task-text shades-more" key={`${index} ${done}`}>
           <div>
             <UndoReset />
             <ChangeLink />
