@@ -186,7 +186,8 @@ export const CALLING_APPS: readonly BrokenApp[] = [
   {
     id: 'policy-drops-call',
     object: POLICY,
-    sentence: 'web’s calls are dropped: the policy allows ingress only from app=backend.',
+    sentence:
+      'web’s calls are dropped: the policy allows ingress only from app=backend, but web has app=web.',
     does: 'edit',
     manifest: withPolicy(ONLY_BACKEND),
     seconds: 12,

@@ -79,7 +79,21 @@ describeRule('policy-drops-call', {
     ],
     'the only admitted Pods': [
       [BOTH, ingress([{ from: [app('admin')], ports: [tcp(8080)] }])],
-      { ...APPENDS, ...dropped('the policy allows ingress only from app=admin') },
+      {
+        ...APPENDS,
+        ...dropped('the policy allows ingress only from app=admin, but web has app=web'),
+      },
+    ],
+    'a caller that lacks all labels': [
+      [caller({ labels: {} }), callee(), ingress([{ from: [app('web')] }])],
+      {
+        fix: undefined,
+        ...dropped('the policy allows ingress only from app=web, but web has no such label'),
+      },
+    ],
+    'a wrong port name, and not the labels that match': [
+      [BOTH, ingress([{ from: [app('web')], ports: [tcp('admin')] }])],
+      { ...APPENDS, ...dropped('the policy fence does not allow port 8080') },
     ],
     'the only admitted Namespaces': [
       [BOTH, ingress([{ from: [TEAM] }])],
@@ -110,20 +124,21 @@ describeRule('policy-drops-call', {
     ],
     'the only Pods that it may call': [
       [BOTH, egress([{ to: [app('db')] }])],
-      { ...OUTGOING, ...dropped('the policy allows egress only to app=db') },
+      { ...OUTGOING, ...dropped('the policy allows egress only to app=db, but api has app=api') },
     ],
     'a policy in the Namespace of the Service': [
       [
         caller({}, 'http://api.other'),
         service('other/api'),
         workload({ name: 'other/api' }),
-        ingress([], {}, 'other/fence'),
+        ingress([{ from: [app('web')] }], {}, 'other/fence'),
       ],
       {
+        ...dropped('the policy allows ingress only from app=web, but web is in another Namespace'),
         object: 'NetworkPolicy/other/fence',
         at: 'Deployment/other/api',
         identity: 'NetworkPolicy/other/fence ingress Deployment/web Service/other/api',
-        fix: 'Allow web: set [{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"default"}},"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":80}]}]',
+        fix: 'Allow web: append {"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"default"}},"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":80}]}',
       },
     ],
     'a new policy beside one that selects more Pods': [

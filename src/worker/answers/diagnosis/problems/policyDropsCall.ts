@@ -1,10 +1,10 @@
-import { selectorText } from '../../../../engine/api/helpers/labelSelector.ts';
+import { selectorText, selects } from '../../../../engine/api/helpers/labelSelector.ts';
 import { templateOf } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { NetworkPolicy } from '../../../../engine/api/networking/networkpolicy/fields.ts';
 import type { Direction } from '../../../../engine/network/cni/policy/judgePolicies.ts';
 import type { Remedy, Worded } from '../../../../protocol/problems.ts';
 import { objectKey } from '../../../read/StoredObjects.ts';
-import { allowingRule, peerFor } from '../../reach/allowingRule.ts';
+import { allowingRule, peerFor, sharedLabels } from '../../reach/allowingRule.ts';
 import { breaksCalls, isJudged, namedCalls } from '../calls.ts';
 import { callingPod, droppingPolicy, hasAddress } from '../policies.ts';
 import type { Fault, Rule } from '../Rule.ts';
@@ -28,12 +28,23 @@ interface Dropped {
   readonly isObserved: boolean;
 }
 
-/** Says what a policy allows instead. `dropping` judges the same connection to another port. */
+/** Says why a selector of a policy in `namespace` misses a workload's Pods. */
+function mismatchOf(w: WorkloadSubject, namespace: string | undefined): Worded {
+  if (w.namespace !== namespace)
+    return { en: 'is in another Namespace', ko: '[은/는] 다른 Namespace에 있습니다' };
+  const labels = selectorText({ matchLabels: sharedLabels(podsOf(w)) });
+  return labels
+    ? { en: `has ${code(labels)}`, ko: `의 레이블은 ${code(labels)}입니다` }
+    : { en: 'has no such label', ko: '에는 그 레이블이 없습니다' };
+}
+
+/** Says what a policy allows instead of `other`. `dropping` judges the same connection to another port. */
 export function allowedInstead(
   policy: NetworkPolicy,
   direction: Direction,
   port: number,
   dropping: (port: number) => unknown,
+  other?: WorkloadSubject,
 ): Worded {
   const listed = (policy.spec?.[direction] ?? []).flatMap((rule) => rule.ports ?? []);
   const isPort = listed.some(
@@ -46,8 +57,13 @@ export function allowedInstead(
       : egress.flatMap((r) => r.to ?? []);
   const { podSelector, namespaceSelector } = only(peers) ?? {};
   const labels = podSelector && !namespaceSelector ? selectorText(podSelector) : '';
-  const name = policy.metadata?.name;
-  if (isPort)
+  const { name, namespace } = policy.metadata ?? {};
+  const isAdmitted =
+    labels &&
+    other &&
+    other.namespace === namespace &&
+    podsOf(other).every((pod) => selects(podSelector, pod.metadata?.labels));
+  if (isPort || isAdmitted)
     return {
       en: `the policy ${name} does not allow port ${port}`,
       ko: `정책 ${name}[이/가] ${port} 포트를 허용하지 않습니다`,
@@ -67,7 +83,13 @@ export function allowedInstead(
       ko: `정책 ${name}에 ${way.ko} 호출을 허용하는 규칙이 없습니다`,
     };
   }
-  return { en: `the policy ${verb} ${code(labels)}`, ko: `정책이 ${code(labels)}만 허용합니다` };
+  const en = `the policy ${verb} ${code(labels)}`;
+  if (!other) return { en, ko: `정책이 ${code(labels)}만 허용합니다` };
+  const but = mismatchOf(other, namespace);
+  return {
+    en: `${en}, but ${other.name} ${but.en}`,
+    ko: `정책은 ${code(labels)}만 허용하는데, ${other.name}${but.ko}`,
+  };
 }
 
 /** The API does not show whether the network of a real cluster enforces policies. */
@@ -112,8 +134,8 @@ function faultOf(
   // If the target port is the mistake, the policy is right to drop it.
   if (!policy || (!open.includes(dport) && open.some((p) => !dropping(p)))) return [];
 
-  const { en, ko } = allowedInstead(policy, direction, dport, dropping);
   const [fenced, other] = direction === 'ingress' ? [callee, caller] : [caller, callee];
+  const { en, ko } = allowedInstead(policy, direction, dport, dropping, other);
   const peer = peerFor(podsOf(other), fenced.namespace);
   const remedy =
     peer &&
