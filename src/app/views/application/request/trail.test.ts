@@ -55,6 +55,25 @@ it('divides a wire at its gate, and brings the answer back along all wires', () 
   ]);
 });
 
+it.each([
+  ['pod.accepts', 'web-a', 2],
+  ['pod.refuses', 'web-a', 2],
+  ['pod.answers', 'db-a', 4],
+  ['pod.silent', 'ingress-nginx', 0],
+] as const)('after %s, a response by %s begins at its author', (code, by, author) => {
+  const places = placesOf(stack(drawAll(shop([workload('web'), workload('db')], []))));
+  const request = journey(
+    { code: 'ingress.rule', at: 'Ingress/shop/shop', params: {} },
+    { code: 'service.lists', at: 'Service/shop/web', params: {} },
+    { code: 'pod.resolves', at: 'Pod/shop/web-a', params: { name: 'web-a' } },
+    { code: 'service.picks', at: 'Service/shop/db', params: {} },
+    { code, at: 'Pod/shop/db-a', params: { name: 'db-a' } },
+    { code: 'answer.back', at: '', params: { by } },
+  );
+  const legs = legsOf(request, places, (pod) => pod);
+  expect(legs.at(-1)!.points[0]!.join()).toBe(legs[author]!.points.at(-1)!.join());
+});
+
 it('puts the cross of a symptom in the same place for every cause', () => {
   const causes = [
     journey({ ...SERVICE, code: 'service.empty', last: true }),

@@ -81,7 +81,7 @@ class Walk {
   }
 
   to(stop: Stop, later: number): void {
-    if (stop.code.startsWith('answer.')) return void this.legs.push(this.#back());
+    if (stop.code.startsWith('answer.')) return void this.legs.push(this.#back(stop));
     // After a call has ended at a Pod, the next one begins at a caller that was passed.
     if (/^pod\.(?:answers|accepts|notHttp)$/.test(this.#open.at(-1)?.stop.code ?? '')) {
       this.#open.length =
@@ -93,8 +93,15 @@ class Walk {
     this.#open.push({ stop, leg });
   }
 
-  #back(): Leg {
-    const points = this.#open.flatMap(({ leg }) => leg.points).toReversed();
+  /** A response begins at its author, and not at a database or another server that the author has called. */
+  #back({ params: { by } }: Stop): Leg {
+    const author = this.#open.findLastIndex(({ stop: { code, params } }) =>
+      by === 'ingress-nginx'
+        ? code.startsWith('ingress.')
+        : code.startsWith('pod.') && params['name'] === by,
+    );
+    const passed = author < 0 ? this.#open : this.#open.slice(0, author + 1);
+    const points = passed.flatMap(({ leg }) => leg.points).toReversed();
     return { points: partOf(points, 0, lengthOf(points) - BEFORE - HALO) };
   }
 
