@@ -9,6 +9,8 @@ import { useSize } from '../../../base/kit/useSize.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { withTagsOn } from '../rules/anchors.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { useLiveRules, useRuleRoom } from '../rules/useLiveRules.ts';
 import { useOpenRule } from '../rules/useOpenRule.ts';
@@ -160,7 +162,8 @@ const Drawing = memo(function Drawing({
     hovered?.id,
     found,
   );
-  const places = useMemo(() => placesOf(frames), [frames]);
+  const leftovers = useLeftovers();
+  const places = useMemo(() => withTagsOn(placesOf(frames), leftovers), [frames, leftovers]);
   const [rule, onOpened] = useOpenRule(makeWay);
   const [bottom, onPlaced] = useBottom(places.height);
   const isEnlarged = useDiagram((s) => s.opened !== '');

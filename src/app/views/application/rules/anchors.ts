@@ -101,6 +101,15 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
   return { of, boxOf, covers };
 }
 
+/** Returns the places with the room above some objects taken. The editor tags them after the layout. */
+export function withTagsOn(places: Places, keys: readonly string[]): Places {
+  const { rise } = CHANGE_MARK;
+  const tags = keys
+    .flatMap((key) => places.row(key) ?? [])
+    .map(({ x, y, w }) => rectAt(x, y - rise, w, rise));
+  return { ...places, taken: [...places.taken, ...tags] };
+}
+
 interface Room {
   /** The height of the diagram's panel. */
   readonly height: number;
