@@ -152,6 +152,8 @@ export interface AppShelfItem extends Named {
   /** A claim's size and phase, or ''. */
   readonly size: string;
   readonly phase: string;
+  /** It was deleted, and a finalizer holds it. A claim keeps its phase meanwhile. */
+  readonly isTerminating?: true;
 }
 
 /** A workload and a Service that it calls or names. */

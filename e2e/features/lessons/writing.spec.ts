@@ -4,6 +4,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { test } from '../../fixtures/diskTest.ts';
 import { EditorPanel } from '../../fixtures/EditorPanel.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+import { TerminalPanel } from '../../fixtures/TerminalPanel.ts';
 
 const POD = `apiVersion: v1
 kind: Pod
@@ -52,4 +53,28 @@ test("the learner's files survive a restart, a reset and the reference files, an
   await task.press('help');
   await task.press('reset-solve');
   await task.expectPhase('done');
+});
+
+test('on a low screen, the diagram gets its room back after a rollout, and a problem is whole', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await page.goto('/?lang=en&lesson=write-autoscaler');
+  const task = new TaskStrip(page);
+  await task.solve();
+  await task.expectPhase('done');
+  const zoom = () =>
+    page
+      .locator('.dg-content')
+      .evaluate((drawing) => drawing.getBoundingClientRect().width / drawing.clientWidth);
+  await expect.poll(zoom).toBeGreaterThan(0.78);
+
+  await page.goto('/?lang=en&lesson=write-blog');
+  await task.solve();
+  await task.expectPhase('done');
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await new TerminalPanel(page).enter('kubectl set env deployment/blog WORDPRESS_DB_USER=nobody');
+  const problem = page.locator('.problem.framed:visible');
+  await expect(problem).toContainText('WORDPRESS_DB_USER');
+  await expect(problem).toBeInViewport({ ratio: 1 });
 });

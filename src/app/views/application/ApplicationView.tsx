@@ -6,7 +6,7 @@ import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
-import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen, useProject } from '../../base/stores/lessonStore.ts';
 import { ownNamespaces } from './applicationStatus.ts';
 import { showApplicationTab, useApplication } from '../../base/stores/applicationStore.ts';
 import { useDraft } from '../../base/stores/draftStore.ts';
@@ -162,6 +162,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const shows = useShows();
   const hidden = useCausesHidden();
   const inLesson = useLessonOpen();
+  const isWriting = useProject() !== '';
   const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
     // What the last action has deleted keeps its outline.
@@ -202,6 +203,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
       className={stacked ? 'application in-rows' : 'application'}
       data-alone={alone || undefined}
       data-whole={isWhole || undefined}
+      data-writing={isWriting || undefined}
       data-draft={isDraft || undefined}
       ref={setElement}
     >

@@ -180,6 +180,15 @@ describe('the facts of an application', () => {
     ]);
   });
 
+  it('knows that a deleted claim is terminating while a Pod uses it', async () => {
+    const w = shop();
+    const claim = `{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`;
+    await w.apply(workload('StatefulSet apps/v1', 'db', `volumeClaimTemplates: [${claim}],`));
+    expect(w.namespace('default').shelf[0]).not.toHaveProperty('isTerminating');
+    await w.sh('kubectl delete pvc data-db-0 --wait=false');
+    expect(w.namespace('default').shelf).toMatchObject([{ phase: 'Bound', isTerminating: true }]);
+  });
+
   it('gives the Pods of a rollout their versions, and those of a deleted Deployment their card', async () => {
     const { sh, wait, namespace } = shop();
     const web = () => namespace().workloads.find((w) => w.name === 'web');

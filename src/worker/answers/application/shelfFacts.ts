@@ -25,5 +25,6 @@ export function shelfFacts(objects: StoredObjects, namespace: string): readonly 
       keys: Object.keys({ ...o.data, ...o.binaryData }),
       size: o.status?.capacity?.storage ?? o.spec?.resources?.requests?.storage ?? '',
       phase: o.status?.phase ?? '',
+      ...(o.metadata?.deletionTimestamp && { isTerminating: true }),
     }));
 }

@@ -6,7 +6,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useLessonOpen, useProject } from '../../../base/stores/lessonStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { usePanes } from '../../../base/stores/paneStore.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
@@ -104,6 +104,7 @@ function useSetting(now: NowState, draft: DraftState | undefined, kept: Kept, is
     'card',
     useDiagram((s) => s.opened),
   );
+  const savesHeight = useProject() !== '';
   const shelves = useDiagram((s) => s.shelves);
   return useMemo(
     () => ({
@@ -117,6 +118,7 @@ function useSetting(now: NowState, draft: DraftState | undefined, kept: Kept, is
       cells,
       headroom,
       ruleRoom,
+      savesHeight,
       settled: unitedCalls(before?.calls ?? [], lagging),
       reached: reached && new Set(reached),
       earlier: before ? [before] : [],
@@ -136,6 +138,7 @@ function useSetting(now: NowState, draft: DraftState | undefined, kept: Kept, is
       lagging,
       reached,
       ruleRoom,
+      savesHeight,
     ],
   );
 }
@@ -199,10 +202,13 @@ export function useFrames(
   const draft = drafting?.draft;
   const unapplied = drafting?.is === 'applied' ? undefined : drafting;
   const { subject } = unapplied?.draft ?? now;
-  const { kept, refit, makeWay } = useKept({ width, height }, now.at, drafting);
   const holding = useApplication((s) => drafting?.is === 'shown' || s.holding);
-  const own = useSetting(now, draft, kept, holding || pointed !== undefined);
   const slots = useSlots(now, holding || pointed?.startsWith('Pod/') === true);
+  const hasSurplus = facts.namespaces.some(
+    (ns) => !ns.system && ns.workloads.some((w) => slots(w).length > w.wanted),
+  );
+  const { kept, refit, makeWay } = useKept({ width, height }, now.at, drafting, hasSurplus);
+  const own = useSetting(now, draft, kept, holding || pointed !== undefined);
   const { open, essential } = useOpen(now, draft, found);
   const all = useWithoutSystem(useNamespaces(now, drafting), open);
   const chip = unapplied?.draft.chip;

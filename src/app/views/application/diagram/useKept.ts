@@ -3,8 +3,9 @@ import type { Size } from '../../../base/kit/geometry.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import type { GridPlace } from './layout/Drawing.ts';
+import { heightOf } from './layout/places.ts';
 import { Reserved } from './layout/Reserved.ts';
-import type { Scaled } from './layout/scales.ts';
+import { LEGIBLE, type Scaled } from './layout/scales.ts';
 import type { Drafting, DraftState } from './states.ts';
 
 /** What the live diagram keeps of its layout, so that an action moves only what it changes. */
@@ -29,8 +30,19 @@ export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState[
   return cells;
 }
 
-/** Returns what is kept through a draft, and through the action that began `at`. `refit` forgets it, and so does a new size. */
-export function useKept({ width, height }: Size, at: number, drafting: Drafting | undefined) {
+/** Returns whether a layout that should save height has had to shrink. */
+function isTooHigh(layout: Scaled | undefined): boolean {
+  if (!layout?.frames[0]?.sheet.setting.savesHeight) return false;
+  return layout.scale < LEGIBLE || heightOf(layout.frames) > layout.room.height;
+}
+
+/** Returns what is kept through a draft, and through the action that began `at`. `refit` forgets it, and so does a new size. `hasSurplus`: a card has more slots than replicas. */
+export function useKept(
+  { width, height }: Size,
+  at: number,
+  drafting: Drafting | undefined,
+  hasSurplus: boolean,
+) {
   const { draft, is } = drafting ?? {};
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
   // The diagram stays mounted, and has the same size, from one lesson's cluster to the next.
@@ -50,6 +62,13 @@ export function useKept({ width, height }: Size, at: number, drafting: Drafting 
     setWas(is);
     // A draft that ends without Apply leaves no gaps.
     if (!is && was !== 'applied') setMemory((old) => ({ ...old, reserved: new Reserved() }));
+  }
+  const [hadSurplus, setHadSurplus] = useState(hasSurplus);
+  if (hadSurplus !== hasSurplus) {
+    setHadSurplus(hasSurplus);
+    // The room of a rollout's extra Pods would keep the text small after they are gone.
+    if (!hasSurplus && isTooHigh(memory.shown.get('layout')))
+      setMemory((old) => ({ ...old, reserved: new Reserved() }));
   }
   const kept = useMemo((): Kept => {
     const last = at > 0 || draft ? memory.shown.get('layout') : undefined;

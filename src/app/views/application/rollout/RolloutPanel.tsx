@@ -6,7 +6,7 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { setPaused } from '../../../base/session/actions.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCausesHidden, useProject } from '../../../base/stores/lessonStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
@@ -102,13 +102,15 @@ function Folded({ rollout }: { rollout: Rollout }) {
   );
 }
 
-/** A button for each recent rollout whose picture is closed. */
+/** A button for each recent rollout whose picture is closed. A writing lesson needs the room of a finished one, unless it changed the image. */
 export function RolloutList() {
   const all = useRollouts((s) => s.all);
   const opened = useApplication((s) => s.rollout);
+  const isWriting = useProject() !== '';
   if (useCausesHidden()) return null;
   return all
     .filter(({ key }) => key !== opened)
+    .filter(({ endedAt, image }) => !isWriting || endedAt === 0 || image)
     .sort((a, b) => Number(a.endedAt === 0) - Number(b.endedAt === 0))
     .slice(-LISTED_MAX)
     .map((rollout) => <Folded key={rollout.key} rollout={rollout} />);

@@ -200,6 +200,8 @@ export interface Setting {
   readonly hasPathRule?: boolean;
   /** The drawing becomes higher than its room instead of getting small cards. */
   readonly staysFull?: boolean;
+  /** All of it must be in view, so it gives up details before its text shrinks. */
+  readonly savesHeight?: boolean;
   /** A slide cannot scroll, so it saves height: an Ingress may stand at the left, and a single column may be flat. */
   readonly isSlide?: boolean;
   readonly t: (

@@ -88,6 +88,8 @@ export class Sheet {
   cardsEnd = 0;
   /** The full form for a low panel: entrances, pills and tiles are flatter. */
   isFlat = false;
+  /** Items leave out keys that need further lines, unless they have a change or a problem. */
+  omitsKeys = false;
   /** The tiles that each card keeps room for. */
   kept = 0;
   /** The Namespace in each state that shares the layout, and the union of these. */

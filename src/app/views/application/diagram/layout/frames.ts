@@ -165,7 +165,8 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
   const fit = (w: number): number =>
     Math.min(Math.floor(frame.room / (w + FULL.gutter)), COLUMNS_MAX) - more;
   const wanted = wantedWidth(frame);
-  const needed = Math.min(ranking.cells.length + ranking.loose.length, fit(FULL.least + 20));
+  const narrowest = FULL.least + (frame.setting.savesHeight ? 0 : 20);
+  const needed = Math.min(ranking.cells.length + ranking.loose.length, fit(narrowest));
   const count = Math.max(1, ranking.columns, needed, fit(wanted));
   const cells = withStacks(fill(ranking, count, 0, frame.setting.cells));
   const double = cells.find((cell) => cell.unit === pair)?.column;
@@ -195,6 +196,7 @@ function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined
 function full(frame: Frame, plan: FullPlan & { readonly isTrial?: true }): Sheet {
   return drawn(frame, 'full', plan, (sheet, cells) => {
     sheet.isFlat = plan.isFlat;
+    sheet.omitsKeys = plan.omitsKeys ?? false;
     sheet.kept = plan.kept;
     const last = plan.columns.at(-1)!;
     sheet.width = Math.max(sheet.width, last.x + last.w + 8);
@@ -223,9 +225,14 @@ function roomForRules({ ns, setting }: Frame): number {
 /** Returns the drawing that keeps the most room for tiles within the height. A still knows all its Pods, and keeps none. */
 function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
   for (let kept = frame.setting.isSlide ? 1 : TILES_MAX; ; kept--) {
-    const sheet = full(frame, { ...grid, kept, isSingle: false, isWhole });
+    const plan = { ...grid, kept, isSingle: false, isWhole };
+    const sheet = full(frame, plan);
     const above = Math.max(frame.gateways ? CLASS_H : 0, roomForRules(frame));
-    if (sheet.height + above <= frame.setting.height || kept === 1) return sheet;
+    if (sheet.height + above <= frame.setting.height) return sheet;
+    if (kept > 1) continue;
+    // The grid was chosen for the cards alone, without the shelf below them.
+    const isLowered = frame.setting.savesHeight && frame.united.shelf.length > 0;
+    return isLowered ? full(frame, { ...plan, isFlat: true, omitsKeys: true }) : sheet;
   }
 }
 

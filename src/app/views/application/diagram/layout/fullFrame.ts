@@ -45,6 +45,7 @@ export interface FullPlan {
   /** All units of the Namespace are drawn. */
   readonly isWhole: boolean;
   readonly isFlat: boolean;
+  readonly omitsKeys?: boolean;
   /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
   /** Where the first cards leave room for an entrance and a Service. It is `beside` the card of a pair. */

@@ -16,6 +16,8 @@ const BESIDE_TILE_TEXT = 57;
 const PADDING = 20;
 /** The distance of a tag from an edge that it keeps clear of. */
 const TAG_GAP = 2;
+/** How far a tag may reach into a box without touching its text. */
+const TAG_OVERLAP = 4;
 
 /** Returns the tag on a thing's edge, with what its own text does not show. */
 function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: number): Span[] {
@@ -36,8 +38,8 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
   return ready ? [span(`${setting.t('pod.ready')} `, 'plain'), valueSpan(ready, setting)] : [];
 }
 
-/** Puts a tag inside a tile. In a narrow one it replaces the chip, and then the workload's part of the name. */
-function taggedTile(tile: Thing, tag: Text): Thing {
+/** Puts a tag inside a tile. In a narrow one it replaces the chip, and then the workload's part of the name. Returns undefined if it does not fit. */
+function taggedTile(tile: Thing, tag: Text): Thing | undefined {
   const { box, text, within, look = '' } = tile;
   const room = box.w - BESIDE_TILE_TEXT - tag.w;
   const inside = { ...tile, tag, look: `${look} tag-inside` };
@@ -45,26 +47,43 @@ function taggedTile(tile: Thing, tag: Text): Thing {
   const [name = [], ...rest] = text.lines.map(({ spans }) => spans);
   const isSplit = name.length === 2 && name.every(({ copies }) => copies);
   const short = text.w > room && isSplit ? wrap([name.slice(1), ...rest], text.w) : text;
-  return within && short.w <= room ? { ...inside, chip: undefined, text: short } : { ...tile, tag };
+  return within && short.w <= room ? { ...inside, chip: undefined, text: short } : undefined;
+}
+
+const taggedAt = (thing: Thing, tag: Text, top: number): Thing => ({
+  ...thing,
+  tag,
+  sizes: { ...thing.sizes, 'tag-top': top },
+});
+
+const tagRoom = ({ box }: Thing, tag: Text, top: number) =>
+  rectAt(box.x + box.w - PADDING - tag.w, box.y + top, tag.w + PADDING, tag.h);
+
+/** Returns whether an item's tag would cover the label of its tether, which is just above it. */
+function coversLabel({ things }: Sheet, thing: Thing, tag: Text): boolean {
+  const room = tagRoom(thing, tag, -tag.h / 2);
+  return (
+    thing.shape === 'item' &&
+    things.some(({ shape, box }) => shape === 'note' && overlaps(box, room))
+  );
 }
 
 /** Moves a tag with words off its thing's border, where there is room. A live diagram has its controls there. */
 function clearOfBorder(sheet: Sheet, thing: Thing, tag: Text): Thing {
   const { id, shape, box, text, workload } = thing;
-  const at = (top: number): Thing => ({ ...thing, tag, sizes: { ...thing.sizes, 'tag-top': top } });
+  const at = (top: number): Thing => taggedAt(thing, tag, top);
   if (shape === 'item' && text!.w + tag.w + BESIDE_TILE_TEXT <= box.w)
     return at((box.h - tag.h) / 2);
-  const roomAt = (top: number) =>
-    rectAt(box.x + box.w - PADDING - tag.w, box.y + top, tag.w + PADDING, tag.h);
-  const isCovered = (other: Thing): boolean =>
-    other.shape === 'note' && overlaps(other.box, roomAt(-tag.h / 2));
-  // The label of an item's tether is just above it.
-  if (shape === 'item' && sheet.things.some(isCovered)) return at(box.h - tag.h / 2);
+  if (coversLabel(sheet, thing, tag)) return at(box.h - tag.h / 2);
+  // A card's count is right below its edge.
+  if (shape === 'card' && !sheet.setting.isSlide) return at(TAG_OVERLAP - tag.h);
   // A callout or the bar of a rollout may be above it.
   const isBusy = sheet.findingsAt(id).length > 0 || workload?.pods.some((pod) => !pod.updated);
   if (!sheet.setting.isSlide || isBusy || shape === 'gate') return { ...thing, tag };
   const tops = [-tag.h - TAG_GAP, ...(shape === 'small' ? [box.h + TAG_GAP] : [])];
-  const free = tops.find((top) => !sheet.things.some((other) => overlaps(other.box, roomAt(top))));
+  const free = tops.find(
+    (top) => !sheet.things.some((other) => overlaps(other.box, tagRoom(thing, tag, top))),
+  );
   return free === undefined ? { ...thing, tag } : at(free);
 }
 
@@ -74,11 +93,21 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   const described = { ...thing, description: description.join('. ') };
   // The name of a frame has its mark in its text.
   if (shape === 'namespace') return described;
-  if (shape === 'mark' || shape === 'disc') return { ...described, look: `${look} changed` };
+  const outlined = { ...described, look: `${look} changed` };
+  if (shape === 'mark' || shape === 'disc') return outlined;
   const tag = wrap([tagSpans(sheet, change, box.w)], Infinity);
   if (tag.h === 0) return described;
-  if (shape === 'tile') return taggedTile(described, tag);
-  return change.is ? { ...described, tag } : clearOfBorder(sheet, described, tag);
+  const onEdge = { ...described, tag };
+  // Between the tiles of a card, a field with its values would cover the Pod's name.
+  if (shape === 'tile')
+    return taggedTile(described, tag) ?? (thing.within && !change.is ? outlined : onEdge);
+  // A Pod is right above a gauge, whose last line is short.
+  if (shape === 'gauge' && !sheet.setting.isSlide && thing.aside!.w + tag.w + PADDING / 2 <= box.w)
+    return taggedAt(described, tag, box.h - tag.h);
+  if (!change.is) return clearOfBorder(sheet, described, tag);
+  return coversLabel(sheet, thing, tag)
+    ? taggedAt(described, tag, box.h - TAG_OVERLAP - TAG_GAP)
+    : onEdge;
 }
 
 /** Returns the dotted outline that keeps the place of a deleted object. */

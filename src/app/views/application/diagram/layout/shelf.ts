@@ -11,7 +11,7 @@ import type { Thing, Wire } from './Drawing.ts';
 import { rowsOf } from './grid.ts';
 import type { Port } from './router.ts';
 import { type Column, type Sheet, toneOf, verticalPort } from './Sheet.ts';
-import { rich, type Span, span, type Tone, wrap } from './text.ts';
+import { rich, type Span, span, type Tone, widthOf, wrap } from './text.ts';
 import { ownClaims } from './tiles.ts';
 
 const CLAIM = 'PersistentVolumeClaim';
@@ -84,7 +84,9 @@ export const unitedOf = ({ united }: Sheet, { workload }: User): AppWorkload =>
 
 export const kindName = (kind: string): string => (kind === CLAIM ? 'PVC' : kind);
 
-function aboutItem(sheet: Sheet, { uid, kind, keys, size, phase }: AppShelfItem): Span[] {
+function aboutItem(sheet: Sheet, item: AppShelfItem): Span[] {
+  const { uid, kind, keys, size } = item;
+  const phase = item.isTerminating ? 'Terminating' : item.phase;
   const facts = [kindName(kind), size, phase, uid ? '' : sheet.absenceOf(kind)].filter(Boolean);
   if (keys.length === 0) return [span(facts.join(' · '), 'dim')];
   const more = keys.length > KEYS_MAX ? ` +${keys.length - KEYS_MAX}` : '';
@@ -108,13 +110,17 @@ export function itemThing(
   const { key, uid, kind, name, phase } = item;
   const about = aboutItem(sheet, item);
   const notes = unusedNote(sheet, item);
+  const { changes, findings } = sheet.setting;
+  const room = at.w - BESIDE_TEXT;
+  const isSubject =
+    changes.objects.has(key) || findings.some((f) => f.at === key || f.other === key);
+  const isBrief = sheet.omitsKeys && !isSubject && widthOf(...about) > room;
+  const shown = isBrief ? aboutItem(sheet, { ...item, keys: [] }) : about;
   const text = wrap(
-    [[span(name, 'label')], about, ...notes.map((note) => [span(note, 'dim')])],
-    at.w - BESIDE_TEXT,
+    [[span(name, 'label')], shown, ...notes.map((note) => [span(note, 'dim')])],
+    room,
   );
-  const named = sheet.setting.findings.filter(
-    (f) => f.other === key && (!uid || f.id === 'env-outdated'),
-  );
+  const named = findings.filter((f) => f.other === key && (!uid || f.id === 'env-outdated'));
   const w = Math.min(at.w, Math.max(ITEM.w, text.w + BESIDE_TEXT));
   return {
     id: key,

@@ -1,0 +1,98 @@
+import { expect, it } from 'vitest';
+import type { Application, AppShelfItem } from '../../../../../protocol/application.ts';
+import { diagramFaults, drawAll } from '../../../../../testing/diagramFaults.ts';
+import { randomApplication } from '../../../../../testing/randomApplication.ts';
+import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
+import type { ObjectChange } from './Changes.ts';
+import type { Setting, Thing } from './Drawing.ts';
+import { heightOf, stack } from './places.ts';
+import { largestScaled } from './scales.ts';
+
+/** The diagram's panel in a writing lesson at 1366 × 641. */
+const PANEL = { width: 578, height: 411 };
+
+const item = (kind: string, name: string) => ({
+  ...named(kind, name),
+  kind,
+  keys: [],
+  size: '',
+  phase: '',
+});
+const CONFIG = { ...item('ConfigMap', 'web'), keys: ['PODINFO_UI_COLOR', 'PODINFO_UI_MESSAGE'] };
+const CLAIM = { ...item('PersistentVolumeClaim', 'cart'), size: '1Gi', phase: 'Bound' };
+
+function shopWith(claim: AppShelfItem): Application {
+  const [web, cart] = [workload('web', ['a', 'b', 'c']), workload('cart', ['a'])];
+  const secret = web.uses[0]!;
+  const [ns] = shop(
+    [
+      { ...web, uses: [{ ...secret, object: CONFIG.key }, secret] },
+      { ...cart, uses: [secret, { ...secret, object: claim.key, how: 'disk', path: '/data' }] },
+    ],
+    [],
+  ).namespaces;
+  return { namespaces: [{ ...ns!, shelf: [CONFIG, ...ns!.shelf, claim] }], calls: [] };
+}
+
+function draw(facts: Application, chosen: Partial<Setting> = {}) {
+  const { frames, scale } = largestScaled(PANEL, { usual: 1, most: 1, isWhole: true }, (room) =>
+    stack(drawAll(facts, { ...room, stacked: true, savesHeight: true, ...chosen })),
+  );
+  const { sheet } = frames[0]!;
+  const thing = (key: string): Thing => sheet.things.find(({ id }) => id === key)!;
+  return { sheet, thing, zoom: Math.min(scale, PANEL.height / heightOf(frames)) };
+}
+
+const changed = (key: string, change: ObjectChange): Thing =>
+  draw(shopWith(CLAIM), { changes: { objects: new Map([[key, change]]), side: 'both' } }).thing(
+    key,
+  );
+
+const textOf = ({ text }: Thing): string =>
+  text!.lines.flatMap(({ spans }) => spans.map((span) => span.text)).join('');
+
+it('leaves out a long list of keys before the text shrinks, unless its object has changed', () => {
+  const { zoom, thing } = draw(shopWith(CLAIM));
+  expect(zoom).toBeGreaterThan(0.87);
+  expect(textOf(thing(CONFIG.key))).not.toContain('PODINFO');
+  expect(thing(CONFIG.key).label).toContain('PODINFO_UI_COLOR');
+  expect(textOf(thing('Secret/shop/keys'))).toContain('TOKEN');
+  expect(textOf(changed(CONFIG.key, { is: 'new', fields: [] }))).toContain('PODINFO_UI_COLOR');
+  expect(textOf(draw(shopWith(CLAIM), { savesHeight: false }).thing(CONFIG.key))).toContain(
+    'PODINFO_UI_COLOR',
+  );
+});
+
+it('saves height without an overlap or a missing object', () => {
+  for (let seed = 1; seed <= 12; seed++)
+    expect(diagramFaults(draw(randomApplication(seed, [1 + (seed % 3)])).sheet)).toEqual([]);
+});
+
+it('outlines a Pod whose changed field would cover its name', () => {
+  const fields = [{ path: 'spec.nodeName', name: 'nodeName', was: '', now: 'worker-2' }];
+  const { tag, look, description } = changed('Pod/shop/cart-a', { fields });
+  expect(tag).toBeUndefined();
+  expect(look).toContain('changed');
+  expect(description).toContain('worker-2');
+});
+
+it('keeps tags off the label of a tether and off the count of a card', () => {
+  const claim = changed(CLAIM.key, { is: 'replaced', fields: [] });
+  expect(claim.sizes!['tag-top']).toBeGreaterThan((claim.box.h + claim.text!.h) / 2);
+  const card = changed('Deployment/shop/cart', { fields: [], ready: { was: '0', now: '1' } });
+  expect(card.sizes!['tag-top']! + card.tag!.h).toBeLessThan(5);
+});
+
+it('keeps the tag of a new autoscaler off the Pod above it', () => {
+  const numbers = { min: 2, max: 5, metric: 'CPU', current: '1%', target: '50%', ratio: 0.02 };
+  const gauge = { ...named('HorizontalPodAutoscaler', 'web'), ...numbers };
+  const objects = new Map<string, ObjectChange>([[gauge.key, { is: 'new', fields: [] }]]);
+  const facts = shop([{ ...workload('web'), gauge }, workload('cart')], []);
+  const { sizes } = draw(facts, { changes: { objects, side: 'both' } }).thing(gauge.key);
+  expect(sizes!['tag-top']).toBeGreaterThan(0);
+});
+
+it('says Terminating of a deleted claim, as kubectl does', () => {
+  const claim = draw(shopWith({ ...CLAIM, isTerminating: true })).thing(CLAIM.key);
+  expect(textOf(claim)).toMatch(/1Gi ·\s?Terminating$/);
+});
