@@ -2,6 +2,7 @@ import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'reac
 import { useTranslation } from 'react-i18next';
 import { plainText } from '../../../../protocol/markup.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { distance, rectAt, rectStyle, type Rect, type Size } from '../../../base/kit/geometry.ts';
 import { problemKey, useProblems } from '../../../base/stores/problemStore.ts';
@@ -12,6 +13,7 @@ import type { Spot } from './placeCallouts.ts';
 import { placeBelow, placeWidening } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
+import { SpareHistory } from './SpareHistory.ts';
 import { type Drawn, type Target, targetOf } from './targetOf.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
@@ -91,6 +93,8 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
   const current = useCurrentProblem();
   const layer = useRef<HTMLDivElement>(null);
   const [spots, setSpots] = useState<ReadonlyMap<string, Spot | undefined>>(new Map());
+  const isWhole = !use(PicturePlace).scrolls && !isPinned;
+  const history = useMemo(() => (isWhole ? new SpareHistory() : undefined), [isWhole]);
   const all = useMemo(
     () =>
       problems.flatMap((problem, i): readonly Anchored[] => {
@@ -113,18 +117,20 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
     }));
     const area = { width: places.width, height: Math.max(places.height, height) };
     const below = rectAt(FRAME_X, places.height, area.width - FRAME_X, area.height - places.height);
-    const placed = placeBelow(
+    const found = placeBelow(
       placeWidening(wishes, places.taken, area, spareWidth),
       wishes.map((w) => w.sizes[0]!),
       below,
     );
+    const keys = open.map(({ key }) => key);
+    const placed = history?.steady(keys, found, current.key) ?? found;
     setSpots(new Map(open.map(({ key }, i) => [key, placed[i]])));
     onPlaced?.(placed.flatMap((spot) => spot?.box ?? []));
     if (isPinned) return undefined;
     setSpareCallouts(open.flatMap(({ key }, i) => (placed[i] ? [] : key)));
     return () => setSpareCallouts([]);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the language changes the sizes
-  }, [open, places, height, current.key, worded, isPinned, spareWidth, onPlaced]);
+  }, [open, places, height, current.key, worded, isPinned, spareWidth, onPlaced, history]);
   const reveal = use(Reveal);
   const isCurrentPlaced = spots.get(current.key) !== undefined;
   useEffect(() => {

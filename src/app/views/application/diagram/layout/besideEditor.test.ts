@@ -84,7 +84,7 @@ it('keeps tags off the label of a tether and off the count of a card', () => {
 });
 
 it('keeps the tag of a new autoscaler off the Pod above it', () => {
-  const numbers = { min: 2, max: 5, metric: 'CPU', current: '1%', target: '50%', ratio: 0.02 };
+  const numbers = { min: 2, max: 5, metric: 'CPU', current: '11%', target: '50%', ratio: 0.02 };
   const gauge = { ...named('HorizontalPodAutoscaler', 'web'), ...numbers };
   const objects = new Map<string, ObjectChange>([[gauge.key, { is: 'new', fields: [] }]]);
   const facts = shop([{ ...workload('web'), gauge }, workload('cart')], []);

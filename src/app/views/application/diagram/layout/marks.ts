@@ -18,6 +18,8 @@ const PADDING = 20;
 const TAG_GAP = 2;
 /** How far a tag may reach into a box without touching its text. */
 const TAG_OVERLAP = 4;
+/** How far a gauge's tag reaches into the padding of its card. */
+const GAUGE_OVERHANG = 6;
 
 /** Returns the tag on a thing's edge, with what its own text does not show. */
 function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: number): Span[] {
@@ -59,13 +61,10 @@ const taggedAt = (thing: Thing, tag: Text, top: number): Thing => ({
 const tagRoom = ({ box }: Thing, tag: Text, top: number) =>
   rectAt(box.x + box.w - PADDING - tag.w, box.y + top, tag.w + PADDING, tag.h);
 
-/** Returns whether an item's tag would cover the label of its tether, which is just above it. */
-function coversLabel({ things }: Sheet, thing: Thing, tag: Text): boolean {
+/** Returns whether a tag would cover a note just above its thing: the label of a tether, or a selector. */
+function coversNote({ things }: Sheet, thing: Thing, tag: Text): boolean {
   const room = tagRoom(thing, tag, -tag.h / 2);
-  return (
-    thing.shape === 'item' &&
-    things.some(({ shape, box }) => shape === 'note' && overlaps(box, room))
-  );
+  return things.some(({ shape, box }) => shape === 'note' && overlaps(box, room));
 }
 
 /** Moves a tag with words off its thing's border, where there is room. A live diagram has its controls there. */
@@ -74,7 +73,7 @@ function clearOfBorder(sheet: Sheet, thing: Thing, tag: Text): Thing {
   const at = (top: number): Thing => taggedAt(thing, tag, top);
   if (shape === 'item' && text!.w + tag.w + BESIDE_TILE_TEXT <= box.w)
     return at((box.h - tag.h) / 2);
-  if (coversLabel(sheet, thing, tag)) return at(box.h - tag.h / 2);
+  if (shape === 'item' && coversNote(sheet, thing, tag)) return at(box.h - tag.h / 2);
   // A card's count is right below its edge.
   if (shape === 'card' && !sheet.setting.isSlide) return at(TAG_OVERLAP - tag.h);
   // A callout or the bar of a rollout may be above it.
@@ -102,10 +101,17 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   if (shape === 'tile')
     return taggedTile(described, tag) ?? (thing.within && !change.is ? outlined : onEdge);
   // A Pod is right above a gauge, whose last line is short.
-  if (shape === 'gauge' && !sheet.setting.isSlide && thing.aside!.w + tag.w + PADDING / 2 <= box.w)
-    return taggedAt(described, tag, box.h - tag.h);
+  if (
+    shape === 'gauge' &&
+    !sheet.setting.isSlide &&
+    thing.aside!.w + tag.w <= box.w + GAUGE_OVERHANG
+  )
+    return { ...onEdge, sizes: { 'tag-top': box.h - tag.h, 'tag-right': -GAUGE_OVERHANG } };
+  // The editor beside it shows the changed field.
+  if (shape === 'gate' && !change.is && sheet.setting.savesHeight && coversNote(sheet, thing, tag))
+    return outlined;
   if (!change.is) return clearOfBorder(sheet, described, tag);
-  return coversLabel(sheet, thing, tag)
+  return shape === 'item' && coversNote(sheet, thing, tag)
     ? taggedAt(described, tag, box.h - TAG_OVERLAP - TAG_GAP)
     : onEdge;
 }
