@@ -42,9 +42,8 @@ function mismatchOf(w: WorkloadSubject, namespace: string | undefined): Worded {
 export function allowedInstead(
   policy: NetworkPolicy,
   direction: Direction,
-  port: number,
+  { port, other }: { readonly port: number; readonly other?: WorkloadSubject },
   dropping: (port: number) => unknown,
-  other?: WorkloadSubject,
 ): Worded {
   const listed = (policy.spec?.[direction] ?? []).flatMap((rule) => rule.ports ?? []);
   const isPort = listed.some(
@@ -135,7 +134,7 @@ function faultOf(
   if (!policy || (!open.includes(dport) && open.some((p) => !dropping(p)))) return [];
 
   const [fenced, other] = direction === 'ingress' ? [callee, caller] : [caller, callee];
-  const { en, ko } = allowedInstead(policy, direction, dport, dropping, other);
+  const { en, ko } = allowedInstead(policy, direction, { port: dport, other }, dropping);
   const peer = peerFor(podsOf(other), fenced.namespace);
   const remedy =
     peer &&

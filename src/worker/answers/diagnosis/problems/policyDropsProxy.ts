@@ -24,7 +24,7 @@ export const policyDropsProxy: Rule<'ingress' | 'route'> = {
           droppingPolicy(evidence, { from, to, protocol: 'tcp', dport }, direction);
         const policy = dropping(port);
         if (!policy) return [];
-        const { en, ko } = allowedInstead(policy, direction, port, dropping);
+        const { en, ko } = allowedInstead(policy, direction, { port }, dropping);
         return {
           object: objectKey(policy),
           field: ['spec', direction],
