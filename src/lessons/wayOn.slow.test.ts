@@ -5,6 +5,7 @@ import { takeWayOn } from '../testing/takeWayOn.ts';
 import { Attempt } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { listedConditions, saysFinding } from './conditions.ts';
+import { requestObject } from './requestObject.ts';
 import { holdAttempt, wayOn } from './wayOn.ts';
 
 const LESSONS = BUILT_IN_COURSES.flatMap((c) => c.lessons);
@@ -163,4 +164,12 @@ describe('the way on', () => {
     await world.undo();
     expect(await type('kubectl get configmap mine')).toContain('NotFound');
   });
+});
+
+it("needs no reset after the learner has only opened the shop's page", async () => {
+  const { world, attempt } = await open('write-config');
+  const page = { host: 'deployment/web', port: 9898, path: '/' };
+  const response = await requestObject(page, {}, world, new AbortController().signal);
+  expect(response).toMatchObject({ status: 200 });
+  expect(wayOn(await attempt.check())).toBe('solve');
 });
