@@ -179,11 +179,16 @@ test('a page that was opened once goes on whole without its server @release', as
   // Browsers record only 250 resource timings by default.
   await page.addInitScript(() => performance.setResourceTimingBufferSize(2000));
   await page.goto('/?lang=en&seed=1');
-  await page.waitForFunction(() => {
-    const { parts, workers } = JSON.parse(document.getElementById('late-files')!.textContent!);
-    const fetched = performance.getEntriesByType('resource').map((e) => e.name);
-    return [...parts, ...workers].every((f) => fetched.some((name) => name.endsWith(f)));
-  });
+  // A check in every frame would keep the page from becoming idle.
+  await page.waitForFunction(
+    () => {
+      const { parts, workers } = JSON.parse(document.getElementById('late-files')!.textContent!);
+      const fetched = new Set(performance.getEntriesByType('resource').map((e) => e.name));
+      return [...parts, ...workers].every((f) => fetched.has(new URL(f, document.baseURI).href));
+    },
+    undefined,
+    { polling: 500 },
+  );
   await context.setOffline(true);
   for (const [place, name] of REGIONS) {
     await openPlace(page, place);

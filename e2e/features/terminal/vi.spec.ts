@@ -164,6 +164,7 @@ test('vi writes ranges and other files, and neither Present nor a lesson loses i
   await expect(page.locator('[data-id="region/task"]')).toHaveAttribute('data-phase', 'open');
   await expect(editor.region).not.toContainText('b-2.txt');
   await press('lesson/leave');
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
   await press('button/files');
   await press('file/b-2.txt');
   await expect(editor.region).toContainText('not saved');
