@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readOwnCourse } from './course/readOwnCourse.ts';
+import { readRevision } from './course/revision.ts';
 import { readExperiment } from './experiment/readExperiment.ts';
 import { lectureOutline } from './lecture/outline.ts';
 import { readLecture } from './lecture/readLecture.ts';
@@ -53,14 +54,17 @@ describe('a file of a release', () => {
     });
   });
 
-  it.each(['b1485f92', '1.0.0', '1.3.0'])('opens as the whole progress of %s', (release) => {
-    const text = sample(`${release}.progress.json`);
-    const stored = JSON.parse(text) as object;
-    const read = readProgress(text);
-    expect('value' in read && { format: 'kubarium-progress-1', ...read.value }).toMatchObject(
-      stored,
-    );
-  });
+  it.each(['b1485f92', '1.0.0', '1.3.0', '1.4.0'])(
+    'opens as the whole progress of %s',
+    (release) => {
+      const text = sample(`${release}.progress.json`);
+      const stored = JSON.parse(text) as object;
+      const read = readProgress(text);
+      expect('value' in read && { format: 'kubarium-progress-1', ...read.value }).toMatchObject(
+        stored,
+      );
+    },
+  );
 });
 
 describe('the course of 1.3.0', () => {
@@ -114,5 +118,28 @@ describe('the course of 1.3.0', () => {
         },
       },
     });
+  });
+});
+
+it('opens the course of 1.4.0 with its revision and its writing lessons', () => {
+  const text = sample('1.4.0.course.yaml');
+  expect(readRevision(text)).toBeDefined();
+  const write = {
+    example: 'kind: ConfigMap',
+    files: { 'site/note.yaml': '' },
+    writes: { 'site/note.yaml': expect.stringContaining('name: note') },
+    check: [{}, { inFiles: ['configmaps'] }],
+  };
+  expect(readOwnCourse({ 'course.yaml': text })).toMatchObject({
+    value: {
+      file: {
+        edition: 2,
+        chapters: [{ build: ['first.yaml', 'second.yaml'] }, { use: 'services' }],
+      },
+      lessons: [
+        { project: 'site', tasks: [write] },
+        { start: { check: [{ get: 'configmap/note' }] }, tasks: [{ check: [{ response: '^2' }] }] },
+      ],
+    },
   });
 });

@@ -258,3 +258,20 @@ test.describe('the course of 1.3.0 @release', () => {
     await expect(summary(page)).toContainText('1 of 3');
   });
 });
+
+test.describe('the shop of 1.4.0 @release', () => {
+  test('continues from the browser storage with unapplied text', async ({ page, editor }) => {
+    await loadStorage(page, sample('1.4.0.storage.json.gz'));
+    await open(page, '');
+    await expect(new TaskStrip(page).part('hint-text')).toBeVisible();
+    await expect(editor.region).toContainText('halfway');
+  });
+
+  test('starts the next lesson from its backup', async ({ page, editor }) => {
+    await open(page);
+    await dropFiles(page.locator('body'), [['backup.gz', [...sample('1.4.0.backup.gz')]]]);
+    await expect(new SavedWork(page).dialog.getByRole('status')).toContainText('from the backup');
+    await open(page, '&lesson=write-deployment');
+    await expect(editor.region).toContainText('책방');
+  });
+});
