@@ -1,5 +1,6 @@
 import type { Route } from '../../../engine/addons/ingress/routeOf.ts';
 import { routeOf } from '../../../engine/addons/ingress/routeOf.ts';
+import { backendPort } from '../../../engine/addons/ingress/upstreams.ts';
 import type { Ingress } from '../../../engine/api/networking/ingress/fields.ts';
 import type { HttpRequestLine, HttpResponse } from '../../../engine/network/sockets/PodServers.ts';
 import { ingressFor } from '../../../engine/operations/outsideHosts.ts';
@@ -77,9 +78,7 @@ export function ingressStops(
     port: wanted?.name ?? wanted?.number ?? '',
   };
   const service = parties.directory.service(`${route.namespace}/${name}`);
-  const port = service?.spec?.ports?.find((p) =>
-    wanted?.name ? p.name === wanted.name : p.port === wanted?.number,
-  );
+  const port = backendPort(service, wanted?.name || wanted?.number);
   if (isSent && service?.spec?.type === 'ExternalName')
     return [{ ...matched, params }, externalNameStop(service)];
   if (!service || !port) {

@@ -176,6 +176,13 @@ it('[WO61] ends at the Ingress without a controller, a rule, a Service or its po
   expect(refused).toMatchObject({ outcome: 'refused', host: 'books.example.com', path: '/' });
 });
 
+it('follows a backend that names the target port, which ingress-nginx accepts', async () => {
+  const before = codes(await browse('/'));
+  await patch('service web', '/spec/ports', [{ port: 81, targetPort: 80 }]);
+  expect(before).toContain(TO_WEB);
+  expect(codes(await browse('/'))).toBe(before);
+});
+
 it('ends at a Service without Pods, and at a Pod that does not listen on the targetPort', async () => {
   await patch('service catalog', '/spec/ports/0/targetPort', 80);
   await change('delete netpol only-web');
