@@ -8,6 +8,7 @@ import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
+import { indentNewLine, outdentOnBackspace } from './plainIndent.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import { useUnapplied } from './unapplied.ts';
 import type { Underline } from './underlines.ts';
@@ -150,6 +151,8 @@ function edit(file: EditorFile, { target, nativeEvent }: ChangeEvent<HTMLTextAre
   if (inputType === 'insertFromPaste' || data?.includes('\n')) finishTyping();
   else typeInLine(lineOfCaret(target), isWithinLine ? file.text : value, isWithinLine);
   setText(file.id, value);
+  // The spaces are another edit, which must see this one rendered.
+  if (inputType === 'insertLineBreak') queueMicrotask(() => indentNewLine(target));
 }
 
 /** The manifest in a plain field that looks like Monaco: works from the first paint on. */
@@ -201,6 +204,7 @@ export function PlainText({ file }: { file: EditorFile }) {
           value={file.text}
           onPointerMove={takeTitle}
           onChange={(event) => edit(file, event)}
+          onKeyDown={outdentOnBackspace}
           onSelect={(event) => moveCaret(lineOfCaret(event.currentTarget))}
           onBlur={finishTyping}
         />

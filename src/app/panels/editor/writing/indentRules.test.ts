@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { INDENT_RULES } from './indentRules.ts';
+import { indentAfter } from './indentRules.ts';
 
 it.each([
+  ['', 0],
   ['kind: Pod', 0],
   ['metadata:', 2],
   ['metadata: ', 2],
@@ -35,6 +36,5 @@ it.each([
   ['- sh # shell: any', 0],
   ['- { name: web }', 0],
 ])('indents the line after %j by %i more', (line, spaces) => {
-  for (const text of [line, `    ${line}`])
-    expect(INDENT_RULES.find(({ beforeText }) => beforeText.test(text))?.spaces ?? 0).toBe(spaces);
+  expect([line, `    ${line}`].map(indentAfter)).toEqual([spaces, 4 + spaces]);
 });

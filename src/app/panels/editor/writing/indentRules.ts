@@ -6,7 +6,8 @@ interface IndentRule {
   readonly spaces: number;
 }
 
-const LEVEL = 2;
+/** The spaces of one level of indentation. */
+export const LEVEL = 2;
 
 /** The widths of the dashes before a key: none, `- `, and so on up to three nested lists. */
 const DASH_WIDTHS = [0, 2, 3, 4, 6];
@@ -32,3 +33,9 @@ function rulesAfterDashes(width: number): IndentRule[] {
 export const INDENT_RULES: readonly IndentRule[] = DASH_WIDTHS.flatMap(rulesAfterDashes).filter(
   ({ spaces }) => spaces > 0,
 );
+
+/** Returns the number of spaces that begin the line after this one. */
+export function indentAfter(line: string): number {
+  const more = INDENT_RULES.find(({ beforeText }) => beforeText.test(line))?.spaces ?? 0;
+  return line.search(/[^ ]|$/) + more;
+}
