@@ -6,8 +6,8 @@ export const API_ERRORS: ErrorTable = {
   podImmutable: {
     message: 'pod updates may not change fields other than …',
     pattern: /pod updates may not/,
-    en: "Most fields in a Pod's spec, including `command`, cannot be changed. Delete the Pod and create it again (`kubectl replace --force`).",
-    ko: 'command 등 Pod의 spec은 대부분 바꿀 수 없으므로, Pod를 지우고 다시 만드세요(`kubectl replace --force`).',
+    en: "Most fields in a Pod's spec, including `command` and `env`, cannot be changed. Delete the Pod and create it again (`kubectl replace --force`).",
+    ko: 'command, env 등 Pod의 spec은 대부분 바꿀 수 없으므로, Pod를 지우고 다시 만드세요(`kubectl replace --force`).',
   },
   labels: {
     message: 'selector does not match template labels',

@@ -1,14 +1,7 @@
+import { withoutPatch } from '../../../errors/withoutPatch.ts';
 import { late } from './late.tsx';
 
 const Explanation = late(async () => (await import('./Explanation.tsx')).Explanation);
-
-/** The refusal of a patch repeats the whole patch before its reason. */
-function withoutPatch(message: string): string {
-  const reason = message.lastIndexOf('": strict decoding error');
-  return reason >= 0 && message.includes('patch: Invalid value')
-    ? `… ${message.slice(reason + 3)}`
-    : message;
-}
 
 /** A message of Kubernetes in its own words. */
 export function Verbatim({ message }: { message: string }) {

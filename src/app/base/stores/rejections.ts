@@ -31,9 +31,10 @@ export function useRejections(): readonly Rejection[] {
 
 /** Returns the caption that names the first of some errors. Only the editor knows its line, which advice and edits move. */
 export function rejectionCaption(rejections: readonly Rejection[]) {
-  const { file, rejected } = rejections[0]!;
+  const { file, rejected, recreate } = rejections[0]!;
   const total = rejections.filter(({ verb }) => verb === 'failed').length;
-  const sort = total > 1 ? 'several' : rejected ? 'object' : 'document';
+  const single = recreate ? 'change' : rejected ? 'object' : 'document';
+  const sort = total > 1 ? 'several' : single;
   const params = { object: kindAndName(rejected ?? ''), file, total };
   return { caption: `editor:rejected.${sort}`, params } as const;
 }

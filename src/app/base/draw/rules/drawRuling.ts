@@ -1,3 +1,4 @@
+import { withoutPatch } from '../../../../errors/withoutPatch.ts';
 import type { Ruling, RulingOf } from '../../../../protocol/effects.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import type { DrawnRule, Say } from './DrawnRule.ts';
@@ -109,7 +110,7 @@ function contentOf(ruling: Ruling, t: Say): Content | readonly Content[] {
     default:
       return {
         title: ruling.required.reason,
-        body: { is: 'message', text: ruling.found.message },
+        body: { is: 'message', text: withoutPatch(ruling.found.message) },
       };
   }
 }

@@ -15,10 +15,10 @@ function captionOf(verdicts: readonly Verdict[], hasStory: boolean): string | un
     const { caption, params } = rejectionCaption(errors.map((error) => ({ file: name, ...error })));
     return translate(caption, params);
   }
-  const { line, file } = errors[0]!;
+  const { file } = errors[0]!;
   return hasStory
     ? undefined
-    : translate(file ? 'editor:refused.file' : 'editor:refused', { line, file });
+    : translate(file ? 'editor:refused.file' : 'editor:refused', { file });
 }
 
 /**

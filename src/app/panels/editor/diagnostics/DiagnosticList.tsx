@@ -15,6 +15,7 @@ import { shortName } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
 import { useUnderlines } from '../text/underlines.ts';
 import type { Diagnostic } from './Diagnostic.ts';
+import { indexAt } from './listDiagnostics.ts';
 import { RepairButton } from './RepairButton.tsx';
 
 const LISTED_MAX = 100;
@@ -115,7 +116,7 @@ export function DiagnosticList({ diagnostics }: { diagnostics: readonly Diagnost
     diagnostics[stepped.index] &&
     (stepped.from ?? (diagnostics[stepped.index]!.line || -1)) === line
       ? stepped.index
-      : diagnostics.findIndex((one) => line > 0 && one.line === line && !one.file),
+      : indexAt(diagnostics, line),
   );
   const step = useEffectEvent((event: KeyboardEvent): void => {
     if (keyIn('page', event) !== 'diagnostic' || diagnostics.length === 0) return;

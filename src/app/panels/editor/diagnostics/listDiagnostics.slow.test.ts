@@ -1,4 +1,5 @@
 import { beforeAll, expect, it, vi } from 'vitest';
+import { withoutPatch } from '../../../../errors/withoutPatch.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { findMistakes } from '../../../../kubectl/repair/findMistakes.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
@@ -8,7 +9,7 @@ import type { Rejection } from '../../../base/stores/rejections.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import { adviceFor } from './advice.ts';
 import type { Help, Sources } from './listDiagnostics.ts';
-import { listDiagnostics } from './listDiagnostics.ts';
+import { indexAt, listDiagnostics } from './listDiagnostics.ts';
 import { problemDiagnostics } from './problemDiagnostics.ts';
 import { currentRejection } from './textDiagnostics.ts';
 
@@ -103,6 +104,20 @@ it.each([
   expect(list(text, {}, 'all', 'ko')[0]!.sentence).not.toMatch(/[a-z]+ [a-z]+/);
 });
 
+it.each([
+  ['a missing dash', '- containerPort', 'containerPort', 16, 'cannot restore'],
+  ['a misspelled field', 'limits', 'limit', 18, 'strict decoding error: unknown field'],
+  ['a quoted number', ': 80', ': "80"', 16, 'int32'],
+])('lists %s in an update once, and not the whole patch', async (_, right, wrong, line, said) => {
+  const stored = WEB.replace('name: web', 'name: stored');
+  expect(await errorsOf(stored)).toEqual([]);
+  const text = stored.replace(right, wrong);
+  const rejections = await errorsOf(text);
+  const listed = list(text, { rejections });
+  expect(listed).toMatchObject([{ line, message: rejections[0]!.message }]);
+  expect(withoutPatch(listed[0]!.message!)).toMatch(new RegExp(`^… [^{]*${said}`));
+});
+
 it('keeps an error that only the cluster knows with its document, until that is edited', async () => {
   const text = WEB.replace('name: web', 'name: web\n  namespace: shop');
   const [error] = await errorsOf(text);
@@ -138,6 +153,14 @@ it('orders by group, and leaves problems their numbers in the diagram', () => {
     ['problem', 1],
     ['note', undefined],
   ]);
+});
+
+it('shows the problem at the caret, unless the file has a syntax error', () => {
+  const fromCluster = problemsIn(WEB);
+  expect(indexAt(list(WEB, { fromCluster }), 19)).toBe(0);
+  const listed = list(WEB.replace('image', '  image'), { fromCluster });
+  expect(listed).toMatchObject([{ line: 14 }, { line: 19 }]);
+  expect([14, 19].map((line) => indexAt(listed, line))).toEqual([0, -1]);
 });
 
 it('has only syntax and field names in a task that withholds help, and no repair in an exam', () => {

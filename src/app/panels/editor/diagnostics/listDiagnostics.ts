@@ -96,3 +96,12 @@ export function listDiagnostics(
     )
     .map((one) => (one.group === 'note' ? one : { ...one, number: one.number ?? ++last }));
 }
+
+/** Returns the index of a line's diagnostic, or -1. A problem yields to a syntax error, because it is about an earlier text. */
+export function indexAt(diagnostics: readonly Diagnostic[], line: number): number {
+  const isUnreadable = diagnostics.some(({ group, file }) => group === 'syntax' && !file);
+  return diagnostics.findIndex(
+    (one) =>
+      line > 0 && one.line === line && !one.file && !(isUnreadable && one.group === 'problem'),
+  );
+}

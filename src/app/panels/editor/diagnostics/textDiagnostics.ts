@@ -1,5 +1,6 @@
 import { explainMessage } from '../../../../errors/catalog.ts';
 import { formattedAdvice, repairLabel } from '../../../../errors/manifestAdvice.ts';
+import { isRejectedPatch } from '../../../../errors/withoutPatch.ts';
 import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
 import { splitDocuments } from '../../../../kubectl/manifest/splitDocuments.ts';
@@ -61,7 +62,9 @@ export function explains(advice: Advice, error: Rejection, text: string): boolea
   const isNear = line === error.line || reportedAt.includes(error.line);
   if (isNear && error.message.includes(params['typed'] ?? '')) return true;
   // The decoder names no place for some errors, and kubectl then points at the object.
-  const isSame = message === undefined ? !HARMLESS.has(code) : error.message.includes(message);
+  // An update's error is worded differently from that of a new object, which the advice quotes.
+  const isVague = message === undefined || isRejectedPatch(error.message);
+  const isSame = isVague ? !HARMLESS.has(code) : error.message.includes(message);
   return isSame && documentAt(text, line)?.startLine === documentAt(text, error.line)?.startLine;
 }
 
