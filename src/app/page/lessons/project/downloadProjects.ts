@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { toBytes } from '../../../../engine/shell/text/bytes.ts';
 import { projectFiles } from '../../../../lessons/project.ts';
 import { download } from '../../../base/kit/download.ts';
-import { safeNames } from '../../../panels/editor/opening/zipNames.ts';
+import { safeNames, UNIX_FILES } from '../../../panels/editor/opening/zipNames.ts';
 import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { usePlayer } from '../playerStore.ts';
@@ -24,6 +24,7 @@ export function downloadProjects(entry: Entry): void {
     realClusterSteps(projects, i18next.getFixedT(null, 'project'), tasks.at(-1)!.visit),
   ]);
   const names = safeNames(files.map(([name]) => name));
-  const bytes = zipSync(Object.fromEntries(files.map(([, text], n) => [names[n]!, toBytes(text)])));
+  const named = files.map(([, text], n) => [names[n]!, toBytes(text)] as const);
+  const bytes = zipSync(Object.fromEntries(named), UNIX_FILES);
   download(`${[...projects.keys()].join('-')}.zip`, new Blob([bytes.slice()]));
 }

@@ -7,7 +7,7 @@ import type { Contents } from './buildKustomization.ts';
 import type { Zipped } from './filesNotes.ts';
 import type { ApplyPlan } from './planApply.ts';
 import { comesFirst, planApply } from './planApply.ts';
-import { APPLY_SCRIPT, renamedLine, safeNames } from '../opening/zipNames.ts';
+import { APPLY_SCRIPT, renamedLine, safeNames, UNIX_FILES } from '../opening/zipNames.ts';
 
 /** The names that `kubectl apply -f FOLDER` reads. */
 const READ_BY_KUBECTL = /\.(?:ya?ml|json)$/;
@@ -66,9 +66,12 @@ export function writeZip(
     ...commands,
   ];
   const files = [...inZip].map(([name, path]) => [path, toBytes(contents.get(name)!)] as const);
-  const bytes = zipSync({
-    ...Object.fromEntries(files),
-    [APPLY_SCRIPT]: toBytes(`${script.join('\n')}\n`),
-  });
+  const bytes = zipSync(
+    {
+      ...Object.fromEntries(files),
+      [APPLY_SCRIPT]: toBytes(`${script.join('\n')}\n`),
+    },
+    UNIX_FILES,
+  );
   return { bytes, commands, renamed, leftOut };
 }

@@ -49,3 +49,6 @@ export function safeNames(wanted: readonly string[]): readonly string[] {
     return free === name.toLowerCase() ? name : `${folderPrefix(name)}${baseName(free)}`;
   });
 }
+
+/** Marks a zip's files as made on Unix, and readable. Otherwise `unzip` reads their UTF-8 names in an MS-DOS code page. */
+export const UNIX_FILES = { os: 3, attrs: 0o644 << 16 };
