@@ -81,6 +81,10 @@ describe('lines between kin', () => {
       'web-new owns b',
     ]);
   });
+  it('leave out what the shelf does not show', () => {
+    const revision = object('ControllerRevision', 'revision', { owner: 'web' });
+    expect(kinOf('web', { ...OBJECTS, revision }, PODS)).toEqual(kinOf('web', OBJECTS, PODS));
+  });
   it('go from a Service to the Pods that it selects', () => {
     expect(lines('front')).toEqual(['front selects a', 'front selects b']);
   });

@@ -1,7 +1,7 @@
 import { selects } from '../../../engine/api/helpers/labelSelector.ts';
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 import type { Pods } from './shelf.ts';
-import { ownersOf } from './shelf.ts';
+import { MACHINERY, ownersOf } from './shelf.ts';
 
 /** Why a line is drawn between two things. */
 export interface KinLine {
@@ -49,7 +49,7 @@ function ofObject(
   }
   const below = new Set([o.uid]);
   for (const x of Object.values(objects)) {
-    if (x.owner !== o.uid || x.kind === 'EndpointSlice') continue;
+    if (x.owner !== o.uid || MACHINERY.has(x.kind)) continue;
     below.add(x.uid);
     lines.push({ why: 'owns', from: o.uid, to: x.uid });
   }

@@ -1,7 +1,7 @@
 import type { ObjectRow, PodRow } from '../../../protocol/rows.ts';
 
 /** Internal kinds, for which the owner or the use is shown instead. */
-const MACHINERY = new Set([
+export const MACHINERY = new Set([
   'APIService',
   'ClusterRole',
   'ClusterRoleBinding',

@@ -20,7 +20,7 @@ import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import type { StillRules } from '../../base/picture/readRules.ts';
-import { ChangedFields } from '../../panels/canvas/rules/ChangedFields.tsx';
+import { ChangedFields, changesWidth } from '../../panels/canvas/rules/ChangedFields.tsx';
 import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
 import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
@@ -137,13 +137,14 @@ export function MapPicture(props: Props) {
   const { light, remarks, hop, command, hidesRoles, width, rules, other } = props;
   // A hop is a moment before the action's result.
   const marks = useMemo(() => mapMarks(hop ? NO_RULES : rules, rules.isFresh), [hop, rules]);
-  const otherFields = other ? mapMarks(other, other.isFresh).fields : [];
-  const fieldCount = Math.max(marks.fields.length, otherFields.length);
+  const sides = [marks, ...(other ? [mapMarks(other, other.isFresh)] : [])];
+  const fieldCount = Math.max(...sides.map(({ fields }) => fields.length));
   const { leastText } = use(PicturePlace);
   const isNarrow = width < NARROW_BELOW;
   const lines = hop ? 2 : remarks.size;
   const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
-  const changeLines = isNarrow ? fieldCount : Math.sign(fieldCount);
+  const wraps = isNarrow || Math.max(...sides.map(changesWidth)) * leastText > width;
+  const changeLines = wraps ? fieldCount : Math.sign(fieldCount);
   const above = Math.ceil(changeLines * CHANGES_H * leastText);
   const height = props.height - above - below;
   const workers = useCluster((s) => Object.values(s.nodes).filter((n) => !n.controlPlane).length);

@@ -63,6 +63,11 @@ it('drops an unrelated control plane only for Pods or workers that need its room
   ]);
 });
 
+it('does not stand upright at any width that allows columns', () => {
+  for (let width = 560; width < 700; width++)
+    expect(fitMap(demandOf(3), { width, height: 480 }, PLACES.lesson).width).toBeGreaterThan(559);
+});
+
 it('leaves room for docked rules', () => {
   const fitted = fitMap(demandOf(3, { controlPlane: 'folded', dock: 80 }), SLIDE, PLACES.slide);
   expect(fitted.height - fitted.map.height).toBe(80);

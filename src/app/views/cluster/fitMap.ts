@@ -57,8 +57,13 @@ function foldings({ controlPlane, rows }: MapDemand, usual: Size, most: Size): b
 
 function* layoutsOf(demand: MapDemand, box: Size, place: Place): Generator<FittedMap> {
   const { machines, ranked, workersLeast, details = false, guests = false, dock } = demand;
-  const roomAt = (least: Size, scaleMax = Infinity): Size =>
-    fitPicture(box, { ...place, scrolls: false }, [{ ...least, ...LABELS, scaleMax }]).room;
+  const roomAt = (least: Size, scaleMax = Infinity): Size => {
+    const { room } = fitPicture(box, { ...place, scrolls: false }, [
+      { ...least, ...LABELS, scaleMax },
+    ]);
+    // Rounding must not take the width below that of a wide map.
+    return { ...room, width: Math.max(room.width, least.width) };
+  };
   const most = roomAt({ width: 0, height: 0 }, place.leastText / LABELS.smallestText);
   const fewer = WORKER_COUNTS.filter((count) => count < ranked.length && count >= workersLeast);
   for (const count of [ranked.length, ...fewer]) {

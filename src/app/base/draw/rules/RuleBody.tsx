@@ -57,9 +57,9 @@ function MeterView({ flag, allows, rows, total, lack }: Meter) {
   );
 }
 
-/** Lets a long taint wrap before its effect, and not within it. */
+/** Lets a long taint wrap before its effect, and a label before its value, and not within them. */
 function breakable(text: string) {
-  const end = text.lastIndexOf(':No') + 1;
+  const end = text.lastIndexOf(':No') + 1 || text.indexOf('=') + 1;
   if (end === 0) return text;
   return (
     <>
