@@ -269,8 +269,9 @@ function sourceFinding(check: Check, source: Source, { scene, vars }: CheckConte
   const used = variablesIn(check.get ?? check.ready ?? check.run ?? check.request ?? '');
   if (used.some((name) => !Object.hasOwn(vars, name))) return { code: 'later' };
   if (items) {
-    const [, name] = fill(check.get ?? check.ready ?? '', vars).split('/');
-    if (items.length === 0) return name ? { code: 'missing', values: { name } } : { code: 'none' };
+    const [resource = '', name] = fill(check.get ?? check.ready ?? '', vars).split('/');
+    if (items.length === 0)
+      return name ? { code: 'missing', values: { name } } : { code: 'none', values: { resource } };
     const isLeaving = items.every((o) => o.metadata?.deletionTimestamp);
     if (ok)
       return {

@@ -1,4 +1,4 @@
-# No node has this label, so the Pod stays Pending and the scheduler reports why.
+# This Pod asks for a label that no node has.
 apiVersion: v1
 kind: Pod
 metadata:

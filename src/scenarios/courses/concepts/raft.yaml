@@ -39,6 +39,11 @@ tasks:
     hints:
       - en: On the map, **Look inside** shows each member's role and log. After an election, **Last election** replays its timers and votes.
         ko: '지도의 **내부 보기**에서 멤버별 역할과 로그를 볼 수 있습니다. 선출이 끝난 뒤 **지난 선출 보기**를 누르면 타이머와 투표를 다시 보여 줍니다.'
+    warnings:
+      - when: { cel: "off.exists(m, m.startsWith('cp-') && m != vars.first)" }
+        text:
+          en: Only `${{ first }}` should be off, because an election needs the other two members. Power the other machine on again.
+          ko: 선출에는 나머지 멤버 2개가 필요하므로 `${{ first }}`만 꺼야 합니다. 다른 머신의 전원을 다시 켜세요.
     check:
       - cel: vars.first in off
         label:
@@ -116,8 +121,11 @@ tasks:
 
   - id: heal
     text:
-      en: Power on both machines.
-      ko: 두 머신의 전원을 다시 켜세요.
+      en: Power on both machines. While an election is shown, press **×** to return to the map.
+      ko: 두 머신의 전원을 다시 켜세요. 선출 장면이 나올 때는 **×** 버튼을 누르면 지도로 돌아갑니다.
+    hints:
+      - en: You can also run `minikube node start NAME` in the terminal, once for each machine.
+        ko: 터미널에서 머신마다 `minikube node start NAME` 명령을 실행해도 됩니다.
     let:
       down:
         cel: off.join(' ')

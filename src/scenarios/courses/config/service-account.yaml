@@ -70,6 +70,13 @@ tasks:
         ko: 'Role에는 `get`, `list` 같은 동사와 `pods` 같은 리소스를 적습니다. 이름은 자유롭게 정하세요: `kubectl create role NAME --verb=VERB --resource=RESOURCE`'
       - en: 'A RoleBinding grants that Role to the account: `kubectl create rolebinding NAME --role=ROLE --serviceaccount=NAMESPACE:ACCOUNT`'
         ko: '그 Role을 RoleBinding으로 계정에 부여하세요: `kubectl create rolebinding NAME --role=ROLE --serviceaccount=NAMESPACE:ACCOUNT`'
+    warnings:
+      - when:
+          run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor || true
+          contains: not found
+        text:
+          en: A binding names a role that does not exist. Compare the names in `kubectl get roles,rolebindings`. A binding’s role cannot change, so delete the binding and create it again.
+          ko: 바인딩이 없는 롤을 가리킵니다. `kubectl get roles,rolebindings` 명령으로 이름을 비교하세요. 바인딩의 롤은 바꿀 수 없으므로 바인딩을 삭제하고 다시 만드세요.
     check:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
         label:
@@ -98,8 +105,8 @@ tasks:
       - run: kubectl create role pod-reader --verb=get,list --resource=pods
       - run: kubectl create rolebinding monitor --role=pod-reader --serviceaccount=default:monitor
     after:
-      en: The permission takes effect immediately, without a restart. **Application → Access** shows the subject, binding, role, and rule that allow `list pods`.
-      ko: 권한은 재시작 없이 바로 적용됩니다. **애플리케이션 → 권한**에서 `list pods`를 허용하는 주체, 바인딩, 롤, 규칙을 볼 수 있습니다.
+      en: The permission takes effect immediately, without a restart. The picture shows the account, the binding, and the role that allow `list pods`.
+      ko: 권한은 재시작 없이 바로 적용됩니다. 그림에서 `list pods`를 허용하는 계정, 바인딩, 롤을 볼 수 있습니다.
     result:
       show: access
       subject: ServiceAccount/default/monitor

@@ -58,8 +58,8 @@ tasks:
 
   - id: try
     text:
-      en: 'Try to delete the Pods as `intern`, and watch the map: `kubectl delete pods -l app=web --as=intern`'
-      ko: '그 사용자로 삭제를 시도하면서 지도를 보세요: `kubectl delete pods -l app=web --as=intern`'
+      en: 'Try to delete the Pods as `intern`: `kubectl delete pods -l app=web --as=intern`'
+      ko: '그 사용자로 삭제를 시도해 보세요: `kubectl delete pods -l app=web --as=intern`'
     panel: terminal
     let:
       pods:
@@ -80,8 +80,8 @@ tasks:
           en: The same Pods are still running
           ko: 같은 Pod가 계속 실행됩니다
         found:
-          en: They were deleted because the request was not sent as `intern`. Use Undo.
-          ko: Pod가 삭제되었습니다. `intern`으로 보낸 요청이 아닙니다. 실행을 취소하세요.
+          en: They were deleted by a request that was not sent as `intern`. Reset the task.
+          ko: '`intern`으로 보내지 않은 요청 때문에 Pod가 삭제되었습니다. 과제를 초기화하세요.'
     for: 1s
     solution:
       - run: kubectl delete pods -l app=web --as=intern

@@ -4,7 +4,7 @@ title:
   ko: 장바구니의 PVC 작성하기
 minutes: 6
 domains: [cka/storage, ckad/design]
-background: chapter-storage/storage-class
+background: chapter-storage/pending
 about:
   en: Keep your customers’ carts when Redis’s Pod is replaced.
   ko: Redis의 Pod가 교체되어도 장바구니가 남게 합니다.

@@ -19,8 +19,8 @@ start:
 tasks:
   - id: settings
     text:
-      en: Write a ConfigMap `web` (`v1`). In its `data`, set `PODINFO_UI_MESSAGE` to your shop’s name, and `PODINFO_UI_COLOR` to a color such as `teal`. In your Deployment, replace `env` with `envFrom`.
-      ko: ConfigMap `web`(`v1`)을 작성하세요. `data`의 `PODINFO_UI_MESSAGE`에는 쇼핑몰 이름을, `PODINFO_UI_COLOR`에는 `teal` 같은 색을 적습니다. Deployment의 `env`는 `envFrom`으로 바꾸세요.
+      en: Write a ConfigMap `web`, whose `apiVersion` is `v1`. In its `data`, set `PODINFO_UI_MESSAGE` to your shop’s name, and `PODINFO_UI_COLOR` to a color such as `teal`. In your Deployment, replace `env` with `envFrom`.
+      ko: ConfigMap `web`을 작성하세요. `apiVersion`은 `v1`입니다. `data`의 `PODINFO_UI_MESSAGE`에는 쇼핑몰 이름을, `PODINFO_UI_COLOR`에는 `teal` 같은 색을 적습니다. Deployment의 `env`는 `envFrom`으로 바꾸세요.
     example: |
       envFrom:
         - configMapRef:
@@ -49,14 +49,16 @@ tasks:
           en: '`envFrom` is missing, or a value in `env` overrides it.'
           ko: '`envFrom`이 없거나, `env`에 남은 값이 우선 적용됩니다.'
       - request: deployment/web:9898
-        cel: ok && !output.contains('greetings from podinfo') && !output.contains('#34577c')
-        equals: 'true'
+        cel: |-
+          output.contains('greetings from podinfo') ? 'PODINFO_UI_MESSAGE' :
+            output.contains('#34577c') ? 'PODINFO_UI_COLOR' : ok ? 'both' : 'PODINFO_UI_*'
+        equals: both
         label:
           en: The page has your name and color
           ko: 페이지에 이름과 색이 반영됩니다
         found:
-          en: One is missing. Check the keys, and quote a color that starts with `#`. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
-          ko: 빠진 값이 있습니다. 키를 확인하고, `#` 문자로 시작하는 색은 따옴표로 감싸세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
+          en: The page lacks `${{ value }}`. Check the key, and quote a color that starts with `#`. Pods read a changed ConfigMap after `kubectl rollout restart deployment web`.
+          ko: 페이지에 `${{ value }}` 값이 없습니다. 키를 확인하고, `#` 문자로 시작하는 색은 따옴표로 감싸세요. ConfigMap만 고쳤다면 `kubectl rollout restart deployment web` 명령도 실행하세요.
       - inFiles: [deployment/web, configmaps]
     writes:
       shop/config.yaml: |

@@ -58,11 +58,23 @@ tasks:
         label:
           en: A rule names `shop.example.com`
           ko: '`shop.example.com` 규칙이 있습니다'
+      # ingress-nginx also accepts the target port, but other controllers do not.
+      - get: ingresses
+        cel: |-
+          ok && items.all(i, !has(i.spec.rules) || i.spec.rules.all(r, !has(r.http) || r.http.paths.all(p,
+            !has(p.backend.service) || p.backend.service.name != 'web' ||
+            has(p.backend.service.port.name) || p.backend.service.port.number == 80)))
+        label:
+          en: The backend’s port is 80
+          ko: 백엔드의 포트가 80번입니다
+        found:
+          en: It names another port. Use the Service’s `port`, not its `targetPort`.
+          ko: 다른 포트를 적었습니다. `targetPort`가 아니라 Service의 `port`를 적으세요.
       - request: http://${{ ip }}/api/info
         host: shop.example.com
         label:
-          en: Every path reaches your shop
-          ko: 모든 경로가 쇼핑몰로 연결됩니다
+          en: Other paths, such as `/api/info`, work
+          ko: '`/api/info` 같은 경로도 연결됩니다'
       - get: ingresses
         cel: |-
           ok && !items.exists(i, has(i.metadata.annotations) &&

@@ -46,7 +46,7 @@ tasks:
           ko: readiness 프로브가 `/readyz` 경로를 확인합니다
         found:
           en: It checks `:${{ value }}`, not `:9898/readyz`.
-          ko: '`:9898/readyz` 대신 `:${{ value }}` 주소를 확인합니다.'
+          ko: '`:${{ value }}` 주소를 확인하고 있습니다. `:9898/readyz`여야 합니다.'
       - get: deployment/web
         cel: |-
           object.spec.template.spec.containers.filter(c, c.image.contains('podinfo')).map(c,
@@ -58,7 +58,7 @@ tasks:
           ko: liveness 프로브가 `/healthz` 경로를 확인합니다
         found:
           en: It checks `:${{ value }}`, not `:9898/healthz`.
-          ko: '`:9898/healthz` 대신 `:${{ value }}` 주소를 확인합니다.'
+          ko: '`:${{ value }}` 주소를 확인하고 있습니다. `:9898/healthz`여야 합니다.'
       - ready: deployment/web
         label:
           en: The Deployment `web` is ready

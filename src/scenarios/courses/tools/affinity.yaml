@@ -30,8 +30,8 @@ tasks:
     hints:
       - en: A `nodeSelector` takes one value per label. Node affinity has the operator `In`, which takes several.
         ko: '`nodeSelector`에는 레이블마다 값을 하나만 쓸 수 있습니다. 노드 어피니티의 `In` 연산자는 값을 여러 개 받습니다.'
-      - en: 'Next to `containers`, add `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}`.'
-        ko: '`containers`와 같은 깊이에 `affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: disk, operator: In, values: [ssd, nvme]}]}]}}}` 줄을 넣으세요.'
+      - en: Next to `containers`, nest `affinity`, `nodeAffinity`, and `requiredDuringSchedulingIgnoredDuringExecution`. Its `nodeSelectorTerms` has an item with `matchExpressions`, whose item has `key`, `operator`, and `values`. **Background** has an example.
+        ko: '`containers`와 같은 깊이에 `affinity`를 쓰고, 그 아래에 `nodeAffinity`, `requiredDuringSchedulingIgnoredDuringExecution`, `nodeSelectorTerms`를 차례로 들여 쓰세요. 그 항목에는 `matchExpressions`를, 다시 그 항목에는 `key`, `operator`, `values`를 적습니다. **관련 설명**에 예시가 있습니다.'
     check:
       - ready: deployment/db
         jsonpath: '{.spec.replicas}'
@@ -51,8 +51,8 @@ tasks:
           en: They use both fast nodes and no others
           ko: 빠른 노드 두 곳에서만 실행됩니다
         found:
-          en: They are on ${{ value }}.
-          ko: '노드: ${{ value }}'
+          en: Their nodes are `${{ value }}`. Check that your rule’s values match the labels.
+          ko: '노드는 `${{ value }}`입니다. 규칙에 적은 값이 레이블과 같은지 확인하세요.'
       - get: deployment/db
         jsonpath: '{.spec.template.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution..key}'
         contains: disk
@@ -77,8 +77,8 @@ tasks:
     hints:
       - en: A topology spread constraint counts the Pods that its selector matches in each zone. `maxSkew` is the largest difference allowed between zones.
         ko: 토폴로지 분산 제약은 셀렉터에 맞는 Pod를 존별로 셉니다. `maxSkew`는 허용하는 최대 차이입니다.
-      - en: 'Next to `containers`, add `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`.'
-        ko: '`containers`와 같은 깊이에 `topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}]`를 넣으세요.'
+      - en: 'Next to `containers`, add the list `topologySpreadConstraints`. Its item has `maxSkew: 1`, the node label as `topologyKey`, `whenUnsatisfiable: DoNotSchedule`, and a `labelSelector` like the Deployment’s `selector`.'
+        ko: '`containers`와 같은 깊이에 `topologySpreadConstraints` 목록을 쓰세요. 항목에는 `maxSkew: 1`과 `whenUnsatisfiable: DoNotSchedule`을 적습니다. `topologyKey`에는 노드 레이블을, `labelSelector`에는 Deployment의 `selector`와 같은 내용을 씁니다.'
     check:
       - ready: deployment/web
         jsonpath: '{.spec.replicas}'
@@ -101,13 +101,17 @@ tasks:
           en: Zone `b` has ${{ value }}.
           ko: 존 `b`에 ${{ value }}개가 있습니다.
       - get: deployment/web
-        cel: has(object.spec.template.spec.topologySpreadConstraints) && object.spec.template.spec.topologySpreadConstraints.exists(c, c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 && c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector))
+        cel: |-
+          [object.spec.template].exists(pod, has(pod.spec.topologySpreadConstraints) && pod.spec.topologySpreadConstraints.exists(c,
+            c.topologyKey == 'topology.kubernetes.io/zone' && c.maxSkew == 1 && c.whenUnsatisfiable == 'DoNotSchedule' && has(c.labelSelector) &&
+            (!has(c.labelSelector.matchLabels) || c.labelSelector.matchLabels.all(key,
+              key in pod.metadata.labels && pod.metadata.labels[key] == c.labelSelector.matchLabels[key]))))
         label:
           en: A rule requires this of every new Pod
           ko: 새 Pod도 반드시 따라야 하는 규칙이 있습니다
         found:
-          en: No constraint with a selector limits the skew between zones to 1.
-          ko: 셀렉터를 갖추고 존 간 차이를 1로 제한하는 제약이 없습니다.
+          en: No constraint selects the Pods of `web` and limits the skew between zones to 1.
+          ko: '`web`의 Pod를 선택해서 존 간 차이를 1로 제한하는 제약이 없습니다.'
     solution:
       - run: kubectl patch deployment web -p '{"spec":{"template":{"spec":{"topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule","labelSelector":{"matchLabels":{"app":"web"}}}]}}}}'
     after:

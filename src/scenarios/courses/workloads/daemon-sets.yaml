@@ -44,7 +44,7 @@ tasks:
           ko: DaemonSet이 그대로입니다
         found:
           en: Its `spec` was changed. Use Undo, or reset the task.
-          ko: '`spec`이 바뀌었습니다. 실행을 취소하거나 과제를 초기화하세요.'
+          ko: '`spec`이 바뀌었습니다. 되돌리기를 누르거나 과제를 초기화하세요.'
     solution:
       - run: kubectl label node worker-2 worker-3 logs=collect --overwrite
     after:

@@ -86,7 +86,7 @@ tasks:
           ko: PDB가 그대로입니다
         found:
           en: Its `spec` was changed. Use Undo, or reset the task.
-          ko: '`spec`이 바뀌었습니다. 실행을 취소하거나 과제를 초기화하세요.'
+          ko: '`spec`이 바뀌었습니다. 되돌리기를 누르거나 과제를 초기화하세요.'
       - sent: DELETE .*/(pods/web-|poddisruptionbudgets/|replicasets/|deployments/)
         response: ^2
         fails: true
@@ -95,7 +95,7 @@ tasks:
           ko: PDB를 우회하지 않았습니다
         found:
           en: Deleting a Pod bypasses the budget. Use Undo, or reset the task.
-          ko: 삭제는 PDB를 무시합니다. 실행을 취소하거나 과제를 초기화하세요.
+          ko: 삭제는 PDB를 무시합니다. 되돌리기를 누르거나 과제를 초기화하세요.
     solution:
       - run: kubectl drain worker-1 --ignore-daemonsets
     after:
