@@ -54,7 +54,7 @@ export function Access() {
       setAccessForm({ ...form, [key]: e.target.value }),
   });
   return (
-    <div className="access">
+    <div className="access shades-more">
       <header className="fields flex-wrap">
         <h3>{t('title')}</h3>
         <label className="flex-wrap">

@@ -62,7 +62,9 @@ export function Conditions({ lesson, status }: Props) {
   return (
     // Findings change too often to be read aloud.
     <div className="task-conditions" data-project={lesson.project} aria-live="off">
-      {lesson.project && <p className="dim">{t('project.goals')}</p>}
+      {lesson.project && (
+        <p className="dim">{t(task.writes ? 'project.goals' : 'project.otherGoals')}</p>
+      )}
       <ul aria-label={t('conditions')}>
         {listed.map((condition) => (
           <Tick

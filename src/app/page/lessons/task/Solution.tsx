@@ -21,6 +21,7 @@ export function Solution({ lesson, status, children }: Props) {
   const lines = solutionLines(lesson.tasks[status.index]!, lesson, t);
   return (
     <div ref={keepInView} aria-live="off">
+      <b>{t('solution.label')}</b>
       {lesson.project && <SolutionFiles lesson={lesson} index={status.index} />}
       <ol className="task-solution" data-id="lesson/solution" aria-label={t('solution')}>
         {lines.map((line, i) => (

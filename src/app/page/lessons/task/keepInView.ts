@@ -12,5 +12,7 @@ export function keepInView(paragraph: HTMLElement | null): (() => void) | undefi
     top = box.scrollTop;
   });
   observer.observe(box.firstElementChild!);
+  // A further row of buttons makes the box lower.
+  observer.observe(box);
   return () => observer.disconnect();
 }

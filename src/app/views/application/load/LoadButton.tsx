@@ -8,7 +8,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { isForwarded, parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
-import { coverBrowser, showRepeated, showVisited } from '../request/requestStore.ts';
+import { coverBrowser, showRepeated, showVisited, typeAddress } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
 import { BrowserStatus, LoadMeter } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
@@ -27,6 +27,12 @@ async function startLoad(typed: string): Promise<void> {
   const command = { do: 'load', command: curl, perSecond: PER_SECOND } as const;
   await session.order({ ask: 'command', command });
   director.play();
+}
+
+/** Keeps the address, so that the same button starts the same load again. */
+function stopLoadAt(address: string): void {
+  typeAddress(address);
+  stopLoad();
 }
 
 /** Starts and stops the browser's load, and shows it in the browser while it runs. */
@@ -52,7 +58,7 @@ export function LoadButton({ address }: { readonly address: string }) {
       data-id="browser/load"
       data-runs={runs || undefined}
       title={runs ? t('stopHint') : t('loadHint', { rate: PER_SECOND })}
-      onClick={() => (runs ? stopLoad() : void startLoad(address))}
+      onClick={() => (runs ? stopLoadAt(address) : void startLoad(address))}
     >
       {t(runs ? 'stop' : 'load')}
     </Button>
