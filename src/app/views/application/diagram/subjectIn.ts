@@ -1,5 +1,6 @@
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { boundsOf, clamp, type Rect } from '../../../base/kit/geometry.ts';
+import type { Thing } from './layout/Drawing.ts';
 import type { Placed } from './layout/places.ts';
 
 /** The drawn part of an action's subject. */
@@ -32,12 +33,15 @@ export function withRule(subject: Subject | undefined, rule: Subject | undefined
   return { id: `${rule.id} ${subject?.id}`, box: both.h > height ? rule.box : both };
 }
 
+/** A NetworkPolicy is drawn as a plate on each gate, which has the gate's ID. */
+const objectOf = ({ id, shape, key = id }: Thing): string => (shape === 'gate' ? key : id);
+
 /** Returns where some objects are, or their outlines; undefined if none of them is drawn. */
 export function subjectIn(frames: readonly Placed[], keys: readonly string[]): Subject | undefined {
   const wanted = new Set(keys);
   const drawn = frames.flatMap(({ sheet, top }) =>
     sheet.things
-      .filter(({ id, within }) => wanted.has(id) && !wanted.has(within ?? ''))
+      .filter((thing) => wanted.has(objectOf(thing)) && !wanted.has(thing.within ?? ''))
       .map(({ id, box }) => ({ id, box: { ...box, y: box.y + top } })),
   );
   if (drawn.length === 0) return undefined;
