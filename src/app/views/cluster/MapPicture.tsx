@@ -20,7 +20,7 @@ import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import type { RuleSpot } from '../../base/draw/rules/placeRules.ts';
 import { Pinned } from '../../base/picture/Pinned.tsx';
 import type { StillRules } from '../../base/picture/readRules.ts';
-import { ChangedFields, changesWidth } from '../../panels/canvas/rules/ChangedFields.tsx';
+import { ChangedFields, changeLines } from '../../panels/canvas/rules/ChangedFields.tsx';
 import { drawPodMarks } from '../../panels/canvas/rules/drawPodMarks.tsx';
 import { type MapMarks, mapMarks } from '../../panels/canvas/rules/mapMarks.ts';
 import { MapRules } from '../../panels/canvas/rules/MapRules.tsx';
@@ -138,14 +138,12 @@ export function MapPicture(props: Props) {
   // A hop is a moment before the action's result.
   const marks = useMemo(() => mapMarks(hop ? NO_RULES : rules, rules.isFresh), [hop, rules]);
   const sides = [marks, ...(other ? [mapMarks(other, other.isFresh)] : [])];
-  const fieldCount = Math.max(...sides.map(({ fields }) => fields.length));
   const { leastText } = use(PicturePlace);
   const isNarrow = width < NARROW_BELOW;
   const lines = hop ? 2 : remarks.size;
   const below = isNarrow ? lines * REMARKS_H.each : Math.sign(lines) * REMARKS_H.line;
-  const wraps = isNarrow || Math.max(...sides.map(changesWidth)) * leastText > width;
-  const changeLines = wraps ? fieldCount : Math.sign(fieldCount);
-  const above = Math.ceil(changeLines * CHANGES_H * leastText);
+  const fieldLines = Math.max(...sides.map((side) => changeLines(side, width / leastText)));
+  const above = Math.ceil(fieldLines * CHANGES_H * leastText);
   const height = props.height - above - below;
   const workers = useCluster((s) => Object.values(s.nodes).filter((n) => !n.controlPlane).length);
   const { ruling } = marks;
@@ -162,7 +160,10 @@ export function MapPicture(props: Props) {
       data-hides-roles={hidesRoles || undefined}
       style={{ width, paddingTop: marks.fields.length === 0 ? above : 0 }}
     >
-      <ChangedFields marks={marks} style={{ height: above, fontSize: leastText }} />
+      <ChangedFields
+        marks={marks}
+        style={{ height: above, maxHeight: above, fontSize: leastText }}
+      />
       <div className={margin?.width ? 'map-with-margin' : undefined}>
         <FramedMap {...props} {...{ marks, box }} ruling={margin ? undefined : ruling} />
         {ruling && margin && <MarginRule ruling={ruling} style={margin} />}

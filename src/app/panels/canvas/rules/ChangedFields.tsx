@@ -7,16 +7,20 @@ import type { MapMarks } from './mapMarks.ts';
 import './mapRules.css';
 
 const VALUE_MAX = 24;
-/** The width of a field's punctuation, gaps and paddings, and that of the count of further fields, in the size of the text. */
-const BESIDE_TEXT = { field: 6.5, more: 4 };
+/** In the size of the text: a field's punctuation, gap and paddings, and the count of further fields. */
+const WIDTH = { besideField: 6.5, more: 5 };
 
-/** Returns the width of the changed fields in one line, in the size of their text. */
-export function changesWidth({ fields, moreFields }: MapMarks): number {
+/** Returns the number of lines that the changed fields need in a width, which is in the size of their text. */
+export function changeLines({ fields, moreFields }: MapMarks, room: number): number {
   const widths = fields.map(({ object, name, before, after }) => {
     const values = [before, after].map((value) => shortName(value || 'none', VALUE_MAX));
-    return textWidth([object, name, ...values].join(''), 1, 'mono') + BESIDE_TEXT.field;
+    return textWidth([object, name, ...values].join(''), 1, 'mono') + WIDTH.besideField;
   });
-  return widths.reduce((sum, width) => sum + width, moreFields > 0 ? BESIDE_TEXT.more : 0);
+  if (moreFields > 0) widths.push(WIDTH.more);
+  let [lines, used] = [0, Infinity];
+  for (const width of widths)
+    [lines, used] = used + width > room ? [lines + 1, width] : [lines, used + width];
+  return lines;
 }
 
 /** The line above the map, for the changed fields that it does not draw. */
