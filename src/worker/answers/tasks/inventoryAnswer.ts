@@ -49,7 +49,11 @@ function lineOf(c: ClusterCommand): string {
 
 function isWrite(c: ClusterCommand): boolean {
   if (c.do !== 'request') return isChange(c) && c.do !== 'traffic';
-  return isChange(c) && c.path !== NETWORK_PATH && !/\/(?:exec|attach|portforward|\w+reviews)$/.test(c.path);
+  return (
+    isChange(c) &&
+    c.path !== NETWORK_PATH &&
+    !/\/(?:exec|attach|portforward|\w+reviews)$/.test(c.path)
+  );
 }
 
 const ANSWERED: ReadonlySet<ClusterCommand['do']> = new Set(['request', 'open', 'traffic']);
