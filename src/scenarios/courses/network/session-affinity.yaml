@@ -80,8 +80,6 @@ tasks:
           ko: '`sessionAffinity`가 `${{ value }}`입니다.'
     solution:
       - run: kubectl patch service web -p '{"spec":{"sessionAffinity":"ClientIP"}}'
-      - wait: 2s
-      - run: kubectl exec client -- sh -c 'for i in 1 2 3 4 5 6; do curl -s web; done' | grep Hostname
     after:
       en: The node's kernel now stores the endpoint for each source address, by default for 3 hours. It does not use cookies, so clients behind one NAT all get the same Pod.
       ko: 이제 노드의 커널이 출발지 주소별로 엔드포인트를 기억합니다(기본 3시간). 쿠키를 쓰지 않으므로 같은 NAT 뒤의 클라이언트는 모두 같은 Pod로 갑니다.
