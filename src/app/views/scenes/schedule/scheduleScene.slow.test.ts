@@ -49,7 +49,11 @@ const onWorker = (name: string, requests: object, more = {}, container = {}): ob
 const claims = (claimName: string) => ({
   volumes: [{ name: 'v', persistentVolumeClaim: { claimName } }],
 });
-const words = (html: string): string => html.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
+const words = (html: string): string =>
+  html
+    .replaceAll('<wbr/>', '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\s+/g, ' ');
 
 /** Renders a step on a wide map, and returns the markup of each node by name. */
 function drawn(show: Show, step: Step): Record<string, string> {
