@@ -251,6 +251,19 @@ export class Attempt {
     return this.#inTurn(() => this.#check(shown, depth));
   }
 
+  /**
+   * Runs the clock to the attempt's beginning, and resolves to whether it had to. The clock is not stored
+   * at once, so a reload can restore a moment of the preparation.
+   */
+  async catchUp(): Promise<boolean> {
+    const scene = await this.#scene();
+    const begun = this.records[0]?.begun;
+    if (!begun || scene.now >= begun.at || !hasPassed(begun, { ...scene, now: begun.at }))
+      return false;
+    await this.#order({ ask: 'advance', us: begun.at - scene.now });
+    return true;
+  }
+
   /** Returns the state of the current task without evaluating its checks, which can take long. */
   async unchecked(): Promise<TaskStatus> {
     const scene = await this.#scene();

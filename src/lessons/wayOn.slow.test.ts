@@ -81,6 +81,17 @@ describe('a task that asks for a request', () => {
   });
 });
 
+it('catches up with a task that began after the restored moment', async () => {
+  const { world, lesson, attempt } = await open('first-pod');
+  const { begun, ...record } = attempt.records[0]!;
+  const later = { ...record, begun: { ...begun, at: begun.at + 5_000_000 } };
+  const resumed = new Attempt(lesson, world, [later]);
+  expect((await resumed.check()).phase).toBe('stuck');
+  expect(await resumed.catchUp()).toBe(true);
+  expect((await resumed.check()).phase).toBe('open');
+  expect(await resumed.catchUp()).toBe(false);
+});
+
 describe('a goal', () => {
   it('is quiet at first, and then names a near name and another namespace', async () => {
     const { type, said } = await open('first-pod');

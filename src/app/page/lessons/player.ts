@@ -318,6 +318,7 @@ export function resumeLesson(): boolean {
       await openLesson(entry, 0, undefined, true);
       return;
     }
+    if (await attempt.catchUp()) director.play();
     const { index } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
     if (useView.getState().inPlace !== 'lessons' && !hasScreen) showTaskView(attempt, index);
