@@ -114,7 +114,6 @@ spec:
         - name: web
           image: nginx:1.27
 ---
-apiVersion: v1
 `;
 
 for (const [language, name, write] of [
@@ -136,7 +135,7 @@ for (const [language, name, write] of [
     await page.waitForTimeout(1000);
     await record(page, name, async (shorten) => {
       await page.waitForTimeout(1000);
-      await type('kind: Service\nmetadata:\nname: web\n');
+      await type('apiVersion: v1\nkind: Service\nmetadata:\nname: web\n');
       await page.keyboard.press('Backspace');
       await type('spec:\nports:\n- port: 80\n');
       for (let level = 0; level < 2; level++) await page.keyboard.press('Backspace');
