@@ -226,6 +226,10 @@ const ADVICE = {
     en: 'Separate objects with exactly three hyphens at the start of a line.',
     ko: '오브젝트는 줄 맨 앞의 하이픈 3개로 구분합니다.',
   },
+  interrupts: {
+    en: '“{{key}}” separates “{{other}}” from its list, so move it above “{{other}}”.',
+    ko: '{{key}} 필드가 {{other}} 줄과 그 목록 사이에 끼어 있습니다. {{other}} 줄 위로 옮기세요.',
+  },
   unwrap: {
     en: '“{{key}}” is not used here, so write its contents directly in its place.',
     ko: '여기서는 {{key}} 없이 그 안의 내용을 바로 써야 합니다.',
@@ -268,6 +272,7 @@ const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
   brackets: { en: 'Make it a list', ko: '목록으로 바꾸기' },
   separator: { en: 'Add ---', ko: '--- 넣기' },
   threeDashes: { en: 'Use ---', ko: '---로 고치기' },
+  interrupts: { en: 'Move {{key}}', ko: '{{key}} 옮기기' },
   unwrap: { en: 'Remove {{key}}', ko: '{{key}} 지우기' },
   wrap: { en: 'Add {{other}}', ko: '{{other}} 넣기' },
 };

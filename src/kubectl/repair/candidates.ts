@@ -202,6 +202,23 @@ function* wrappers(lines: Lines, misfit: Misfit, all: readonly Misfit[]): Genera
     }
 }
 
+/** Lifts a field that was typed between a key and the key's list, so that the list follows its key again. */
+function* interruptions(lines: Lines, at: number, near: readonly number[]): Generator<Candidate> {
+  const ownerAt = neighbor(lines, at, -1);
+  const [line, owner = ''] = [lines[at]!, lines[ownerAt]];
+  const by = indentOf(owner) - indentOf(line);
+  if (isItem(line) || isItem(owner) || by > 0 || !splitComment(owner)[0].endsWith(':')) return;
+  for (const end of near)
+    if (end > at && isItem(lines[end]!) && end <= blockEnd(lines, at))
+      yield {
+        code: 'interrupts',
+        params: { key: lineLabel(line), other: lineLabel(owner) },
+        at: ownerAt,
+        count: end - ownerAt,
+        lines: [...shifted(lines.slice(ownerAt + 1, end), by), owner],
+      };
+}
+
 /** Returns the lines that can cause an error at this one: its neighbors, and those that are still open. */
 function suspects(lines: Lines, at: number): readonly number[] {
   const [previous, next] = [neighbor(lines, at, -1), neighbor(lines, at, 1)];
@@ -240,6 +257,7 @@ export function* structureCandidates(
       if (edit.code !== 'brackets' || (code === 'needsList' && i === at)) yield edit;
     yield* dashes(lines, i);
     yield* moves(lines, i, all);
+    yield* interruptions(lines, i, near);
   }
   if (code !== 'syntax') return yield* wrappers(lines, misfit, all);
   // The parser may notice an open quote many lines later.

@@ -182,6 +182,18 @@ it('leads out of the steps that spaces make on top of automatic indentation', ()
   expect(mistakesIn(text)).toEqual([]);
 });
 
+it.each([
+  ['  volumes:\n    - name: data\n      emptyDir: {}\n', 0],
+  ['  volumes:\n    - name: data\n      emptyDir: {}\n', 2],
+  ['  volumes:\n    - name: a\n      emptyDir: {}\n    - name: b\n      emptyDir: {}\n', 2],
+  ['  nodeSelector:\n    disk: ssd\n', 2],
+  ['  nodeName: worker-1\n', 2],
+])('lifts %j out from between a key and its list, %i columns too deep', (field, depth) => {
+  const key = '  containers:\n';
+  const typed = POD.replace(key, key + field.replace(/^(?=.)/gm, ' '.repeat(depth)));
+  expect(fixes(typed)).toEqual([POD.replace(key, field + key)]);
+});
+
 it('repairs the first of two syntax errors', () => {
   const second = POD.replace('limits:', 'limits');
   expect(fixes(second.replace('image:', '  image:'))).toEqual([second]);
