@@ -48,8 +48,13 @@ function Hint({ session, isEditing }: { session: TerminalSession; isEditing: boo
       return 'story';
     return all.some(({ wasUsed }) => wasUsed) ? undefined : 'hint';
   });
+  const text = !isEditing && hint ? t(hint) : undefined;
+  const namesKeys = hint === 'hint';
+  // A lesson has only one line for the keys, so the tooltip repeats them.
   return (
-    <output className={hint === 'hint' ? 'keys-hint' : ''}>{!isEditing && hint && t(hint)}</output>
+    <output className={namesKeys ? 'keys-hint' : ''} title={namesKeys ? text : undefined}>
+      {text}
+    </output>
   );
 }
 
