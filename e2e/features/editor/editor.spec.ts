@@ -147,10 +147,12 @@ test('Monaco loads with the first touch, in the same place, and keeps caret and 
   expect(held).toEqual([]);
   await editor.text.press('ControlOrMeta+Home');
   await expect.poll(() => held.length).toBe(1);
-  await page.keyboard.type('x:\ny:\n');
+  await page.keyboard.type('\n');
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.type('x:\ny:\n  z: 1\n');
   await page.keyboard.press('Backspace');
-  await page.keyboard.type('z: 1\n');
-  await expect(editor.text).toHaveValue(/^x:\n {2}y:\n {2}z: 1\n {2}\S/);
+  await page.keyboard.type('w: 1\n---\nv: 1');
+  await expect(editor.text).toHaveValue(/^x:\n {2}y:\n {6}z: 1\n {2}w: 1\n---\nv: 1\n/);
   await page.keyboard.press('Shift+ControlOrMeta+Home');
   await page.keyboard.type('# ab\n');
   await page.keyboard.press('ArrowLeft');

@@ -1,5 +1,5 @@
 import * as monaco from 'monaco-editor/editor';
-import { INDENT_RULES } from '../writing/indentRules.ts';
+import { INDENT_RULES, LEVEL } from '../writing/indentRules.ts';
 import { isIndentedSeparator, outerColumn } from '../writing/outdent.ts';
 import './typing.css';
 
@@ -7,7 +7,7 @@ import './typing.css';
 export const TYPING_OPTIONS = {
   // Scripts can fill only a real field.
   editContext: false,
-  tabSize: 2,
+  tabSize: LEVEL,
   acceptSuggestionOnEnter: 'off',
   acceptSuggestionOnCommitCharacter: false,
   // A closing mark is left over when the user types it on a later line, or never.

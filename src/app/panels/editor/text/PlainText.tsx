@@ -8,7 +8,7 @@ import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
-import { indentNewLine, outdentOnBackspace } from './plainIndent.ts';
+import { indentNewLine, outdentOnBackspace, outdentSeparator } from './plainIndent.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import { useUnapplied } from './unapplied.ts';
 import type { Underline } from './underlines.ts';
@@ -153,6 +153,7 @@ function edit(file: EditorFile, { target, nativeEvent }: ChangeEvent<HTMLTextAre
   setText(file.id, value);
   // The spaces are another edit, which must see this one rendered.
   if (inputType === 'insertLineBreak') queueMicrotask(() => indentNewLine(target));
+  if (data === '-') queueMicrotask(() => outdentSeparator(target));
 }
 
 /** The manifest in a plain field that looks like Monaco: works from the first paint on. */
