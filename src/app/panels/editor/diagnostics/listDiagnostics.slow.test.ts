@@ -118,6 +118,19 @@ it.each([
   expect(withoutPatch(listed[0]!.message!)).toMatch(new RegExp(`^… [^{]*${said}`));
 });
 
+it('keeps the message of an invalid value beside an update that cannot be decoded', async () => {
+  const stored = WEB.replace('name: web', 'name: decoded');
+  expect(await errorsOf(stored)).toEqual([]);
+  const text = stored
+    .replace('limits', 'limit')
+    .replace(/^( *)ports:/m, '$1imagePullPolicy: always\n$&');
+  const messages = list(text, { rejections: await errorsOf(text) }).map(({ message }) => message);
+  expect(messages).toEqual([
+    expect.stringContaining('Unsupported value: "always"'),
+    expect.stringContaining('unknown field'),
+  ]);
+});
+
 it('keeps an error that only the cluster knows with its document, until that is edited', async () => {
   const text = WEB.replace('name: web', 'name: web\n  namespace: shop');
   const [error] = await errorsOf(text);

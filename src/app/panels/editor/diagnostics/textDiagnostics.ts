@@ -13,6 +13,9 @@ import type { Diagnostic, Repair } from './Diagnostic.ts';
 /** A manifest with these can be valid. */
 const HARMLESS = new Set<Advice['code']>(['template', 'dockerNamespace', 'quotes', 'blanks']);
 
+/** An error of validation, which a patch that cannot be decoded never reaches. */
+const FIELD_ERROR = /^\S+: [A-Z]/;
+
 function groupOf({ code, subject = 'syntax' }: Advice): Diagnostic['group'] {
   if (HARMLESS.has(code) || subject === 'implausible') return 'note';
   return subject === 'syntax' ? 'syntax' : 'rejection';
@@ -63,7 +66,8 @@ export function explains(advice: Advice, error: Rejection, text: string): boolea
   if (isNear && error.message.includes(params['typed'] ?? '')) return true;
   // The decoder names no place for some errors, and kubectl then points at the object.
   // An update's error is worded differently from that of a new object, which the advice quotes.
-  const isVague = message === undefined || isRejectedPatch(error.message);
+  const isVague =
+    message === undefined || (isRejectedPatch(error.message) && !FIELD_ERROR.test(message));
   const isSame = isVague ? !HARMLESS.has(code) : error.message.includes(message);
   return isSame && documentAt(text, line)?.startLine === documentAt(text, error.line)?.startLine;
 }
