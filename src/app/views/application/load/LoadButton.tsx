@@ -8,7 +8,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { isForwarded, parseAddress, urlOf } from '../request/address.ts';
 import { player } from '../request/JourneyPlayer.ts';
-import { coverBrowser, showRepeated, showVisited, typeAddress } from '../request/requestStore.ts';
+import { coverBrowser, showRepeated, showVisited } from '../request/requestStore.ts';
 import { curlArguments, visit } from '../request/sending.ts';
 import { BrowserStatus, LoadMeter } from './LoadMeter.tsx';
 import { PER_SECOND, useLoad } from './loadStore.ts';
@@ -29,26 +29,19 @@ async function startLoad(typed: string): Promise<void> {
   director.play();
 }
 
-/** Keeps the address, so that the same button starts the same load again. */
-function stopLoadAt(address: string): void {
-  typeAddress(address);
-  stopLoad();
-}
-
 /** Starts and stops the browser's load, and shows it in the browser while it runs. */
 export function LoadButton({ address }: { readonly address: string }) {
   const { t } = useTranslation('appLoad');
   const isFromPod = useLoad(({ load }) => load?.stoppedAt === 0 && load.pod !== '');
   const runs = useCluster((s) => s.load) && !isFromPod;
-  const repeated = useLoad(({ load }) =>
-    load?.stoppedAt === 0 && load.pod === '' ? load.address : undefined,
-  );
+  const repeated = useLoad(({ load }) => (load?.pod === '' ? load.address : undefined));
+  const hasEnded = useLoad(({ load }) => load?.stoppedAt !== 0);
   useEffect(() => {
     coverBrowser(runs ? COVER : undefined);
   }, [runs]);
   useEffect(() => {
-    showRepeated(repeated);
-  }, [repeated]);
+    showRepeated(repeated, hasEnded);
+  }, [repeated, hasEnded]);
   const Icon = runs ? Square : Waves;
   return (
     <Button
@@ -58,7 +51,7 @@ export function LoadButton({ address }: { readonly address: string }) {
       data-id="browser/load"
       data-runs={runs || undefined}
       title={runs ? t('stopHint') : t('loadHint', { rate: PER_SECOND })}
-      onClick={() => (runs ? stopLoadAt(address) : void startLoad(address))}
+      onClick={() => (runs ? stopLoad() : void startLoad(address))}
     >
       {t(runs ? 'stop' : 'load')}
     </Button>

@@ -99,8 +99,9 @@ export function typeAddress(typed: string | undefined): void {
 }
 
 /** Shows the address of a load. It stays in the bar after the load, and outlasts a reset of the bar. */
-export function showRepeated(repeated: string | undefined): void {
-  useRequest.setState(({ typed }) => ({ repeated, typed: repeated ?? typed }));
+export function showRepeated(address: string | undefined, hasEnded: boolean): void {
+  const repeated = hasEnded ? undefined : address;
+  useRequest.setState(({ typed }) => ({ repeated, typed: repeated ?? typed ?? address }));
 }
 
 /** Takes the addresses that the cluster has outside. */
