@@ -12,4 +12,5 @@ ingress:
     only a command: kubectl create ingress web --rule="shop.example.com/*=web:80"
     one path: { edit: shop/ingress.yaml, replace: { Prefix: Exact } }
     another port: { edit: shop/ingress.yaml, replace: { 'number: 80': 'number: 8080' } }
+    another Service: { edit: shop/ingress.yaml, replace: { 'name: web': 'name: wbe' } }
     the target port: { edit: shop/ingress.yaml, replace: { 'number: 80': 'number: 9898' } }

@@ -15,7 +15,7 @@ const CASES = [
   [
     'get: pods, labels: {a: b}, namespace: x',
     'There are pods with a=b in x',
-    'No matching pods exist.',
+    'No matching pods found.',
   ],
   ['get: svc/web, fails: true', 'svc/web does not exist', 'web still exists.'],
   ['ready: deploy/web', 'deploy/web is ready', 'Ready Pods: 0 of 1.'],

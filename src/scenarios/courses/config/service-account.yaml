@@ -75,8 +75,8 @@ tasks:
           run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor || true
           contains: not found
         text:
-          en: A binding names a role that does not exist. Compare the names in `kubectl get roles,rolebindings`. A binding’s role cannot change, so delete the binding and create it again.
-          ko: 바인딩이 없는 롤을 가리킵니다. `kubectl get roles,rolebindings` 명령으로 이름을 비교하세요. 바인딩의 롤은 바꿀 수 없으므로 바인딩을 삭제하고 다시 만드세요.
+          en: A binding names a role that does not exist. Create that role, or compare the names in `kubectl get roles,rolebindings`. To correct the name, delete the binding and create it again.
+          ko: 바인딩이 없는 롤을 가리킵니다. 그 롤을 만들거나, `kubectl get roles,rolebindings` 명령으로 이름을 비교하세요. 이름을 고치려면 바인딩을 삭제하고 다시 만들어야 합니다.
     check:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:monitor
         label:

@@ -51,7 +51,7 @@ tasks:
       - request: deployment/web:9898
         cel: |-
           output.contains('greetings from podinfo') ? 'PODINFO_UI_MESSAGE' :
-            output.contains('#34577c') ? 'PODINFO_UI_COLOR' : ok ? 'both' : 'PODINFO_UI_*'
+            output.contains('#34577c') ? 'PODINFO_UI_COLOR' : ok ? 'both' : 'no page'
         equals: both
         label:
           en: The page has your name and color

@@ -61,15 +61,17 @@ tasks:
       # ingress-nginx also accepts the target port, but other controllers do not.
       - get: ingresses
         cel: |-
-          ok && items.all(i, !has(i.spec.rules) || i.spec.rules.all(r, !has(r.http) || r.http.paths.all(p,
+          ok && items.exists(i, has(i.spec.rules) && i.spec.rules.exists(r, has(r.http) && r.http.paths.exists(p,
+            has(p.backend.service) && p.backend.service.name == 'web'))) &&
+          items.all(i, !has(i.spec.rules) || i.spec.rules.all(r, !has(r.http) || r.http.paths.all(p,
             !has(p.backend.service) || p.backend.service.name != 'web' ||
             has(p.backend.service.port.name) || p.backend.service.port.number == 80)))
         label:
-          en: The backend’s port is 80
-          ko: 백엔드의 포트가 80번입니다
+          en: The backend is port 80 of `web`
+          ko: 백엔드가 `web`의 80번 포트입니다
         found:
-          en: It names another port. Use the Service’s `port`, not its `targetPort`.
-          ko: 다른 포트를 적었습니다. `targetPort`가 아니라 Service의 `port`를 적으세요.
+          en: It names another Service or port. Use the Service’s `port`, not its `targetPort`.
+          ko: 다른 Service나 포트를 적었습니다. `targetPort`가 아니라 Service의 `port`를 적으세요.
       - request: http://${{ ip }}/api/info
         host: shop.example.com
         label:

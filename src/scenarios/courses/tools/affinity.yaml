@@ -30,7 +30,7 @@ tasks:
     hints:
       - en: A `nodeSelector` takes one value per label. Node affinity has the operator `In`, which takes several.
         ko: '`nodeSelector`에는 레이블마다 값을 하나만 쓸 수 있습니다. 노드 어피니티의 `In` 연산자는 값을 여러 개 받습니다.'
-      - en: Next to `containers`, nest `affinity`, `nodeAffinity`, and `requiredDuringSchedulingIgnoredDuringExecution`. Its `nodeSelectorTerms` has an item with `matchExpressions`, whose item has `key`, `operator`, and `values`. **Background** has an example.
+      - en: Next to `containers`, nest `affinity`, `nodeAffinity`, and `requiredDuringSchedulingIgnoredDuringExecution`. Below that, nest the lists `nodeSelectorTerms` and `matchExpressions`, where you write `key`, `operator`, and `values`. **Background** has an example.
         ko: '`containers`와 같은 깊이에 `affinity`를 쓰고, 그 아래에 `nodeAffinity`, `requiredDuringSchedulingIgnoredDuringExecution`, `nodeSelectorTerms`를 차례로 들여 쓰세요. 그 항목에는 `matchExpressions`를, 다시 그 항목에는 `key`, `operator`, `values`를 적습니다. **관련 설명**에 예시가 있습니다.'
     check:
       - ready: deployment/db
