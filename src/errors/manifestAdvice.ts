@@ -150,6 +150,10 @@ const ADVICE = {
     en: '“{{key}}” takes an indented block of “key: value” lines.',
     ko: '{{key}} 아래에는 “키: 값” 형식의 줄을 들여써야 합니다.',
   },
+  needsFields: {
+    en: '“{{key}}” takes fields on indented lines below it: {{fields}}.',
+    ko: '{{key}} 아래 줄에 필드를 들여써야 합니다. 쓸 수 있는 필드는 {{fields}}입니다.',
+  },
   needsList: {
     en: '“{{key}}” takes a list, in which each item begins with a hyphen and a space.',
     ko: '{{key}}에는 각 항목이 하이픈과 공백으로 시작하는 목록을 써야 합니다.',

@@ -50,6 +50,7 @@ const SUBJECTS: Partial<Record<Misfit['code'], Subject>> = {
   unknownField: 'field',
   needsList: 'field',
   needsMap: 'field',
+  needsFields: 'field',
   millibytes: 'implausible',
   fewBytes: 'implausible',
   manyCpus: 'implausible',

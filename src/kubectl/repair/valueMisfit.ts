@@ -27,8 +27,14 @@ const EXPECTED = {
   list: 'needsList',
 } as const satisfies Record<Field['type'], TextError['code']>;
 
+/** The fields of a larger struct do not fit in a sentence. */
+const NAMED_MAX = 3;
+
 /** Says what a field takes. */
-export function expectation({ type }: Field, key: string): TextError {
+export function expectation({ type, struct }: Field, key: string): TextError {
+  const names = Object.keys(struct?.().fields ?? {});
+  if (names.length > 0 && names.length <= NAMED_MAX)
+    return { code: 'needsFields', params: { key, fields: names.join(', ') } };
   return { code: EXPECTED[type], params: { key } };
 }
 

@@ -83,6 +83,7 @@ it.each([
   [' nginx:1.27', '', 14, '`image` needs a value'],
   ['ports', 'port', 15, 'Did you mean `ports`?'],
   ['80', '80800', 16, 'between 1 and 65535'],
+  [/resources:.*/s, 'resources: 128Mi\n', 17, 'limits, requests'],
   ['128Mi', '128mb', 19, 'write `128Mi`'],
   [/$/, '            requests: { memory: 1Gi }', 20, 'cannot exceed its limit'],
   [/$/, '          livenessProbe: { periodSeconds: 1 }', 20, 'handler type'],
@@ -116,6 +117,18 @@ it.each([
   const listed = list(text, { rejections });
   expect(listed).toMatchObject([{ line, message: rejections[0]!.message }]);
   expect(withoutPatch(listed[0]!.message!)).toMatch(new RegExp(`^… [^{]*${said}`));
+});
+
+it.each([
+  ['name: web', 'name:web'],
+  ['name: web', 'nmae: web'],
+  ['  name: web', 'name: web'],
+  ['metadata:', 'metdata:'],
+])('lists %j → %j with its repair, and not as a missing name', async (right, wrong) => {
+  const text = WEB.replace(right, wrong);
+  const rejections = await errorsOf(text);
+  expect(rejections[0]!.message).toContain('name may not be empty');
+  expect(list(text, { rejections })).toMatchObject([{ repair: { do: 'edit' } }]);
 });
 
 it('keeps the message of an invalid value beside an update that cannot be decoded', async () => {

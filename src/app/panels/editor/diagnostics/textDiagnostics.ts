@@ -58,6 +58,12 @@ export function adviceDiagnostic(
   };
 }
 
+/** kubectl misses the name before the API server can say what is wrong with its line. */
+function restoresName({ edit }: Advice, { message }: Rejection): boolean {
+  const writesName = edit?.lines.some((line) => /^ *(?:name|metadata):/.test(line)) === true;
+  return writesName && explainMessage(message)?.id === 'emptyName';
+}
+
 /** Returns whether a piece of advice is about the same mistake as an error of Apply in its file. */
 export function explains(advice: Advice, error: Rejection, text: string): boolean {
   const { code, line, params, message, subject, reportedAt = [] } = advice;
@@ -68,7 +74,9 @@ export function explains(advice: Advice, error: Rejection, text: string): boolea
   // An update's error is worded differently from that of a new object, which the advice quotes.
   const isVague =
     message === undefined || (isRejectedPatch(error.message) && !FIELD_ERROR.test(message));
-  const isSame = isVague ? !HARMLESS.has(code) : error.message.includes(message);
+  const isSame =
+    restoresName(advice, error) ||
+    (isVague ? !HARMLESS.has(code) : error.message.includes(message));
   return isSame && documentAt(text, line)?.startLine === documentAt(text, error.line)?.startLine;
 }
 
