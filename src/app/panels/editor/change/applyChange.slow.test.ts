@@ -17,6 +17,7 @@ const { applyActive } = await import('../apply/applying.ts');
 const { useCommandNote } = await import('../apply/commandNote.ts');
 const { followTerminalApplies } = await import('../apply/followTerminalApplies.ts');
 const { recreateObject, repairText } = await import('./applyChange.ts');
+const { dropResolved } = await import('./dropResolved.ts');
 const { addObject, fixObject } = await import('./fixObject.ts');
 const { setPolicy, toggleSecret } =
   await import('../../../views/application/image/changeOrigin.ts');
@@ -69,6 +70,18 @@ it('drops each error once the terminal has applied its object', async () => {
     await dropped;
     expect(errors()).toHaveLength(left);
   }
+});
+
+it('drops the error about an immutable field once its object has been deleted', async () => {
+  open(map('a', FROZEN), map('b', 'wrong: 1\n'));
+  await applyActive();
+  setText(1, shown().text.replace('old', 'new'));
+  await applyActive();
+  await dropResolved();
+  expect(errors()).toHaveLength(2);
+  await automation.kubectl('delete configmap a');
+  await dropResolved();
+  expect(errors()).toMatchObject([{ rejected: 'ConfigMap/default/b' }]);
 });
 
 it('keeps the errors of other documents after a fix, at their new lines', async () => {

@@ -19,8 +19,12 @@ async function dropResolvedIn(file: EditorFile, text: string): Promise<void> {
   const applied = keys.filter((key) => isAppliedAs(written.get(key)!, stored[key] ?? {}));
   const { unusable } = manifestObjects(text, 'STDIN', { namespace, enforce: false });
   const isWhole = keys.length > 0 && applied.length === keys.length && unusable.length === 0;
+  const deleted = verdicts.flatMap(({ recreate }) =>
+    recreate && written.has(recreate.object) && !stored[recreate.object] ? recreate.object : [],
+  );
+  const resolved = new Set([...applied, ...deleted]);
   const left = verdicts.filter(
-    ({ ok, rejected = '' }) => ok || !(isWhole || applied.includes(rejected)),
+    ({ ok, rejected = '' }) => ok || !(isWhole || resolved.has(rejected)),
   );
   const now = useEditor.getState();
   if (left.length === verdicts.length || now.verdicts[file.id] !== verdicts) return;
@@ -29,7 +33,7 @@ async function dropResolvedIn(file: EditorFile, text: string): Promise<void> {
   if (isWhole) markApplied(file.id, file.text);
 }
 
-/** Removes the errors of objects that have since been applied as their files describe them. */
+/** Removes the errors of objects that have since been applied as their files describe them, or deleted because a field is immutable. */
 export async function dropResolved(): Promise<void> {
   const built = await buildKustomizations();
   for (const file of useEditor.getState().files)

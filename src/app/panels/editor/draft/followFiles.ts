@@ -76,8 +76,9 @@ function show(found: Awaited<ReturnType<typeof compare>>): void {
     ({ file, documents }) => !isExample(file) && documents.some((one) => isUnapplied(one, stored)),
   );
   // A lesson's own Apply is no line in the terminal, after which errors are checked again.
-  const isResolved = ({ file: name }: Rejection): boolean =>
-    isInProject(name) && !unapplied.some(({ file }) => file.name === name);
+  const isResolved = ({ file: name, recreate }: Rejection): boolean =>
+    (recreate !== undefined && absent.includes(recreate.object)) ||
+    (isInProject(name) && !unapplied.some(({ file }) => file.name === name));
   if (rejectionsIn(useEditor.getState()).some(isResolved)) dropResolved().catch(reportFailure);
   const shown = unapplied.find(({ file }) => file.id === active)?.documents ?? [];
   setUnapplied({
