@@ -112,3 +112,13 @@ it('tells the problems that follow from a rejection from the others', async () =
     'Pod/default/absent': false,
   });
 });
+
+it('counts an object as unchanged if kubectl says "configured" but nothing has changed', async () => {
+  const text = 'apiVersion: v1\nkind: Secret\nmetadata: { name: same }\nstringData: { a: b }\n';
+  await apply(text);
+  const { verdicts } = await apply(text);
+  expect(verdicts).toMatchObject([{ message: 'secret/same configured' }]);
+  expect(tally(verdicts)).toEqual([{ verb: 'unchanged', count: 1 }]);
+  const changed = await apply(text.replace('a: b', 'a: c'));
+  expect(tally(changed.verdicts)).toMatchObject([{ verb: 'configured', count: 1 }]);
+});

@@ -13,6 +13,7 @@ import type { ApplyProgress } from './applying.ts';
 import { stopApplying } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from '../change/findObject.ts';
+import { outcomeOf } from './outcomeOf.ts';
 import { subjectOf } from './subjectOf.ts';
 import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
 
@@ -22,7 +23,8 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
     line: r.line,
     message: `Warning: ${w}`,
   }));
-  const { verb, key, rejected = [] } = r;
+  const { key, rejected = [] } = r;
+  const verb = outcomeOf(r);
   if (verb !== 'failed')
     return [...warnings, { ok: true, line: r.line, message: r.message, verb, object: key }];
   const [first, ...more] = r.problems;

@@ -9,7 +9,8 @@ import { handedIn } from '../../../base/session/handedIn.ts';
 import { openWhy } from '../../../base/stores/whyStore.ts';
 import { ownWarning } from '../apply/ownWarning.ts';
 import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
-import { diffOf, isWritten, podOf } from './diffOf.ts';
+import { isWritten } from '../apply/outcomeOf.ts';
+import { diffOf, podOf } from './diffOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { AHEAD_SECONDS } from './runDraft.ts';
 

@@ -8,7 +8,7 @@ import { showEditor, useEditor } from '../../../base/stores/editorStore.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useUnapplied } from '../text/unapplied.ts';
 import { setChangesOpen, useChangesOpen } from './changesOpen.ts';
-import { isWritten } from './diffOf.ts';
+import { isWritten } from '../apply/outcomeOf.ts';
 import { useDraftDetails } from './draftDetails.ts';
 import { draftSentence } from './draftSentence.ts';
 

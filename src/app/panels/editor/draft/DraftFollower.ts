@@ -19,7 +19,7 @@ import {
 import { useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
-import { outcomeOf } from './diffOf.ts';
+import { outcomeOf } from '../apply/outcomeOf.ts';
 import type { DraftDetails } from './draftDetails.ts';
 import { setDraftDetails } from './draftDetails.ts';
 import type { DraftInput } from './draftInput.ts';

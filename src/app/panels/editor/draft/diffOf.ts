@@ -1,9 +1,8 @@
-import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
-import { withoutLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
 import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
 import type { DiffLine } from '../../../base/kit/lineDiff.ts';
 import { folded, lineDiff } from '../../../base/kit/lineDiff.ts';
+import { essence } from '../apply/outcomeOf.ts';
 
 interface Templated {
   readonly kind?: string;
@@ -21,36 +20,9 @@ export function podOf(o: AppliedObject['after']): object | undefined {
   return { apiVersion: 'v1', kind: 'Pod', metadata: own, spec: spec.template.spec };
 }
 
-const NOISE = new Set([
-  'resourceVersion',
-  'uid',
-  'generation',
-  'creationTimestamp',
-  'managedFields',
-]);
-
-/** Leaves out the status and what every write changes. */
-function essence(o: NonNullable<AppliedObject['after']>) {
-  const { status: _, ...rest } = withoutLastApplied(o) as typeof o & { status?: unknown };
-  const own = Object.entries(rest.metadata ?? {}).filter(([k, v]) => {
-    return !NOISE.has(k) && !(k === 'annotations' && Object.keys(v as object).length === 0);
-  });
-  return { ...rest, metadata: Object.fromEntries(own) };
-}
-
 /** YAML without the status and what every write changes. */
 export function readableYaml(o: AppliedObject['after']): string {
   return o ? objectYaml(essence(o)) : '';
-}
-
-/** Returns what an Apply has done to an object. kubectl also says "configured" if it has stayed the same. */
-export function outcomeOf({ verb, before, after }: AppliedObject): AppliedObject['verb'] {
-  return before && after && equalJson(essence(before), essence(after)) ? 'unchanged' : verb;
-}
-
-/** Returns whether an Apply has created or changed an object. */
-export function isWritten(applied: AppliedObject): boolean {
-  return ['created', 'configured'].includes(outcomeOf(applied));
 }
 
 /** Returns the lines of the stored object that an Apply has changed, with those around them. */

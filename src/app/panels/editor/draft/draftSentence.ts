@@ -4,7 +4,7 @@ import { literal, literals } from '../../../../protocol/markup.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
 import { shortName } from '../files/projectFolder.ts';
-import { outcomeOf } from './diffOf.ts';
+import { outcomeOf } from '../apply/outcomeOf.ts';
 import type { DraftDetails } from './draftDetails.ts';
 
 /** Names one or two objects, and counts more. */

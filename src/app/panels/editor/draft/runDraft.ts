@@ -11,7 +11,7 @@ import type { ForkResult } from '../../../../protocol/draft.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { ReachChanges } from '../../../../protocol/reach.ts';
 import type { NoDraft } from '../../../base/stores/draftStore.ts';
-import { outcomeOf } from './diffOf.ts';
+import { outcomeOf } from '../apply/outcomeOf.ts';
 
 /** How long the copy runs after the Apply. */
 export const AHEAD_SECONDS = 60;

@@ -1,0 +1,30 @@
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
+import { withoutLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
+
+const NOISE = new Set([
+  'resourceVersion',
+  'uid',
+  'generation',
+  'creationTimestamp',
+  'managedFields',
+]);
+
+/** Leaves out the status and what every write changes. */
+export function essence(o: NonNullable<AppliedObject['after']>) {
+  const { status: _, ...rest } = withoutLastApplied(o) as typeof o & { status?: unknown };
+  const own = Object.entries(rest.metadata ?? {}).filter(([k, v]) => {
+    return !NOISE.has(k) && !(k === 'annotations' && Object.keys(v as object).length === 0);
+  });
+  return { ...rest, metadata: Object.fromEntries(own) };
+}
+
+/** Returns what an Apply has done to an object. kubectl also says "configured" if it has stayed the same. */
+export function outcomeOf({ verb, before, after }: AppliedObject): AppliedObject['verb'] {
+  return before && after && equalJson(essence(before), essence(after)) ? 'unchanged' : verb;
+}
+
+/** Returns whether an Apply has created or changed an object. */
+export function isWritten(applied: AppliedObject): boolean {
+  return ['created', 'configured'].includes(outcomeOf(applied));
+}
