@@ -115,8 +115,8 @@ export const KUBECTL_ERRORS: ErrorTable = {
   noObjects: {
     message: 'no objects passed to apply',
     pattern: /no objects passed to (?:apply|create|replace)/,
-    en: 'The input contains no manifest. Check that the file is saved and is not empty.',
-    ko: '입력에 매니페스트가 없습니다. 파일을 저장했는지, 비어 있지 않은지 확인하세요.',
+    en: 'The input contains no manifest. The file may be empty, or contain only comments.',
+    ko: '입력에 매니페스트가 없습니다. 파일이 비어 있거나 주석만 있는지 확인하세요.',
   },
   kustomization: {
     message: "unable to find one of 'kustomization.yaml'",

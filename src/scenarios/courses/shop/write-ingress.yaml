@@ -58,7 +58,6 @@ tasks:
         label:
           en: A rule names `shop.example.com`
           ko: '`shop.example.com` 규칙이 있습니다'
-      # ingress-nginx also accepts the target port, but other controllers do not.
       - get: ingresses
         cel: |-
           ok && items.exists(i, has(i.spec.rules) && i.spec.rules.exists(r, has(r.http) && r.http.paths.exists(p,
@@ -70,8 +69,8 @@ tasks:
           en: The backend is port 80 of `web`
           ko: 백엔드가 `web`의 80번 포트입니다
         found:
-          en: It names another Service or port. Use the Service’s `port`, not its `targetPort`.
-          ko: 다른 Service나 포트를 적었습니다. `targetPort`가 아니라 Service의 `port`를 적으세요.
+          en: It names another Service or port. The `targetPort` works here, but not with other controllers.
+          ko: 다른 Service나 포트를 적었습니다. `targetPort`는 여기서는 통하지만 다른 컨트롤러에서는 통하지 않습니다.
       - request: http://${{ ip }}/api/info
         host: shop.example.com
         label:
