@@ -15,7 +15,7 @@ import { type Places, refusedKey } from '../Places.ts';
 import { Callouts } from '../problems/Callouts.tsx';
 import { leaveProblem, useCurrentProblem } from '../problems/currentProblem.ts';
 import { ProblemText } from '../problems/ProblemText.tsx';
-import { anchorsOf, groundOf } from './anchors.ts';
+import { anchorsOf, groundOf, withTagsOn } from './anchors.ts';
 import {
   type DiagramRule,
   diagramRules,
@@ -29,6 +29,10 @@ import './diagramRules.css';
 const CHIP_FROM = 165;
 
 type Anchors = ReturnType<typeof anchorsOf>;
+
+/** Returns whether a refusal is noted on the upper edge of its object. */
+const isNoted = (attempt: Ruling['subject']['attempt']) =>
+  attempt === 'update' || attempt === 'delete' || attempt === 'evict';
 
 /** The outlines of controllers' missing Pods, and the notes on objects for which something was refused. */
 function Refusals({
@@ -62,10 +66,9 @@ function Refusals({
         )
       );
     const box = anchors.boxOf(key);
-    const isNoted = attempt === 'update' || attempt === 'delete' || attempt === 'evict';
     return (
       box &&
-      isNoted && (
+      isNoted(attempt) && (
         <span key={key} className="rule-note" style={{ left: box.x + box.w - 24, top: box.y }}>
           <span className="sr">{parseKey(key).name}: </span>
           {t(`refused.${attempt}`)}
@@ -146,10 +149,12 @@ export function RulesAndCallouts({
     });
   }, [facts, problems, current, selected, anchors, isPinned, isDraft, t]);
   const { height } = callouts;
-  const ground = useMemo(
-    () => groundOf(frames, places, { height, isPinned }),
-    [frames, places, height, isPinned],
-  );
+  const ground = useMemo(() => {
+    const noted = rulingsOf(facts).flatMap(({ outcome, subject }) =>
+      outcome === 'refused' && isNoted(subject.attempt) ? subject.key : [],
+    );
+    return groundOf(frames, withTagsOn(places, noted), { height, isPinned });
+  }, [facts, frames, places, height, isPinned]);
   const hasRules = isDraft || rules.length > 0 || facts.blocking.length > 0;
   const boxes = useMemo(() => (hasRules ? spots?.map(({ box }) => box) : []), [hasRules, spots]);
   const around = useMemo(

@@ -101,7 +101,7 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
   return { of, boxOf, covers };
 }
 
-/** Returns the places with the room above some objects taken. The editor tags them after the layout. */
+/** Returns the places with the room above some objects taken. Their tags are added after the layout. */
 export function withTagsOn(places: Places, keys: readonly string[]): Places {
   const { rise } = CHANGE_MARK;
   const tags = keys
