@@ -10,7 +10,7 @@ const NOISE = new Set([
   'managedFields',
 ]);
 
-/** Leaves out the status and what every write changes. */
+/** Returns an object without its `status`, kubectl's last-applied annotation, and the `metadata` that the API server maintains. */
 export function essence(o: NonNullable<AppliedObject['after']>) {
   const { status: _, ...rest } = withoutLastApplied(o) as typeof o & { status?: unknown };
   const own = Object.entries(rest.metadata ?? {}).filter(([k, v]) => {

@@ -75,7 +75,7 @@ function show(found: Awaited<ReturnType<typeof compare>>): void {
   const unapplied = manifests.filter(
     ({ file, documents }) => !isExample(file) && documents.some((one) => isUnapplied(one, stored)),
   );
-  // A lesson's own Apply is no line in the terminal, after which errors are checked again.
+  // The terminal checks errors again only after its own applies, not after a lesson's or a deletion.
   const isResolved = ({ file: name, recreate }: Rejection): boolean =>
     (recreate !== undefined && absent.includes(recreate.object)) ||
     (isInProject(name) && !unapplied.some(({ file }) => file.name === name));

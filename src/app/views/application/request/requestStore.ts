@@ -98,7 +98,7 @@ export function typeAddress(typed: string | undefined): void {
   useRequest.setState({ typed });
 }
 
-/** Shows the address of a load. It stays in the bar after the load, and outlasts a reset of the bar. */
+/** Shows the address of a load. One that runs replaces the bar's text; one that has ended only fills a bar that was reset. */
 export function showRepeated(address: string | undefined, hasEnded: boolean): void {
   const repeated = hasEnded ? undefined : address;
   useRequest.setState(({ typed }) => ({ repeated, typed: repeated ?? typed ?? address }));

@@ -30,6 +30,9 @@ const CHIP_FROM = 165;
 
 type Anchors = ReturnType<typeof anchorsOf>;
 
+const refusedSubjects = (facts: RuleFacts) =>
+  rulingsOf(facts).flatMap(({ outcome, subject }) => (outcome === 'refused' ? subject : []));
+
 /** Returns whether a refusal is noted on the upper edge of its object. */
 const isNoted = (attempt: Ruling['subject']['attempt']) =>
   attempt === 'update' || attempt === 'delete' || attempt === 'evict';
@@ -45,9 +48,8 @@ function Refusals({
   anchors: Anchors;
 }) {
   const { t } = useTranslation('ruleMarks');
-  const refused = rulingsOf(facts).filter(({ outcome }) => outcome === 'refused');
   // The present refusals come last, and have the number of Pods that are missing now.
-  const bySubject = new Map(refused.map(({ subject }) => [subject.workload, subject]));
+  const bySubject = new Map(refusedSubjects(facts).map((subject) => [subject.workload, subject]));
   return [...bySubject.values()].map((subject) => {
     const { key, attempt } = subject;
     const slot = places.row(refusedKey(key));
@@ -150,9 +152,9 @@ export function RulesAndCallouts({
   }, [facts, problems, current, selected, anchors, isPinned, isDraft, t]);
   const { height } = callouts;
   const ground = useMemo(() => {
-    const noted = rulingsOf(facts).flatMap(({ outcome, subject }) =>
-      outcome === 'refused' && isNoted(subject.attempt) ? subject.key : [],
-    );
+    const noted = refusedSubjects(facts)
+      .filter(({ attempt }) => isNoted(attempt))
+      .map(({ key }) => key);
     return groundOf(frames, withTagsOn(places, noted), { height, isPinned });
   }, [facts, frames, places, height, isPinned]);
   const hasRules = isDraft || rules.length > 0 || facts.blocking.length > 0;
