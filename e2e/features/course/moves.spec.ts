@@ -187,9 +187,16 @@ test.describe(() => {
     await page.goBack();
     expect(await arrive(page)).toBe('lesson');
     await expect(page.locator('[data-id^="task/first-pod."]').first()).toBeVisible();
+    await page.evaluate(async () => {
+      await window.kubarium.play(10);
+      await window.kubarium.keep();
+      // The worker hears nothing more, so the reload always comes before it has left the lesson's cluster.
+      Worker.prototype.postMessage = () => undefined;
+    });
     await dot('one-machine').click();
-    await page.waitForURL(/experiment=/);
+    await expect(page.locator('.task-pane')).toHaveCount(0);
     await page.reload();
     await expectOwnWork();
+    await expect(page.getByRole('button', { name: 'Pace: ×1', exact: true })).toBeVisible();
   });
 });

@@ -68,7 +68,7 @@ export function setHuesAside(): void {
 
 /** Gives the visitor's own workloads their hues again. */
 export function takeHuesBack(): void {
-  restoreHues({ shown: aside ?? [] });
+  if (aside) restoreHues({ shown: aside });
 }
 
 /** Returns the chip of a name. Workloads with the same letter get different hues. */

@@ -11,7 +11,7 @@ import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { scripted, workIn } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
-import { rememberHome, usePlayer } from './playerStore.ts';
+import { recallHome, rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile, clearForProfile } from './spareProfile.ts';
 import type { SetUp } from './setUpAhead.ts';
 import { endHidden } from './hiddenCluster.ts';
@@ -49,10 +49,10 @@ export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Prom
 
 /** Leaves a cluster whose lesson is gone, as after a reload in the middle of a move. It is kept if it holds work. */
 export async function openHomeCluster(): Promise<void> {
-  const { profile } = usePlayer.getState().home;
-  if (!inLessonCluster() || !(await clusters.list()).some(({ name }) => name === profile)) return;
-  await clusters.open(profile);
-  if (!workIn(LESSON_PROFILE)) await clusters.remove(LESSON_PROFILE);
+  if (!inLessonCluster()) return;
+  const home = recallHome();
+  if (!(await clusters.list()).some(({ name }) => name === home.profile)) return;
+  await leaveProfile(LESSON_PROFILE, home, workIn(LESSON_PROFILE) !== undefined);
 }
 
 /** Returns to the visitor's cluster as it was left, and deletes the lesson's. */

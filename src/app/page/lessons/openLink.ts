@@ -8,6 +8,7 @@ import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';
 import { resumeLesson, returnToLesson } from './player.ts';
+import { recallHome } from './playerStore.ts';
 import type { Way } from '../../base/stores/moveStore.ts';
 
 /** Follows `#lesson=CODE`, `?course=`, `?lesson=` and `?exam=`. A lesson that is under way is resumed. */
@@ -18,7 +19,7 @@ export async function openLink(query: URLSearchParams, hash: string, way: Way): 
   const isOpen = resumeLesson() && !namesOtherLesson(query) && !fragment.has('lesson');
   if (isOpen && way !== 'link') return isReturn ? returnToLesson() : undefined;
   // They are still aside if the lesson of the last visit cannot be resumed.
-  if (!useLessonOpen.getState()) takeOwnFilesBack();
+  if (!useLessonOpen.getState()) takeOwnFilesBack(recallHome().file);
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(
     (name) => fragment.get(name) ?? query.get(name),
   );

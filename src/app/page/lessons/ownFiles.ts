@@ -29,12 +29,13 @@ export function dropBlankFile(): void {
   if (aside && blank && files.length > 1) discardFile(blank.id);
 }
 
-/** Brings the visitor's files back. Those that a lesson has left open follow them. */
-export function takeOwnFilesBack(): void {
-  const { files: left, aside, active } = useEditor.getState();
+/** Brings the visitor's files back, with the one that was in `front`. Those that a lesson has left open follow them. */
+export function takeOwnFilesBack(front: number): void {
+  const { files: left, aside, active: shown } = useEditor.getState();
   if (!aside) return;
   const files = [...aside];
   for (const f of left) if (!isBlank(f)) files.push({ ...f, name: freeName(files, f.name) });
+  const active = aside.some(({ id }) => id === front) ? front : shown;
   restoreFiles({ files, active, aside: undefined });
   if (files.length > aside.length && workIn(LESSON_PROFILE)) noteOwnFiles();
 }

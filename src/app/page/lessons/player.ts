@@ -55,6 +55,7 @@ import {
   showNextHint,
   showStartFailure,
   showStatus,
+  storeHome,
   usePlayer,
   visitId,
 } from './playerStore.ts';
@@ -368,7 +369,7 @@ function close(): void {
   closeTask();
   // The objects on the user's screen exist only once their cluster is back.
   showOwnScreen({ ...usePlayer.getState().ownScreen, ...NO_OBJECTS });
-  takeOwnFilesBack();
+  takeOwnFilesBack(usePlayer.getState().home.file);
   setAddress({});
 }
 
@@ -376,6 +377,7 @@ function close(): void {
 export function leaveLesson(): Promise<void> {
   putLessonAway();
   close();
+  storeHome();
   save([]);
   const left = switching.then(async () => {
     await leaveLessonCluster();

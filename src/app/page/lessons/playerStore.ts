@@ -87,10 +87,12 @@ const IDLE = {
   startFailure: undefined,
 } as const;
 
+const DEFAULT_HOME: Home = { profile: 'lab', pace: 'story', playing: true, file: 0 };
+
 /** The open lesson. */
 export const usePlayer = create<Player>(() => ({
   ...IDLE,
-  home: { profile: 'lab', pace: 'story', playing: true, file: 0 },
+  home: DEFAULT_HOME,
   opened: [],
   hints: {},
   guesses: {},
@@ -253,6 +255,22 @@ export function endAttempt(): void {
 /** Records where the visitor returns to. */
 export function rememberHome(home: Home): void {
   usePlayer.setState({ home });
+}
+
+const HOME_KEY = 'kubarium.lessonHome.1';
+
+/** Stores where the visitor returns to, apart from the lesson. A reload may come before they have arrived. */
+export function storeHome(): void {
+  const visit = visitId();
+  if (visit) storage.write(HOME_KEY, JSON.stringify({ visit, home: usePlayer.getState().home }));
+}
+
+/** Returns where the visitor returns to while no lesson is open, also if an earlier page has left it. */
+export function recallHome(): Home {
+  const stored = storage.readJson(HOME_KEY) as { visit?: string; home?: Home } | null | undefined;
+  if (usePlayer.getState().home === DEFAULT_HOME && stored?.home && stored.visit === visitId())
+    rememberHome(stored.home);
+  return usePlayer.getState().home;
 }
 
 /** Records the screen that the visitor returns to. */

@@ -77,8 +77,8 @@ export async function startInProfile(
   setOpenProfile(name);
 }
 
-/** If the profile is open, deletes it and returns to the visitor's cluster as it was left. */
-export async function leaveProfile(name: string, home: Home): Promise<void> {
+/** If the profile is open, returns to the visitor's cluster as it was left, and deletes the profile unless it `isKept`. */
+export async function leaveProfile(name: string, home: Home, isKept = false): Promise<void> {
   if (!isOpen(name)) return;
   const { profile, pace, playing, file } = home;
   choosePace(pace);
@@ -86,7 +86,7 @@ export async function leaveProfile(name: string, home: Home): Promise<void> {
   clearView(takeHuesBack);
   if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
   else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
-  await clusters.remove(name);
+  if (!isKept) await clusters.remove(name);
   activateFile(file);
   if (playing) director.play();
 }

@@ -1,0 +1,40 @@
+import { beforeEach, expect, it, vi } from 'vitest';
+import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
+
+const tab = vi.hoisted(() => ({ visit: '' }));
+vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => tab }));
+vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
+
+const HOME = { profile: 'mine', pace: 10, playing: false, file: 2 } as const;
+
+function loadPage(visit: string) {
+  vi.resetModules();
+  tab.visit = visit;
+  return import('./playerStore.ts');
+}
+
+beforeEach(async () => {
+  stubBrowserStorage();
+  vi.stubGlobal('document', new EventTarget());
+  Object.assign(window, { location: { search: '' } });
+  const page = await loadPage('left');
+  page.rememberHome(HOME);
+  page.storeHome();
+  page.save([]);
+});
+
+it('knows where to return after a reload, although the lesson is no longer stored', async () => {
+  const page = await loadPage('left');
+  expect(page.readSaved()).toBeUndefined();
+  expect(page.recallHome()).toEqual(HOME);
+});
+
+it('does not send another visit there', async () => {
+  expect((await loadPage('other')).recallHome().profile).toBe('lab');
+});
+
+it('prefers the place from which a later lesson was opened', async () => {
+  const page = await loadPage('left');
+  page.rememberHome({ ...HOME, profile: 'later' });
+  expect(page.recallHome().profile).toBe('later');
+});
