@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { parseKey } from '../../../../protocol/keys.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import type { TextKey } from '../../../base/kit/translate.ts';
@@ -28,7 +29,7 @@ import { useUnapplied } from '../text/unapplied.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { setBesideApply } from './besideApply.ts';
-import { clearCommandNote, useCommandNote } from './commandNote.ts';
+import { clearCommandNote, noteCommand, useCommandNote } from './commandNote.ts';
 import { applyCommand } from './applyCommand.ts';
 import { StandingClock } from './StandingClock.tsx';
 import { tally } from './tally.ts';
@@ -85,6 +86,25 @@ function ProgressText({ stopped, done, documents }: Progress) {
           {t('stop')}
         </Button>
       )}
+    </p>
+  );
+}
+
+function DeletionText({ object }: { object: string }) {
+  const { t } = useTranslation('editor');
+  const { kind, name } = parseKey(object);
+  const stop = (): void => {
+    stopApplying();
+    noteCommand('', 'editor:replace.stopped');
+  };
+  return (
+    <p>
+      <RichText
+        text={t(kind === 'PersistentVolumeClaim' ? 'deleting.claim' : 'deleting', { name })}
+      />{' '}
+      <Button look="link" onClick={stop}>
+        {t('stop')}
+      </Button>
     </p>
   );
 }
@@ -161,7 +181,7 @@ export function Outcome() {
   const first = useFirstScreen();
   const verdicts = useResults();
   const project = useProject();
-  const { pending, progress } = useApplying();
+  const { pending, progress, deleting } = useApplying();
   const [unfolded, setUnfolded] = useState<readonly Verdict[]>();
   const open = unfolded === verdicts;
   const active = useEditor((s) => s.active);
@@ -188,7 +208,9 @@ export function Outcome() {
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
   const result = (): ReactNode => {
     if (progress) return <ProgressText {...progress} />;
-    if (verdicts.length === 0 || isDraft) return !note?.command && <Prompt first={first} />;
+    if (pending && deleting) return <DeletionText object={deleting} />;
+    if (!verdicts.some(({ verb }) => verb) || isDraft)
+      return !note?.command && <Prompt first={first} />;
     if (single) return <Verdicts verdicts={verdicts} open />;
     const toggle = (): void => setUnfolded(open ? undefined : verdicts);
     return <Summary verdicts={verdicts} open={open} onToggle={toggle} />;

@@ -90,6 +90,7 @@ it('counts results by object, with what failed or changed first', async () => {
     { verb: 'configured', count: 1, only: 'pod/b configured' },
     { verb: 'unchanged', count: 1 },
   ]);
+  expect(await counts('# nothing\n')).toEqual([]);
   const twoMistakes = pod('C', '    ports: [{ containerPort: 99999 }]\n');
   expect(await counts(pod('d'), twoMistakes)).toEqual([
     { verb: 'failed', count: 1 },

@@ -54,13 +54,8 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
   return [...warnings, fixed ? { ...whole, recreate: { object: key, text } } : whole, ...others];
 }
 
-/** kubectl's message for a text without a document. */
-const NOTHING: Verdict = {
-  ok: false,
-  line: 1,
-  verb: 'failed',
-  message: 'error: no objects passed to apply',
-};
+/** kubectl's message for a text without a document. It has no verb, because there is no object to count. */
+const NOTHING: Verdict = { ok: false, line: 1, message: 'error: no objects passed to apply' };
 
 /** More documents are not shown hop by hop at Story pace. */
 const TOLD_MAX = 30;

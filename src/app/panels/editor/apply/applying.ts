@@ -41,6 +41,8 @@ interface Applying {
   /** A response is outstanding. */
   readonly pending: boolean;
   readonly progress: Progress | undefined;
+  /** The key of the object whose deletion it waits for, or ''. */
+  readonly deleting: string;
   /** The text with which each file was last applied, and the file that was applied last. */
   readonly sent: Readonly<Record<number, string | undefined>>;
   readonly last: EditorFile | undefined;
@@ -49,6 +51,7 @@ interface Applying {
 export const useApplying = create<Applying>(() => ({
   pending: false,
   progress: undefined,
+  deleting: '',
   sent: {},
   last: undefined,
 }));
@@ -62,6 +65,11 @@ export function stopApplying(): void {
     pending: false,
     progress: progress && { ...progress, stopped: true },
   }));
+}
+
+/** Records the object that must be gone before the Apply can go on; '' once the wait is over. */
+export function awaitDeletion(deleting: string): void {
+  useApplying.setState({ deleting });
 }
 
 /** Asks before the page unloads in the middle of an Apply, whose remaining objects would not be created. */

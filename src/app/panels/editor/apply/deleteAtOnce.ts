@@ -5,6 +5,7 @@ import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { namespaceFlag, namespaceFor } from '../change/findObject.ts';
+import { awaitDeletion } from './applying.ts';
 import { noteCommand } from './commandNote.ts';
 import { replaceCommand } from './replaceCommand.ts';
 
@@ -19,11 +20,13 @@ function objectsIn(text: string, [key]: readonly string[]) {
 /**
  * The first half of `kubectl replace --force --grace-period=0`: deletes those objects of a manifest
  * that have one of the keys, and waits until they are gone. Rejects when a deletion is refused.
+ * `onHeld` gets the key of an object that is still there after the first interval.
  */
 export async function deleteAtOnce(
   text: string,
   keys: readonly string[],
   signal: AbortSignal,
+  onHeld?: (key: string) => void,
 ): Promise<void> {
   const transport = sessionTransport({ run: false, hurry: true });
   const client = new Client(transport, () => undefined, signal);
@@ -32,8 +35,10 @@ export async function deleteAtOnce(
     if (!keys.includes(infoKey(info))) continue;
     try {
       await client.delete(info.kind, info, options, {});
-      while (await client.get(info.kind, info.namespace, info.name))
+      for (let polls = 0; await client.get(info.kind, info.namespace, info.name); polls++) {
+        if (polls === 1) onHeld?.(infoKey(info));
         await transport.sleep(POLL_US, signal);
+      }
     } catch (error) {
       if (!hasReason(error, 'NotFound')) throw error;
     }
@@ -51,5 +56,5 @@ export function deleteToReplace(
   const flag = namespaceFlag(text, keys[0]);
   if (keys.length > 0)
     noteCommand(replaceCommand(name, keys, objectsIn(text, keys).map(infoKey)) + flag, why);
-  return deleteAtOnce(text, keys, signal);
+  return deleteAtOnce(text, keys, signal, awaitDeletion).finally(() => awaitDeletion(''));
 }

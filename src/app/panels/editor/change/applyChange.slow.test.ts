@@ -1,4 +1,4 @@
-import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { ToPage } from '../../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
@@ -13,7 +13,8 @@ const { session } = await import('../../../base/session/session.ts');
 const { activeFile, editorShown, setText, useEditor } =
   await import('../../../base/stores/editorStore.ts');
 const { rejectionsIn } = await import('../../../base/stores/rejections.ts');
-const { applyActive } = await import('../apply/applying.ts');
+const { useTime } = await import('../../../base/stores/timeStore.ts');
+const { applyActive, stopApplying, useApplying } = await import('../apply/applying.ts');
 const { useCommandNote } = await import('../apply/commandNote.ts');
 const { followTerminalApplies } = await import('../apply/followTerminalApplies.ts');
 const { recreateObject, repairText } = await import('./applyChange.ts');
@@ -195,6 +196,29 @@ it('says that an added pull Secret does not reach existing Pods', async () => {
   await toggleSecret(await originOf('Deployment'));
   await toggleSecret(await originOf('Deployment'));
   expect(Object.values(useCommandNote.getState()!)).toContain('origin:secret.listed');
+});
+
+it('names an object whose deletion takes a while, until the wait is stopped', async () => {
+  const object = 'ConfigMap/default/a';
+  const awaited: string[] = [];
+  // Without frames, the page's clock would never reach the next look at the object.
+  useTime.setState({ now: Infinity });
+  onTestFinished(() => useTime.setState({ now: 0 }));
+  onTestFinished(
+    useApplying.subscribe(({ deleting }, was) => {
+      if (deleting === was.deleting) return;
+      awaited.push(deleting);
+      stopApplying();
+    }),
+  );
+  open(map('a'));
+  await applyActive();
+  expect(await recreateObject(map('a'), object)).toBe(true);
+  expect(awaited).toEqual([]);
+  await automation.kubectl(`patch configmap a -p '{"metadata":{"finalizers":["example.com/a"]}}'`);
+  expect(await recreateObject(map('a'), object)).toBe(false);
+  expect(awaited).toEqual([object, '']);
+  expect(errors()).toEqual([]);
 });
 
 it('names the namespace in the commands for an object outside the current one', async () => {
