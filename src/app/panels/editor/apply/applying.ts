@@ -110,12 +110,16 @@ function isAnotherRunning(text: string): boolean {
   return pending && last?.text !== text && usePlayback.getState().playing;
 }
 
-/** Lets the Apply in progress send its remaining objects without captions, so that none is lost. */
-export function finishApplying(): Promise<void> {
+/**
+ * Lets the Apply in progress send its remaining objects without captions, so that none is lost. One
+ * that waits for a deletion is not awaited, because only the next change may let that finish.
+ */
+export async function finishApplying(): Promise<void> {
+  if (useApplying.getState().deleting) return;
   const release = director.hurry();
-  return new Promise((resolve) => {
-    const stop = useApplying.subscribe(({ pending }) => {
-      if (pending) return;
+  await new Promise<void>((resolve) => {
+    const stop = useApplying.subscribe(({ pending, deleting }) => {
+      if (pending && !deleting) return;
       stop();
       release();
       resolve();

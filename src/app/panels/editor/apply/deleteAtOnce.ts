@@ -3,9 +3,10 @@ import { Client } from '../../../../kubectl/client/Client.ts';
 import { hasReason } from '../../../../kubectl/client/errors.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { namespaceFlag, namespaceFor } from '../change/findObject.ts';
-import { awaitDeletion } from './applying.ts';
+import { awaitDeletion, stopApplying } from './applying.ts';
 import { noteCommand } from './commandNote.ts';
 import { replaceCommand } from './replaceCommand.ts';
 
@@ -56,5 +57,12 @@ export function deleteToReplace(
   const flag = namespaceFlag(text, keys[0]);
   if (keys.length > 0)
     noteCommand(replaceCommand(name, keys, objectsIn(text, keys).map(infoKey)) + flag, why);
-  return deleteAtOnce(text, keys, signal, awaitDeletion).finally(() => awaitDeletion(''));
+  // In another cluster the object would count as deleted, and the file would be applied there.
+  const unsubscribe = useCluster.subscribe(({ epoch }, was) => {
+    if (epoch !== was.epoch) stopApplying();
+  });
+  return deleteAtOnce(text, keys, signal, awaitDeletion).finally(() => {
+    unsubscribe();
+    awaitDeletion('');
+  });
 }

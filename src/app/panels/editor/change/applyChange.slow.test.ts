@@ -13,6 +13,7 @@ const { session } = await import('../../../base/session/session.ts');
 const { activeFile, editorShown, setText, useEditor } =
   await import('../../../base/stores/editorStore.ts');
 const { rejectionsIn } = await import('../../../base/stores/rejections.ts');
+const { useCluster } = await import('../../../base/stores/clusterStore.ts');
 const { useTime } = await import('../../../base/stores/timeStore.ts');
 const { applyActive, stopApplying, useApplying } = await import('../apply/applying.ts');
 const { useCommandNote } = await import('../apply/commandNote.ts');
@@ -198,9 +199,20 @@ it('says that an added pull Secret does not reach existing Pods', async () => {
   expect(Object.values(useCommandNote.getState()!)).toContain('origin:secret.listed');
 });
 
-it('names an object whose deletion takes a while, until the wait is stopped', async () => {
+it.each([
+  ['Stop', stopApplying],
+  ['another cluster', () => useCluster.setState(({ epoch }) => ({ epoch: epoch + 1 }))],
+  [
+    'the next Apply',
+    () => {
+      setText(1, map('b'));
+      return applyActive();
+    },
+  ],
+])('names an object whose deletion takes a while, until %s ends the wait', async (_, end) => {
   const object = 'ConfigMap/default/a';
   const awaited: string[] = [];
+  let ended: unknown;
   // Without frames, the page's clock would never reach the next look at the object.
   useTime.setState({ now: Infinity });
   onTestFinished(() => useTime.setState({ now: 0 }));
@@ -208,7 +220,7 @@ it('names an object whose deletion takes a while, until the wait is stopped', as
     useApplying.subscribe(({ deleting }, was) => {
       if (deleting === was.deleting) return;
       awaited.push(deleting);
-      stopApplying();
+      if (deleting) ended = end();
     }),
   );
   open(map('a'));
@@ -217,6 +229,7 @@ it('names an object whose deletion takes a while, until the wait is stopped', as
   expect(awaited).toEqual([]);
   await automation.kubectl(`patch configmap a -p '{"metadata":{"finalizers":["example.com/a"]}}'`);
   expect(await recreateObject(map('a'), object)).toBe(false);
+  await ended;
   expect(awaited).toEqual([object, '']);
   expect(errors()).toEqual([]);
 });

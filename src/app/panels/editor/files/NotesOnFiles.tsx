@@ -152,7 +152,7 @@ function AppliedNote({ verdicts, skipped }: AppliedAll) {
   return (
     <Note about="applied" isBad={errors.length > 0}>
       <p>
-        <b>{verdicts.length === 0 ? t('nothing') : counts.join(' · ')}</b>
+        <b>{counts.length === 0 ? t('nothing') : counts.join(' · ')}</b>
       </p>
       {elsewhere.length > 0 && (
         <p className="other-errors flex-wrap">
