@@ -1,4 +1,6 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
+import { HandClock } from '../../../testing/HandClock.ts';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
 async function openPage() {
@@ -22,6 +24,21 @@ it.each([
   setHidden(false);
   leave();
   expect(saved).toEqual(['notes', 'visit']);
+});
+
+it('holds a change back only while the page is being unloaded', async () => {
+  const page = await openPage();
+  const clock = new HandClock();
+  (await import('./pageClock.ts')).pageClock.inject(clock);
+  page.saveBeforeLeaving(() => undefined);
+  await page.waitIfUnloading();
+  window.dispatchEvent(new Event('beforeunload'));
+  const changed = page.waitIfUnloading().then(() => clock.now());
+  clock.pass(2999);
+  await setImmediate();
+  clock.pass(1);
+  expect(await changed).toBe(3000);
+  await page.waitIfUnloading();
 });
 
 it('flags work from a refused write until it is stored', async () => {

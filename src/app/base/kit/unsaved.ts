@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { pageClock } from './pageClock.ts';
 
 /** Tries to store something again, and returns whether that worked. */
 type Retry = () => boolean | Promise<boolean>;
@@ -19,7 +20,19 @@ function flag(): void {
   useUnsavedWork.setState(isLosable, true);
 }
 
+/** The page goes on running until the next one has arrived, usually within this time, ms. */
+const UNLOADING_MS = 3000;
+
+let unloadingUntil = 0;
+
+/** Waits while the page may end at any moment, for a change that must not be cut short. No event says that it stays. */
+export async function waitIfUnloading(): Promise<void> {
+  const rest = unloadingUntil - pageClock.now();
+  if (rest > 0) await new Promise<void>((resolve) => pageClock.after(rest, resolve));
+}
+
 function askBeforeLeaving(event: BeforeUnloadEvent): void {
+  unloadingUntil = pageClock.now() + UNLOADING_MS;
   if ([...unsaved.values()].some(({ matters }) => matters())) event.preventDefault();
 }
 

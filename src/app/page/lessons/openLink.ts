@@ -3,6 +3,7 @@ import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fragmentParameters } from '../../base/link/address.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { isReload } from '../../panels/keep/tab.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
@@ -20,6 +21,8 @@ export async function openLink(query: URLSearchParams, hash: string, way: Way): 
   if (isOpen && way !== 'link') return isReturn ? returnToLesson() : undefined;
   // They are still aside if the lesson of the last visit cannot be resumed.
   if (!useLessonOpen.getState()) takeOwnFilesBack(recallHome().file);
+  // The page may have left the lesson after its reload had begun.
+  const resumes = isReturn || (way === 'load' && isReload());
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(
     (name) => fragment.get(name) ?? query.get(name),
   );
@@ -28,11 +31,11 @@ export async function openLink(query: URLSearchParams, hash: string, way: Way): 
     const links = await fetchClicked(() => import('../curriculum/openCourseLink.ts'));
     const open = async (course: string, onlyLesson: string | undefined): Promise<void> => {
       const lesson = (!code && id) || onlyLesson;
-      if (lesson) await openNamedLesson(lesson, course, isReturn);
+      if (lesson) await openNamedLesson(lesson, course, resumes);
       else showIndex(course);
     };
     await (code ? links?.addLinkedLesson(code, open) : links?.addHostedCourse(url!, open));
-  } else if (id) await openNamedLesson(id, undefined, isReturn);
+  } else if (id) await openNamedLesson(id, undefined, resumes);
   else if (/^\d{1,9}$/.test(seed ?? '')) await startExam(Number(seed));
   else if (seed) showProblems(refusal('seed', seed, 0));
   else showIndex();

@@ -49,13 +49,13 @@ import {
   recordReveal,
   rememberScreen,
   save,
+  saveLeft,
   setForwarding,
   showEndless,
   showLessonError,
   showNextHint,
   showStartFailure,
   showStatus,
-  storeHome,
   usePlayer,
   visitId,
 } from './playerStore.ts';
@@ -249,6 +249,7 @@ function putLessonAway(): void {
     setLessonWorkAside(LESSON_PROFILE, title ? plainTitle(title) : useWork.getState().lesson),
   );
   closeLessonFiles('all', entry && savedFiles(entry));
+  saveLeft();
   resetUnfolded();
   setOpenedRollout('');
 }
@@ -377,8 +378,6 @@ function close(): void {
 export function leaveLesson(): Promise<void> {
   putLessonAway();
   close();
-  storeHome();
-  save([]);
   const left = switching.then(async () => {
     await leaveLessonCluster();
     const { show: subview = 'diagram', subject = '' } = usePlayer.getState().ownScreen ?? {};

@@ -19,8 +19,9 @@ beforeEach(async () => {
   Object.assign(window, { location: { search: '' } });
   const page = await loadPage('left');
   page.rememberHome(HOME);
-  page.storeHome();
+  page.chooseLesson({ course: '', source: '', lesson: { tasks: [] } } as never, undefined);
   page.save([]);
+  page.saveLeft();
 });
 
 it('knows where to return after a reload, although the lesson is no longer stored', async () => {

@@ -201,7 +201,7 @@ export function answersIn({ guesses, firstGuesses, helped, revealed, hints }: An
   return { guesses, firstGuesses, helped, revealed, hints: { ...hints } };
 }
 
-/** Stores the open lesson for this tab's visit, or that there is none. Returns what it stores. */
+/** Stores the open lesson for this tab's visit. Returns what it stores. */
 export function save(records: TaskRecord[]): Saved | undefined {
   const visit = visitId() ?? '';
   const player = usePlayer.getState();
@@ -259,10 +259,12 @@ export function rememberHome(home: Home): void {
 
 const HOME_KEY = 'kubarium.lessonHome.1';
 
-/** Stores where the visitor returns to, apart from the lesson. A reload may come before they have arrived. */
-export function storeHome(): void {
-  const visit = visitId();
-  if (visit) storage.write(HOME_KEY, JSON.stringify({ visit, home: usePlayer.getState().home }));
+/** Stores only where the visitor returns to, in place of the lesson. A reload may come before its cluster is left. */
+export function saveLeft(): void {
+  const visit = visitId() ?? '';
+  lastSaved = undefined;
+  write(visit);
+  if (visit) storage.write(HOME_KEY, JSON.stringify({ visit, home: recallHome() }));
 }
 
 /** Returns where the visitor returns to while no lesson is open, also if an earlier page has left it. */

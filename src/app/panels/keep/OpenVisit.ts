@@ -68,8 +68,11 @@ export class OpenVisit {
   deletedAt: number | undefined;
   /** Copies of this visit that the browser has not stored yet. */
   readonly copies = new Set<readonly [VisitRow, FilesRow]>();
-  /** The work before each copy that the worker has not made yet. A reload would find that cluster here. */
-  readonly unconfirmed = new Set<Work>();
+  /**
+   * What the visit had before each copy that the worker has not made yet. A reload would find that
+   * cluster here, and a lesson's files are stored nowhere else yet.
+   */
+  readonly unconfirmed = new Set<{ readonly work: Work; readonly files: FilesRow }>();
   /** Work was copied since the storage last proved to have room. */
   hasCopiedWork = false;
   readonly #failed: (error: unknown) => void;
@@ -158,9 +161,11 @@ export class OpenVisit {
   async save(): Promise<boolean> {
     this.#timer.clear();
     const copies = [...this.copies];
-    const row = this.unconfirmed.size > 0 ? this.#withUnconfirmed(this.row()) : this.row();
-    const own = [row, this.#areFilesStored ? undefined : this.files()] as const;
-    this.#areFilesStored = true;
+    const [before] = this.unconfirmed;
+    const row = { ...this.row(), ...(before?.work.at && { touched: true, work: before.work }) };
+    const lessonFiles = before?.files.aside && before.files;
+    const own = [row, lessonFiles ?? (this.#areFilesStored ? undefined : this.files())] as const;
+    this.#areFilesStored = !lessonFiles;
     try {
       // One transaction: this visit may count as watched only once the copy has its work.
       await this.store.write([...copies, own]);
@@ -171,10 +176,5 @@ export class OpenVisit {
       this.#failed(error);
       return false;
     }
-  }
-
-  #withUnconfirmed(row: VisitRow): VisitRow {
-    const [work] = this.unconfirmed;
-    return work!.at > 0 ? { ...row, touched: true, work: work! } : row;
   }
 }

@@ -210,6 +210,7 @@ export async function beginVisit(settings: Settings, shared: boolean): Promise<b
   // No other page knows a new id.
   if (from !== id) void claimFree(id);
   filesAreKept();
+  // Release 1.3 marked a visit as chosen for each page of a course.
   const hasSwitched = tab?.isChosen === true && !tab.trail;
   if (row) {
     restorePage(row, files);

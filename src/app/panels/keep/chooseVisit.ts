@@ -2,7 +2,7 @@ import { newId } from '../../base/kit/newId.ts';
 import { claimFree, claimOwn } from '../../base/kit/claim.ts';
 import type { VisitRow } from './PageStore.ts';
 import type { Tab } from './tab.ts';
-import { isReload, isStartingOver, hasMoved } from './tab.ts';
+import { isReload, isReloadBehind, isStartingOver, hasMoved } from './tab.ts';
 import { isFromFailedReloads, ownVisits } from './visitRows.ts';
 
 /** A visit, and the one whose clusters and files it resumes. They differ in a copy. */
@@ -31,7 +31,7 @@ function isEmptyReplacement(row: VisitRow | undefined, rows: readonly VisitRow[]
 
 /** Returns whether a tab goes on with the visit that it had before this page. */
 function continues(tab: Tab, { rows, link }: Arrival): boolean {
-  if (tab.link !== link) return tab.trail?.includes(link) === true && isReload();
+  if (tab.link !== link) return isReloadBehind(tab, link);
   if (tab.isChosen) return true;
   const row = rows.find(({ id }) => id === tab.visit);
   if (link === '' && isEmptyReplacement(row, rows)) return false;

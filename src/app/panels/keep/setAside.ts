@@ -20,7 +20,8 @@ import { deleteWork, listWork, removeVisits } from './savedWork.ts';
  */
 function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<VisitRow>) {
   const id = newId();
-  const { aside: _, ...files } = visit.files();
+  const before = { work: useWork.getState(), files: visit.files() };
+  const { aside: _, ...files } = before.files;
   const own = visit.row();
   const row: VisitRow = {
     ...own,
@@ -32,7 +33,6 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
     namespaces: { lab: own.namespaces[profile] ?? 'default' },
     ...more,
   };
-  const before = useWork.getState();
   visit.unconfirmed.add(before);
   visit.hasCopiedWork ||= row.touched;
   const store = async (): Promise<void> => {
@@ -45,7 +45,7 @@ function copy(visit: OpenVisit, profile: string, work: Work, more: Partial<Visit
       );
     visit.unconfirmed.delete(before);
     if (isCopied) visit.copies.add([row, files]);
-    else takeBack(before);
+    else takeBack(before.work);
     await visit.save();
     await listWork().catch(() => undefined);
   };

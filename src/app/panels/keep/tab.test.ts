@@ -1,5 +1,5 @@
-import { expect, it, vi } from 'vitest';
-import { followLink, linkOf, readTab, writeTab } from './tab.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { followLink, isReloadBehind, linkOf, readTab, writeTab } from './tab.ts';
 
 const url = (rest: string): URL => new URL(rest, 'https://example.org/');
 
@@ -20,9 +20,22 @@ it('keeps its visit when the page changes the address', () => {
   expect(readTab()).toBeUndefined();
   writeTab({ visit: 'a', link: '', other: 'b' });
   followLink();
-  expect(readTab()).toEqual({ visit: 'a', link: 'lesson=raft', other: 'b' });
+  expect(readTab()).toEqual({ visit: 'a', link: 'lesson=raft', other: 'b', trail: [''] });
   items.set('kubarium.visit', '{"visit":');
   expect(readTab()).toBeUndefined();
+});
+
+it.each([
+  ['?lesson=raft', 'reload', true],
+  ['?lesson=raft', 'navigate', false],
+  ['?lesson=dns', 'reload', false],
+  ['#wait=5s', 'reload', false],
+])('at %s, a page loaded by "%s" is behind the last one: %s', (address, type, isBehind) => {
+  vi.stubGlobal('window', { location: url(address) });
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
+  onTestFinished(() => void vi.restoreAllMocks());
+  const tab = { visit: 'a', link: '', trail: ['wait=5s', 'lesson=raft'] };
+  expect(isReloadBehind(tab, linkOf(url(address)))).toBe(isBehind);
 });
 
 it('has no visit without storage', () => {

@@ -9,7 +9,7 @@ export interface Tab {
   readonly visit: string;
   /** The cluster that its URL named; a different one begins a new visit. */
   readonly link: string;
-  /** Release 1.3 loaded a page for each item of a course, and listed their links here. */
+  /** The links that its page has left. A reload that began before a move still loads one of them. */
   readonly trail?: readonly string[] | undefined;
   /** A visit that it left and can go back to. */
   readonly other?: string;
@@ -56,7 +56,9 @@ let hasOwnUrl = false;
 export function followLink(): void {
   hasOwnUrl = true;
   const tab = readTab();
-  if (tab) writeTab({ ...tab, link: linkOf(window.location) });
+  const link = linkOf(window.location);
+  if (tab && tab.link !== link)
+    writeTab({ ...tab, link, trail: [...new Set(tab.trail).add(tab.link)] });
 }
 
 /** Returns whether the page has come to its URL by itself, as from an experiment, which begins no visit. */
@@ -68,6 +70,11 @@ export function hasMoved(): boolean {
 export function isReload(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
   return (entry as PerformanceNavigationTiming | undefined)?.type !== 'navigate';
+}
+
+/** Returns whether the page was reloaded at a link that it had left. Entering steps also reloads it, but for a new cluster. */
+export function isReloadBehind({ trail = [] }: Tab, link: string): boolean {
+  return trail.includes(link) && isReload() && linkSteps(window.location).length === 0;
 }
 
 /** Returns whether the user has just asked for a new cluster at a URL that names none. */

@@ -1,4 +1,4 @@
-import { storeUnsaved } from '../../../base/kit/unsaved.ts';
+import { storeUnsaved, waitIfUnloading } from '../../../base/kit/unsaved.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
 import type { Way } from '../../../base/stores/moveStore.ts';
@@ -119,6 +119,7 @@ async function carryOut(move: Move, first: Promise<unknown>): Promise<void> {
     return window.location.reload();
   }
   const change = async (): Promise<void> => {
+    await waitIfUnloading();
     if (signal.aborted) return item.held.abort();
     const swapped = swap(move);
     turn = swapped.catch(() => setPage({ isAwaited: false }));
