@@ -29,7 +29,7 @@ import { useUnapplied } from '../text/unapplied.ts';
 import type { Progress } from './applying.ts';
 import { applyActive, stopApplying, useApplying } from './applying.ts';
 import { setBesideApply } from './besideApply.ts';
-import { clearCommandNote, noteCommand, useCommandNote } from './commandNote.ts';
+import { clearCommandNote, useCommandNote } from './commandNote.ts';
 import { applyCommand } from './applyCommand.ts';
 import { StandingClock } from './StandingClock.tsx';
 import { tally } from './tally.ts';
@@ -92,17 +92,10 @@ function ProgressText({ stopped, done, documents }: Progress) {
 
 function DeletionText({ object }: { object: string }) {
   const { t } = useTranslation('editor');
-  const { kind, name } = parseKey(object);
-  const stop = (): void => {
-    stopApplying();
-    noteCommand('', 'editor:replace.stopped');
-  };
   return (
     <p>
-      <RichText
-        text={t(kind === 'PersistentVolumeClaim' ? 'deleting.claim' : 'deleting', { name })}
-      />{' '}
-      <Button look="link" onClick={stop}>
+      <RichText text={t('deleting', { name: parseKey(object).name })} />{' '}
+      <Button look="link" onClick={stopApplying}>
         {t('stop')}
       </Button>
     </p>

@@ -15,9 +15,13 @@ interface CommandNote {
 /** Holds the note until the next Apply or Undo, or until it is closed. */
 export const useCommandNote = create<CommandNote | undefined>(() => undefined);
 
-/** Shows a command and its explanation below the active file. */
-export function noteCommand(command: string, why: TextKey): void {
-  useCommandNote.setState({ file: activeFile(useEditor.getState()).id, command, why }, true);
+/** Shows a command and its explanation below a file, by default the active one. */
+export function noteCommand(
+  command: string,
+  why: TextKey,
+  file = activeFile(useEditor.getState()).id,
+): void {
+  useCommandNote.setState({ file, command, why }, true);
 }
 
 /** Removes the note. */

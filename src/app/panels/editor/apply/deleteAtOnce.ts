@@ -47,22 +47,33 @@ export async function deleteAtOnce(
 }
 
 /** Deletes objects of the active file so that Apply creates them again, and explains that. */
-export function deleteToReplace(
+export async function deleteToReplace(
   text: string,
   keys: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const { name } = activeFile(useEditor.getState());
+  if (keys.length === 0) return;
+  const { id, name } = activeFile(useEditor.getState());
   const why = keys.every((key) => key.startsWith('Pod/')) ? 'editor:replace.pod' : 'editor:replace';
-  const flag = namespaceFlag(text, keys[0]);
-  if (keys.length > 0)
-    noteCommand(replaceCommand(name, keys, objectsIn(text, keys).map(infoKey)) + flag, why);
+  const all = objectsIn(text, keys).map(infoKey);
+  const command = replaceCommand(name, keys, all) + namespaceFlag(text, keys[0]);
+  noteCommand(command, why);
+  let wasHeld = false;
+  const onHeld = (key: string): void => {
+    wasHeld = true;
+    if (key.startsWith('PersistentVolumeClaim/')) noteCommand('', 'editor:replace.claim', id);
+    awaitDeletion(key);
+  };
   // In another cluster the object would count as deleted, and the file would be applied there.
   const unsubscribe = useCluster.subscribe(({ epoch }, was) => {
     if (epoch !== was.epoch) stopApplying();
   });
-  return deleteAtOnce(text, keys, signal, awaitDeletion).finally(() => {
+  try {
+    await deleteAtOnce(text, keys, signal, onHeld);
+    if (wasHeld) noteCommand(command, why, id);
+  } finally {
     unsubscribe();
     awaitDeletion('');
-  });
+    if (wasHeld && signal.aborted) noteCommand('', 'editor:replace.stopped', id);
+  }
 }

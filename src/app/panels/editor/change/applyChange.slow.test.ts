@@ -231,6 +231,7 @@ it.each([
   expect(await recreateObject(map('a'), object)).toBe(false);
   await ended;
   expect(awaited).toEqual([object, '']);
+  expect(useCommandNote.getState()).toMatchObject({ file: 1, why: 'editor:replace.stopped' });
   expect(errors()).toEqual([]);
 });
 
