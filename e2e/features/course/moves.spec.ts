@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { Prng } from '../../../src/engine/sim/Prng.ts';
 import { sweep } from '../../../src/testing/sweep.ts';
@@ -106,6 +106,17 @@ async function beginWithWork(page: Page, editor: { paste(text: string): Promise<
   };
 }
 
+/** Leaves a lesson by a control, and reloads the page before the worker has heard of it. */
+async function reloadWhileLeaving(page: Page, control: Locator): Promise<void> {
+  await page.evaluate(async () => {
+    await window.kubarium.keep();
+    Worker.prototype.postMessage = () => undefined;
+  });
+  await control.click();
+  await expect(page.locator('.task-pane')).toHaveCount(0);
+  await page.reload();
+}
+
 for (const [seed, chapter] of CHAPTERS.entries())
   test(`a walk from the chapter ${chapter} opens items as their links do, and keeps the user’s work`, async ({
     page,
@@ -187,16 +198,22 @@ test.describe(() => {
     await page.goBack();
     expect(await arrive(page)).toBe('lesson');
     await expect(page.locator('[data-id^="task/first-pod."]').first()).toBeVisible();
-    await page.evaluate(async () => {
-      await window.kubarium.play(10);
-      await window.kubarium.keep();
-      // The worker hears nothing more, so the reload always comes before it has left the lesson's cluster.
-      Worker.prototype.postMessage = () => undefined;
-    });
-    await dot('one-machine').click();
-    await expect(page.locator('.task-pane')).toHaveCount(0);
-    await page.reload();
+    await page.evaluate(() => window.kubarium.play(10));
+    await reloadWhileLeaving(page, dot('one-machine'));
     await expectOwnWork();
     await expect(page.getByRole('button', { name: 'Pace: ×1', exact: true })).toBeVisible();
+
+    await byId(page, 'button/lessons-page').click();
+    await byId(page, 'course/start').click();
+    await arrive(page);
+    await dot('first-pod').click();
+    await arrive(page);
+    await editor.paste('# in the lesson');
+    await expect(page.getByText('in the lesson').first()).toBeVisible();
+    await reloadWhileLeaving(page, byId(page, 'lesson/leave'));
+    await expect(page.getByText('my notes').first()).toBeVisible();
+    await expect.poll(() => kubectl(page, 'config current-context')).toBe('lab\n');
+    await editor.show('pod.yaml');
+    await expect(page.getByText('in the lesson').first()).toBeVisible();
   });
 });

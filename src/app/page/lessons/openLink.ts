@@ -7,10 +7,19 @@ import { isReload } from '../../panels/keep/tab.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
+import { openHomeCluster } from './lessonCluster.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';
 import { resumeLesson, returnToLesson } from './player.ts';
-import { recallHome } from './playerStore.ts';
+import { hasLeftLesson, recallHome } from './playerStore.ts';
 import type { Way } from '../../base/stores/moveStore.ts';
+
+/** Returns to the user's own files and cluster if a reload has cut that short. Resolves to whether it has. */
+export async function finishLeaving(): Promise<boolean> {
+  if (!hasLeftLesson()) return false;
+  takeOwnFilesBack(recallHome().file);
+  await openHomeCluster();
+  return true;
+}
 
 /** Follows `#lesson=CODE`, `?course=`, `?lesson=` and `?exam=`. A lesson that is under way is resumed. */
 export async function openLink(query: URLSearchParams, hash: string, way: Way): Promise<void> {

@@ -252,27 +252,38 @@ export function endAttempt(): void {
   usePlayer.setState({ ...IDLE, exam: undefined });
 }
 
-/** Records where the visitor returns to. */
-export function rememberHome(home: Home): void {
-  usePlayer.setState({ home });
-}
-
 const HOME_KEY = 'kubarium.lessonHome.1';
 
-/** Stores only where the visitor returns to, in place of the lesson. A reload may come before its cluster is left. */
-export function saveLeft(): void {
-  const visit = visitId() ?? '';
-  lastSaved = undefined;
-  write(visit);
-  if (visit) storage.write(HOME_KEY, JSON.stringify({ visit, home: recallHome() }));
+/** Records where the visitor returns to. It is also stored apart from the lesson, for a reload on the way in or out. */
+export function rememberHome(home: Home): void {
+  usePlayer.setState({ home });
+  const visit = visitId();
+  if (visit) storage.write(HOME_KEY, JSON.stringify({ visit, home }));
 }
 
-/** Returns where the visitor returns to while no lesson is open, also if an earlier page has left it. */
-export function recallHome(): Home {
+function storedHome(): Home | undefined {
   const stored = storage.readJson(HOME_KEY) as { visit?: string; home?: Home } | null | undefined;
-  if (usePlayer.getState().home === DEFAULT_HOME && stored?.home && stored.visit === visitId())
-    rememberHome(stored.home);
+  return stored?.visit === visitId() ? stored?.home : undefined;
+}
+
+/** Returns where the visitor returns to, also if an earlier page has recorded it. */
+export function recallHome(): Home {
+  const { home } = usePlayer.getState();
+  if (home === DEFAULT_HOME) usePlayer.setState({ home: storedHome() ?? home });
   return usePlayer.getState().home;
+}
+
+/** Stores that this tab's visit has left its lesson. */
+export function saveLeft(): void {
+  lastSaved = undefined;
+  write(visitId() ?? '');
+  // Another tab may have stored its own since.
+  rememberHome(recallHome());
+}
+
+/** Returns whether this tab's visit has left its last lesson. */
+export function hasLeftLesson(): boolean {
+  return !readSaved() && storedHome() !== undefined;
 }
 
 /** Records the screen that the visitor returns to. */

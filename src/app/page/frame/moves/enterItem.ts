@@ -75,7 +75,7 @@ export async function enterItem(name: DestinationName, item: Item, way: Way): Pr
   const show = (): void => setPage({ isAwaited: false });
   // Behind an article, a lesson waits in its profile until the reader comes back.
   if (name === 'course' || name === 'playground' || (way === 'load' && name === 'slides'))
-    await resumeLeftLesson();
+    await resumeLeftLesson(way === 'load');
   if (item.enter) await session.started;
   await Promise.resolve(item.enter?.(way)).finally(show);
 }

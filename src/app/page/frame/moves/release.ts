@@ -33,14 +33,15 @@ export function loadRelease(): Promise<unknown> {
   return Promise.all([hasLecture() && loadLecture(), hasLesson() && loadLesson()]);
 }
 
-/** Goes on with the lesson whose cluster is open. */
-export async function resumeLeftLesson(): Promise<void> {
+/** Goes on with the lesson whose cluster is open, unless the page has loaded while it was being left. */
+export async function resumeLeftLesson(isLoad = false): Promise<void> {
   if (!hasLesson() || useLessonOpen.getState()) return;
   // The cluster is drawn before its lesson has loaded.
   hideCauses('lesson', profile() === LESSON_PROFILE);
   const code = await fetchClicked(loadLesson);
   await session.started;
-  await code?.openLink(new URLSearchParams(), '', 'load');
+  const isLeft = isLoad && (await code?.finishLeaving());
+  if (!isLeft) await code?.openLink(new URLSearchParams(), '', 'load');
   if (!useLessonOpen.getState()) hideCauses('lesson', false);
 }
 
