@@ -3,18 +3,16 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isImmutable } from '../../../../errors/isImmutable.ts';
 import type { AppliedObject, ApplyTextOptions } from '../../../../kubectl/apply/applyText.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
-import type { Transport } from '../../../../kubectl/client/Transport.ts';
-import { LEFT } from '../../../../protocol/messages.ts';
 import { noteScript } from '../../../base/session/scriptJournal.ts';
 import { sessionTransport, transport } from '../../../base/session/transport.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { ApplyProgress } from './applying.ts';
-import { stopApplying } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from '../change/findObject.ts';
 import { outcomeOf } from './outcomeOf.ts';
 import { subjectOf } from './subjectOf.ts';
+import { untilLeft } from './untilLeft.ts';
 import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
 
 function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
@@ -63,18 +61,6 @@ const TOLD_MAX = 30;
 /** Returns the number of documents in a manifest. */
 export function countDocuments(text: string): number {
   return text.split(/^---/m).filter((part) => part.trim() !== '').length;
-}
-
-/** Stops the Apply when the page switches clusters. The manifest is not at fault, and the rest of it must not reach the other cluster. */
-function untilLeft(inner: Transport, signal: AbortSignal | undefined): Transport {
-  return {
-    ...inner,
-    async request(...request) {
-      const response = await inner.request(...request);
-      if (response.body === LEFT && !signal?.aborted) stopApplying();
-      return response;
-    },
-  };
 }
 
 /** Applies a text in the page's namespace. `documents` counts those of the whole action. */

@@ -9,6 +9,7 @@ import { namespaceFlag, namespaceFor } from '../change/findObject.ts';
 import { awaitDeletion, stopApplying } from './applying.ts';
 import { noteCommand } from './commandNote.ts';
 import { replaceCommand } from './replaceCommand.ts';
+import { untilLeft } from './untilLeft.ts';
 
 /** Interval at which an object with finalizers is looked up, µs. */
 const POLL_US = 200_000;
@@ -29,7 +30,7 @@ export async function deleteAtOnce(
   signal: AbortSignal,
   onHeld?: (key: string) => void,
 ): Promise<void> {
-  const transport = sessionTransport({ run: false, hurry: true });
+  const transport = untilLeft(sessionTransport({ run: false, hurry: true }), signal);
   const client = new Client(transport, () => undefined, signal);
   const options = { propagationPolicy: 'Background', gracePeriodSeconds: 0 };
   for (const info of objectsIn(text, keys)) {
@@ -65,8 +66,9 @@ export async function deleteToReplace(
     awaitDeletion(key);
   };
   // In another cluster the object would count as deleted, and the file would be applied there.
+  // Before the wait, a new epoch only means that this Apply has ended a replay.
   const unsubscribe = useCluster.subscribe(({ epoch }, was) => {
-    if (epoch !== was.epoch) stopApplying();
+    if (wasHeld && epoch !== was.epoch) stopApplying();
   });
   try {
     await deleteAtOnce(text, keys, signal, onHeld);

@@ -48,6 +48,7 @@ const map = (name: string, more = ''): string =>
 const FROZEN = 'immutable: true\n';
 const ADD = [{ op: 'set', path: ['data', 'added'], value: 'x' }] as const;
 const shown = () => activeFile(useEditor.getState());
+const beginEpoch = (): void => useCluster.setState(({ epoch }) => ({ epoch: epoch + 1 }));
 const errors = () => rejectionsIn(useEditor.getState());
 const read = async (name: string, path: string): Promise<string> =>
   (await automation.kubectl(`get configmap ${name} -o jsonpath={${path}}`)).stdout;
@@ -201,7 +202,7 @@ it('says that an added pull Secret does not reach existing Pods', async () => {
 
 it.each([
   ['Stop', stopApplying],
-  ['another cluster', () => useCluster.setState(({ epoch }) => ({ epoch: epoch + 1 }))],
+  ['another cluster', beginEpoch],
   [
     'the next Apply',
     () => {
@@ -233,6 +234,13 @@ it.each([
   expect(awaited).toEqual([object, '']);
   expect(useCommandNote.getState()).toMatchObject({ file: 1, why: 'editor:replace.stopped' });
   expect(errors()).toEqual([]);
+});
+
+it('recreates an object although the replay that Apply ends brings a new epoch', async () => {
+  open(map('a'));
+  await applyActive();
+  onTestFinished(useCommandNote.subscribe(() => queueMicrotask(beginEpoch)));
+  expect(await recreateObject(map('a'), 'ConfigMap/default/a')).toBe(true);
 });
 
 it('names the namespace in the commands for an object outside the current one', async () => {
