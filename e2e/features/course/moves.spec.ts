@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { Prng } from '../../../src/engine/sim/Prng.ts';
 import { sweep } from '../../../src/testing/sweep.ts';
 import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
+import { stallWorker } from '../../fixtures/stallWorker.ts';
 import { applyOptions, test } from '../../fixtures/test.ts';
 
 const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
@@ -108,10 +109,7 @@ async function beginWithWork(page: Page, editor: { paste(text: string): Promise<
 
 /** Leaves a lesson by a control, and reloads the page before the worker has heard of it. */
 async function reloadWhileLeaving(page: Page, control: Locator): Promise<void> {
-  await page.evaluate(async () => {
-    await window.kubarium.keep();
-    Worker.prototype.postMessage = () => undefined;
-  });
+  await stallWorker(page);
   await control.click();
   await expect(page.locator('.task-pane')).toHaveCount(0);
   await page.reload();

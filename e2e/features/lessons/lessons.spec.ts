@@ -3,6 +3,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+import { stallWorker } from '../../fixtures/stallWorker.ts';
 import { test } from '../../fixtures/test.ts';
 import { choosePace, openPlace, openTeaching } from '../../fixtures/places.ts';
 
@@ -230,6 +231,12 @@ test('an exam ends with its time, and is exported with the progress of the first
     `patch ${volume.trim()} -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'`,
   );
   await kubectl(page, 'delete pod/app pvc/data --force --wait=false');
+  await strip.expectPhase('done');
+  // A reload between two tasks keeps the exam.
+  await stallWorker(page);
+  await strip.press('continue');
+  await strip.expectPhase('preparing');
+  await page.reload();
   await strip.expectPhase('done');
   await strip.press('continue');
   await strip.expectPhase('open');

@@ -249,7 +249,6 @@ function putLessonAway(): void {
     setLessonWorkAside(LESSON_PROFILE, title ? plainTitle(title) : useWork.getState().lesson),
   );
   closeLessonFiles('all', entry && savedFiles(entry));
-  saveLeft();
   resetUnfolded();
   setOpenedRollout('');
 }
@@ -264,6 +263,8 @@ export function openLesson(
   const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
   if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
   putLessonAway();
+  // Until its next task is stored, the last one has the only copy of an exam's results.
+  if (!exam) saveLeft();
   if (isRestart) forgetUnfinished(entry);
   const left = continues ? findUnfinished(entry) : undefined;
   chooseLesson(entry, exam);
@@ -377,6 +378,7 @@ function close(): void {
 /** Ends the lesson and returns to the visitor's own cluster. */
 export function leaveLesson(): Promise<void> {
   putLessonAway();
+  saveLeft();
   close();
   const left = switching.then(async () => {
     await leaveLessonCluster();
