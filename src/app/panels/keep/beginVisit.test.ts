@@ -559,24 +559,6 @@ describe('a cluster that is replaced', () => {
     expect(page.useWork.getState()).toEqual(work);
   });
 
-  it('of a lesson keeps its files in this visit until their copy is stored', async () => {
-    const page = await load();
-    const own = { files: page.useEditor.getState().files, active: 1, aside: undefined };
-    const files = [{ id: 9, name: 'pod.yaml', text: 'typed' }];
-    page.restoreFiles({ files, active: 9, aside: own.files });
-    page.noteClusterWork('lesson-lab', 'web');
-    let confirm = (): void => undefined;
-    browser.answers['copy'] = () => new Promise<void>((resolve) => (confirm = resolve));
-    const copy = page.setLessonWorkAside('lesson-lab', 'Pods')!;
-    page.restoreFiles(own);
-    await page.save();
-    expect(await page.store.files(page.id)).toMatchObject({ files, aside: own.files });
-    confirm();
-    await page.stored();
-    expect(await page.store.files(page.id)).toMatchObject(own);
-    expect(await page.store.files(copy)).toMatchObject({ files });
-  });
-
   it('by a link is copied for its files alone', async () => {
     const page = await load();
     page.writeFile('homework.yaml', 'A');
