@@ -34,7 +34,7 @@ memory: 64Mi`;
 const FLAT_LINES = '\nworkingDir: /srv/\nargs: [serve]\n';
 
 /** Mistakes in spelling, punctuation, indentation, and a value. */
-const WRONG_LINES = ['comand: [sh]', 'tty:true', '  tty: true', 'tty true', 'tty: ture'];
+const WRONG_LINES = ['comand: [sh]', 'tty:true', '            tty: true', 'tty true', 'tty: ture'];
 
 /** Returns 20 lines that end inside a container. */
 const deployment = (index: number): string => `---

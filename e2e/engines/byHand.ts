@@ -3,7 +3,7 @@ import type { Visitor } from './Visitor.ts';
 
 const SUGGESTIONS = '.suggest-widget.visible';
 
-/** Types a Pod as people do: they pause at the end of a line, and leave the indentation to the editor. */
+/** Types a Pod as people do: they pause at the end of a line, and type the spaces of only some lines. */
 async function typePod(visitor: Visitor): Promise<void> {
   await visitor.open('lang=en&pace=10&details=0&scenario=small');
   await visitor.click('.editor-text');
@@ -17,7 +17,7 @@ async function typePod(visitor: Visitor): Promise<void> {
   await visitor.sees(SUGGESTIONS, /Pod/);
   await visitor.type('\nmetadata:\nname: typed\n');
   await visitor.tab.press('Backspace');
-  await visitor.type('spec:\ncontainers:\n- name: web\nimage: httpd:2.4\n');
+  await visitor.type('spec:\ncontainers:\n- name: web\n      image: httpd:2.4\n');
   await visitor.click('[data-id="button/apply"]');
   await visitor.sees('[data-id="Pod/default/typed"][aria-label*=Running]');
   // Space does not press the clicked button again.

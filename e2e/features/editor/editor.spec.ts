@@ -135,6 +135,23 @@ test('the editor guides from a blank file to a Service for its Pod', async ({ pa
   await expect(page.getByText('The Service sends traffic to Pods').first()).toBeVisible();
 });
 
+/** Typed with every space, as from a book. */
+const PRINTED = `apiVersion: v1
+kind: Pod
+metadata:
+  name: web
+
+spec:
+  containers:
+  - name: web
+    args:
+      - |
+        a: b
+status: {}`;
+
+const savedText = (page: Page): Promise<string> =>
+  page.evaluate(() => JSON.parse(localStorage['kubarium.files.1'] ?? '{}').files?.[0].text);
+
 test('Monaco loads with the first touch, in the same place, and keeps caret and keys', async ({
   page,
   editor,
@@ -149,20 +166,25 @@ test('Monaco loads with the first touch, in the same place, and keeps caret and 
   await expect.poll(() => held.length).toBe(1);
   await page.keyboard.type('\n');
   await page.keyboard.press('ArrowUp');
-  await page.keyboard.type('x:\ny:\n  z: 1\n');
+  await page.keyboard.type('x:\ny:\n');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('z: 1\n');
   await page.keyboard.press('Backspace');
   await page.keyboard.type('w: 1\n---\nv: 1');
   await expect(editor.text).toHaveValue(/^x:\n {2}y:\n {6}z: 1\n {2}w: 1\n---\nv: 1\n/);
-  await page.keyboard.press('Shift+ControlOrMeta+Home');
-  await page.keyboard.type('# ab\n');
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ControlOrMeta+A');
+  await page.keyboard.type(PRINTED);
+  await expect(editor.text).toHaveValue(PRINTED);
+  await page.keyboard.type('\n---\nmetadata:\n  name: ab\n ');
   await expect(editor.region.getByRole('button', { name: 'See draft' })).toBeVisible();
   const before = await editor.apply.boundingBox();
   await held[0]!.continue();
   await editor.region.locator('.view-line').first().waitFor();
-  await page.keyboard.type('c');
-  await expect(editor.region).toContainText('# abc');
   expect(await editor.apply.boundingBox()).toEqual(before);
+  await page.keyboard.type(` namespace: cd\n---\n${PRINTED}`);
+  await expect
+    .poll(() => savedText(page))
+    .toBe(`${PRINTED}\n---\nmetadata:\n  name: ab\n  namespace: cd\n---\n${PRINTED}`);
 });
 
 test('text that is filled in or inserted at once arrives unchanged @release', async ({
@@ -171,8 +193,7 @@ test('text that is filled in or inserted at once arrives unchanged @release', as
 }) => {
   const yaml = (name: string): string =>
     `metadata:\n  name: ${name}\ndata:\n${'  a:\n    - ["b", { c: d }]\n'.repeat(30)}kind: X\n`;
-  const saved = (): Promise<string> =>
-    page.evaluate(() => JSON.parse(localStorage['kubarium.files.1'] ?? '{}').files?.[0].text);
+  const saved = (): Promise<string> => savedText(page);
   await page.goto('/?lang=en');
   await editor.text.fill(yaml('plain'));
   await expect.poll(saved).toBe(yaml('plain'));

@@ -5,6 +5,7 @@ import { jsonSchema } from '../../engine/api/fields/jsonSchema.ts';
 import { EXPLAINED_STRUCTS } from '../../kubectl/explain/explainedStructs.ts';
 import type { Reference } from '../../kubectl/explain/Reference.ts';
 import { modelOf } from './apiModels.ts';
+import { fieldShapes } from './fieldShapes.ts';
 
 /** Longer descriptions are cut: the editor shows a hint, not the reference. */
 const TEXT_MAX = 240;
@@ -51,12 +52,14 @@ function editorSchema(): JsonSchema {
 
 const MODULES: Readonly<Record<string, () => unknown>> = {
   'virtual:kubernetes-schema': editorSchema,
+  'virtual:kubernetes-shapes': () => fieldShapes(KINDS),
   'virtual:kubernetes-reference': reference,
 };
 
 /**
  * Serves modules generated at build time from our fields and the API's own descriptions, and never
- * committed: `virtual:kubernetes-schema`, the editor's JSON schema, and
+ * committed: `virtual:kubernetes-schema`, the editor's JSON schema,
+ * `virtual:kubernetes-shapes`, which says only how its fields nest, and
  * `virtual:kubernetes-reference`, the texts of `kubectl explain`.
  */
 export function schemaPlugin(): Plugin {

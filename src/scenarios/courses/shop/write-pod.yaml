@@ -13,8 +13,8 @@ project: shop
 tasks:
   - id: pod
     text:
-      en: Your shop starts as one Pod. Write it like this example, with the name `web` and the image `stefanprodan/podinfo:6.14.0`. Then press **Apply**. In YAML, a space follows each colon, two spaces indent a field, and `-` starts a list item.
-      ko: 쇼핑몰은 Pod 하나로 시작합니다. 예시를 참고해 이름이 `web`, 이미지가 `stefanprodan/podinfo:6.14.0`인 Pod를 작성하고 **적용**을 누르세요. YAML에서는 콜론 뒤를 1칸 띄우고, 하위 필드는 2칸 들여 쓰고, 목록 항목은 `-`로 시작합니다.
+      en: Your shop starts as one Pod. Write it like this example, with the name `web` and the image `stefanprodan/podinfo:6.14.0`. Then press **Apply**. In YAML, a space follows each colon, two spaces indent a field, and `-` starts a list item. Type the spaces yourself, or let the editor indent.
+      ko: 쇼핑몰은 Pod 하나로 시작합니다. 예시를 참고해 이름이 `web`, 이미지가 `stefanprodan/podinfo:6.14.0`인 Pod를 작성하고 **적용**을 누르세요. YAML에서는 콜론 뒤를 1칸 띄우고, 하위 필드는 2칸 들여 쓰고, 목록 항목은 `-`로 시작합니다. 들여쓰기는 직접 입력해도, 편집기에 맡겨도 됩니다.
     example: |
       apiVersion: v1
       kind: Pod

@@ -1,6 +1,7 @@
 import * as monaco from 'monaco-editor/editor';
+import { indenter } from '../writing/Indenter.ts';
 import { INDENT_RULES, LEVEL } from '../writing/indentRules.ts';
-import { isIndentedSeparator, outerColumn } from '../writing/outdent.ts';
+import { outerColumn } from '../writing/outdent.ts';
 import './typing.css';
 
 /** How every editor of the page takes keys: Enter ends the line, and only Tab completes. */
@@ -31,7 +32,6 @@ export const YAML_NESTING: monaco.languages.LanguageConfiguration = {
 /** The parts of an editor that Monaco's types leave out. */
 interface EditorInternals {
   onWillType(listener: (text: string) => void): void;
-  onDidType(listener: (text: string) => void): void;
   getModel(): { readonly tokenization: { forceTokenization(line: number): void } };
 }
 
@@ -58,21 +58,27 @@ function soleCaret(editor: monaco.editor.IStandaloneCodeEditor) {
   return { model, before, line: caret.startLineNumber - 1 };
 }
 
-/** Makes Enter indent, Backspace go back a level, and `---` go to the margin. */
+/** Moves lines to where they belong, before a key is inserted. */
+function indentBeforeKey(editor: monaco.editor.IStandaloneCodeEditor, text: string): void {
+  const caret = !editor.inComposition && soleCaret(editor);
+  if (!caret) return;
+  const { model, line, before } = caret;
+  const moves = indenter.beforeKey(model.getLinesContent(), line, before.length, text);
+  const edits = moves.map(({ line: moved, from, to }) => ({
+    range: new monaco.Range(moved + 1, to + 1, moved + 1, from + 1),
+    text: '',
+  }));
+  if (edits.length > 0) editor.executeEdits('indenter', edits);
+}
+
+/** Makes Enter indent, Backspace go back a level, and typed lines go where they belong. */
 export function followNesting(editor: monaco.editor.IStandaloneCodeEditor): void {
-  indentWhileBusy(editor);
-  // On a new line, Tab and Shift+Tab must indent, and not return to a skeleton's placeholders.
-  (editor as unknown as EditorInternals).onWillType(
-    (text) => text === '\n' && editor.trigger('enter', 'leaveSnippet', undefined),
-  );
-  (editor as unknown as EditorInternals).onDidType((text) => {
-    const caret = text.endsWith('-') && soleCaret(editor);
-    if (!caret || !caret.before.endsWith(' ---')) return;
-    const { model, line, before } = caret;
-    const range = new monaco.Range(line + 1, 1, line + 1, before.indexOf('-') + 1);
-    if (isIndentedSeparator(model.getLinesContent(), line))
-      editor.executeEdits('separator', [{ range, text: '' }]);
+  (editor as unknown as EditorInternals).onWillType((text) => {
+    // On a new line, Tab and Shift+Tab must indent, and not return to a skeleton's placeholders.
+    if (text === '\n') editor.trigger('enter', 'leaveSnippet', undefined);
+    indentBeforeKey(editor, text);
   });
+  indentWhileBusy(editor);
   editor.onKeyDown((event) => {
     const caret = event.equals(monaco.KeyCode.Backspace) && soleCaret(editor);
     if (!caret || !/^ +$/.test(caret.before)) return;

@@ -4,11 +4,12 @@ import { useTranslation } from 'react-i18next';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
 import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
-import { indentNewLine, outdentOnBackspace, outdentSeparator } from './plainIndent.ts';
+import { followNesting, indentNewLine } from './plainIndent.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import { useUnapplied } from './unapplied.ts';
 import type { Underline } from './underlines.ts';
@@ -153,7 +154,6 @@ function edit(file: EditorFile, { target, nativeEvent }: ChangeEvent<HTMLTextAre
   setText(file.id, value);
   // The spaces are another edit, which must see this one rendered.
   if (inputType === 'insertLineBreak') queueMicrotask(() => indentNewLine(target));
-  if (data === '-') queueMicrotask(() => outdentSeparator(target));
 }
 
 /** The manifest in a plain field that looks like Monaco: works from the first paint on. */
@@ -187,6 +187,8 @@ export function PlainText({ file }: { file: EditorFile }) {
     revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
+  const isYaml = isYamlName(file.name);
+  useEffect(() => (isYaml ? followNesting(field.current!) : undefined), [isYaml]);
   const project = useProject();
   const coloured = file.text.length <= COLOURED_MAX;
   return (
@@ -205,7 +207,6 @@ export function PlainText({ file }: { file: EditorFile }) {
           value={file.text}
           onPointerMove={takeTitle}
           onChange={(event) => edit(file, event)}
-          onKeyDown={outdentOnBackspace}
           onSelect={(event) => moveCaret(lineOfCaret(event.currentTarget))}
           onBlur={finishTyping}
         />

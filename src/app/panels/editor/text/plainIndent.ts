@@ -1,37 +1,74 @@
 // The plain field indents too, so that the first keys do the same as those after Monaco has loaded.
-import type { KeyboardEvent } from 'react';
-import { indentAfter } from '../writing/indentRules.ts';
-import { isIndentedSeparator, outerColumn } from '../writing/outdent.ts';
+import { indenter } from '../writing/Indenter.ts';
+import { indentAfter, LEVEL } from '../writing/indentRules.ts';
+import { outerColumn } from '../writing/outdent.ts';
 
-/** Returns the lines of a field up to its caret, with the index and the text of the last one. */
-function upToCaret({ value, selectionEnd }: HTMLTextAreaElement) {
-  const lines = value.slice(0, selectionEnd).split('\n');
-  return { lines, line: lines.length - 1, before: lines.at(-1)! };
+/** Returns the lines of a field, with the index of the caret's line and its text before the caret. */
+function atCaret({ value, selectionEnd }: HTMLTextAreaElement) {
+  const above = value.slice(0, selectionEnd).split('\n');
+  return { lines: value.split('\n'), line: above.length - 1, before: above.at(-1)! };
 }
 
 /** Replaces the selection. No other API keeps the field's own Undo. */
 const insert = (text: string): void => void document.execCommand('insertText', false, text);
 
-/** Indents the line that Enter has just begun. */
+/** Deletes spaces from the beginning of a line that is not below the caret. */
+function deleteSpaces(field: HTMLTextAreaElement, line: number, count: number): void {
+  const { value, selectionEnd: caret } = field;
+  const start = value.split('\n', line).reduce((sum, text) => sum + text.length + 1, 0);
+  field.setSelectionRange(start, start + count);
+  document.execCommand('delete');
+  field.setSelectionRange(caret - count, caret - count);
+}
+
+/** Indents the line that Enter has just begun. A line that stayed empty keeps no spaces. */
 export function indentNewLine(field: HTMLTextAreaElement): void {
-  const spaces = ' '.repeat(indentAfter(upToCaret(field).lines.at(-2) ?? ''));
+  const { lines, line } = atCaret(field);
+  const above = lines[line - 1] ?? '';
+  if (/^ +$/.test(above)) deleteSpaces(field, line - 1, above.length);
+  const spaces = ' '.repeat(indentAfter(above));
   if (spaces !== '') insert(spaces);
 }
 
-/** Moves a `---` that has just been typed to the margin. */
-export function outdentSeparator(field: HTMLTextAreaElement): void {
-  const { line, before } = upToCaret(field);
-  if (!before.endsWith(' ---') || !isIndentedSeparator(field.value.split('\n'), line)) return;
-  field.setSelectionRange(field.selectionEnd - before.length, field.selectionEnd);
-  insert('---');
+function indentBeforeKey(field: HTMLTextAreaElement, { inputType, data }: InputEvent): void {
+  const text = inputType === 'insertLineBreak' ? '\n' : inputType === 'insertText' && data;
+  if (!text || field.selectionStart !== field.selectionEnd) return;
+  const { lines, line, before } = atCaret(field);
+  for (const move of indenter.beforeKey(lines, line, before.length, text))
+    deleteSpaces(field, move.line, move.from - move.to);
 }
 
-/** Makes Backspace in a line's indentation go back a level, by selecting what it then deletes. */
-export function outdentOnBackspace(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  const { key, altKey, ctrlKey, metaKey, currentTarget: field } = event;
-  const { selectionStart: start, selectionEnd: end } = field;
-  if (key !== 'Backspace' || altKey || ctrlKey || metaKey || start !== end) return;
-  const { lines, line, before } = upToCaret(field);
-  const outer = /^ +$/.test(before) ? outerColumn(lines, line, before.length) : undefined;
-  if (outer !== undefined) field.setSelectionRange(end - before.length + outer, end);
+/** Handles Backspace, Tab and Shift+Tab in a line's indentation. */
+function changeLevel(field: HTMLTextAreaElement, event: KeyboardEvent): void {
+  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  if (altKey || ctrlKey || metaKey || field.selectionStart !== field.selectionEnd) return;
+  const { lines, line, before } = atCaret(field);
+  const column = before.length;
+  if (!/^ *$/.test(before) || (column === 0 && (key === 'Backspace' || shiftKey))) return;
+  const outer = key === 'Backspace' ? outerColumn(lines, line, column) : undefined;
+  // Inside a block scalar, Monaco goes back to a tab stop.
+  const count = outer === undefined ? column % LEVEL || LEVEL : column - outer;
+  event.preventDefault();
+  if (key === 'Tab' && !shiftKey) insert(' '.repeat(LEVEL - (column % LEVEL)));
+  else deleteSpaces(field, line, count);
+}
+
+/** Gives a field of YAML the keys that Monaco has for its levels. Returns the function that removes them. */
+export function followNesting(field: HTMLTextAreaElement): () => void {
+  const listening = new AbortController();
+  const options = { signal: listening.signal };
+  // Tab still leaves the field for someone who only passes through it, and after Escape.
+  let isTyping = false;
+  const onInput = (event: InputEvent): void => {
+    isTyping = true;
+    indentBeforeKey(field, event);
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') isTyping = false;
+    if (event.key === 'Backspace' || (event.key === 'Tab' && isTyping)) changeLevel(field, event);
+  };
+  field.addEventListener('beforeinput', onInput, options);
+  field.addEventListener('keydown', onKey, options);
+  field.addEventListener('blur', () => (isTyping = false), options);
+  return () => listening.abort();
 }

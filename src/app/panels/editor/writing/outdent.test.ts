@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isIndentedSeparator, outerColumn } from './outdent.ts';
+import { outerColumn } from './outdent.ts';
 
 it.each([
   ['spec:\n  containers:\n    - name: a\n      image: b', [6, 4, 2, 0]],
@@ -13,15 +13,4 @@ it.each([
     .slice(0, -1)
     .map((column) => outerColumn(lines, lines.length - 1, column!));
   expect(reached).toEqual(columns.slice(1));
-});
-
-it.each([
-  ['ports:\n  - port: 80\n    ---', true],
-  ['data:\n  key: |\n    text\n  ---', true],
-  ['data:\n  key: |\n    ---', false],
-  ['args:\n  - |\n    text\n    ---', false],
-  ['args:\n  - ---', false],
-])('the last line of %j goes to the margin: %s', (text, moves) => {
-  const lines = text.split('\n');
-  expect(isIndentedSeparator(lines, lines.length - 1)).toBe(moves);
 });

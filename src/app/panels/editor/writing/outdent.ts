@@ -1,9 +1,9 @@
 import { entriesBelow, scanDocument } from './scanYaml.ts';
 
-/** Returns the entry that a key at a place would be. Inside a block scalar there is none. */
-function keyAt(lines: readonly string[], line: number, column: number) {
-  const above = [...lines.slice(0, line), `${' '.repeat(column)}key:`];
-  return entriesBelow(scanDocument(above, line)).find((entry) => entry.line === line);
+/** Returns the entry that a line with another text would begin. Inside a block scalar there is none. */
+export function entryFor(lines: readonly string[], line: number, column: number, text = 'key:') {
+  const root = scanDocument(lines.with(line, ' '.repeat(column) + text), line);
+  return entriesBelow(root).find((entry) => entry.line === line);
 }
 
 /** Returns the column of the level that Backspace goes back to from the indentation of a line. */
@@ -12,14 +12,8 @@ export function outerColumn(
   line: number,
   column: number,
 ): number | undefined {
-  const parent = keyAt(lines, line, column)?.parent;
+  const parent = entryFor(lines, line, column)?.parent;
   if (!parent || parent.bracket) return undefined;
   const sibling = parent.children[0]!.column;
   return sibling < column ? sibling : Math.max(parent.column, 0);
-}
-
-/** Returns whether a line is a `---` that belongs at the margin. In a block scalar it is text. */
-export function isIndentedSeparator(lines: readonly string[], line: number): boolean {
-  const text = lines[line]!;
-  return /^ +---$/.test(text) && keyAt(lines, line, text.indexOf('-')) !== undefined;
 }
