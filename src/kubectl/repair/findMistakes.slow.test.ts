@@ -73,6 +73,38 @@ it.each([
   expect(fixes(third(typed))).toEqual([third(POD)]);
 });
 
+it('evens out the object whose indentation it repairs, and no other', () => {
+  const staircase = `${head('v1', 'Pod')}metadata:
+    name: web
+spec:
+        # one is enough
+        containers:
+              - name: web
+                      image: nginx
+                args:
+                - |
+                    if:
+                         then
+`;
+  const even = `${head('v1', 'Pod')}metadata:
+  name: web
+spec:
+  # one is enough
+  containers:
+    - name: web
+      image: nginx
+      args:
+      - |
+          if:
+               then
+`;
+  const other = `${head('v1', 'Namespace')}metadata:\n   name: shop\n---\n`;
+  for (const end of ['\n', '\r\n'])
+    expect(fixes((other + staircase).replaceAll('\n', end))).toEqual([
+      (other + even).replaceAll('\n', end),
+    ]);
+});
+
 it.each([
   ['v1', 'Deployment', 'apps/v1'],
   ['extensions/v1beta1', 'Ingress', 'networking.k8s.io/v1'],
