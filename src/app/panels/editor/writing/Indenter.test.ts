@@ -160,6 +160,7 @@ it.each([
   [head('Shop', 'example.com/v1').trimEnd(), 'spec:', 0],
   [head('Shop', 'example.com/v1').trimEnd(), 'lables:', 2],
   [LABELS, 'spec:\n', 0],
+  [LABELS, 'spec: \n', 0],
   [LABELS, '\bspec:', 0],
   [LABELS, 'spec: small\n', 4],
   [LABELS, 'name: web\n', 4],
@@ -175,6 +176,7 @@ it.each([
   [PORTS, '- image: redis', 4],
   [PORTS, 'resources:', 6],
   [`${POD}\n      args:\n        - a`, 'env:', 6],
+  [`${POD}\n      args:\n        - a`, '- env:prod', 8],
   [`${POD}\n      args: [`, 'spec:', 8],
   ['list:\n  - a', 'other: b', 0],
   // Spaces and Tab say where the line is.

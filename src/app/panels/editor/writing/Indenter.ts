@@ -15,7 +15,7 @@ export interface LineMove {
 }
 
 /** A line that has only a dash and its space, a key and its colon, or both. */
-const LINE_START = /^ +(?:(- )|(- )?([\w./-]+):)$/;
+const LINE_START = /^ +(?:(- )|(- )?([\w./-]+): ?)$/;
 
 /** A line that has only `---`, or the first character of a comment or of the end of brackets. */
 const MARK = /^ +(?:---|[#}\]])$/;
@@ -58,7 +58,9 @@ export class Indenter {
     if (text.startsWith(' ') && before.trim() === '') return this.#beforeSpace(lines, line);
     const typed = endsKeyLine ? before : before + text;
     const start = lineStart(typed, line, endsKeyLine);
-    if (start && text.endsWith(':')) this.#keyLine = line;
+    if (start && !endsKeyLine && typed.includes(':')) this.#keyLine = line;
+    // An item such as `- env:prod` has no key.
+    if (start && start.keys.length > 1 && text.endsWith(':')) return [];
     if (start && this.#spaced.includes(line)) return this.#listToMargin(lines, start);
     const from = indentOf(before);
     const to = start ? this.#columnFor(lines, start) : this.#columnForMark(lines, line, typed);
