@@ -9,7 +9,7 @@ import { lineParts } from '../../../../kubectl/manifest/lineParts.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { finishTyping, moveCaret, typeInLine } from './caret.ts';
-import { followNesting, indentNewLine } from './plainIndent.ts';
+import { addLevelKeys, indentAfterKey } from './plainIndent.ts';
 import { scrollsToLit } from './scrollsToLit.ts';
 import { useUnapplied } from './unapplied.ts';
 import type { Underline } from './underlines.ts';
@@ -152,8 +152,7 @@ function edit(file: EditorFile, { target, nativeEvent }: ChangeEvent<HTMLTextAre
   if (inputType === 'insertFromPaste' || data?.includes('\n')) finishTyping();
   else typeInLine(lineOfCaret(target), isWithinLine ? file.text : value, isWithinLine);
   setText(file.id, value);
-  // The spaces are another edit, which must see this one rendered.
-  if (inputType === 'insertLineBreak') queueMicrotask(() => indentNewLine(target));
+  indentAfterKey(target, nativeEvent as InputEvent, isYamlName(file.name));
 }
 
 /** The manifest in a plain field that looks like Monaco: works from the first paint on. */
@@ -187,8 +186,7 @@ export function PlainText({ file }: { file: EditorFile }) {
     revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
-  const isYaml = isYamlName(file.name);
-  useEffect(() => (isYaml ? followNesting(field.current!) : undefined), [isYaml]);
+  useEffect(() => addLevelKeys(field.current!), []);
   const project = useProject();
   const coloured = file.text.length <= COLOURED_MAX;
   return (

@@ -4,13 +4,20 @@ import { indentAfter, LEVEL } from '../writing/indentRules.ts';
 import { outerColumn } from '../writing/outdent.ts';
 
 /** Returns the lines of a field, with the index of the caret's line and its text before the caret. */
-function atCaret({ value, selectionEnd }: HTMLTextAreaElement) {
+function atCaret({ value, selectionEnd }: Pick<HTMLTextAreaElement, 'value' | 'selectionEnd'>) {
   const above = value.slice(0, selectionEnd).split('\n');
   return { lines: value.split('\n'), line: above.length - 1, before: above.at(-1)! };
 }
 
+/** Our own spaces cause the same events as typed ones. */
+let isInserting = false;
+
 /** Replaces the selection. No other API keeps the field's own Undo. */
-const insert = (text: string): void => void document.execCommand('insertText', false, text);
+function insert(text: string): void {
+  isInserting = true;
+  document.execCommand('insertText', false, text);
+  isInserting = false;
+}
 
 /** Deletes spaces from the beginning of a line that is not below the caret. */
 function deleteSpaces(field: HTMLTextAreaElement, line: number, count: number): void {
@@ -22,7 +29,7 @@ function deleteSpaces(field: HTMLTextAreaElement, line: number, count: number): 
 }
 
 /** Indents the line that Enter has just begun. A line that stayed empty keeps no spaces. */
-export function indentNewLine(field: HTMLTextAreaElement): void {
+function indentNewLine(field: HTMLTextAreaElement): void {
   const { lines, line } = atCaret(field);
   const above = lines[line - 1] ?? '';
   if (/^ +$/.test(above)) deleteSpaces(field, line - 1, above.length);
@@ -30,12 +37,29 @@ export function indentNewLine(field: HTMLTextAreaElement): void {
   if (spaces !== '') insert(spaces);
 }
 
-function indentBeforeKey(field: HTMLTextAreaElement, { inputType, data }: InputEvent): void {
-  const text = inputType === 'insertLineBreak' ? '\n' : inputType === 'insertText' && data;
-  if (!text || field.selectionStart !== field.selectionEnd) return;
-  const { lines, line, before } = atCaret(field);
-  for (const move of indenter.beforeKey(lines, line, before.length, text))
+/** Makes the moves that a key asks for. Safari would drop the key if they came before it. */
+function moveLines(field: HTMLTextAreaElement, key: string): void {
+  const { value, selectionEnd: end } = field;
+  const start = end - key.length;
+  const earlier = { value: value.slice(0, start) + value.slice(end), selectionEnd: start };
+  const { lines, line, before } = atCaret(earlier);
+  for (const move of indenter.beforeKey(lines, line, before.length, key))
     deleteSpaces(field, move.line, move.from - move.to);
+}
+
+/** Indents after a key has been typed. In other files than YAML, only Enter does. */
+export function indentAfterKey(
+  field: HTMLTextAreaElement,
+  { inputType, data }: InputEvent,
+  isYaml: boolean,
+): void {
+  const key = inputType === 'insertLineBreak' ? '\n' : inputType === 'insertText' && data;
+  if (!key || isInserting) return;
+  // The spaces are another edit, which must see this one rendered.
+  queueMicrotask(() => {
+    if (isYaml) moveLines(field, key);
+    if (key === '\n') indentNewLine(field);
+  });
 }
 
 /** Handles Backspace, Tab and Shift+Tab in a line's indentation. */
@@ -53,21 +77,17 @@ function changeLevel(field: HTMLTextAreaElement, event: KeyboardEvent): void {
   else deleteSpaces(field, line, count);
 }
 
-/** Gives a field of YAML the keys that Monaco has for its levels. Returns the function that removes them. */
-export function followNesting(field: HTMLTextAreaElement): () => void {
+/** Lets Backspace and Tab change the level of a line, as in Monaco. Returns the function that removes them. */
+export function addLevelKeys(field: HTMLTextAreaElement): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal };
   // Tab still leaves the field for someone who only passes through it, and after Escape.
   let isTyping = false;
-  const onInput = (event: InputEvent): void => {
-    isTyping = true;
-    indentBeforeKey(field, event);
-  };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') isTyping = false;
     if (event.key === 'Backspace' || (event.key === 'Tab' && isTyping)) changeLevel(field, event);
   };
-  field.addEventListener('beforeinput', onInput, options);
+  field.addEventListener('input', () => (isTyping = true), options);
   field.addEventListener('keydown', onKey, options);
   field.addEventListener('blur', () => (isTyping = false), options);
   return () => listening.abort();
