@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Progress } from './Progress.ts';
-import { mergeProgress } from './Progress.ts';
+import { idsOf, mergeProgress } from './Progress.ts';
 
 const NONE: Progress = { name: '', done: [], helped: [], exams: [], seen: [], guesses: {} };
 
@@ -10,15 +10,13 @@ describe('imported progress', () => {
     expect(mergeProgress(NONE, { name: 'Jun' }).name).toBe('Jun');
   });
 
-  it('gives its id only to a learner of its name who has done nothing here', () => {
-    const idAfter = (own: Partial<Progress>, name: string) =>
-      mergeProgress({ ...NONE, id: 'own', ...own }, { id: 'file', name }).id;
-    expect([idAfter({}, 'Jun'), idAfter({ name: 'Jun' }, 'Jun')]).toEqual(['file', 'file']);
-    expect([
-      idAfter({}, ''),
-      idAfter({ name: 'Mina' }, 'Jun'),
-      idAfter({ done: ['l.a'] }, 'Jun'),
-    ]).toEqual(['own', 'own', 'own']);
+  it('gives its id to a learner who has done nothing here and has no other name, and keeps both ids', () => {
+    const idsAfter = (own: Partial<Progress>, name: string) =>
+      idsOf(mergeProgress({ ...NONE, id: 'own', ...own }, { id: 'file', name })).join();
+    for (const own of [{}, { name: 'Jun' }])
+      for (const name of ['', 'Jun']) expect(idsAfter(own, name)).toBe('file,own');
+    for (const own of [{ name: 'Mina' }, { done: ['l.a'] }])
+      expect(idsAfter(own, 'Jun')).toBe('own,file');
   });
 
   it('adds its tasks; one counts as helped until either side did it without help', () => {

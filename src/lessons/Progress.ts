@@ -128,7 +128,7 @@ function mergedEdition(own: Progress, given: Partial<Progress>): number | undefi
   return own.done.length > 0 && edition !== undefined ? own.edition : edition;
 }
 
-/** Returns the progress of both. Nothing that is done in either is lost. A learner who moves to a new browser keeps the id. */
+/** Returns the progress of both, with the tasks and IDs of either. A learner who moves to a new browser keeps the id. */
 export function mergeProgress(own: Progress, given: Partial<Progress>): Progress {
   const added = v.parse(PROGRESS, given);
   const both = [own, added];
@@ -136,9 +136,8 @@ export function mergeProgress(own: Progress, given: Partial<Progress>): Progress
   const unaided = new Set(both.flatMap((p) => p.done.filter((key) => !p.helped.includes(key))));
   const exams = new Map(both.flatMap((p) => p.exams).map((e) => [e.begun, e]));
   const name = own.name || added.name;
-  const isOwn = name !== '' && comparableName(name) === comparableName(added.name);
-  const id = (isOwn && own.done.length === 0 && added.id) || own.id;
-  const otherIds = new Set((isOwn ? both : [own]).flatMap(idsOf).filter((other) => other !== id));
+  const id = (own.done.length === 0 && !haveDifferentNames(own, added) && added.id) || own.id;
+  const otherIds = new Set(both.flatMap(idsOf).filter((other) => other !== id));
   return {
     ...added,
     ...own,

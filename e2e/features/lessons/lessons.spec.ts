@@ -263,6 +263,7 @@ test('an exam ends with its time, and is exported with the progress of the first
     buffer,
   });
   await byId(page, 'progress/add').click();
+  await expect(byId(page, 'notice/copy')).toContainText('are not in a progress file');
   await expect(byId(page, 'progress/chapter/proxy')).toContainText('1 of');
   await expect(result).toContainText('1 of 10 solved');
 });

@@ -289,6 +289,7 @@ test('without a database the page works as before @release', async ({ page, clus
     IDBFactory.prototype.open = () => {
       throw new DOMException('blocked', 'SecurityError');
     };
+    LockManager.prototype.query = () => Promise.reject(new DOMException('denied', 'SecurityError'));
   });
   await open(page, '/?lang=en&paused=1');
   await expect(cluster.node('worker-1')).toBeVisible();

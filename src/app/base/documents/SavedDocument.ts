@@ -105,15 +105,21 @@ interface KindActions {
   readonly isOpen?: (document: SavedDocument) => boolean;
   /** Makes what refers to a document follow it to another key. Returns a function that undoes this. */
   readonly move?: (from: string, to: string) => () => void;
-  /** The other three are for kinds whose current version is stored elsewhere. */
+  /** Returns a function that names the learner of a document, unless that is the current one. */
+  readonly owners?: (
+    all: readonly SavedDocument[],
+  ) => (document: SavedDocument) => string | undefined;
+  /** This and `remove` are for kinds whose current version is stored elsewhere. */
   readonly current?: () => NewDocument | undefined;
   /** Moves the current version to the trash, and returns that entry. */
   readonly remove?: () => SavedDocument | undefined;
-  /** Adds a version to the current one. */
-  readonly putBack?: (
-    document: SavedDocument,
-    courses?: CourseKeys,
-  ) => Promise<Restored> | Restored;
+  /** Restores a version from the trash, for kinds that cannot list it beside the current one. */
+  readonly putBack?: (document: SavedDocument) => Promise<Restored> | Restored;
+  /** Adds a backup's progress together with its lessons' folders. Resolves to the number of new ones. */
+  readonly addBackup?: (
+    documents: readonly SavedDocument[],
+    courses: CourseKeys,
+  ) => Promise<number>;
 }
 
 /** The actions of the kinds that have any. */

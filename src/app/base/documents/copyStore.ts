@@ -11,10 +11,17 @@ interface Notice {
     | 'switchedToUnnamed'
     | 'cleared'
     | 'progressAdded'
-    | 'otherLearner';
+    | 'newerFolder'
+    | 'newerFolders'
+    | 'otherLearner'
+    | 'unknownLearner';
   /** The title of a document, or the name of a learner. */
   readonly name: string;
+  /** A second sentence, about the files of writing lessons. */
+  readonly remark?: 'newerFiles' | 'noFiles' | undefined;
   readonly undo?: () => void;
+  /** What else the user can do, by the key of its label. */
+  readonly choices?: Readonly<Partial<Record<'switch' | 'merge' | 'backup', () => void>>>;
 }
 
 interface Copies {

@@ -8,6 +8,11 @@ let loading: Promise<void> | undefined;
 
 async function load(): Promise<void> {
   await readDocuments();
+  // Release 1.4.0 numbered the second version of a lesson's folder.
+  if (documentsOf('project').some(({ key }) => /-\d+$/.test(key))) {
+    const folders = await fetchLate(() => import('./projectFolders.ts')).catch(reportUnloaded);
+    folders?.reportOutdated(folders.keepNewestFolders());
+  }
   if (Object.values(FORMER_KEYS).every((key) => storage.read(key) === null)) return;
   const code = await fetchLate(() => import('./migrateDocuments.ts')).catch(reportUnloaded);
   await code?.migrateDocuments();

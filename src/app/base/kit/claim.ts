@@ -62,6 +62,7 @@ export async function hasOtherTabs(): Promise<boolean> {
 /** Returns visits that open tabs have. */
 export async function heldVisits(): Promise<ReadonlySet<string>> {
   if (!('locks' in navigator)) return new Set();
-  const { held = [] } = await navigator.locks.query();
+  // A browser that blocks site data also rejects this.
+  const { held = [] } = await navigator.locks.query().catch((): LockManagerSnapshot => ({}));
   return new Set(held.map((l) => (l.name ?? '').slice(nameOf('').length)));
 }

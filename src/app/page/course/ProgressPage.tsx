@@ -18,6 +18,7 @@ import { setProgress, showImported, useImported, useProgress } from '../curricul
 import { NO_PROGRESS } from '../curriculum/storedProgress.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Table } from '../../base/kit/Table.tsx';
+import { setWorkListOpen } from '../../base/stores/visitStore.ts';
 import { ExamResults } from './ExamResults.tsx';
 import { FileButton } from '../curriculum/FileButton.tsx';
 
@@ -69,15 +70,15 @@ function closeImported(): void {
 function ImportChoice({ own, imported }: { own: Progress; imported: Progress }) {
   const { t } = useTranslation('lessons');
   const isOther = haveDifferentNames(own, imported);
-  const mayBeOther = imported.name !== '' && mayBeOtherLearner(own, imported);
+  const mayBeOther = mayBeOtherLearner(own, imported);
   const names = { name: imported.name, own: own.name };
-  const choose = (take: (progress: Progress) => void) => (): void => {
-    take(imported);
+  const choose = (take: typeof addImportedProgress) => (): void => {
+    take(imported, 'file');
     closeImported();
   };
   return (
     <>
-      {isOther || mayBeOther ? (
+      {mayBeOther ? (
         <p className="course-lead" role="alert">
           {t(isOther ? 'progress.other' : 'progress.maybeOther', names)}
         </p>
@@ -85,21 +86,21 @@ function ImportChoice({ own, imported }: { own: Progress; imported: Progress }) 
         <p className="course-lead">{t('progress.apart')}</p>
       )}
       <div className="course-controls flex-wrap">
-        {(isOther || mayBeOther) && (
+        {mayBeOther && (
           <Button
             look={isOther ? 'primary' : 'outlined'}
             data-id="progress/switch"
             onClick={choose(switchLearner)}
           >
-            {t('progress.switch', names)}
+            {t(isOther ? 'progress.switch' : 'progress.switchToFile', names)}
           </Button>
         )}
         <Button
-          look={isOther ? 'outlined' : 'primary'}
+          look={mayBeOther ? 'outlined' : 'primary'}
           data-id="progress/add"
           onClick={choose(addImportedProgress)}
         >
-          {t(isOther ? 'progress.bothMine' : 'progress.add')}
+          {t(mayBeOther ? 'progress.bothMine' : 'progress.add')}
         </Button>
         <Button onClick={closeImported}>{t('close')}</Button>
       </div>
@@ -146,6 +147,12 @@ function OwnControls({ own }: { own: Progress }) {
           </Button>
         </p>
       )}
+      <p className="fine-print">
+        {t('progress.noFiles')}{' '}
+        <Button look="link" data-id="progress/backup" onClick={() => setWorkListOpen(true)}>
+          {t('progress.backup')}
+        </Button>
+      </p>
     </>
   );
 }

@@ -1,36 +1,17 @@
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
-import { withCourseKeys } from '../../../lessons/course/courseWork.ts';
 import { OWN } from '../../../lessons/course/Syllabus.ts';
-import { haveDifferentNames, idsOf } from '../../../lessons/Progress.ts';
-import { readProgress } from '../../../lessons/readProgress.ts';
-import { showNotice } from '../../base/documents/copyStore.ts';
-import { documentsOf, listTrash } from '../../base/documents/documents.ts';
+import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
-import type {
-  CourseKeys,
-  DocumentKinds,
-  Restored,
-  SavedDocument,
-} from '../../base/documents/SavedDocument.ts';
+import type { DocumentKinds, Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress } from '../curriculum/courseProgress.ts';
 import { rememberCourse, useCourseStore } from '../curriculum/courseStore.ts';
-import {
-  addImportedProgress,
-  mayBeOtherLearner,
-  switchLearner,
-} from '../curriculum/importProgress.ts';
-import {
-  addProgress,
-  keepProgressInTrash,
-  progressDocument,
-  trashProgress,
-  useProgress,
-} from '../curriculum/progress.ts';
-import { adoptProjects, copyProjects } from '../curriculum/projectOwners.ts';
+import { progressDocument, trashProgress } from '../curriculum/progress.ts';
+import { otherOwners, putFolderBack } from '../curriculum/projectOwners.ts';
+import { addBackup, putProgressBack } from '../curriculum/restoreProgress.ts';
 import { setStripOpen, useStripOpen } from '../recorder/stripOpen.ts';
 
 const loadCoursePage = () => fetchLate(() => import('../curriculum/coursePage.ts'));
@@ -113,32 +94,9 @@ function moveLecture(from: string, to: string): () => void {
   };
 }
 
-async function putProgressBack(document: SavedDocument, keys?: CourseKeys): Promise<Restored> {
-  const before = contentOf(progressDocument());
-  const read = readProgress(contentOf(document) ?? '');
-  if ('problems' in read) return { is: 'unchanged' };
-  const { courses: _, ...progress } = withCourseKeys(read.value, (key) => keys?.get(key));
-  const own = useProgress.getState();
-  const isOther = haveDifferentNames(own, progress);
-  if (!isOther && !mayBeOtherLearner(own, progress)) addProgress(progress);
-  else if (document.removed) switchLearner(progress);
-  else if (!isOther) addImportedProgress(progress);
-  else {
-    // A backup replaces nothing.
-    showNotice({ is: 'otherLearner', name: progress.name });
-    const text = contentOf(progressDocument(progress));
-    if ((await listTrash()).some((one) => contentOf(one) === text)) return { is: 'unchanged' };
-    keepProgressInTrash(progress, 'replaced');
-    return { is: 'changed' };
-  }
-  adoptProjects(idsOf(progress));
-  for (const [from, to] of keys ?? []) copyProjects(OWN + from, OWN + to);
-  return { is: contentOf(progressDocument()) === before ? 'unchanged' : 'changed' };
-}
-
 /** How each kind of document is opened, moved and restored. */
 export const DOCUMENT_ACTIONS: DocumentKinds = {
-  project: { open: openProject },
+  project: { open: openProject, owners: otherOwners, putBack: putFolderBack },
   lecture: { open: openLecture, move: moveLecture },
   course: { open: openCourse, move: moveCourse },
   experiment: { open: openExperiment },
@@ -150,5 +108,6 @@ export const DOCUMENT_ACTIONS: DocumentKinds = {
     current: progressDocument,
     remove: trashProgress,
     putBack: putProgressBack,
+    addBackup,
   },
 };

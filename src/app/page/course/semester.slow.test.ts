@@ -1,9 +1,10 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { classRows } from '../../../lessons/class/classRows.ts';
 import { classTable } from '../../../lessons/class/classTable.ts';
 import type { CourseFile } from '../../../lessons/course/CourseFile.ts';
 import { haveDifferentNames } from '../../../lessons/Progress.ts';
+import { readCourse } from '../../../lessons/readLesson.ts';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 import { sweep } from '../../../testing/sweep.ts';
 import type { TextFile } from './openFiles.ts';
@@ -31,6 +32,7 @@ async function newComputer() {
     ...(await import('../../base/documents/importDocuments.ts')),
     ...(await import('../../panels/keep/backup/makeBackup.ts')),
     ...(await import('../../panels/keep/backup/restoreBackup.ts')),
+    ...(await import('../curriculum/catalogue.ts')),
     ...(await import('../curriculum/courseFiles.ts')),
     ...(await import('../curriculum/coursePage.ts')),
     ...(await import('../curriculum/courses.ts')),
@@ -38,6 +40,7 @@ async function newComputer() {
     ...(await import('../curriculum/progress.ts')),
     ...(await import('../curriculum/progressFile.ts')),
     ...(await import('../lectures/class/courseLink.ts')),
+    ...(await import('../lessons/project/savedProject.ts')),
     ...(await import('./class/classStore.ts')),
     ...(await import('./documentKinds.ts')),
     ...(await import('./openFiles.ts')),
@@ -202,6 +205,138 @@ it.each(SEEDS)('Class shows exactly what each student handed in: semester %i', a
   }
   expect(teacher().titles()).toEqual([`cloud: Week ${links.length}`]);
 });
+
+const SHOP = ['pod', 'deployment', 'service', 'config'];
+
+/** What a student wrote in a lesson. It is also the text of the file, and a task in their progress. */
+interface Writing {
+  readonly student: string;
+  readonly lesson: string;
+  readonly day: number;
+}
+
+/** A backup, or a computer: the files that have reached it, and the tasks in its current progress. */
+interface Carried {
+  readonly writings: readonly Writing[];
+  readonly done: readonly string[];
+}
+
+const textOf = ({ student, lesson, day }: Writing): string => `${student}.${lesson}-${day}`;
+const doneIn = (browser: Browser): readonly string[] => browser.useProgress.getState().done;
+
+async function computerWithShop() {
+  const computer = await newComputer();
+  const tasks = [{ id: 'a', text: 'a', check: [{ get: 'pods' }] }];
+  const lessons = SHOP.map((id, n) => [
+    n,
+    JSON.stringify({ id, title: id, project: 'shop', tasks }),
+  ]);
+  const read = readCourse(Object.fromEntries(lessons));
+  if ('problems' in read) throw new Error(JSON.stringify(read));
+  computer().listBuiltInCourses([{ ...read.value, id: 'shop' }]);
+  return { computer, student: '', writings: [] as Writing[] };
+}
+
+/** Restores the student's last progress from the trash, if it has one. */
+async function restoreFromTrash(browser: Browser, student: string): Promise<boolean> {
+  const entry = (await browser.listTrash()).find(
+    ({ kind, files }) => kind === 'progress' && files[0]!.content.includes(`"${student}.`),
+  );
+  if (!entry) return false;
+  await browser.DOCUMENT_ACTIONS.progress!.putBack!(entry);
+  await browser.eraseFromTrash([entry.id]);
+  return true;
+}
+
+/** Restores a backup. Only a progress that has grown from the same one is merged without an answer. */
+async function bring(browser: Browser, file: Blob, { done }: Carried, answer?: 'merge' | 'switch') {
+  const before = doneIn(browser);
+  browser.dismissCopies();
+  await browser.restoreBackup(file);
+  const isRelated = done.some((task) => before.includes(task));
+  if (!isRelated && before.length > 0) expect(doneIn(browser), 'merged unasked').toEqual(before);
+  if (!isRelated && answer) browser.useCopies.getState().notice?.choices?.[answer]?.();
+  if (answer) expect(doneIn(browser)).toEqual(expect.arrayContaining([...done]));
+}
+
+/** Checks that each lesson begins with the student's own files, and with none older than their progress knows. */
+async function expectNewestFiles(browser: Browser, student: string, here: readonly Writing[]) {
+  const own = here.filter((one) => one.student === student);
+  const rank = (one?: Writing): number => (one ? SHOP.indexOf(one.lesson) * 100 + one.day : -1);
+  for (const [index, id] of SHOP.entries()) {
+    const stages = await browser.savedStages(browser.findLesson(id, 'shop')!, 0);
+    const earlier = own.filter(({ lesson }) => SHOP.indexOf(lesson) < index);
+    const known = earlier.filter((one) => doneIn(browser).includes(textOf(one)));
+    const least = Math.max(-1, ...known.map(rank));
+    const allowed = [undefined, ...earlier].filter((one) => rank(one) >= least);
+    expect(
+      allowed.map((one) => one && textOf(one)),
+      `${student} begins ${id}`,
+    ).toContain(stages?.[0]!['shop/web.yaml']);
+  }
+  expect(doneIn(browser).filter((task) => !task.startsWith(student))).toEqual([]);
+}
+
+const NAMINGS = {
+  'own names': (student: string) => student,
+  'no names': () => '',
+  'the same name': () => 'Kim',
+};
+
+const SEMESTERS = SEEDS.slice(0, sweep(20, 2)).flatMap((seed) =>
+  Object.entries(NAMINGS).map(([naming, nameOf]) => [naming, seed, nameOf] as const),
+);
+
+it.each(SEMESTERS)(
+  "a lesson begins with the student's newest files, with %s: semester %i",
+  async (_, seed, nameOf) => {
+    vi.useFakeTimers({ toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const prng = new Prng(seed);
+    const lab = await computerWithShop();
+    const homes = [await computerWithShop(), await computerWithShop()];
+    const backups: (Carried & { student: string; file: Blob })[] = [];
+    for (let day = 0; day < 24; day++) {
+      vi.setSystemTime(Date.UTC(2027, 2, day + 1));
+      const who = prng.int(2);
+      const [student, seat] = [NAMES[who]!, prng.chance(1, 2) ? lab : homes[who]!];
+      const browser = seat.computer();
+      const restore = async (backup: (typeof backups)[number], answer?: 'merge' | 'switch') => {
+        await bring(browser, backup.file, backup, answer);
+        seat.writings = [...new Set([...seat.writings, ...backup.writings])];
+      };
+      const own = backups.filter((backup) => backup.student === student);
+      const anyOwn = () => own[prng.chance(1, 2) ? own.length - 1 : prng.int(own.length)]!;
+      if (seat.student !== student) {
+        const way = prng.int(3);
+        if (way === 0 && own.length > 0) await restore(anyOwn(), 'switch');
+        else if (way === 2 || !(await restoreFromTrash(browser, student))) browser.switchLearner();
+        seat.student = student;
+      }
+      for (let n = own.length > 0 ? prng.int(3) : 0; n > 0; n--) await restore(anyOwn(), 'merge');
+      const foreign = backups.findLast((backup) => backup.student !== student);
+      if (foreign && doneIn(browser).length > 0 && prng.chance(1, 5)) await restore(foreign);
+      await expectNewestFiles(browser, student, seat.writings);
+
+      const writing = { student, lesson: SHOP[prng.int(3)]!, day };
+      const entry = browser.findLesson(writing.lesson, 'shop')!;
+      const files = { 'shop/web.yaml': textOf(writing) };
+      browser.saveProject(entry, files, browser.savedFiles(entry) ?? {});
+      browser.addProgress({ done: [textOf(writing)] });
+      browser.setProgress({ name: nameOf(student) });
+      seat.writings = [...seat.writings, writing];
+      await browser.storeDocuments();
+      if (prng.chance(1, 4)) continue;
+      const { backup: file } = await browser.makeBackup();
+      backups.push({ student, file, writings: seat.writings, done: doneIn(browser) });
+    }
+    for (const { computer, writings } of [lab, ...homes]) {
+      const browser = computer();
+      const kept = JSON.stringify([doneIn(browser), await browser.listTrash()]);
+      expect(writings.map(textOf).filter((task) => !kept.includes(task))).toEqual([]);
+    }
+  },
+);
 
 it('replaces only an unedited import without asking, and can undo that', async () => {
   const [teacher, student] = [await newComputer(), await newComputer()];

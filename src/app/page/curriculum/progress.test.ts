@@ -41,8 +41,8 @@ it('moves the progress to the trash when an older tab starts over for someone el
   const { local } = stubBrowserStorage();
   const tab = await newTab();
   tab.addProgress({ name: 'Mina', seen: ['lecture/a'] });
-  local.set('kubarium.progress.1', '{"id":"next"}');
-  tab.setProgress({ name: 'Jun' });
+  local.set('kubarium.progress.1', '{"id":"next","name":"Mina"}');
+  tab.setProgress({ name: 'Mina Lee' });
   expect(tab.useProgress.getState()).toMatchObject({ id: 'next', seen: [] });
   expect((await tab.listTrash())[0]!.files[0]!.content).toContain('lecture/a');
 });

@@ -97,7 +97,9 @@ export function recordFirstGuess(key: string, chosen: string | undefined, result
 export function progressDocument(progress = useProgress.getState()): NewDocument | undefined {
   const { name, done, exams, seen, guesses } = progress;
   // Written files belong to the progress's ID, which must travel with them.
-  const projects = documentsOf('project').filter(({ key }) => key.startsWith(`${progress.id}/`));
+  const projects = documentsOf('project').filter(({ key }) =>
+    idsOf(progress).some((id) => key.startsWith(`${id}/`)),
+  );
   const lists = [done, exams, seen, Object.keys(guesses), projects];
   if (name === '' && lists.every((list) => list.length === 0)) return undefined;
   const text = writeProgress(v.parse(PROGRESS, progress));

@@ -1,39 +1,37 @@
-import {
-  clearCurrent,
-  deleteDocument,
-  documentsOf,
-  findDocument,
-  setCurrent,
-} from '../../base/documents/documents.ts';
-import { isOfCurrentLearner, useProgress } from './progress.ts';
+import { idsOf } from '../../../lessons/Progress.ts';
+import { readProgress } from '../../../lessons/readProgress.ts';
+import { showNotice } from '../../base/documents/copyStore.ts';
+import { documentsOf, newVersion } from '../../base/documents/documents.ts';
+import { contentOf } from '../../base/documents/kinds.ts';
+import { exchangeFolder, ownerOf, withLessonKey } from '../../base/documents/projectFolders.ts';
+import type { Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';
+import { isOfCurrentLearner } from './progress.ts';
 
-// The key of a project's document is `LEARNER/COURSE/LESSON/FOLDER`.
+const isOwn = (folder: SavedDocument): boolean => isOfCurrentLearner({ learner: ownerOf(folder) });
 
-/** Gives a course under its new key the folders that it lacks. They stay under the old one too, for Undo. */
-export function copyProjects(from: string, course: string): void {
-  for (const document of documentsOf('project')) {
-    const key = document.key.replace(`/${from}/`, `/${course}/`);
-    if (!findDocument('project', key)) setCurrent({ ...document, key });
+/** Returns a function that names the learner of a folder: '' if no name is known, and undefined for the current one. */
+export function otherOwners(documents: readonly SavedDocument[]) {
+  const names = new Map<string, string>();
+  const hasOthers = documents.some((one) => one.kind === 'project' && !isOwn(one));
+  for (const document of hasOthers ? documents.toReversed() : []) {
+    const read = document.kind === 'progress' && readProgress(contentOf(document) ?? '');
+    if (read && 'value' in read && read.value.name !== '')
+      for (const id of idsOf(read.value)) names.set(id, read.value.name);
   }
+  return (folder: SavedDocument): string | undefined =>
+    isOwn(folder) ? undefined : (names.get(ownerOf(folder)) ?? '');
 }
 
-/**
- * Gives the learner the folders of a progress that was added to theirs. Of two from one lesson, an older
- * one of theirs goes to the trash. Returns a function that undoes this.
- */
-export function adoptProjects(ids: readonly string[]): () => void {
-  const undos = documentsOf('project').flatMap((document) => {
-    const [learner = '', ...rest] = document.key.split('/');
-    if (!ids.includes(learner) || isOfCurrentLearner({ learner })) return [];
-    const key = [useProgress.getState().id, ...rest].join('/');
-    const own = findDocument('project', key);
-    if (own && own.at > document.at) return [];
-    clearCurrent(document);
-    setCurrent({ ...document, key });
-    return () => {
-      deleteDocument('project', key);
-      for (const before of [own, document]) if (before) setCurrent(before);
-    };
-  });
-  return () => undos.forEach((undo) => undo());
+/** Restores a folder from the trash in place of the one that its lesson has, and offers to undo that. */
+export function putFolderBack(trashed: SavedDocument): Restored {
+  const folder = withLessonKey(trashed);
+  const lessonOf = (one: SavedDocument): string =>
+    isOwn(one) ? one.key.slice(ownerOf(one).length) : one.key;
+  const current = documentsOf('project').findLast((one) => lessonOf(one) === lessonOf(folder));
+  // The learner has chosen this version, so it must also be the newest on their other computers.
+  const chosen = current ? { ...folder, at: newVersion(folder).at } : folder;
+  const replaced = exchangeFolder(chosen, current?.key ?? folder.key);
+  const undo = (): void => void exchangeFolder(replaced!, folder.key);
+  if (replaced) showNotice({ is: 'replaced', name: replaced.name, undo });
+  return { is: 'changed' };
 }

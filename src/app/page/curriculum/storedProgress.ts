@@ -29,10 +29,7 @@ export function readStoredProgress(): { progress: Progress; displaced?: Progress
   if (rest === undefined && done.includes('proxy.nftables')) done.push('proxy.userspace');
   const shared = { ...parsed(rest), done };
   const whole = parsed(storage.readJson(WHOLE_KEY));
-  const isSameLearner =
-    shared.id === undefined ||
-    shareAnId(shared, whole) ||
-    (shared.name !== '' && shared.name === whole.name);
+  const isSameLearner = shared.id === undefined || shareAnId(shared, whole);
   if (!isSameLearner) return { progress: shared, displaced: whole };
   const merged = mergeProgress({ ...whole, id: whole.id ?? shared.id }, shared);
   const latest = { name: shared.name || whole.name, place: shared.place ?? whole.place };

@@ -1,6 +1,6 @@
 import { OWN } from '../../../lessons/course/Syllabus.ts';
+import { copyProjects } from '../../base/documents/projectFolders.ts';
 import { renameOpenCourse } from './playerStore.ts';
-import { copyProjects } from '../curriculum/projectOwners.ts';
 import { moveUnfinished } from './unfinished.ts';
 
 /** Keeps the open lesson, the unfinished ones and the written files with a course that now has another key. */

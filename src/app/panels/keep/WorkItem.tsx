@@ -30,7 +30,7 @@ export function entryName({ name, kind }: WorkEntry): string {
 }
 
 function Details({ entry }: Pick<Props, 'entry'>) {
-  const { kind, at, contents, slides, copy, openIn, removed, error, choose } = entry;
+  const { kind, at, contents, slides, copy, owner, openIn, removed, error, choose } = entry;
   const { t, i18n } = useTranslation('keep');
   if (kind === 'unreadable') return <small>{error ?? t('item.corrupted')}</small>;
   const when = removed
@@ -41,6 +41,7 @@ function Details({ entry }: Pick<Props, 'entry'>) {
     return count !== undefined && t(`item.${what}`, { count });
   });
   const details = [
+    owner !== undefined && t(owner ? 'item.owner' : 'item.otherOwner', { name: owner }),
     ...when,
     ...counts,
     slides !== undefined && t('item.slides', { count: slides }),

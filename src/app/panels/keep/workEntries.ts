@@ -40,6 +40,8 @@ export interface WorkEntry {
   readonly slides?: number | undefined;
   /** Its number among the copies of a document. */
   readonly copy?: string | undefined;
+  /** The name of its learner, or '' without one, if that is not the current learner. */
+  readonly owner?: string | undefined;
   /** Why the browser could not read it. */
   readonly error?: string | undefined;
   readonly openIn?: ListedWork['openIn'];
@@ -137,9 +139,13 @@ export async function listEntries(): Promise<readonly WorkEntry[]> {
     listWork(),
     listDeletedWork(),
   ]);
+  const ownerOf = kinds.project?.owners?.(documents);
   return [
     ...clusters.flat().map(clusterEntry),
-    ...documents.toReversed().map((document) => documentEntry(document, kinds)),
+    ...documents.toReversed().map((document) => ({
+      ...documentEntry(document, kinds),
+      owner: document.kind === 'project' ? ownerOf?.(document) : undefined,
+    })),
     ...unreadableRecords().map(unreadableEntry),
   ];
 }

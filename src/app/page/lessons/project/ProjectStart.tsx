@@ -20,6 +20,8 @@ import { currentAttempt, dismissStartFailure, openLesson } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { resetToReference } from '../resetTask.ts';
 import { keepingFocus } from '../task/keepingFocus.ts';
+import type { UnusedReason } from './keepProject.ts';
+import { preferOpenProject, useUnusedFiles } from './keepProject.ts';
 import { carriedFiles, hasNewerStart, savedFiles } from './savedProject.ts';
 import './project.css';
 
@@ -45,20 +47,41 @@ function Reason({ lesson, failure }: { lesson: Lesson; failure: StartFailure }) 
   );
 }
 
+function UnusedFiles({ entry, reason }: { entry: Entry; reason: UnusedReason }) {
+  const { t } = useTranslation('project');
+  const open = (): void => setProjectFiles(PORT.files, entry.lesson.project!, savedFiles(entry)!);
+  return (
+    <div className="project-note" role="alert" data-id="lesson/unused-files">
+      {t(`unused.${reason}`)}
+      <div className="flex-wrap">
+        {(reason === 'replaced' || reason === 'different') && (
+          <Button size="small" onClick={() => void keepingFocus(open)}>
+            {t('unused.open')}
+          </Button>
+        )}
+        <Button size="small" onClick={() => void keepingFocus(preferOpenProject)}>
+          {t('unused.use')}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
 interface Props {
   readonly entry: Entry;
   readonly status: TaskStatus;
   readonly onDownload: () => void;
 }
 
-/** Says which files a writing lesson has begun with, if that could surprise the learner. */
+/** Says which files a writing lesson has begun with, or the next one will, if that could surprise the learner. */
 export function ProjectStart({ entry, status, onDownload }: Props) {
   const { t } = useTranslation('project');
   const { t: lessonText } = useTranslation('lessons');
   const { startFailure, undoReset } = usePlayer();
+  const unused = useUnusedFiles();
   const { lesson } = entry;
-  if (status.phase !== 'open') return null;
-  if (startFailure && status.index === 0) {
+  const isOpen = status.phase === 'open';
+  if (isOpen && startFailure && status.index === 0) {
     return (
       <div className="project-note" role="alert" data-id="lesson/start-failure">
         <b>{t('rejection' in startFailure ? 'rejected' : 'unmet')}</b>
@@ -76,6 +99,8 @@ export function ProjectStart({ entry, status, onDownload }: Props) {
       </div>
     );
   }
+  if (unused) return <UnusedFiles entry={entry} reason={unused} />;
+  if (!isOpen) return null;
   const offer = (name: 'openEarlier' | 'restart', action: () => unknown) => (
     <div className="project-note">
       {t(`${name}.about`)}

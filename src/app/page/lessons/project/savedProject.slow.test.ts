@@ -1,5 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { Attempt } from '../../../../lessons/Attempt.ts';
+import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
+import { unusedId } from '../../../../lessons/class/unusedId.ts';
 import { readCourse } from '../../../../lessons/readLesson.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
@@ -41,57 +42,73 @@ async function loadPage() {
     ...(await import('../../curriculum/progress.ts')),
     ...(await import('../playerStore.ts')),
     ...(await import('./keepProject.ts')),
+    ...(await import('../../../base/documents/copyStore.ts')),
+    ...(await import('../../../base/documents/loadDocuments.ts')),
+    ...(await import('../../../base/documents/projectFolders.ts')),
     ...(await import('../../curriculum/projectOwners.ts')),
+    ...(await import('../../curriculum/restoreProgress.ts')),
     ...(await import('./savedProject.ts')),
   };
   const read = readCourse(Object.fromEntries(['a', 'b', 'c'].map((id) => [id, lessonFile(id)])));
   if ('problems' in read) throw new Error(JSON.stringify(read));
   page.listBuiltInCourses(['one', 'other'].map((id) => ({ ...read.value, id })));
-  const write = (id: string, text: string, from = 'reference'): void => {
+  await page.loadDocuments();
+  const open = async (id: string, from = 'reference'): Promise<void> => {
     const entry = page.findLesson(id, 'one')!;
     page.beginAttempt(entry);
     page.writeFile('shop/web.yaml', from);
-    page.keepProject({
-      lesson: entry.lesson,
-      records: [],
-    } as unknown as Attempt);
+    page.keepProject({ lesson: entry.lesson, records: [] } as unknown as Attempt);
+    await page.loadDocuments();
+  };
+  const type = (text: string): void => {
+    page.writeFile('shop/web.yaml', text);
+    page.saveOpenProject();
+  };
+  const write = async (id: string, text: string, from?: string): Promise<void> => {
+    await open(id, from);
     page.writeFile('shop/web.yaml', text);
     page.stopKeepingProject();
   };
+  const backup = () => [...page.documentsOf('project'), page.newVersion(page.progressDocument()!)];
+  const trashed = async () =>
+    (await page.listTrash()).flatMap(({ kind, files }) =>
+      kind === 'project' ? files[0]!.content : [],
+    );
+  const notice = () => page.useCopies.getState().notice;
   const start = (id: string, course = 'one', task = 0) =>
     page.savedStages(page.findLesson(id, course)!, task);
-  return { ...page, write, start };
+  return { ...page, open, type, write, start, backup, trashed, notice };
 }
 
 it('carries the files of the nearest earlier lesson in which the learner wrote, also after a restart', async () => {
   const before = await loadPage();
-  before.write('a', 'first');
-  before.write('b', 'reference');
-  before.write('c', 'third');
+  await before.write('a', 'first');
+  await before.write('b', 'reference');
+  await before.write('c', 'third');
   await before.storeDocuments();
   const page = await loadPage();
   expect(await page.start('a')).toBeUndefined();
   expect(await page.start('c')).toEqual([folder('first')]);
   expect(await page.start('c', 'one', 1)).toEqual([folder('first'), folder('third')]);
   expect(page.courseProjects(page.findLesson('b')!).get('shop')).toEqual(folder('third'));
-  page.write('b', 'second');
-  page.write('a', 'again');
+  await page.write('b', 'second');
+  await page.write('a', 'again');
   expect(await page.start('c')).toEqual([folder('second')]);
   expect((await page.listTrash()).map(({ files }) => files[0]!.content)).toEqual(['first']);
 }, 60_000);
 
 it('keeps a result when an older tab is closed, or when its finished lesson is begun again', async () => {
   const page = await loadPage();
-  page.write('a', 'finished');
-  page.write('a', 'older', 'older');
+  await page.write('a', 'finished');
+  await page.write('a', 'older', 'older');
   page.addProgress({ done: ['a.a'] });
-  page.write('a', 'one key');
+  await page.write('a', 'one key');
   expect(await page.start('b')).toEqual([folder('finished')]);
 }, 60_000);
 
 it('gives them to no other course, embed or learner', async () => {
   const page = await loadPage();
-  page.write('a', 'mine');
+  await page.write('a', 'mine');
   expect(await page.start('b', 'other')).toBeUndefined();
   host.isBlock = true;
   expect(await page.start('b')).toBeUndefined();
@@ -99,17 +116,17 @@ it('gives them to no other course, embed or learner', async () => {
   const progress = page.useProgress.getState();
   page.trashProgress();
   expect(await page.start('b')).toBeUndefined();
-  page.write('a', 'theirs');
+  await page.write('a', 'theirs');
   page.trashProgress(progress);
   expect(await page.start('b')).toEqual([folder('mine')]);
 }, 60_000);
 
 it('takes the newer files along with an imported progress', async () => {
   const page = await loadPage();
-  page.write('a', 'begun');
+  await page.write('a', 'begun');
   const school = page.useProgress.getState();
   page.trashProgress();
-  page.write('a', 'finished');
+  await page.write('a', 'finished');
   const home = page.useProgress.getState();
   page.trashProgress(school);
   (await import('../../curriculum/importProgress.ts')).addImportedProgress(home);
@@ -118,17 +135,127 @@ it('takes the newer files along with an imported progress', async () => {
 
 it('carries the files of a backup without a finished task, and follows a course to another key', async () => {
   const before = await loadPage();
-  before.write('a', 'mine');
+  await before.write('a', 'mine');
   await before.storeDocuments();
   newBrowser();
   const page = await loadPage();
   expect(await page.start('b')).toBeUndefined();
-  await (
-    await import('../../../base/documents/importDocuments.ts')
-  ).mergeDocuments(before.documentsOf('project'));
+  await page.addBackup(before.documentsOf('project'), new Map());
   expect(await page.start('b')).toBeUndefined();
-  const { DOCUMENT_ACTIONS } = await import('../../course/documentKinds.ts');
-  await DOCUMENT_ACTIONS.progress!.putBack!(page.newVersion(before.progressDocument()!));
+  await page.addBackup(before.backup(), new Map());
   page.copyProjects('one', 'other');
   expect(await page.start('b', 'other')).toEqual([folder('mine')]);
+  await page.write('a', 'later');
+  page.copyProjects('one', 'other');
+  expect(await page.start('b', 'other')).toEqual([folder('later')]);
+}, 60_000);
+
+it('uses the newer of two backups in either order, and the older after Undo or from the trash', async () => {
+  const home = await loadPage();
+  await home.write('a', 'older');
+  const older = home.backup();
+  await home.write('a', 'newer', 'older');
+  const newer = home.backup();
+  await home.storeDocuments();
+  for (const order of [
+    [older, newer],
+    [newer, older],
+  ]) {
+    newBrowser();
+    const page = await loadPage();
+    const state = async () => [await page.start('b'), await page.trashed()];
+    const added = [];
+    for (const backup of [...order, ...order]) added.push(await page.addBackup(backup, new Map()));
+    expect(added).toEqual([2, 1, 0, 0]);
+    expect(await state()).toEqual([[folder('newer')], ['older']]);
+    page.notice()!.undo!();
+    expect(await state()).toEqual([[folder('older')], ['newer']]);
+    page.putFolderBack((await page.listTrash())[0]!);
+    expect(await state()).toEqual([[folder('newer')], ['older']]);
+    page.notice()!.undo!();
+    expect(await state()).toEqual([[folder('older')], ['newer']]);
+    await page.storeDocuments();
+  }
+}, 60_000);
+
+it.each(['unanswered', 'Keep both'])(
+  'finds the newer folder that release 1.4.0 numbered: %s',
+  async (answer) => {
+    const before = await loadPage();
+    // The numbered key is cut before the lesson's ID.
+    before.setProgress({ id: '1'.repeat(54) });
+    await before.write('a', 'older');
+    await before.write('c', 'third');
+    const [first] = before.documentsOf('project');
+    before.setCurrent({
+      ...before.newVersion(first!),
+      key: unusedId(first!.key, [first!.key]),
+      copyOf: answer === 'unanswered' ? first!.key : undefined,
+      files: [{ name: 'shop/web.yaml', content: 'newer' }],
+    });
+    await before.storeDocuments();
+    const page = await loadPage();
+    expect([await page.start('b'), await page.trashed()]).toEqual([[folder('newer')], ['older']]);
+    expect(page.documentsOf('project')).toHaveLength(2);
+    expect(page.notice()).toMatchObject({ is: 'newerFolder', name: 'shop · a' });
+  },
+  60_000,
+);
+
+it('switches to a progress from the trash, merges it by choice, and says whose each folder is', async () => {
+  const page = await loadPage();
+  const owners = async () => {
+    const all = [...page.documentsOf('project'), ...(await page.listTrash())];
+    return page.documentsOf('project').map(page.otherOwners(all));
+  };
+  await page.write('a', 'first');
+  const first = page.trashProgress()!;
+  await page.write('a', 'second');
+  expect(await owners()).toEqual(['', undefined]);
+  page.setProgress({ name: 'Ben' });
+  page.putProgressBack(first);
+  expect([await page.start('b'), await owners()]).toEqual([[folder('first')], [undefined, 'Ben']]);
+  page.notice()!.choices!.merge!();
+  expect([await page.start('b'), await page.trashed()]).toEqual([[folder('second')], ['first']]);
+  page.notice()!.undo!();
+  expect([await page.start('b'), await owners()]).toEqual([[folder('first')], [undefined, 'Ben']]);
+  expect(await page.trashed()).toEqual([]);
+}, 60_000);
+
+it('says in a tab why the next lesson will not use its files, and can use them after all', async () => {
+  const [one, other] = [await loadPage(), await loadPage()];
+  const reasons = async () => {
+    for (const tab of [one, other]) await tab.storeDocuments();
+    window.dispatchEvent(new Event('storage'));
+    for (const tab of [one, other]) await tab.readDocuments();
+    return [one, other].map((tab) => tab.useUnusedFiles.getState());
+  };
+  for (const tab of [one, other]) await tab.open('a');
+  one.type('one');
+  await reasons();
+  other.type('other');
+  expect(await reasons()).toEqual(['replaced', undefined]);
+  other.addProgress({ done: ['a.a'] });
+  await reasons();
+  one.type('one again');
+  expect(await reasons()).toEqual(['finished', undefined]);
+  one.preferOpenProject();
+  one.type('chosen');
+  expect(await reasons()).toEqual([undefined, 'finished']);
+  expect(await other.start('b')).toEqual([folder('chosen')]);
+  expect(await other.trashed()).toContain('other');
+  other.trashProgress();
+  await reasons();
+  one.type('of the last learner');
+  expect(await reasons()).toEqual(['otherLearner', 'otherLearner']);
+  expect(await other.start('b')).toBeUndefined();
+}, 60_000);
+
+it('says so when a lesson is continued with older files than those of a backup', async () => {
+  const page = await loadPage();
+  await page.write('a', 'from the lab');
+  await page.open('a', 'left at home');
+  expect(page.useUnusedFiles.getState()).toBeUndefined();
+  page.showStatus({ index: 0, phase: 'open', hasChanged: true } as TaskStatus);
+  expect(page.useUnusedFiles.getState()).toBe('different');
 }, 60_000);

@@ -64,14 +64,14 @@ async function restoreVisit({ row, files: listed, clusters }: VisitEntry): Promi
 
 async function restoreDocuments(documents: readonly SavedDocument[]): Promise<number> {
   const [kinds] = await Promise.all([loadDocumentKinds(), loadDocuments()]);
-  const outside = documents.filter(({ kind, removed }) => !removed && kinds[kind]?.putBack);
-  const merged = await mergeDocuments(documents.filter((one) => !outside.includes(one)));
+  const learners = documents.filter(
+    ({ kind, removed }) => !removed && (kind === 'progress' || kind === 'project'),
+  );
+  const merged = await mergeDocuments(documents.filter((one) => !learners.includes(one)));
   const courses = new Map(
     merged.moved.flatMap(([{ kind, key }, here]) => (kind === 'course' ? [[key, here]] : [])),
   );
-  let { added } = merged;
-  for (const document of outside)
-    if ((await kinds[document.kind]!.putBack!(document, courses)).is === 'changed') added++;
+  const added = merged.added + ((await kinds.progress?.addBackup?.(learners, courses)) ?? 0);
   if (!(await storeDocuments())) throw new BackupError('noStorage');
   return added;
 }

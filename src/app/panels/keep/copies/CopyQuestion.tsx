@@ -41,10 +41,15 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
     onAnswer?.();
     act();
   };
-  const undo = (): void => {
-    showNotice(undefined);
-    notice?.undo?.();
-  };
+  const choices = Object.entries({
+    ...(notice?.undo && { undo: notice.undo }),
+    ...notice?.choices,
+  });
+  const choose = (act: () => void) =>
+    answer(() => {
+      showNotice(undefined);
+      act();
+    });
   const original = copy && originalOf(copy)!;
   return (
     <div className={`copy-question flex-row ${isInline ? '' : 'toast'}`} data-id="notice/copy">
@@ -57,10 +62,15 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
                 original: named(original!.name),
               })}
           {!notice && copy!.kind === 'course' && ` ${t('separateProgress')}`}
+          {notice?.remark && ` ${t(notice.remark)}`}
         </p>
-        {notice?.undo && (
+        {choices.length > 0 && (
           <p className="flex-wrap">
-            <Button onClick={answer(undo)}>{t('undo')}</Button>
+            {choices.map(([label, act]) => (
+              <Button key={label} onClick={choose(act)}>
+                {t(label)}
+              </Button>
+            ))}
           </p>
         )}
         {!notice && (
