@@ -10,6 +10,8 @@ import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { slotOf } from '../../../base/documents/SavedDocument.ts';
 import './copyQuestion.css';
 
+const CHOICES = ['undo', 'switch', 'merge', 'backup'] as const;
+
 async function replace(copy: SavedDocument): Promise<void> {
   const kinds = await fetchClicked(handedIn().loadDocumentKinds);
   if (kinds) replaceOriginal(copy, kinds);
@@ -41,10 +43,8 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
     onAnswer?.();
     act();
   };
-  const choices = Object.entries({
-    ...(notice?.undo && { undo: notice.undo }),
-    ...notice?.choices,
-  });
+  const actions = { ...notice?.choices, undo: notice?.undo };
+  const choices = CHOICES.filter((choice) => actions[choice]);
   const choose = (act: () => void) =>
     answer(() => {
       showNotice(undefined);
@@ -66,9 +66,9 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
         </p>
         {choices.length > 0 && (
           <p className="flex-wrap">
-            {choices.map(([label, act]) => (
-              <Button key={label} onClick={choose(act)}>
-                {t(label)}
+            {choices.map((choice) => (
+              <Button key={choice} onClick={choose(actions[choice]!)}>
+                {t(choice)}
               </Button>
             ))}
           </p>
