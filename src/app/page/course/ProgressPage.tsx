@@ -147,7 +147,7 @@ function OwnControls({ own }: { own: Progress }) {
           </Button>
         </p>
       )}
-      <p className="fine-print">
+      <p className="course-controls fine-print">
         {t('progress.noFiles')}{' '}
         <Button look="link" data-id="progress/backup" onClick={() => setWorkListOpen(true)}>
           {t('progress.backup')}
