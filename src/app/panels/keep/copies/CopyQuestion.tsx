@@ -10,6 +10,8 @@ import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { slotOf } from '../../../base/documents/SavedDocument.ts';
 import './copyQuestion.css';
 
+const CHOICES = ['undo', 'switch', 'merge', 'backup'] as const;
+
 async function replace(copy: SavedDocument): Promise<void> {
   const kinds = await fetchClicked(handedIn().loadDocumentKinds);
   if (kinds) replaceOriginal(copy, kinds);
@@ -41,10 +43,13 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
     onAnswer?.();
     act();
   };
-  const undo = (): void => {
-    showNotice(undefined);
-    notice?.undo?.();
-  };
+  const actions = { ...notice?.choices, undo: notice?.undo };
+  const choices = CHOICES.filter((choice) => actions[choice]);
+  const choose = (act: () => void) =>
+    answer(() => {
+      showNotice(undefined);
+      act();
+    });
   const original = copy && originalOf(copy)!;
   return (
     <div className={`copy-question flex-row ${isInline ? '' : 'toast'}`} data-id="notice/copy">
@@ -57,10 +62,15 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
                 original: named(original!.name),
               })}
           {!notice && copy!.kind === 'course' && ` ${t('separateProgress')}`}
+          {notice?.remark && ` ${t(notice.remark)}`}
         </p>
-        {notice?.undo && (
+        {choices.length > 0 && (
           <p className="flex-wrap">
-            <Button onClick={answer(undo)}>{t('undo')}</Button>
+            {choices.map((choice) => (
+              <Button key={choice} onClick={choose(actions[choice]!)}>
+                {t(choice)}
+              </Button>
+            ))}
           </p>
         )}
         {!notice && (
