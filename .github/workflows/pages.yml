@@ -19,6 +19,9 @@ concurrency:
 jobs:
   test:
     if: ${{ !inputs.skip-tests }}
+    # The lockfile's Chromium, as in .ci/run. The runner's own changes with its image.
+    env:
+      PW_CHROMIUM: npm
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -36,6 +39,10 @@ jobs:
     env:
       KUBARIUM_SWEEPS: ${{ github.ref_type == 'tag' && 'all' || 'sample' }}
     runs-on: ubuntu-latest
+    # Debian with the browsers of .ci/run, and none of the runner's browsers, kubectl or Helm.
+    container:
+      image: node:22-bookworm
+      options: --init --shm-size=2g
     permissions:
       contents: read
     strategy:
@@ -49,11 +56,18 @@ jobs:
           - test:e2e -- --project=background
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - if: startsWith(matrix.part, 'test:e2e')
+        run: apt-get update && xargs -a .ci/packages apt-get install -y --no-install-recommends
+        env:
+          DEBIAN_FRONTEND: noninteractive
+      # With Go, the tests build the kubectl of the simulated version.
+      - if: startsWith(matrix.part, 'test:unit')
+        uses: actions/setup-go@v6
         with:
-          node-version: 22
-          cache: npm
-      - run: npm ci && npm run ${{ matrix.part }}
+          go-version: '1.26'
+          cache: false
+      # Firefox does not start as root in another user's home.
+      - run: export HOME=/root && npm ci && npm run ${{ matrix.part }}
 
   build:
     needs: [test, long]
