@@ -40,14 +40,18 @@ function checkNode() {
   process.exit(1);
 }
 
-/** Runs Vite without a shell. Its output goes to stderr, because `npm pack --json` uses stdout. */
+/** Runs a script without a shell. Its output goes to stderr, because `npm pack --json` uses stdout. */
+function run(script, ...args) {
+  const options = { cwd: ROOT, stdio: ['ignore', 2, 2] };
+  const { status } = spawnSync(process.execPath, [join(ROOT, script), ...args], options);
+  if (status !== 0) process.exit(status ?? 1);
+}
+
 function buildIfStale(output, ...flags) {
   if (lastChange(join(ROOT, output)) > sourcesChanged) return;
   checkNode();
-  const vite = join(ROOT, 'node_modules/vite/bin/vite.js');
-  const args = [vite, 'build', '--logLevel', 'warn', ...flags];
-  const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 2, 2] });
-  if (status !== 0) process.exit(status ?? 1);
+  run('src/build/checkBundler.mjs');
+  run('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn', ...flags);
 }
 
 buildIfStale('dist/page/index.html');
