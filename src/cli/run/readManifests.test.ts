@@ -7,7 +7,8 @@ import { cp949 } from '../../testing/savedForms.ts';
 import { readManifests } from './readManifests.ts';
 import { main } from './run.ts';
 
-const root = fs.mkdtempSync(join(tmpdir(), 'kubarium-run-'));
+// With a backslash in every path, as on Windows.
+const root = fs.mkdtempSync(join(tmpdir(), sep === '/' ? 'kubarium\\run-' : 'kubarium-run-'));
 afterAll(() => fs.rmSync(root, { recursive: true }));
 
 const MAP = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
@@ -26,7 +27,9 @@ async function run(folder: string, ...flags: string[]): Promise<readonly [number
   try {
     const code = await main([folder, '--for=20s', '--nodes=1', '--control-planes=1', ...flags]);
     const output = write.mock.calls.map(([text]) => String(text)).join('');
-    return [code, output.replaceAll(folder + sep, '')];
+    // JSON doubles the backslashes of Windows.
+    const inJson = JSON.stringify(folder + sep).slice(1, -1);
+    return [code, output.replaceAll(inJson, '').replaceAll(folder + sep, '')];
   } finally {
     write.mockRestore();
   }
@@ -72,6 +75,14 @@ it('refuses a value in another encoding, and a folder of only folders', async ()
   const folder = folderOf({ 'a/a.yaml': cp949(`${MAP}data: {k: 한}`), 'b/b.yaml': MAP });
   await expect(readManifests([folder])).rejects.toThrow('Skipped (a subfolder, which -R reads)');
   await expect(readManifests([join(folder, 'a')])).rejects.toThrow('a.yaml:4: not a text');
+});
+
+it('suggests the folder for a wildcard that no shell has expanded', async () => {
+  const folder = join(folderOf({ 'my shop/a.yaml': MAP }), 'my shop');
+  const read = (...names: string[]) => readManifests([join(folder, ...names)]);
+  await expect(read('*.yaml')).rejects.toThrow(`run: kubarium run "${folder}"`);
+  await expect(read('app-*', '?.yaml')).rejects.toThrow(`run: kubarium run -R "${folder}"`);
+  await expect(read('b.yaml')).rejects.toThrow(/no such file or folder$/);
 });
 
 it('refuses a broken link to a manifest', NEEDS_SYMBOLIC_LINKS, async () => {

@@ -1,6 +1,6 @@
 import type { Dirent } from 'node:fs';
 import { createReadStream, readdirSync, statSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
 import type { Downloads } from '../../download/Downloads.ts';
@@ -39,6 +39,8 @@ const SIDE_FILE = /^\.[#_]/;
 
 const URL_START = /^https?:\/\//;
 
+const WILDCARD = /[*?]/;
+
 const NO_MANIFEST: Readonly<Record<NoManifest, string>> = {
   compose: 'a Compose file, which kubarium convert reads',
   chart: 'part of a Helm chart; run the output of helm template',
@@ -70,10 +72,19 @@ function entriesIn(folder: string, recursive: boolean): readonly (string | Skipp
     });
 }
 
+/** The shells of Windows leave wildcards to the program. */
+function wildcardAdvice(path: string): string {
+  if (!WILDCARD.test(path)) return '';
+  const folder = dirname(`${path.split(WILDCARD)[0]}*`);
+  const flag = WILDCARD.test(dirname(path)) ? ' -R' : '';
+  const word = /\s/.test(folder) ? `"${folder}"` : folder;
+  return `\nkubarium does not expand wildcards. To read the whole folder, run: kubarium run${flag} ${word}`;
+}
+
 function entriesAt(path: string, recursive: boolean): readonly (string | Skipped)[] {
   if (path === '-' || URL_START.test(path)) return [path];
   const stats = statSync(path, { throwIfNoEntry: false });
-  if (!stats) throw new UsageError(`${path}: no such file or folder`);
+  if (!stats) throw new UsageError(`${path}: no such file or folder${wildcardAdvice(path)}`);
   if (!stats.isDirectory()) return [path];
   const entries = entriesIn(path, recursive);
   const skipped = entries.filter((entry) => typeof entry !== 'string');
