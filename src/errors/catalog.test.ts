@@ -27,6 +27,11 @@ it('takes "not found" for a missing object only if Kubernetes says it', () => {
   expect(recognizeError('services "shop" not found')?.id).toBe('missing');
 });
 
+it('names the field of a missing name', () => {
+  const field = expect.stringContaining('`metadata.name`');
+  expect(recognizeError('resource name may not be empty')).toMatchObject({ en: field, ko: field });
+});
+
 it("names the word at fault in the editor's advice", () => {
   const { en, ko } = manifestAdvice({ code: 'slip', params: { typed: '$&a', meant: 'data' } });
   expect(en).toContain('“$&a”');

@@ -101,7 +101,7 @@ export const YAML_ERRORS: ErrorTable = {
   emptyName: {
     message: 'resource name may not be empty',
     pattern: /resource name may not be empty|name or generateName is required/,
-    en: 'The object needs a `name`, indented below `metadata`.',
-    ko: '`metadata` 아래에 `name`을 들여써서 오브젝트의 이름을 정하세요.',
+    en: 'The object needs a name. In a manifest, set `metadata.name`: a `name`, indented below `metadata`.',
+    ko: '오브젝트에 이름이 없습니다. 매니페스트에서는 `metadata` 아래에 `name`을 들여써서 `metadata.name`을 지정하세요.',
   },
 };

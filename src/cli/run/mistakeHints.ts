@@ -27,6 +27,9 @@ export function mistakeHints(file: ManifestFile, applied: readonly AppliedFrom[]
   );
   return [
     ...odd.filter(({ code }) => code !== 'notText' && code !== 'command' && code !== 'utf16'),
-    ...mistakes.filter(({ code }) => !SAID_BY_KUBECTL.has(code)),
+    // Without a name, kubectl fails before the API server can say which field is missing.
+    ...mistakes.filter(
+      ({ code, params }) => !SAID_BY_KUBECTL.has(code) || params['key'] === 'metadata.name',
+    ),
   ].map((one) => ({ file: file.name, line: one.line, sentence: manifestAdvice(one).en }));
 }

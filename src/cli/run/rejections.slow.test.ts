@@ -55,6 +55,14 @@ it("[KC91] gives the editor's advice beside kubectl's message", async () => {
   expect(text).toContain('0.yaml:7: Hint: Move “image” 2 spaces to the left');
 });
 
+it('names `metadata.name` if it is missing or empty', async () => {
+  const forms = ['', 'metadata: {labels: {a: b}}', 'metadata:\n  name:', 'metadata: {name: ""}'];
+  const { hints } = await check(...forms.map((form) => `apiVersion: v1\nkind: Secret\n${form}\n`));
+  expect(hints.map(({ sentence }) => sentence)).toEqual(
+    forms.map(() => expect.stringContaining('“metadata.name”')),
+  );
+});
+
 it('gives one hint for each cause', async () => {
   const definition =
     'spec: {group: a.io, scope: Cluster, names: {kind: Site, plural: sites}, versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]}';

@@ -55,7 +55,11 @@ export function unmetRule(doc: ManifestDocument, kind: Kind, error: FieldError):
   if (isEmpty && isRequired && isWritable(kind, path)) {
     const absent = absentAt < 0 ? '' : namesIn(path.slice(absentAt)).join('.');
     const parent = namesIn(path.slice(0, absentAt)).at(-1) ?? kind.kind;
-    const params = { key: absent || key, parent };
+    // A manifest has many fields called `name`.
+    const isName = error.field === 'metadata.name';
+    const params = isName
+      ? { key: error.field, parent: kind.kind }
+      : { key: absent || key, parent };
     return { ...place, subject: 'missing', code: absent ? 'required' : 'empty', params };
   }
   const label = error.message.includes('does not match template') && unmatchedLabel(doc);

@@ -131,6 +131,16 @@ it.each([
   expect(list(text, { rejections })).toMatchObject([{ repair: { do: 'edit' } }]);
 });
 
+it.each(['metadata:\n  name:', 'metadata:\n  labels: { a: b }', ''])(
+  'names `metadata.name` once for %j, before and after Apply',
+  async (metadata) => {
+    const text = WEB.replace('metadata:\n  name: web', metadata);
+    const expected = [{ sentence: expect.stringContaining('`metadata.name`') as string }];
+    expect(list(text)).toMatchObject(expected);
+    expect(list(text, { rejections: await errorsOf(text) })).toMatchObject(expected);
+  },
+);
+
 it('keeps the message of an invalid value beside an update that cannot be decoded', async () => {
   const stored = WEB.replace('name: web', 'name: decoded');
   expect(await errorsOf(stored)).toEqual([]);
