@@ -42,8 +42,8 @@ chapters:
             ko: 블로그 수업의 끝에서 **내 파일 내려받기**를 누르세요.
           - en: Unzip the file, and open a terminal in the folder that contains `shop/` and `blog/`.
             ko: 압축을 풀고, `shop/`과 `blog/`가 들어 있는 폴더에서 터미널을 여세요.
-          - en: Install Docker, kubectl, and either kind or minikube.
-            ko: Docker와 kubectl을 설치하고, kind와 minikube 중 하나를 설치하세요.
+          - en: Install Docker, kubectl, and either kind or minikube. On Windows, run `wsl --update` first.
+            ko: Docker와 kubectl을 설치하고, kind와 minikube 중 하나를 설치하세요. Windows에서는 먼저 `wsl --update`를 실행하세요.
         reading:
           - text: { en: Install Docker, ko: Docker 설치 }
             url: https://docs.docker.com/get-started/get-docker/
@@ -100,13 +100,13 @@ chapters:
           en: The real pages look different from ours. The shop shows your message with podinfo’s mascot, and the blog has a WordPress installer that works. Its posts last only as long as the database’s container. A port-forward stays with one Pod, so start it again after a rollout.
           ko: 실제 페이지는 여기서 본 것과 다릅니다. 쇼핑몰에는 내 메시지와 함께 podinfo의 마스코트가 나오고, 블로그에서는 WordPress를 실제로 설치할 수 있습니다. 단, 데이터베이스 컨테이너가 사라지면 글도 사라집니다. 포트 포워딩은 Pod 1개에 연결되므로 롤아웃 뒤에는 다시 실행하세요.
         points:
-          - '`kubectl port-forward service/web 8080:80`'
-          - en: Open `http://localhost:8080`, and press Ctrl+C in the terminal when you are done.
-            ko: '`http://localhost:8080`을 열어 보고, 다 보았으면 터미널에서 Ctrl+C를 누르세요.'
+          - '`kubectl port-forward service/web 8081:80`'
+          - en: Open `http://localhost:8081`, and press Ctrl+C in the terminal when you are done.
+            ko: '`http://localhost:8081`을 열어 보고, 다 보았으면 터미널에서 Ctrl+C를 누르세요.'
           - '`kubectl apply -f blog/`'
-          - en: Once the blog’s Pods are ready, run this with your Service’s name and port, and open `http://localhost:8081`.
-            ko: 블로그의 Pod가 준비되면 내 Service의 이름과 포트로 다음 명령을 실행하고 `http://localhost:8081`을 여세요.
-          - '`kubectl port-forward service/blog 8081:80`'
+          - en: Once the blog’s Pods are ready, run this with your Service’s name and port, and open `http://localhost:8082`.
+            ko: 블로그의 Pod가 준비되면 내 Service의 이름과 포트로 다음 명령을 실행하고 `http://localhost:8082`를 여세요.
+          - '`kubectl port-forward service/blog 8082:80`'
 
       - id: no-controller
         kind: tour
@@ -129,8 +129,8 @@ chapters:
           en: Add a controller to kind or minikube
           ko: kind나 minikube에 컨트롤러를 추가합니다
         prose:
-          en: Use a second terminal, and leave it open. On Windows, open it as an administrator. On macOS, put `sudo` before `cloud-provider-kind`.
-          ko: 터미널을 하나 더 열어 실행하고 그대로 두세요. Windows에서는 터미널을 관리자 권한으로 열고, macOS에서는 `cloud-provider-kind` 앞에 `sudo`를 붙이세요.
+          en: Use a second terminal, and leave it open. On Windows, open it as an administrator. On macOS and in WSL, put `sudo` before `cloud-provider-kind`.
+          ko: 터미널을 하나 더 열어 실행하고 그대로 두세요. Windows에서는 터미널을 관리자 권한으로 열고, macOS와 WSL에서는 `cloud-provider-kind` 앞에 `sudo`를 붙이세요.
         points:
           - en: 'With kind, install and run cloud-provider-kind:'
             ko: kind에서는 cloud-provider-kind를 설치하고 실행하세요.
@@ -141,7 +141,7 @@ chapters:
           - '`minikube tunnel`'
         reading:
           - text: { en: Install cloud-provider-kind, ko: cloud-provider-kind 설치 }
-            url: https://github.com/kubernetes-sigs/cloud-provider-kind
+            url: https://github.com/kubernetes-sigs/cloud-provider-kind/releases
           - text: { en: Traefik on minikube, ko: minikube의 Traefik }
             url: https://minikube.sigs.k8s.io/docs/handbook/addons/traefik/
 

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import article from '../../../../scenarios/lectures/real-cluster.yaml?raw';
 import type { Translate } from '../../../base/kit/translate.ts';
+import en from './project.en.json';
+import ko from './project.ko.json';
 import { realClusterSteps } from './realClusterSteps.ts';
 
 const service = (name: string, port: unknown): string =>
@@ -29,9 +32,9 @@ function stepsFor(...texts: string[]): string {
 }
 
 it.each([
-  ['pod/web 8080:9898', [POD]],
-  ['service/web 8080:80', [service('web', 80), service('cart', 6379), POD]],
-  ['service/front 8080:81', [service('front', 81), service('web', 80), INGRESS]],
+  ['pod/web 8081:9898', [POD]],
+  ['service/web 8081:80', [service('web', 80), service('cart', 6379), POD]],
+  ['service/front 8081:81', [service('front', 81), service('web', 80), INGRESS]],
 ])('forwards %s, after checking the context', (target, texts) => {
   expect(stepsFor(...texts)).toMatch(
     new RegExp(`current-context.*apply -f shop/.*port-forward ${target}\n.*kind delete`, 's'),
@@ -41,6 +44,19 @@ it.each([
 it('explains only the kinds that the files have', () => {
   expect(stepsFor(INGRESS)).toContain('readme.Ingress');
   expect(stepsFor(POD)).not.toContain('readme.Ingress');
+});
+
+it.each(['`curl.exe`', '`sudo`', 'WSL', '`wsl --update`', 'cloud-provider-kind/releases'])(
+  'has the note with %s in both languages, as the article does',
+  (note) => {
+    for (const text of [article, JSON.stringify(en), JSON.stringify(ko)])
+      expect(text).toContain(note);
+  },
+);
+
+it('forwards the same port as the article, and not that of `minikube tunnel`', () => {
+  expect(article).toContain(/kubectl port-forward .*/.exec(stepsFor(service('web', 80)))![0]);
+  expect(article).not.toContain('8080');
 });
 
 it('warns of two objects with one name', () => {

@@ -3,7 +3,8 @@ import type { ProjectFiles } from '../../../../lessons/project.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 
-const FIRST_LOCAL_PORT = 8080;
+/** `minikube tunnel` takes 8080 for the dashboard of Traefik. */
+const FIRST_LOCAL_PORT = 8081;
 
 /** What a kind needs on a real cluster. */
 const DIFFERENT = ['Ingress', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'Secret'] as const;
