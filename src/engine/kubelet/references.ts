@@ -1,7 +1,6 @@
 import type { Container, Volume } from '../api/core/pod/containerFields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import { base64Decode } from '../../go/base64.ts';
-import { fromBytes } from '../shell/text/bytes.ts';
+import { base64Text } from '../shell/text/base64Text.ts';
 
 /** A ConfigMap, Secret or claim that a Pod names. */
 export interface Reference {
@@ -63,10 +62,7 @@ export function isTokenVolume(v: Volume): boolean {
 }
 
 function decoded(data: Readonly<Record<string, string>>): (readonly [string, string])[] {
-  return Object.entries(data).map(([key, value]) => [
-    key,
-    fromBytes(Uint8Array.from(base64Decode(value), (c) => c.charCodeAt(0))),
-  ]);
+  return Object.entries(data).map(([key, value]) => [key, base64Text(value)]);
 }
 
 /** Returns the values of a ConfigMap or Secret. Only volumes include a ConfigMap's `binaryData`. */

@@ -1,7 +1,18 @@
 blog:
   right:
     a host with its port: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db:3306' } }
+    the full host name:
+      { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.default.svc.cluster.local' } }
   wrong:
+    another name for the user: { edit: blog/blog.yaml, replace: { DB_USER: DB_USERNAME } }
+    another name for the password: { edit: blog/blog.yaml, replace: { DB_PASSWORD: DB_PASS } }
+    another name for the database:
+      - edit: blog/blog.yaml
+        replace: { 'env:': "env:\n            - { name: WORDPRESS_DB_DATABASE, value: blog }" }
+      - "sed -i 's/value: wordpress/value: blog/' blog/db.yaml && kubectl apply -f blog/"
+    a URL: { edit: blog/blog.yaml, replace: { 'value: db': 'value: mysql://db:3306' } }
+    a misspelled namespace: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.defualt' } }
+    a host outside: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.example.com' } }
     a database from a command:
       - { edit: blog/db.yaml, replace: { 'spec:': "spec:\n  replicas: 0" } }
       - kubectl run db -l app=db --image=mariadb:12.3 --env=MARIADB_USER=blog --env=MARIADB_PASSWORD=practice-only --env=MARIADB_DATABASE=wordpress --env=MARIADB_RANDOM_ROOT_PASSWORD=1

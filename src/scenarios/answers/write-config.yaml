@@ -25,5 +25,9 @@ cart:
       { edit: shop/web.yaml, replace: { '@cart': '@cart.default.svc.cluster.local' } }
   wrong:
     the password spelled out: { edit: shop/web.yaml, replace: { $(PASSWORD): practice-only } }
+    a password in Hangul:
+      - sed -i s/practice-only/비밀번호/ shop/config.yaml
+      - kubectl apply -f shop/ && kubectl rollout restart deployment cart
+      - { edit: shop/web.yaml, replace: {} }
     braces: { edit: shop/web.yaml, replace: { $(PASSWORD): '${PASSWORD}' } }
     another port: { edit: shop/web.yaml, replace: { 'cart:6379': 'cart:80' } }

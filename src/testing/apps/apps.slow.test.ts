@@ -27,6 +27,11 @@ async function check(request: string) {
   return evaluate({ request }, { order, scene, vars: {}, commandsBefore: 0, signal });
 }
 
+const setCartPassword = (password: string) =>
+  change(
+    `kubectl patch secret cart -p '${JSON.stringify({ stringData: { password } })}' && kubectl rollout restart deploy cart web`,
+  );
+
 const problems = async () => (await world.order({ ask: 'problems' })).map(({ id }) => id);
 
 beforeAll(() => {
@@ -70,6 +75,33 @@ it('the cart survives its Pod, and needs the right password', async () => {
   expect(await problems()).toEqual(['login-fails']);
 });
 
+it.each([
+  ['열려라참깨', 'has a character that breaks the URL'],
+  ['pass^word', 'has a character that breaks the URL'],
+  ['100%safe', 'has a character that breaks the URL'],
+  ['12/ab cd', 'has a character that breaks the URL'],
+  ['100%able', 'rejects the password'],
+])(
+  'the cart rejects writes with the password %s, and its Pods stay ready',
+  async (password, why) => {
+    await setCartPassword(password);
+    expect(await curl(`-d book ${CART}`)).toMatch(/^200 .*cache set failed/s);
+    const found = await world.order({ ask: 'problems' });
+    expect(found).toMatchObject([
+      { id: 'login-fails', says: { en: expect.stringContaining(why) } },
+    ]);
+    expect([found[0], ...found[0]!.counterparts!]).toContainEqual(
+      expect.objectContaining({ object: 'Secret/default/cart', field: ['data', 'password'] }),
+    );
+    expect(JSON.stringify(found)).not.toContain(password);
+  },
+);
+
+it('the cart takes the symbols that a URL allows', async () => {
+  await setCartPassword('p@ss:w0rd!$&*+,;=~');
+  expect([await curl(`-d book ${CART}`), await problems()]).toEqual(['202', []]);
+});
+
 it('a policy that blocks the cart leaves the page working', async () => {
   await change(`kubectl patch netpol cart -p '{"spec":{"ingress":[{"ports":[{"port":1}]}]}}'`);
   expect(await curl(`-d book ${CART}`)).toMatch(/^502/);
@@ -88,6 +120,25 @@ it('the blog shows its installer only with a database', async () => {
     await change(`kubectl ${mistake}`);
     expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
   }
+});
+
+it.each([
+  ['s/_DB_USER/_DB_USERNAME/', 'from `WORDPRESS_DB_USER`, and ignores `WORDPRESS_DB_USERNAME`'],
+  ['s/_DB_PASSWORD/_DB_PASS/', 'from `WORDPRESS_DB_PASSWORD`, and ignores `WORDPRESS_DB_PASS`'],
+  [
+    's/value: wordpress/value: posts/; s/- name: WORDPRESS_DB_HOST/- { name: WORDPRESS_DB_DATABASE, value: posts }\\n            &/',
+    'from `WORDPRESS_DB_NAME`, and ignores `WORDPRESS_DB_DATABASE`',
+  ],
+  ['s|value: db|value: mysql://db:3306|', 'takes a host, not a URL'],
+  ['s/value: db/value: db.defualt/', 'no Service `db` in defualt'],
+])('the blog fails after %s, which is a problem before any request', async (edit, why) => {
+  await change(
+    `sed '${edit}' blog/db.yaml | kubectl apply -f - && sed '${edit}' blog/blog.yaml | kubectl apply -f -`,
+  );
+  expect(await world.order({ ask: 'problems' })).toMatchObject([
+    { says: { en: expect.stringContaining(why) } },
+  ]);
+  expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
 });
 
 it("a check reaches an object's port as a port-forward does", async () => {

@@ -8,6 +8,7 @@ import { containersOf } from './podSources.ts';
 import type { PodText } from './podTexts.ts';
 import { podTexts } from './podTexts.ts';
 import { schemePort } from './protocols.ts';
+import { WORDPRESS_HOST, wordPressHost } from './wordPressHost.ts';
 import { parseDescription } from '../../api/core/pod/imageDescription.ts';
 
 /** A host in the configuration of a container. Plain data, which does not depend on Services. */
@@ -40,7 +41,8 @@ function mentionsIn(
 ): readonly Mention[] {
   const name = place.how === 'env' ? place.where : '';
   const portName = name.replace(/(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/, 'PORT');
-  return hostsIn(text, name).flatMap(({ key, ...word }) => {
+  const read = name === WORDPRESS_HOST ? wordPressHost(text) : text;
+  return hostsIn(read, name).flatMap(({ key, ...word }) => {
     if (NOT_CALLED.test(key) || NOT_CALLED.test(name)) return [];
     if (isLocalhost(word.host) && (place.how === 'file' || FOR_BROWSERS.test(name || key)))
       return [];

@@ -1,4 +1,5 @@
 import type { Service } from '../../api/core/service/fields.ts';
+import { isMistyped } from '../../api/helpers/isSlip.ts';
 import type { PodTemplate } from '../../api/helpers/podTemplate.ts';
 import { PLACEHOLDER } from './hostsIn.ts';
 import type { Caller, Meant } from './meantBy.ts';
@@ -19,9 +20,13 @@ export interface NamedHost extends Mention {
 
 /** Returns whether only the cluster's DNS could resolve a name. */
 function isInternal(objects: ObjectLookup, host: string): boolean {
-  const [, namespace, ...more] = host.split('.');
+  const [name = '', namespace, ...more] = host.split('.');
   if (namespace === undefined || isLocalhost(host) || SERVICE_SUFFIX.test(host)) return true;
-  return more.length === 0 && objects.get(`Namespace/${namespace}`) !== undefined;
+  if (more.length > 0) return false;
+  return (
+    objects.get(`Namespace/${namespace}`) !== undefined ||
+    objects.servicesNamed(name).some((s) => isMistyped(namespace, s.metadata?.namespace ?? ''))
+  );
 }
 
 /** Returns the ports on which a client reaches the Pods of a Service over TCP. */

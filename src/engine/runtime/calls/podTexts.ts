@@ -1,5 +1,5 @@
 import type { Pod } from '../../api/core/pod/fields.ts';
-import { base64Decode } from '../../../go/base64.ts';
+import { base64Text } from '../../shell/text/base64Text.ts';
 import { expand } from '../expand.ts';
 import type { ObjectReader } from './ObjectLookup.ts';
 import { containersOf, mountedSources } from './podSources.ts';
@@ -27,7 +27,7 @@ type Value = Pick<PodText, 'holder' | 'field' | 'text'>;
 /** Returns the values of a ConfigMap or Secret by key. */
 function valuesOf(objects: ObjectReader, holder: string): ReadonlyMap<string, Value> {
   const { data = {} } = (objects.get(holder) ?? {}) as { data?: Record<string, string> };
-  const decode = holder.startsWith('Secret/') ? base64Decode : String;
+  const decode = holder.startsWith('Secret/') ? base64Text : String;
   return new Map(
     Object.entries(data).map(([key, v]) => [
       key,

@@ -1,9 +1,10 @@
+import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
+import { WORDPRESS_HOST } from '../calls/wordPressHost.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { filesOf } from './common.ts';
 import type { Login } from './Login.ts';
 import type { ProgramHost } from './Program.ts';
-import { decodePercent } from '../../network/sockets/requestTarget.ts';
 
 /** The end of a variable that names a server. The variables of its login begin in the same way. */
 const HOST_SUFFIX = /(?:URL_HOST|HOST(?:NAME)?|ADDR(?:ESS)?|SERVER|UR[LI]|MYSQL|POSTGRES)$/i;
@@ -16,12 +17,14 @@ const SUFFIXES: Readonly<Record<LoginPart, RegExp>> = {
 
 const DATABASE_URL = /^(?:postgres|mysql|mariadb|redis|tcp)[\w+]*:\/\/([^:@/]*):([^@/]+)@[^@]*$/;
 
-/** A value that a program or an injector replaces before it is used. */
-const PLACEHOLDER = /^\$\w+$|\$[({]|\{\{|^ENC\(|^\{cipher\}|^vault:|^\w+:\/\/|^\//;
+/** A value that an injector replaces before the program reads it. */
+const INJECTED = /^vault:|^\w+:\/\/|\$\{vault:/;
+
+/** A value that a program may replace before it is used. */
+const PLACEHOLDER = /^\$\w+$|\$[({]|\{\{|^ENC\(|^\{cipher\}|^\//;
 
 /** Applications that use the account in their variables, and create neither it nor their database. */
 const KNOWN_CLIENTS: readonly (readonly [image: RegExp, prefix: string])[] = [
-  [/\/library\/wordpress$/, 'WORDPRESS_DB_'],
   [/\/library\/redmine$/, 'REDMINE_DB_'],
   [/\/library\/sonarqube$/, 'SONAR_JDBC_'],
   [/\/keycloak$/, 'KC_DB_'],
@@ -36,39 +39,61 @@ const WORDPRESS_VARIABLES = {
   database: 'WORDPRESS_DB_NAME',
 };
 
-/** Adds the defaults of WordPress. Before 5.7 its image logged in as root, and created the database. */
-function withWordPressDefaults(login: Login, { spec }: ProgramHost): Login {
-  const { tag, digest } = parseImageName(spec.image);
+/** Returns a variable's value, or the text of the file in its `NAME_FILE`; undefined if that file is not known. */
+export function valueOrFile(name: string, host: ProgramHost, unset?: string): string | undefined {
+  const { [name]: value = unset, [`${name}_FILE`]: path } = host.spec.env;
+  return path ? filesOf(host).find(path)?.text.trimEnd() : value;
+}
+
+/** Returns the defaults of WordPress. Before 5.7 its image logged in as root. */
+function wordPressDefaults(isOld: boolean): Omit<Login, 'variables'> {
+  return isOld
+    ? { user: 'root', password: '' }
+    : { user: 'example username', password: 'example password', database: 'wordpress' };
+}
+
+/** WordPress reads only its own variables. An old image creates the database, and also reads those of a Docker link. */
+function wordPressLogin(host: ProgramHost): Login | undefined {
+  const { tag, digest } = parseImageName(host.spec.image);
   const isOld = /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(tag);
-  const given = { ...login, variables: WORDPRESS_VARIABLES };
-  if (isOld) return { user: 'root', password: '', ...given, database: undefined };
-  if (digest && !/^\d/.test(tag)) return { ...given, database: undefined };
+  const isUnknown = !isOld && Boolean(digest) && !/^\d/.test(tag);
+  const defaults = isUnknown ? {} : wordPressDefaults(isOld);
+  const read = (part: LoginPart) => valueOrFile(WORDPRESS_VARIABLES[part], host, defaults[part]);
+  const isLinked =
+    isOld && Object.keys(host.spec.env).some((name) => name.startsWith('MYSQL_ENV_'));
+  if (isLinked || INJECTED.test(read('password') ?? '')) return undefined;
   return {
-    user: 'example username',
-    password: 'example password',
-    database: 'wordpress',
-    ...given,
+    user: read('user'),
+    password: read('password'),
+    database: isOld || isUnknown ? undefined : read('database'),
+    variables: WORDPRESS_VARIABLES,
   };
 }
 
+/** Returns the variable whose name suggests a part of a login. */
+export function variableFor(
+  part: LoginPart,
+  prefix: string,
+  names: readonly string[],
+): string | undefined {
+  return names
+    .map((name) => name.replace(/_FILE$/, ''))
+    .find((name) => name.startsWith(prefix) && SUFFIXES[part].test(name.slice(prefix.length)));
+}
+
 function loginInVariables(prefix: string, host: ProgramHost): Login {
-  const { env } = host.spec;
-  const names = Object.keys(env)
-    .filter((name) => name.startsWith(prefix))
-    .map((name) => name.replace(/_FILE$/, ''));
   let login: Login = { variables: {} };
-  for (const [part, suffix] of Object.entries(SUFFIXES)) {
-    const name = names.find((candidate) => suffix.test(candidate.slice(prefix.length)));
+  for (const part of ['user', 'password', 'database'] as const) {
+    const name = variableFor(part, prefix, Object.keys(host.spec.env));
     if (name === undefined) continue;
-    const path = env[`${name}_FILE`];
-    const value = path ? filesOf(host).find(path)?.text.trimEnd() : env[name];
-    login = { ...login, [part]: value, variables: { ...login.variables, [part]: name } };
+    const variables = { ...login.variables, [part]: name };
+    login = { ...login, [part]: valueOrFile(name, host), variables };
   }
   return login;
 }
 
 /** Returns whether a known application may run other code, or have other settings than its variables. */
-export function isCustomized({ built, command, mounts = [] }: ProgramHost['spec']): boolean {
+function isCustomized({ built, command, mounts = [] }: ProgramHost['spec']): boolean {
   return (
     built !== undefined ||
     command.length > 0 ||
@@ -76,8 +101,14 @@ export function isCustomized({ built, command, mounts = [] }: ProgramHost['spec'
   );
 }
 
+/** Returns whether a container runs the official WordPress as it is. */
+export function isWordPress({ image, spec }: ProgramHost): boolean {
+  return image.repository.endsWith('/library/wordpress') && !isCustomized(spec);
+}
+
 /** Returns the login that a container was given for the server in one of its variables. */
 export function clientLogin(variable: string, host: ProgramHost): Login | undefined {
+  if (isWordPress(host)) return variable === WORDPRESS_HOST ? wordPressLogin(host) : undefined;
   const { spec, image } = host;
   const [, user, password = ''] = DATABASE_URL.exec(spec.env[variable] ?? '') ?? [];
   if (user === undefined && !HOST_SUFFIX.test(variable)) return undefined;
@@ -86,15 +117,15 @@ export function clientLogin(variable: string, host: ProgramHost): Login | undefi
     user === undefined
       ? loginInVariables(prefix, host)
       : {
-          user: decodePercent(user),
-          password: decodePercent(password),
+          user: unescapeUrl(user),
+          password: unescapeUrl(password),
           variables: { password: variable },
         };
-  if (PLACEHOLDER.test(login.password ?? '')) return undefined;
+  if ([INJECTED, PLACEHOLDER].some((form) => form.test(login.password ?? ''))) return undefined;
   if (
     isCustomized(spec) ||
     !KNOWN_CLIENTS.some(([name, own]) => own === prefix && name.test(image.repository))
   )
     return login.password ? { ...login, isGuessed: true } : undefined;
-  return prefix === 'WORDPRESS_DB_' ? withWordPressDefaults(login, host) : login;
+  return login;
 }

@@ -1,7 +1,9 @@
 import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { goJson } from '../../../go/json/goJson.ts';
+import { splitUrl, urlMistake } from '../../../go/url.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { decodePercent, splitTarget } from '../../network/sockets/requestTarget.ts';
+import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import { SECOND } from '../../sim/time.ts';
 import { placeName } from './builtPage.ts';
 import { bind, flagOf, GRACEFUL, headerOf, socketOf, text, versionOf } from './common.ts';
@@ -18,7 +20,9 @@ const COLOR = /^(?:#[\da-f]{3,8}|[a-z]+|(?:rgb|hsl)\([\d\s.,%]+\))$/i;
 /** Its limit both for connecting to Redis and for writing a response. */
 const TIMEOUT_US = 30 * SECOND;
 
-const CACHE_URL = /^\w+:\/\/(?:[^\s:/?#]*(?::([^\s/?#]*))?@)?([\w.-]+):(\d+)(?:\/|$)/;
+/** The variable with the URL of Redis. */
+export const CACHE_VARIABLE = 'PODINFO_CACHE_SERVER';
+
 const CACHE_COMMANDS = new Map(
   Object.entries({ GET: 'GET', POST: 'SET', PUT: 'SET', DELETE: 'DEL' }),
 );
@@ -62,8 +66,12 @@ function cacheReply(request: ServerRequest, key: string, url: string, version: s
   const command = CACHE_COMMANDS.get(method);
   if (!command) return text('', 405);
   if (url === '') return errorReply(400, 'cache server is offline');
-  const [, encoded = '', host, port] = CACHE_URL.exec(url) ?? [];
-  if (!host) return cacheFailure(command, 'failed to parse redis url');
+  const mistake = urlMistake(url);
+  if (mistake) return cacheFailure(command, `failed to parse redis url: ${mistake}`);
+  const { userinfo, host: address } = splitUrl(url);
+  const [, host, port] = /^([\w.-]+):(\d+)$/.exec(address) ?? [];
+  if (address === '') return cacheFailure(command, 'dial tcp: missing address');
+  if (!host) return cacheFailure(command, `dial tcp: address ${address}: missing port in address`);
   const last = dialled.at(-1);
   if (last?.outcome === 'timeout')
     return { ...cacheFailure(command, `dial tcp ${host}:${port}: i/o timeout`), ...text('', 0) };
@@ -71,7 +79,7 @@ function cacheReply(request: ServerRequest, key: string, url: string, version: s
   if (last && value === undefined)
     return cacheFailure(command, `dial tcp ${host}:${port}: ${last.outcome}`);
   if (value instanceof Object && 'error' in value) return cacheFailure(command, value.error);
-  const password = decodePercent(encoded);
+  const password = unescapeUrl(userinfo.replace(/^[^:]*:?/, ''));
   const own = command === 'SET' ? [command, key, body] : [command, key];
   const next = (password ? [['AUTH', password], own] : [own])[dialled.length];
   if (next)

@@ -65,8 +65,9 @@ export function readCalls(host: ProgramHost, required?: Call): CallSettings | un
   const workload = owner.replace(`-${labels?.['pod-template-hash']}`, '');
   const likely = mentions.toSorted((a, b) => Number(b.certain) - Number(a.certain));
   const kept = likely.slice(0, MENTIONS_MAX);
-  const logins = kept.flatMap(({ how, where }) => {
-    const login = how === 'env' && clientLogin(where, host);
+  const inVariables = [...kept.filter(({ how }) => how === 'env'), ...(required ? [required] : [])];
+  const logins = inVariables.flatMap(({ where }) => {
+    const login = clientLogin(where, host);
     return login ? [[where, login] as const] : [];
   });
   return {

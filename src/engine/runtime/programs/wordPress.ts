@@ -1,29 +1,23 @@
 import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
-import { isCustomized } from './clientLogin.ts';
+import { WORDPRESS_HOST, wordPressHost } from '../calls/wordPressHost.ts';
+import { isWordPress, valueOrFile } from './clientLogin.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { Call, CallSettings } from './standInCalls.ts';
 import { isProbe, replyAfterCalls } from './standInCalls.ts';
 
 // The statuses follow `wp_not_installed`, `dead_db` and wp-load.php in the source of WordPress 6.1.
 
-const HOST_VARIABLE = 'WORDPRESS_DB_HOST';
-
-function isWordPress({ image, spec }: ProgramHost): boolean {
-  return image.repository.endsWith('/library/wordpress') && !isCustomized(spec);
-}
-
 /** Returns the database that WordPress cannot do without. A name with dots may be outside of the cluster. */
 export function wordPressDatabase(container: ProgramHost): Call | undefined {
-  const [, host, port = 3306] =
-    /^([\w-]+)(?::(\d+))?$/.exec(container.spec.env[HOST_VARIABLE] ?? 'mysql') ?? [];
-  if (!host || host === 'localhost' || !isWordPress(container) || !isConfigured(container))
-    return undefined;
-  if (container.spec.env[`${HOST_VARIABLE}_FILE`]) return undefined;
+  if (!isWordPress(container) || !isConfigured(container)) return undefined;
+  const address = wordPressHost(valueOrFile(WORDPRESS_HOST, container, 'mysql') ?? '');
+  const [, host, port = 3306] = /^([\w-]+)(?::(\d+))?$/.exec(address) ?? [];
+  if (!host || host === 'localhost') return undefined;
   return {
     host,
     calledPort: Number(port),
-    where: HOST_VARIABLE,
+    where: WORDPRESS_HOST,
     scheme: 'mysql',
     path: '',
     service: '',

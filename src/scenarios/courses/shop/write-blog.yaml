@@ -63,11 +63,20 @@ tasks:
         found:
           en: No Service `db` leads to a ready Pod on this port.
           ko: 이 포트로 준비된 Pod에 연결되는 Service `db`가 없습니다.
+      # A name with dots could be outside the cluster, so the simulated WordPress trusts it.
+      - run: kubectl exec deployment/blog -- sh -c 'cat "$WORDPRESS_DB_HOST_FILE" 2>/dev/null || echo "${WORDPRESS_DB_HOST:-mysql}"'
+        matches: ^(db|([\w-]+\.)?db\.default(\.svc(\.cluster\.local\.?)?)?|[\w-]+-\d+\.db)(:3306)?\s*$
+        label:
+          en: '**The blog finds it by name** Run `wordpress:7` as the Deployment `blog`. Set `WORDPRESS_DB_HOST` to the name of the database’s Service.'
+          ko: '**블로그가 데이터베이스를 이름으로 찾습니다** Deployment `blog`로 `wordpress:7`을 실행하고, `WORDPRESS_DB_HOST`에 데이터베이스의 Service 이름을 적으세요.'
+        found:
+          en: Its host is `${{ value }}`, but the Service is `db`.
+          ko: Service 이름은 `db`인데 호스트는 `${{ value }}`입니다.
       - request: deployment/blog:80/wp-admin/install.php
         contains: Install WordPress
         label:
-          en: '**The blog logs in to it** Run `wordpress:7` as the Deployment `blog`. Set `WORDPRESS_DB_HOST`, `WORDPRESS_DB_USER`, and `WORDPRESS_DB_PASSWORD`.'
-          ko: '**블로그가 데이터베이스에 로그인합니다** Deployment `blog`로 `wordpress:7`을 실행하고 `WORDPRESS_DB_HOST`, `WORDPRESS_DB_USER`, `WORDPRESS_DB_PASSWORD`를 설정하세요.'
+          en: '**The blog logs in to it** Set `WORDPRESS_DB_USER` and `WORDPRESS_DB_PASSWORD`.'
+          ko: '**블로그가 데이터베이스에 로그인합니다** `WORDPRESS_DB_USER`와 `WORDPRESS_DB_PASSWORD`를 설정하세요.'
       - ready: deployment/blog
         cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
         label:

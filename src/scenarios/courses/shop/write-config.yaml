@@ -117,8 +117,8 @@ tasks:
 
   - id: password
     text:
-      en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password of letters and digits.
-      ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 영문자와 숫자로 새로 만드세요.
+      en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password from A–Z, a–z, and 0–9.
+      ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 한글이나 기호 없이 영문자와 숫자로 새로 만드세요.
     files:
       shop/cart.yaml: |
         apiVersion: apps/v1
@@ -205,8 +205,8 @@ tasks:
     hints:
       - en: Keep `envFrom`, and add `env` with two items. `PASSWORD` must come first, because a value can use only the variables above it.
         ko: '`envFrom`은 그대로 두고 항목이 2개인 `env`를 추가하세요. 값에는 앞에서 정의한 변수만 쓸 수 있으므로 `PASSWORD`가 먼저 와야 합니다.'
-      - en: A password with a space, `#`, `/`, or `?` breaks the URL. After you change the Secret, run `kubectl rollout restart deployment cart web`.
-        ko: 비밀번호에 공백이나 `#`, `/`, `?` 문자가 있으면 URL이 깨집니다. Secret을 고친 뒤에는 `kubectl rollout restart deployment cart web` 명령을 실행하세요.
+      - en: Spaces, letters outside A–Z, and many symbols in a password break the URL. After you change the Secret, run `kubectl rollout restart deployment cart web`.
+        ko: 비밀번호에 한글이나 공백, `#`, `%`, `^` 같은 기호가 있으면 URL이 깨집니다. Secret을 고친 뒤에는 `kubectl rollout restart deployment cart web` 명령을 실행하세요.
     check:
       - ready: deployment/web
         cel: |-
@@ -226,8 +226,8 @@ tasks:
           en: '`web` can store an item in the cart'
           ko: '`web`이 장바구니에 상품을 담을 수 있습니다'
         found:
-          en: It cannot connect or log in. Check the URL, and that `PASSWORD` is above it.
-          ko: 연결하거나 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지 확인하세요.
+          en: It cannot connect or log in. Check the URL, that `PASSWORD` is above it, and that the password has only A–Z, a–z, and 0–9.
+          ko: 연결하거나 로그인하지 못합니다. URL이 맞는지, `PASSWORD`가 그보다 위에 있는지, 비밀번호에 영문자와 숫자만 있는지 확인하세요.
       - inFiles: [deployments, configmaps, secrets]
     writes:
       shop/web.yaml: |

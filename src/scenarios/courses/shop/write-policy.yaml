@@ -35,8 +35,8 @@ start:
         en: '`web` can store an item in the cart'
         ko: '`web`이 장바구니에 상품을 담을 수 있습니다'
       found:
-        en: It cannot connect or log in to `cart`.
-        ko: '`cart`에 연결하거나 로그인하지 못합니다.'
+        en: It cannot connect or log in to `cart`. The password should have only A–Z, a–z, and 0–9.
+        ko: '`cart`에 연결하거나 로그인하지 못합니다. 비밀번호에는 영문자와 숫자만 쓰세요.'
 tasks:
   - id: policy
     text:

@@ -4,7 +4,7 @@ import { parseAddress } from '../../../engine/api/apiextensions/cel/functions/pa
 import { goTimeError } from '../../../engine/api/fields/goTime.ts';
 import { goQuote } from '../../../go/goQuote.ts';
 import { patternMistake } from '../../../go/regexp.ts';
-import { urlMistake } from '../functions/addresses.ts';
+import { urlMistake } from '../../../go/url.ts';
 
 /** Empty, false or undefined when the text is valid. */
 type Why = string | false | undefined;

@@ -1,8 +1,9 @@
-import { fromBytes, toBytes } from '../../../engine/shell/text/bytes.ts';
+import { unescapeUrl } from '../../../engine/shell/text/unescapeUrl.ts';
 import { goQuote } from '../../../go/goQuote.ts';
 import { percentEncoded } from '../../../go/template/templateFunctions.ts';
 import type { Dict, Functions } from '../../../go/template/templateValues.ts';
 import { reflectKind, takes, TemplateLimit, valueAt } from '../../../go/template/templateValues.ts';
+import { splitUrl, urlMistake } from '../../../go/url.ts';
 
 /** Returns the shortest form of a path. Models: Go's path.Clean */
 export function cleanPath(path: string): string {
@@ -29,63 +30,30 @@ const PATHS: Readonly<Record<string, (path: string) => unknown>> = {
   IsAbs: (path) => path.startsWith('/'),
 };
 
-const URL_PARTS =
-  /^(?:([a-zA-Z][a-zA-Z\d+.-]*):)?(?:\/\/(?:([^/?#]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s;
-
-const unescaped = (text: string): string =>
-  fromBytes(
-    toBytes(text.replace(/%([\da-f]{2})/gi, (_, hex: string) => fromBytes([parseInt(hex, 16)]))),
-  );
-
 const userText = (user: string): string =>
   user
     .split(/:(.*)/s, 2)
-    .map((part) => percentEncoded(unescaped(part), /[\w.~$&+,;=-]/))
+    .map((part) => percentEncoded(unescapeUrl(part), /[\w.~$&+,;=-]/))
     .join(':');
-
-const hostAndPort = (host: string): readonly string[] =>
-  (/^\[(.*)\](.*)$/s.exec(host) ?? /^([^:]*)(.*)$/s.exec(host)!).slice(1);
-
-/** Returns the error of Go's url.Parse, if it has one. */
-export function urlMistake(text: string): string | undefined {
-  const [, scheme = '', user = '', host = '', path = '', , fragment = ''] = URL_PARTS.exec(text)!;
-  const [, port = ''] = hostAndPort(host);
-  const [character] = /[ \\^`{|}]/.exec(host) ?? [];
-  const [escape] = [
-    host,
-    user,
-    scheme && !host && !path.startsWith('/') ? '' : path,
-    fragment,
-  ].flatMap((part) => /%(?![\da-f]{2}).{0,2}/is.exec(part) ?? []);
-  const why =
-    (/[^ -~\x80-\uffff]/.test(text) && 'net/url: invalid control character in URL') ||
-    (text.startsWith(':') && 'missing protocol scheme') ||
-    (scheme === '' && /^[^/]*:/.test(path) && 'first path segment in URL cannot contain colon') ||
-    (!/^(?::\d*)?$/.test(port) && `invalid port ${goQuote(port)} after host`) ||
-    (character && `invalid character ${goQuote(character)} in host name`) ||
-    (escape && `invalid URL escape ${goQuote(escape)}`);
-  return why ? `parse ${goQuote(text)}: ${why}` : undefined;
-}
 
 /** Models: Go's url.Parse */
 function parseUrl(text: string): Dict {
-  const [, scheme = '', user = '', host = '', path = '', query = '', fragment = ''] =
-    URL_PARTS.exec(text)!;
+  const { scheme, userinfo, host, path, query, fragment } = splitUrl(text);
   const mistake = urlMistake(text);
   if (mistake) throw new Error(`unable to parse url: ${mistake}`);
   if (host.includes('%'))
     throw new TemplateLimit(`urlParse of the escaped host in ${goQuote(text)}`);
-  const [hostname = ''] = hostAndPort(host);
+  const [, hostname = ''] = /^\[(.*)\]/s.exec(host) ?? /^(.*?)(?::\d*)?$/s.exec(host)!;
   const isOpaque = scheme !== '' && host === '' && !path.startsWith('/');
   return {
     scheme: scheme.toLowerCase(),
-    userinfo: userText(user),
+    userinfo: userText(userinfo),
     host,
     hostname,
-    path: isOpaque ? '' : unescaped(path),
+    path: isOpaque ? '' : unescapeUrl(path),
     opaque: isOpaque ? path : '',
     query,
-    fragment: unescaped(fragment),
+    fragment: unescapeUrl(fragment),
   };
 }
 

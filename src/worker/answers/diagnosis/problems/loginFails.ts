@@ -2,16 +2,20 @@ import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { statusNamed } from '../../../../engine/kubelet/status/statusNamed.ts';
 import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
 import { imageOf } from '../../../../engine/runtime/images/imageOf.ts';
+import { variableFor } from '../../../../engine/runtime/programs/clientLogin.ts';
 import type { Login } from '../../../../engine/runtime/programs/Login.ts';
 import type { LoginPart } from '../../../../engine/sim/FailureReason.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { RunningDatabase } from '../../../read/FailureInternals.ts';
 import { breaksCalls, namedCalls } from '../calls.ts';
+import { brokenCachePassword } from '../reasons/cachePassword.ts';
+import type { Clause } from '../reasons/Clause.ts';
 import { ContainerPlaces, isInSecret } from '../reasons/ContainerPlaces.ts';
 import { LOGIN_PARTS } from '../reasons/endClauses.ts';
 import { clauseFor, faultWith } from '../reasons/explainEnding.ts';
 import { invisibleIn, visiblePart } from '../reasons/invisibleIn.ts';
 import type { Fault, Rule } from '../Rule.ts';
+import { similarName } from '../similarName.ts';
 import { code } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { workloadSubjects } from '../WorkloadSubject.ts';
@@ -27,14 +31,15 @@ const CHECKS_LOGINS = /^(?:postgres|mysqld|mariadbd|redis-server)$/;
 
 const runningPod = (w: WorkloadSubject) => w.pods.find((pod) => pod.status?.phase === 'Running');
 
+function programOf({ evidence }: WorkloadSubject, pod: Pod, { container }: TemplateContainer) {
+  const { main, model = main } = imageOf(evidence.baseImage(pod, container.image ?? ''));
+  return model;
+}
+
 function serverIn(w: WorkloadSubject, port?: number): Server | undefined {
   const pod = runningPod(w);
   if (!pod || w.evidence.isReal) return undefined;
-  const isDatabase = ({ container: { image = '' } }: TemplateContainer): boolean => {
-    const { main, model = main } = imageOf(w.evidence.baseImage(pod, image));
-    return CHECKS_LOGINS.test(model);
-  };
-  if (!w.containers.some(isDatabase)) return undefined;
+  if (!w.containers.some((c) => CHECKS_LOGINS.test(programOf(w, pod, c)))) return undefined;
   const first = w.evidence.socketsOf(pod).find(({ program }) => CHECKS_LOGINS.test(program));
   const database = w.evidence.failuresOn(pod)?.databaseIn(pod, port ?? first?.port ?? 0);
   const container = w.containers.find(({ name }) => name === database?.container);
@@ -44,14 +49,16 @@ function serverIn(w: WorkloadSubject, port?: number): Server | undefined {
   return { ...database, pod, places: new ContainerPlaces(w, container, database.env) };
 }
 
+/** Returns the variables with which a container has started. */
+function startedWith({ container, workload }: ContainerPlaces, pod: Pod) {
+  const { containerID } = statusNamed(pod.status, container.name!) ?? {};
+  return workload.evidence.containerOf(pod, containerID)?.env ?? {};
+}
+
 /** Returns whether a ConfigMap or Secret has changed since a container read it, which `env-outdated` reports. */
 function isOutdated(places: ContainerPlaces, pod: Pod, variable = ''): boolean {
-  const { containerID } = statusNamed(pod.status, places.container.name!) ?? {};
   const now = places.setting(variable);
-  return (
-    Boolean(now?.holder) &&
-    now!.text !== places.workload.evidence.containerOf(pod, containerID)?.env?.[variable]
-  );
+  return Boolean(now?.holder) && now!.text !== startedWith(places, pod)[variable];
 }
 
 /** Returns a command that asks for the password of a variable's account, and lists the databases. */
@@ -117,19 +124,34 @@ function ownFaults(server: Server): readonly Fault[] {
   });
 }
 
+/** Blames a variable that the client ignores, if its name resembles the one that is missing. */
+function unsetClause(client: ContainerPlaces, variable: string, part: LoginPart) {
+  const names = client.texts.flatMap(({ how, where }) => (how === 'env' ? where : []));
+  const other =
+    variableFor(part, variable.replace(/[^_]*$/, ''), names) ?? similarName(variable, names);
+  const [name, { en, ko }] = [code(variable), LOGIN_PARTS[part]];
+  if (other === undefined)
+    return {
+      en: `${name} is not set, and the server rejects the default ${en}`,
+      ko: `${name}[이/가] 없어 기본 ${ko}[을/를] 쓰는데 서버가 거부합니다`,
+    };
+  return {
+    en: `it reads the ${en} from ${name}, and ignores ${code(other)}`,
+    ko: `${ko}[은/는] ${name}에서 읽고, ${code(other)}[은/는] 무시합니다`,
+    at: client.entry(other),
+  };
+}
+
 function mismatch(
   client: ContainerPlaces,
   login: Login,
   part: LoginPart,
   theirs: string | undefined,
-): Worded {
+): Worded & Partial<Pick<Clause, 'at'>> {
   const variable = login.variables[part]!;
   const [name, { en, ko }] = [code(variable), LOGIN_PARTS[part]];
   if (!client.setting(variable) && !client.setting(`${variable}_FILE`))
-    return {
-      en: `${name} is not set, and the server rejects the default ${en}`,
-      ko: `${name}[이/가] 없어 기본 ${ko}[을/를] 쓰는데 서버가 거부합니다`,
-    };
+    return unsetClause(client, variable, part);
   return theirs === undefined
     ? {
         en: `the server rejects the ${en} in ${name}`,
@@ -171,7 +193,7 @@ function clientFault(client: ContainerPlaces, pod: Pod, login: Login, server: Se
   const ofServer = theirs
     ? [server.places.variable(theirs), server.places.entry(theirs)]
     : [server.places.mention(expected ?? '')];
-  const clause = { ...words, at: client.variable(mine), also: [client.entry(mine), ...ofServer] };
+  const clause = { at: client.variable(mine), ...words, also: [client.entry(mine), ...ofServer] };
   return {
     ...faultWith(lead, clause),
     pods: client.workload.pods,
@@ -193,12 +215,29 @@ function clientFaults(w: WorkloadSubject): readonly Fault[] {
   });
 }
 
+/** podinfo stays ready although it cannot read the URL of its cache. */
+function cacheFaults(w: WorkloadSubject): readonly Fault[] {
+  const pod = runningPod(w);
+  if (!pod || w.evidence.isReal) return [];
+  const lead = {
+    en: `**${w.name} cannot log in to Redis**`,
+    ko: `**${w.name}[이/가] Redis에 로그인할 수 없습니다.**`,
+  };
+  return w.containers.flatMap((container) => {
+    if (programOf(w, pod, container) !== 'podinfo') return [];
+    const places = new ContainerPlaces(w, container);
+    const broken = brokenCachePassword(places, startedWith(places, pod));
+    if (!broken || isOutdated(places, pod, broken.variable)) return [];
+    return { ...faultWith(lead, broken.clause), pods: w.pods, ...breaksCalls(w) };
+  });
+}
+
 /** A database would reject a login. Its own code decides, before any login is attempted. */
 export const loginFails: Rule<'workload'> = {
   id: 'login-fails',
   of: 'workload',
   find(w) {
     const server = serverIn(w);
-    return [...(server ? ownFaults(server) : []), ...clientFaults(w)];
+    return [...(server ? ownFaults(server) : []), ...clientFaults(w), ...cacheFaults(w)];
   },
 };

@@ -1,6 +1,8 @@
 import type { StatefulSet } from '../../../../engine/api/apps/statefulset/fields.ts';
 import { isLocalhost } from '../../../../engine/runtime/calls/mentions.ts';
 import type { NamedHost } from '../../../../engine/runtime/calls/namedHosts.ts';
+import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
+import { WORDPRESS_HOST } from '../../../../engine/runtime/calls/wordPressHost.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { breaksCalls, hostsInUse, isJudged, placeOf } from '../calls.ts';
@@ -88,10 +90,26 @@ function wrongSubdomain(w: WorkloadSubject, named: NamedHost, object: string) {
   return { object, field: ['spec', 'serviceName'], identity: object, says };
 }
 
+/** Returns whether a host is the scheme of a URL, which WordPress has taken for its database. */
+function isScheme(w: WorkloadSubject, { where, container }: NamedHost): boolean {
+  return (
+    where === WORDPRESS_HOST &&
+    podTexts(w.evidence, w.namespace, w.spec).some(
+      (t) => t.container === container && t.where === where && t.text.includes('://'),
+    )
+  );
+}
+
+const NO_URL: Worded = {
+  en: `**${WORDPRESS_HOST} takes a host, not a URL.** Write only \`HOST\` or \`HOST:PORT\`.`,
+  ko: `**${WORDPRESS_HOST}에는 URL을 쓸 수 없습니다.** \`HOST\`나 \`HOST:PORT\` 형식으로 적으세요.`,
+};
+
 function faultOf(w: WorkloadSubject, named: NamedHost): Fault {
   const { meant, host } = named;
   if (meant?.is === 'subdomain') return wrongSubdomain(w, named, meant.object);
   const place = placeOf(w, named);
+  if (isScheme(w, named)) return { ...place, says: NO_URL };
   const callee =
     meant?.is === 'workload' &&
     new WorkloadSubject(w.evidence, w.evidence.get<WorkloadObject>(meant.object)!);

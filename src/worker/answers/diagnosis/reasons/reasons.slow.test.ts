@@ -216,6 +216,11 @@ const HEALTHY = [
   ),
   pod('blog', blog('HOST=db USER=root PASSWORD=@good')),
   pod('old-blog', blog('HOST=db PASSWORD=@good NAME=new', '4.8-apache')),
+  pod(
+    'file-blog',
+    `${blog('HOST=db USER=root PASSWORD=a').replace(']', ', { name: WORDPRESS_DB_PASSWORD_FILE, value: /login/good }]')}, ${at('/login')}`,
+    volume('secret: { secretName: login, items: [{ key: good, path: good }] }'),
+  ),
   pod('own-code', `image: team/shop, ${env('DB_HOST=db DB_USER=shop DB_PASSWORD=a')}`),
   mysql('scripted', 'good', at('/docker-entrypoint-initdb.d'), volume('configMap: { name: sql }')),
   pod('scripted-blog', blog('HOST=scripted USER=blog PASSWORD=a')),
