@@ -16,7 +16,8 @@ export function splitUrl(text: string) {
   return { scheme, userinfo, host, path, query, fragment };
 }
 
-function escapeMistake(text: string): string | undefined {
+/** Returns the error for a `%` without two hexadecimal digits. */
+export function escapeMistake(text: string): string | undefined {
   const [escape] = /%(?![\da-f]{2}).{0,2}/is.exec(text) ?? [];
   return escape && `invalid URL escape ${goQuote(escape)}`;
 }
@@ -33,10 +34,10 @@ function literalMistake(host: string): string | undefined {
   return portMistake(port) ?? (isValid ? undefined : 'invalid IP-literal');
 }
 
-/** Other schemes than HTTP's may list several hosts, each with its port. */
-function hostMistake(scheme: string, host: string): string | undefined {
+/** Returns why a host with its port is invalid. With `mayBeList`, it can have several colons. Models: url.parseHost */
+export function hostMistake(host: string, mayBeList = false): string | undefined {
   if (host.includes('[')) return literalMistake(host);
-  const colon = /^https?$/i.test(scheme) ? host.indexOf(':') : host.lastIndexOf(':');
+  const colon = mayBeList ? host.lastIndexOf(':') : host.indexOf(':');
   const [odd] = NOT_IN_HOST.exec(host) ?? [];
   const why = odd?.startsWith('%')
     ? `invalid URL escape ${goQuote(odd)}`
@@ -52,7 +53,7 @@ function mistakeBeforeFragment(text: string): string | undefined {
     return 'first path segment in URL cannot contain colon';
   const [user = '', password = ''] = userinfo.split(/:(.*)/s);
   return (
-    hostMistake(scheme, host) ??
+    hostMistake(host, !/^https?$/i.test(scheme)) ??
     (USERINFO.test(userinfo) ? undefined : 'net/url: invalid userinfo') ??
     escapeMistake(user) ??
     escapeMistake(password) ??

@@ -33,6 +33,17 @@ const KNOWN_CLIENTS: readonly (readonly [image: RegExp, prefix: string])[] = [
   [/\/xwiki$/, 'DB_'],
 ];
 
+type Credentials = Omit<Login, 'variables'>;
+
+const WORDPRESS_DEFAULTS: Credentials = {
+  user: 'example username',
+  password: 'example password',
+  database: 'wordpress',
+};
+
+/** Before 5.7. */
+const OLD_WORDPRESS_DEFAULTS: Credentials = { user: 'root', password: '' };
+
 const WORDPRESS_VARIABLES = {
   user: 'WORDPRESS_DB_USER',
   password: 'WORDPRESS_DB_PASSWORD',
@@ -45,19 +56,12 @@ export function valueOrFile(name: string, host: ProgramHost, unset?: string): st
   return path ? filesOf(host).find(path)?.text.trimEnd() : value;
 }
 
-/** Returns the defaults of WordPress. Before 5.7 its image logged in as root. */
-function wordPressDefaults(isOld: boolean): Omit<Login, 'variables'> {
-  return isOld
-    ? { user: 'root', password: '' }
-    : { user: 'example username', password: 'example password', database: 'wordpress' };
-}
-
 /** WordPress reads only its own variables. An old image creates the database, and also reads those of a Docker link. */
 function wordPressLogin(host: ProgramHost): Login | undefined {
   const { tag, digest } = parseImageName(host.spec.image);
   const isOld = /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(tag);
   const isUnknown = !isOld && Boolean(digest) && !/^\d/.test(tag);
-  const defaults = isUnknown ? {} : wordPressDefaults(isOld);
+  const defaults = isUnknown ? {} : isOld ? OLD_WORDPRESS_DEFAULTS : WORDPRESS_DEFAULTS;
   const read = (part: LoginPart) => valueOrFile(WORDPRESS_VARIABLES[part], host, defaults[part]);
   const isLinked =
     isOld && Object.keys(host.spec.env).some((name) => name.startsWith('MYSQL_ENV_'));

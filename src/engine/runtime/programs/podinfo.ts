@@ -70,8 +70,7 @@ function cacheReply(request: ServerRequest, key: string, url: string, version: s
   if (mistake) return cacheFailure(command, `failed to parse redis url: ${mistake}`);
   const { userinfo, host: address } = splitUrl(url);
   const [, host, port] = /^([\w.-]+):(\d+)$/.exec(address) ?? [];
-  if (address === '') return cacheFailure(command, 'dial tcp: missing address');
-  if (!host) return cacheFailure(command, `dial tcp: address ${address}: missing port in address`);
+  if (!host) return cacheFailure(command, `dial tcp: missing ${address && 'port in '}address`);
   const last = dialled.at(-1);
   if (last?.outcome === 'timeout')
     return { ...cacheFailure(command, `dial tcp ${host}:${port}: i/o timeout`), ...text('', 0) };

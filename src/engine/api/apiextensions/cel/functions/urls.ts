@@ -1,3 +1,4 @@
+import { escapeMistake, hostMistake } from '../../../../../go/url.ts';
 import { CelError } from '../CelError.ts';
 import type { CelMap } from '../CelValue.ts';
 import { CelOpaque } from '../CelValue.ts';
@@ -13,44 +14,21 @@ interface Parts {
 
 type Url = CelOpaque<Parts>;
 
-const BAD_ESCAPE = /%(?![0-9A-Fa-f]{2})[^]{0,2}/;
-
 function checkEscapes(text: string): void {
-  const bad = BAD_ESCAPE.exec(text)?.[0];
-  if (bad !== undefined) throw new CelError(`invalid URL escape ${JSON.stringify(bad)}`);
+  const mistake = escapeMistake(text);
+  if (mistake) throw new CelError(mistake);
 }
 
-/** Characters that are invalid in a host. */
-const NO_HOST = /[ "<>\\^`{|}/?#@%]/;
-
-function checkPort(text: string): void {
-  if (text !== '' && !/^:\d*$/.test(text)) {
-    throw new CelError(`invalid port ${JSON.stringify(text)} after host`);
-  }
-}
-
-/** Models: net/url parseHost */
+/** Also says what is wrong with an address in brackets. */
 function checkHost(host: string): void {
-  const open = host.lastIndexOf('[');
-  if (open > 0) throw new CelError('invalid IP-literal');
-  if (open === 0) {
-    const close = host.lastIndexOf(']');
-    if (close < 0) throw new CelError("missing ']' in host");
-    checkPort(host.slice(close + 1));
-    try {
-      parseAddress(host.slice(1, close).replace('%25', '%'));
-    } catch (error) {
-      throw error instanceof CelError ? new CelError(`invalid host: ${error.message}`) : error;
-    }
-    return;
+  const [, address] = /^\[([^[]*)\](?::\d*)?$/.exec(host) ?? [];
+  try {
+    if (address !== undefined) parseAddress(address.replace('%25', '%'));
+  } catch (error) {
+    throw error instanceof CelError ? new CelError(`invalid host: ${error.message}`) : error;
   }
-  const colon = host.indexOf(':');
-  if (colon >= 0) checkPort(host.slice(colon));
-  checkEscapes(host);
-  const bad = NO_HOST.exec(host.replace(/%[89A-Fa-f][0-9A-Fa-f]/g, ''))?.[0];
-  if (bad !== undefined) {
-    throw new CelError(`invalid character ${JSON.stringify(bad)} in host name`);
-  }
+  const mistake = hostMistake(host);
+  if (mistake) throw new CelError(mistake);
 }
 
 /** Returns a URL's scheme, if the text begins with one. */
