@@ -141,6 +141,16 @@ it.each([
   expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
 });
 
+it('the blog logs in to the host in `WORDPRESS_DB_HOST_FILE`', async () => {
+  const pod = `{"volumes":[{"name":"v","configMap":{"name":"db"}}],"containers":[{"name":"wordpress","volumeMounts":[{"name":"v","mountPath":"/db"}]}]}`;
+  await change(`kubectl create configmap db --from-literal=host=db &&
+    kubectl patch deploy blog -p '{"spec":{"template":{"spec":${pod}}}}' &&
+    kubectl set env deploy/blog WORDPRESS_DB_HOST- WORDPRESS_DB_HOST_FILE=/db/host`);
+  expect(await curl('blog.example.com')).toBe('302');
+  await change('kubectl set env deploy/blog WORDPRESS_DB_USER=other');
+  expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
+});
+
 it("a check reaches an object's port as a port-forward does", async () => {
   const { output: pod } = await world.run('kubectl get pods -l app=web -o name | head -1');
   for (const address of ['deployment/web:9898', 'service/web:80/api/info', `${pod}:9898`])
