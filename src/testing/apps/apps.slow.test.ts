@@ -141,6 +141,15 @@ it.each([
   expect(await curl('blog.example.com')).toMatch(DATABASE_ERROR);
 });
 
+it('the blog takes its port only from the host', async () => {
+  await change(`kubectl patch service db --type=merge -p '{"spec":{"ports":[{"port":3307,"targetPort":3306}]}}' &&
+    kubectl set env deploy/blog WORDPRESS_DB_PORT=3307`);
+  expect(await curl('blog.example.com')).not.toBe('302');
+  expect(await problems()).toHaveLength(1);
+  await change('kubectl set env deploy/blog WORDPRESS_DB_HOST=db:3307');
+  expect(await curl('blog.example.com')).toBe('302');
+});
+
 it('the blog logs in to the host in `WORDPRESS_DB_HOST_FILE`', async () => {
   const pod = `{"volumes":[{"name":"v","configMap":{"name":"db"}}],"containers":[{"name":"wordpress","volumeMounts":[{"name":"v","mountPath":"/db"}]}]}`;
   await change(`kubectl create configmap db --from-literal=host=db &&

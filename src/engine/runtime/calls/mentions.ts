@@ -41,11 +41,13 @@ function mentionsIn(
 ): readonly Mention[] {
   const name = place.how === 'env' ? place.where : '';
   const portName = name.replace(/(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/, 'PORT');
-  const read = name === WORDPRESS_HOST ? wordPressHost(text) : text;
-  return hostsIn(read, name).flatMap(({ key, ...word }) => {
+  const isWordPress = name === WORDPRESS_HOST;
+  return hostsIn(isWordPress ? wordPressHost(text) : text, name).flatMap(({ key, ...word }) => {
     if (NOT_CALLED.test(key) || NOT_CALLED.test(name)) return [];
     if (isLocalhost(word.host) && (place.how === 'file' || FOR_BROWSERS.test(name || key)))
       return [];
+    // WordPress has no variable for the port.
+    if (isWordPress) return { ...place, ...word, port: word.port || schemePort('mysql') };
     const written = word.port || portIn(variables.find((v) => v.where === portName)?.text);
     const others = variables.flatMap((v) => (/.PORT/i.test(v.where) && portIn(v.text)) || []);
     const isOpen = others.length > 0 && (written === 0 || name === '');
