@@ -4,11 +4,11 @@ import type { Counterfactual } from '../engine/scheduler/why/counterfactuals.ts'
 import type {
   CpuAndMemory,
   Finding,
-  FindingKind,
   PodRef,
   Room,
   ScoreFacts,
 } from '../engine/scheduler/why/Finding.ts';
+import type { PlacementRules } from './placementRules.ts';
 
 /** Decisions within this time after the first are shown together, µs. */
 export const BATCH_US = 1_000_000;
@@ -46,7 +46,7 @@ export interface ClaimedDisk {
 }
 
 /** A decision with the facts that it was made from. */
-export interface DecisionView {
+export interface DecisionView extends PlacementRules {
   readonly pod: ShownPod;
   readonly uid: string;
   /** The machine of the scheduler that holds the Lease. */
@@ -59,9 +59,6 @@ export interface DecisionView {
   readonly scoredFields: readonly string[];
   /** The node labels that the Pod's topology spread constraints name. */
   readonly spreadKeys: readonly string[];
-  /** The manifest's rules that can rule nodes out, and those that give points. */
-  readonly requires: readonly FindingKind[];
-  readonly prefers: readonly ('label' | 'near' | 'away' | 'spread')[];
   /** The Pod's profile does not prefer empty nodes. */
   readonly packs: boolean;
   /** The Pods that are preempted for it. */

@@ -10,11 +10,13 @@ import { useEditor } from '../app/base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../app/base/stores/playback.ts';
 import type { Beat } from '../app/base/stores/Scene.ts';
 import { currentBeat, useScene } from '../app/base/stores/sceneStore.ts';
+import { ToldSteps } from '../app/base/stores/ToldSteps.ts';
 import { hopSentence } from '../app/base/stores/useSay.ts';
 import { connectDirector } from '../app/page/frame/connectDirector.ts';
 import { applyActive } from '../app/panels/editor/apply/applying.ts';
+import scheduleKo from '../app/views/scenes/schedule/schedule.ko.json';
 import schedule from '../app/views/scenes/schedule/schedule.en.json';
-import { plainText } from '../protocol/markup.ts';
+import { literals, plainText } from '../protocol/markup.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { runLine } from '../terminal/runLine.ts';
 import { Shell } from '../terminal/Shell.ts';
@@ -27,7 +29,7 @@ const IMPORT_MS = 200;
 
 /**
  * Uses the page's own editor, session, director and scenes at Story pace, without a browser. A test
- * file has one page, and so one visit.
+ * file has one page.
  */
 export class Lecturer {
   /** What the caption has said in the present story, and the beats among that. */
@@ -45,6 +47,7 @@ export class Lecturer {
     await loadStoryTexts();
     for (const [name, texts] of Object.entries({ schedule, ruleMarks }))
       i18next.addResourceBundle('en', name, texts);
+    i18next.addResourceBundle('ko', 'schedule', scheduleKo);
     pageClock.inject(this.#clock);
     vi.spyOn(session.pictures, 'draw').mockImplementation((draw) => draw(() => undefined));
     connectDirector();
@@ -54,6 +57,20 @@ export class Lecturer {
     director.play();
     await this.watch(1);
     [this.captions, this.beats, this.#shown] = [[], [], undefined];
+  }
+
+  /** Opens a new cluster in a page that has told nothing yet. */
+  async startFirstVisit(): Promise<void> {
+    await this.start();
+    this.forgetTold();
+  }
+
+  /** Lets the page forget which steps it has told, as a reload does. */
+  forgetTold(): void {
+    const fresh = new ToldSteps();
+    // The director and its scenes share the instance, so its methods are replaced.
+    const methods = Object.getOwnPropertyNames(ToldSteps.prototype) as (keyof ToldSteps)[];
+    for (const name of methods) Object.assign(director.told, { [name]: fresh[name].bind(fresh) });
   }
 
   /** Pastes a file and presses Apply. */
@@ -98,7 +115,9 @@ export class Lecturer {
     this.#shown = shown;
     if (!beat && hop?.n === 1) [this.captions, this.beats] = [[], []];
     if (beat) this.beats.push(beat);
-    const text = beat ? translate(beat.caption, beat.params) : hopSentence(hop!, playback.grouped);
+    const text = beat
+      ? translate(beat.caption, literals(beat.params))
+      : hopSentence(hop!, playback.grouped);
     this.captions.push(plainText(text));
   }
 }

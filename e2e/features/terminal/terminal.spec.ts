@@ -86,8 +86,8 @@ test('a command that is typed ahead skips the captions', async ({ page, terminal
   await page.keyboard.press('ControlOrMeta+v');
   await expect(terminal.region).toContainText('configmap/kube-root-ca.crt');
   // A visit's first story skips nothing by itself.
-  await page.getByRole('button', { name: 'Watch again' }).click();
-  await expect(page.getByRole('button', { name: 'Watch again' })).toBeHidden();
+  await page.getByRole('button', { name: 'Watch all steps' }).click();
+  await expect(page.getByRole('button', { name: 'Watch all steps' })).toBeHidden();
 });
 
 test('Korean text lines up when its font arrives late', async ({ page, terminal }) => {

@@ -218,22 +218,24 @@ export class LeaderElector implements Part {
       return;
     }
     const lease = response.body as Lease;
+    const former = this.state.observed?.spec?.holderIdentity;
     this.#observe(lease);
     const renew = parseRfc3339(lease.spec?.renewTime ?? '') ?? 0;
     if (this.#actor.now - renew > this.state.election.renewUs) return;
     this.state.renewedAt = this.#actor.now;
     if (this.state.leading) return;
     this.state.leading = true;
-    this.#trace('BecameLeader');
+    this.#trace('BecameLeader', former?.split('_')[0]);
     this.#report('became leader');
     this.#arm(this.state.election.retryUs);
     this.#write(lease);
     this.#options.onStartedLeading();
   }
 
-  #trace(verb: string): void {
+  /** `body` is the machine of the former holder. */
+  #trace(verb: string, body?: string): void {
     const { namespace, lease } = this.state.election;
-    noteAfterFault(this.#actor, { verb, object: `leases/${namespace}/${lease}` });
+    noteAfterFault(this.#actor, { verb, object: `leases/${namespace}/${lease}`, body });
   }
 
   #report(what: string): void {

@@ -19,6 +19,8 @@ interface Body {
   readonly target?: { readonly name?: string };
   readonly spec?: {
     readonly replicas?: number;
+    readonly nodeName?: unknown;
+    readonly schedulingGates?: readonly ({ readonly name?: unknown } | null)[] | null;
     readonly taints?: readonly { readonly key?: string; readonly effect?: string }[] | null;
   };
   readonly status?: StatusBody;
@@ -90,6 +92,13 @@ function specNote(spec: NonNullable<Body['spec']>): string {
   return replicas === undefined ? '' : `replicas ${replicas}`;
 }
 
+/** Names the field that keeps a new Pod from the scheduler. The Pod has not been validated yet. */
+function newPodNote({ nodeName, schedulingGates }: NonNullable<Body['spec']>): string {
+  const gate = schedulingGates?.[0]?.name;
+  if (typeof gate === 'string') return `schedulingGates ${gate}`;
+  return typeof nodeName === 'string' && nodeName !== '' ? `nodeName ${nodeName}` : '';
+}
+
 /** Returns the NetworkPolicies that dropped a packet, if any did. */
 function droppedBy(hops: readonly HopBody[]): string {
   const last = hops.at(-1);
@@ -121,5 +130,6 @@ export function traceNote(r: TraceRow): string {
     return statusNote(body.status, body.spec?.replicas);
   if (object.endsWith('/scale')) return String(body.spec?.replicas ?? '');
   if (CHANGES.has(r.verb) && body.spec) return specNote(body.spec);
+  if (r.verb === 'POST' && object.endsWith('/pods') && body.spec) return newPodNote(body.spec);
   return '';
 }

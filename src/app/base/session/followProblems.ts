@@ -31,6 +31,7 @@ export function followProblems(): void {
   const { refresh, refreshSoon } = repeatAsking(examine, take, {
     restMs: APART_MS,
     followsClock: true,
+    waitsForApply: true,
   });
   useCausesHidden.subscribe((isHidden) => isHidden && setProblems([]));
   onFewerRejections(refreshSoon);

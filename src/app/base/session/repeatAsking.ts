@@ -3,6 +3,7 @@ import { pageClock } from '../kit/pageClock.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../stores/failureStore.ts';
 import { useCausesHidden } from '../stores/lessonStore.ts';
+import { usePlayback } from '../stores/playback.ts';
 import { useTime } from '../stores/timeStore.ts';
 
 /** A question that is repeated. */
@@ -20,6 +21,8 @@ interface Options {
   readonly restMs?: number | ((tookMs: number) => number);
   /** Asks again soon whenever the cluster's clock has moved, and at once after a seek. */
   readonly followsClock?: boolean;
+  /** Is not asked during `holdAsking`, because the answer would describe half of an Apply. */
+  readonly waitsForApply?: boolean;
   /** Handles an error of `ask` or `take`. By default it is reported to the user. */
   readonly fail?: (error: unknown) => void;
 }
@@ -32,6 +35,23 @@ export function endRests(): void {
   for (const refresh of resting) refresh();
 }
 
+/** The questions that wait for an Apply, while there is one to wait for. */
+let held: Set<() => void> | undefined;
+
+/** Holds back the questions that wait for an Apply, until the release or until the clock is paused. */
+export function holdAsking(): () => void {
+  const own = (held ??= new Set());
+  const release = (): void => {
+    unsubscribe();
+    if (held === own) held = undefined;
+    for (const ask of own) ask();
+    own.clear();
+  };
+  const unsubscribe = usePlayback.subscribe(({ playing }) => playing || release());
+  if (!usePlayback.getState().playing) release();
+  return release;
+}
+
 /**
  * Asks the worker now and on each refresh, with one question in flight. An answer from before a seek
  * or from a replaced cluster is dropped and asked for again, so `ask` only reads and `take` writes.
@@ -40,7 +60,7 @@ export function endRests(): void {
 export function repeatAsking<T>(
   ask: () => Promise<T>,
   take: (answer: T) => void,
-  { restMs = 0, followsClock = false, fail = reportFailure }: Options = {},
+  { restMs = 0, followsClock = false, waitsForApply = false, fail = reportFailure }: Options = {},
 ): Asking {
   const rest = new Timer(pageClock);
   let state: 'idle' | 'asking' | 'stopped' = 'idle';
@@ -67,6 +87,7 @@ export function repeatAsking<T>(
 
   function askIfDue(): void {
     if (state !== 'idle' || !wanted) return;
+    if (waitsForApply && held) return void held.add(askIfDue);
     if (wanted === 'soon' && rest.running) return void resting.add(refresh);
     resting.delete(refresh);
     state = 'asking';

@@ -63,7 +63,7 @@ export class Director {
     () => this.#worker,
     () => this.#resumes && this.play(),
   );
-  readonly #told = new ToldSteps();
+  readonly told = new ToldSteps();
   /** The number of callers of `hurry` that still wait. */
   #hurries = 0;
   #queue: Frame[] = [];
@@ -89,7 +89,7 @@ export class Director {
     this.#reading = new CaptionTimer(clock, readingTime, () => this.#pump());
     this.#stories = new StoryFeed(clock);
     this.captions = new CaptionPlayer(clock, () => this.#skipStory());
-    this.scenes = new ScenePlayer(clock, this.captions, this.#told, () => this.#pump());
+    this.scenes = new ScenePlayer(clock, this.captions, this.told, () => this.#pump());
   }
 
   /** Sets the worker; called once by the frame. */
@@ -156,7 +156,7 @@ export class Director {
   /** Marks a change by the user, whose story replaces the present one. */
   action(): void {
     this.read();
-    this.#told.nextStory();
+    this.told.nextStory();
     this.scenes.cancel();
     this.#reading.end();
     // The old story's next caption would flash up before the action's first frame arrives.
@@ -255,7 +255,7 @@ export class Director {
 
   #request(seeking: number, seeks: readonly Seek[]): void {
     this.#resumes = false;
-    this.#told.tellAll();
+    this.told.tellAll();
     if (this.#seeks.request(seeking, seeks)) this.#stepper.stop();
   }
 
@@ -345,8 +345,9 @@ export class Director {
     const role = playing && shown > 0 && useReading.getState().grouped ? hop.role : 'head';
     const unread = this.#reading.running && shown > 0;
     if (this.scenes.coveredBy(story, hop.n) > 0) this.#pass(hop.n);
+    else if (this.told.precedesParticular(hop, story)) this.#pass(hop.n, playback.skipHop);
     else if (this.scenes.prepare(story, hop.n)) return false;
-    else if (!this.scenes.opensAt(hop.n) && this.#told.skipsHop(hop, story))
+    else if (!this.scenes.opensAt(hop.n) && this.told.skipsHop(hop, story))
       this.#pass(hop.n, playback.skipHop);
     else if (role === 'head' || this.scenes.opensAt(hop.n)) return !unread && this.#showNext(story);
     else if (role === 'member' && this.scenes.coveredBy(story, hop.head) === 0)
@@ -414,7 +415,7 @@ export class Director {
     // A pull has to end before its image is used.
     if (hop) advanceClock(hop.at);
     const head = captionHop(usePlayback.getState());
-    if (head) this.#told.tellHop(head, story);
+    if (head) this.told.tellHop(head, story);
     this.#holdHop();
     this.scenes.reach(story, n);
     if (head && was.playing && !this.scenes.holds && head.n !== captionHop(was)?.n)

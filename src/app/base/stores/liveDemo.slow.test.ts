@@ -51,8 +51,8 @@ describe('after the first story', () => {
     ['Pod affinity', web({ affinity: { podAffinity: { [REQUIRED]: [TERM] } } })],
     ['Preferred anti-affinity', web({ affinity: avoids })],
     ['Preferred node affinity', pod(LIKES_FIRST)],
-    ['specific label', pod({ nodeSelector: { [HOST]: 'worker-2' } })],
-    ['specific label', web({ nodeSelector: { disk: 'ssd' } })],
+    ['hostname=worker-2', pod({ nodeSelector: { [HOST]: 'worker-2' } })],
+    ['disk=ssd', web({ nodeSelector: { disk: 'ssd' } })],
     ['tolerates', pod({ tolerations: [{ operator: 'Exists' }] })],
     ['tolerates', pod({ tolerations: [{ operator: 'Exists' }], nodeSelector: { [HOST]: 'cp-1' } })],
     ['host port', pod({}, { ports: [{ containerPort: 80, hostPort: 80 }] })],
@@ -65,7 +65,7 @@ describe('after the first story', () => {
     expect(lecturer.captions.length, story()).toBeLessThanOrEqual(3);
   });
 
-  it('Watch again tells the steps that were skipped', async () => {
+  it('Watch all steps tells the steps that were skipped', async () => {
     lecturer.apply(pod());
     await watchUntil('is running');
     expect(commonTold()).toEqual([]);

@@ -10,7 +10,9 @@ import type { ObjectRef } from './objectKey.ts';
 import { fullName, kindNameOf, objectRef } from './objectKey.ts';
 import { RecentMap } from './RecentMap.ts';
 import { refusalStage } from './refusalStage.ts';
+import { leaseCause } from './leaseCause.ts';
 import { nodeEffect } from './nodeEffect.ts';
+import { podEffect } from './podEffect.ts';
 
 /** Status code of a response that became a stream, as for `exec`. */
 const SWITCHED = 101;
@@ -126,7 +128,7 @@ export class StoryReader {
         this.#addRow(
           r,
           workCode(r),
-          {},
+          leaseCause(r, () => this.story().hops),
           r.verb === 'NoQuorum' || (r.verb === 'Exited' && r.num !== 0),
         );
         break;
@@ -207,7 +209,10 @@ export class StoryReader {
       );
       this.#addRow(put, 'store', params);
     } else if (ref.subresource !== 'status') {
-      this.#addRow(put, 'storeAgain', params);
+      // A client hears of this in its response, and a kubelet only mirrors a static Pod.
+      const isController = binaryOf(request.from) === 'kube-controller-manager';
+      const effect = isController ? podEffect(request.note) : undefined;
+      this.#addRow(put, effect?.code ?? 'storeAgain', { ...params, ...effect });
     }
   }
 
@@ -259,7 +264,8 @@ export class StoryReader {
     } else if (r.num >= 400) this.#refused(r, open);
     else if (isClient(r.to) && !READS.has(r.verb)) {
       if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
-      const effect = open?.sent ? nodeEffect(open.row.note) : undefined;
+      const note = open?.sent ? open.row.note : '';
+      const effect = nodeEffect(note) ?? podEffect(note);
       this.#addRow(r, effect?.code ?? answerCode(r, open), { ...effect, code: r.num });
     }
   }

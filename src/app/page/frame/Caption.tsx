@@ -21,7 +21,7 @@ import { StoryLink } from '../offers/StoryLink.tsx';
 import { BeatDashes } from './BeatDashes.tsx';
 import './caption.css';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
-import { HowLink } from './HowLink.tsx';
+import { HowLink, SecondSceneLink } from './HowLink.tsx';
 import { IdleText } from './IdleText.tsx';
 import { ModesLink } from './ModesLink.tsx';
 import { redo } from './undo.ts';
@@ -99,7 +99,7 @@ function AgainLink() {
       data-id="button/watch-again"
       onClick={() => void watchAgain()}
     >
-      {t('again')}
+      {t('allSteps')}
     </Button>
   );
 }
@@ -128,6 +128,7 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
     <>
       <CaptionText hop={about} idle={<IdleText />} />
       {hasMap && !undone && <HowLink hop={about === 'now' ? undefined : about} />}
+      {hasMap && !undone && <SecondSceneLink />}
       <Way />
       {back && <span className="back">{t(playing ? 'lookingBack.playing' : 'lookingBack')}</span>}
       {hop && <Steps head={hop.n} />}

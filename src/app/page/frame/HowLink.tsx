@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TextKeys } from '../../base/kit/translate.ts';
 import type { Finding } from '../../../protocol/problems.ts';
@@ -12,7 +12,7 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { probeSource } from '../../views/scenes/probe/entry.ts';
-import { SCENE_ENTRIES } from './sceneCues.ts';
+import { SCENE_ENTRIES, secondScene } from './sceneCues.ts';
 import type { SceneSource } from '../../views/scenes/SceneEntry.ts';
 
 /** Returns whether a Pod (`default/web`) has an owner that exists. */
@@ -30,9 +30,11 @@ function probeEvents(problems: readonly Finding[]): string | undefined {
 function Link({
   source,
   name,
+  id = 'show-how',
 }: {
   readonly source: SceneSource;
   readonly name: TextKeys['story'];
+  readonly id?: string;
 }) {
   const { t } = useTranslation('story');
   const [isMissing, setMissing] = useState(false);
@@ -48,7 +50,7 @@ function Link({
   return (
     <Button
       className="show-how"
-      data-id="button/show-how"
+      data-id={`button/${id}`}
       onClick={() => director.scenes.open(load)}
     >
       {t(name)}
@@ -59,6 +61,19 @@ function Link({
 /** Opens the scene of the failures that an Event (`default/web.18a2`) counts. */
 export function ProbeLink({ event }: { readonly event: string }) {
   return <Link key={event} source={probeSource({ event })} name="showHow.probe" />;
+}
+
+/** Offers the newest second story that has begun, until the user's next action. */
+export function SecondSceneLink() {
+  const story = usePlayback((p) => p.story);
+  const lit = usePlayback((p) => p.lit);
+  const isStory = useScene((s) => s.owner === 'story' || s.owner === 'panel');
+  const offers = useMemo(() => story?.hops.map((hop) => secondScene(hop, story)) ?? [], [story]);
+  const index = offers.slice(0, lit).findLastIndex(Boolean);
+  const second = offers[index];
+  if (!second || !isStory) return null;
+  const key = story?.hops[index]?.row;
+  return <Link key={key} source={second.source} name={second.offer} id="second-scene" />;
 }
 
 /** Opens the scene that explains the caption's hop, or after the story that of a probe that fails. */

@@ -1,4 +1,6 @@
 import type { CueOf } from '../../base/stores/Scene.ts';
+import { maySkip } from '../../base/stores/ToldSteps.ts';
+import type { Hop, Story } from '../../base/story/Hop.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { SceneEntry } from '../../views/scenes/SceneEntry.ts';
 import { offerCue } from '../offers/followApplies.ts';
@@ -10,9 +12,22 @@ export const SCENE_ENTRIES = Object.values(
 
 const OFFERS = { view: 'cluster', cue: offerCue } as const;
 
+/** Returns the scene of a hop that begins a second story: one after another scene, or after a lost Lease. */
+export function secondScene(hop: Hop, story: Story) {
+  const isFirstStory = (earlier: Hop): boolean =>
+    earlier.code === 'work.LostLease' || SCENE_ENTRIES.some(({ cue }) => cue?.(earlier, story));
+  for (const { cue, offer } of SCENE_ENTRIES) {
+    const source = offer && cue?.(hop, story);
+    if (source && story.hops.slice(0, hop.n - 1).some(isFirstStory)) return { source, offer };
+  }
+  return undefined;
+}
+
 /** Returns the cue of a hop in the view that is shown. The offers go before the scenes. */
-export const cueOf: CueOf = (hop, story) =>
-  [OFFERS, ...SCENE_ENTRIES]
+export const cueOf: CueOf = (hop, story) => {
+  if (maySkip() && secondScene(hop, story)) return undefined;
+  return [OFFERS, ...SCENE_ENTRIES]
     .filter(({ view }) => view === undefined || view === useView.getState().view)
     .map(({ cue }) => cue?.(hop, story))
     .find(Boolean);
+};

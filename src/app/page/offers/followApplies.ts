@@ -22,7 +22,7 @@ export function followApplies(): void {
   useView.subscribe(({ view }) => (seen ||= view === 'application'));
   useApplying.subscribe(({ last }, was) => {
     if (!last || last === was.last) return;
-    const before = { objects: readCluster().objects, root: usePlayback.getState().story?.root };
+    const before = { cluster: readCluster(), root: usePlayback.getState().story?.root };
     fetchLate(load).then(
       ([code, { openApplicationAfter, openPasted }]) => {
         cueOf = code.guideCue;

@@ -1,10 +1,12 @@
-import { WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
-import { manifestObjects } from '../../../kubectl/manifest/manifestObjects.ts';
+import { templateOf, WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
-import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
+import { reportFailure } from '../../base/stores/failureStore.ts';
 import { wasPasted } from '../../base/stores/pastedFiles.ts';
-import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { summarize } from '../../base/stores/summarize.ts';
+import { maySkip } from '../../base/stores/ToldSteps.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
+import { particularHop } from '../../panels/editor/apply/particularHop.ts';
+import { isLargeApply, objectsIn } from '../../panels/editor/apply/storyOfApply.ts';
 import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
@@ -17,6 +19,7 @@ import { summarizeStart } from '../../views/application/summarizeStart.ts';
 import { isOffered } from './offers.ts';
 import { quiet } from './onQuiet.ts';
 import { offerStory } from './skippedStory.ts';
+import { skipToResult } from './skipToResult.ts';
 
 function madeService({ id }: EditorFile): boolean {
   const verdicts = useEditor.getState().verdicts[id] ?? [];
@@ -55,41 +58,44 @@ export async function openApplicationAfter(
   if (isCurrent() && madeService(file) && !offers) showView('application');
 }
 
-/** The cluster's objects and the root of the story when Apply was pressed. */
-interface Before extends Pick<ClusterView, 'objects'> {
+/** The cluster and the root of the story when Apply was pressed. */
+interface Before {
+  readonly cluster: ClusterView;
   readonly root: number | undefined;
 }
 
-/** Returns whether a text adds a Service to the cluster, and whether it adds a workload. */
-function additions(text: string, { objects }: Before): readonly boolean[] {
-  const known = new Set(Object.values(objects).map((o) => keyOfRow(o.kind, o)));
-  const rule = { namespace: namespaceOf(useContextOf.getState()), enforce: false };
-  const kinds = manifestObjects(text, '', rule)
-    .infos.filter((info) => !known.has(keyOfRow(info.kind.kind, info)))
-    .map((info) => info.kind.kind);
-  return [kinds.includes('Service'), kinds.some((kind) => WORKLOAD_RESOURCES.has(kind))];
+/** Gives a large file one caption in the view that is open. */
+function summarizeHere(file: EditorFile, count: number): void {
+  const caption = 'offers:atOnce';
+  const beat = { name: caption, caption, params: { count }, ms: 0, result: 'waiting' } as const;
+  const remove = summarize('apply', beat);
+  void skipToResult(file).catch(reportFailure).finally(remove);
 }
 
 /**
- * Lets a pasted application, or a part that was written beside the diagram, start there with one caption
- * in place of its story. Returns false for other files, at other paces, and where the user has asked for the steps.
+ * Replaces the story of a pasted application, of a part that was written beside the diagram, or of a large
+ * file by one caption. Returns whether that is in the view Application. A small file with a scheduling rule
+ * keeps its story on the map, and so does any file at other paces, or where the user has asked for the steps.
  */
-export function openPasted(file: EditorFile, before: Before): boolean {
+export function openPasted(file: EditorFile, { cluster, root }: Before): boolean {
   const { pace, view, inPlace } = useView.getState();
   const isInSight = view === 'application' && !inPlace && !useLessonOpen.getState();
-  const plays = pace === 'story' && usePlayback.getState().playing;
+  if (pace !== 'story' || !usePlayback.getState().playing || isOffered(file.text)) return false;
+  if (!isInSight && !maySkip()) return false;
+  const { count, added } = objectsIn(file.text, cluster);
+  const addsService = added.some(({ kind }) => kind.kind === 'Service');
+  const addsWorkload = added.some(({ kind }) => WORKLOAD_RESOURCES.has(kind.kind));
+  const isLarge = isLargeApply(count) && added.some(({ object }) => templateOf(object));
   const isWrittenHere = isInSight && lastEdit.getState().file === file.id;
-  if (
-    !(wasPasted(file.id) || isWrittenHere) ||
-    !plays ||
-    !(isInSight || mayOpen()) ||
-    isOffered(file.text)
-  )
-    return false;
-  const adds = additions(file.text, before);
-  if (isWrittenHere ? !adds.includes(true) : adds.includes(false)) return false;
-  showView('application');
-  summarizeStart('application:status.starting');
-  offerStory(before.root);
-  return true;
+  const isApplication = addsService && addsWorkload && (isLarge || wasPasted(file.id));
+  const opens = isInSight
+    ? isLarge || isApplication || (isWrittenHere && (addsService || addsWorkload))
+    : isApplication && mayOpen() && (isLarge || !particularHop(added, cluster));
+  if (opens) {
+    showView('application');
+    summarizeStart('application:status.starting');
+    offerStory(root);
+    if (isLarge) skipToResult(file).catch(reportFailure);
+  } else if (isLarge) summarizeHere(file, count);
+  return opens;
 }

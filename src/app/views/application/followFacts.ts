@@ -85,7 +85,7 @@ export function followFacts(): () => void {
       known = { epoch: readCluster().epoch, version: answer.version };
       write(answer, withoutSetUp(effects), hasJumped);
     },
-    { restMs, followsClock: true },
+    { restMs, followsClock: true, waitsForApply: true },
   );
   const refreshIfOpened = (): void => {
     if (openNamespaces().join() !== open.join()) refresh();

@@ -1,5 +1,6 @@
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
+import type { TextKeys } from '../../base/kit/translate.ts';
 import { session } from '../../base/session/session.ts';
 import type { Scene, SceneCue } from '../../base/stores/Scene.ts';
 import type { ViewId } from '../../base/stores/views.ts';
@@ -35,6 +36,8 @@ export interface SceneEntry<Facts = unknown> {
   readonly view?: ViewId;
   /** Opens the scene at a hop, at Story pace. With a `view`, only while that view is shown. */
   readonly cue?: (hop: Hop, story: Story) => (SceneSource<Facts> & SceneCue) | undefined;
+  /** The link that offers a cue's scene where it would begin a second story. Without it, the scene opens. */
+  readonly offer?: TextKeys['story'];
   /** Offers the scene under Why. `hasOwner` is asked about a deleted Pod. */
   readonly explain?: (
     hop: Hop,

@@ -69,6 +69,8 @@ export interface ScoreFacts<Pod = PodRef> {
   readonly requests: readonly (CpuAndMemory & { readonly pod: Pod })[];
   /** Its labels that the Pod requires. */
   readonly requiredLabels: readonly string[];
+  /** The Pods on it or near it that the Pod's affinity requires. */
+  readonly requiredPods: readonly ScoreCause<Pod>[];
   /** Its taints that would keep the Pod off without its tolerations. */
   readonly tolerated: readonly string[];
   readonly causes: readonly ScoreCause<Pod>[];

@@ -70,7 +70,7 @@ function podCauses(placement: Placement): ScoreCause[] {
 
 /** Returns what the score plugins read of a node. */
 export function scoreFacts(placement: Placement): ScoreFacts {
-  const { pod, node, allNodes } = placement;
+  const { pod, node, allNodes, means } = placement;
   const { nodeSelector = {}, affinity } = pod.pod.spec ?? {};
   const {
     requiredDuringSchedulingIgnoredDuringExecution: required,
@@ -89,6 +89,9 @@ export function scoreFacts(placement: Placement): ScoreFacts {
       .map((other) => ({ pod: podRef(other), ...cpuAndMemory(other.requests) }))
       .sort((x, y) => y.milliCPU - x.milliCPU || y.memory - x.memory),
     requiredLabels: labelTexts(node, requiredKeys),
+    requiredPods: countedPods(placement, 'InterPodAffinity', (other, key) =>
+      pod.terms.requiredAffinity.some((term) => term.topologyKey === key && means(term, other)),
+    ),
     tolerated: hardTaints.map(taintSpec),
     causes: [
       ...taintScore(pod, node).facts.map(({ value }) => ({

@@ -1,14 +1,19 @@
 import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Decision } from '../../../engine/scheduler/Decision.ts';
 import type { PluginStatus } from '../../../engine/scheduler/framework/PluginStatus.ts';
-import type { Finding, PodRef, ScoreFacts } from '../../../engine/scheduler/why/Finding.ts';
+import type {
+  Finding,
+  PodRef,
+  ScoreCause,
+  ScoreFacts,
+} from '../../../engine/scheduler/why/Finding.ts';
 import { cpuAndMemory, podRef } from '../../../engine/scheduler/why/rooms.ts';
 import { whyOf } from '../../../engine/scheduler/why/SchedulerWhy.ts';
+import { placementRules } from '../../../protocol/placementRules.ts';
 import type { DecisionView, NodeAtDecision, ShownPod } from '../../../protocol/scheduling.ts';
 import { GROUPED_NODES_MIN, rankingOf } from '../../../protocol/scheduling.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { claimedDisks } from './claimedDisks.ts';
-import { placementRules } from './placementRules.ts';
 import { shownPod } from './shownPod.ts';
 
 /** Returns each node's first refusal in a decision. */
@@ -31,10 +36,13 @@ function bestNodes(decision: Decision): string[] {
 }
 
 function withShownPods(facts: ScoreFacts, shown: (pod: PodRef) => ShownPod): ScoreFacts<ShownPod> {
+  const shownCause = ({ pod, ...cause }: ScoreCause): ScoreCause<ShownPod> =>
+    pod ? { ...cause, pod: shown(pod) } : cause;
   return {
     ...facts,
     requests: facts.requests.map((request) => ({ ...request, pod: shown(request.pod) })),
-    causes: facts.causes.map(({ pod, ...cause }) => (pod ? { ...cause, pod: shown(pod) } : cause)),
+    requiredPods: facts.requiredPods.map(shownCause),
+    causes: facts.causes.map(shownCause),
   };
 }
 
@@ -88,7 +96,7 @@ export function decisionView(
     requests: cpuAndMemory(pod.requests),
     scoredFields: findings.scoredFields,
     spreadKeys: (pod.pod.spec?.topologySpreadConstraints ?? []).map((c) => c.topologyKey ?? ''),
-    ...placementRules(pod),
+    ...placementRules(pod.pod.spec),
     packs: findings.packs,
     victims,
     ...(disks.length > 0 && { disks }),

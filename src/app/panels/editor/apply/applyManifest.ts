@@ -11,6 +11,7 @@ import type { ApplyProgress } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from '../change/findObject.ts';
 import { outcomeOf } from './outcomeOf.ts';
+import { isLargeApply, withStoryOf } from './storyOfApply.ts';
 import { subjectOf } from './subjectOf.ts';
 import { untilLeft } from './untilLeft.ts';
 import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
@@ -55,14 +56,6 @@ function verdictsOf(r: AppliedObject, text: string): readonly Verdict[] {
 /** kubectl's message for a text without a document. It has no verb, because there is no object to count. */
 const NOTHING: Verdict = { ok: false, line: 1, message: 'error: no objects passed to apply' };
 
-/** More documents are not shown hop by hop at Story pace. */
-const TOLD_MAX = 30;
-
-/** Returns the number of documents in a manifest. */
-export function countDocuments(text: string): number {
-  return text.split(/^---/m).filter((part) => part.trim() !== '').length;
-}
-
 /** Applies a text in the page's namespace. `documents` counts those of the whole action. */
 export async function sendManifest(
   text: string,
@@ -74,7 +67,7 @@ export async function sendManifest(
   const noted = options.only === undefined ? noteScript('manifest', text) : undefined;
   let ok = false;
   try {
-    const results = await applyText(text, documents > TOLD_MAX ? hurried : paced, {
+    const results = await applyText(text, isLargeApply(documents) ? hurried : paced, {
       ...options,
       namespace: namespaceFor(text, options.only),
       addonTransport: hurried,
@@ -106,11 +99,10 @@ export async function applyManifest(
   signal: AbortSignal,
   only?: string,
 ): Promise<Applied> {
-  const documents = only === undefined ? countDocuments(text) : 1;
   const verdicts: Verdict[] = [];
   let done = 0;
   let shownAt = -SHOWN_APART_MS;
-  const onResult = (r: AppliedObject): void => {
+  const report = (r: AppliedObject, documents: number): void => {
     verdicts.push(...verdictsOf(r, text).map((verdict) => ({ ...verdict, text })));
     done++;
     if (pageClock.now() - shownAt < SHOWN_APART_MS) return;
@@ -118,7 +110,9 @@ export async function applyManifest(
     onProgress({ verdicts: [...verdicts], done, documents });
   };
   const root = usePlayback.getState().story?.root;
-  const applied = appliedOf(await sendManifest(text, documents, { only, onResult, signal }), text);
+  const send = (documents: number) =>
+    sendManifest(text, documents, { only, signal, onResult: (r) => report(r, documents) });
+  const applied = appliedOf(await (only === undefined ? withStoryOf(text, send) : send(1)), text);
   if (!signal.aborted) captionRefusal(applied.verdicts, root);
   return applied;
 }

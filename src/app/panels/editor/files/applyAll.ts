@@ -13,9 +13,10 @@ import { showRejection } from '../../../base/stores/rejections.ts';
 import { applyCommand } from '../apply/applyCommand.ts';
 import type { Preparation } from '../apply/applying.ts';
 import { applySeveral, markSent } from '../apply/applying.ts';
-import { appliedOf, countDocuments, sendManifest } from '../apply/applyManifest.ts';
+import { appliedOf, sendManifest } from '../apply/applyManifest.ts';
 import { captionRefusal } from '../apply/captionRefusal.ts';
 import { allContents } from '../opening/fileContents.ts';
+import { withStoryOf } from '../apply/storyOfApply.ts';
 import { subjectOf } from '../apply/subjectOf.ts';
 import type { Contents } from './buildKustomization.ts';
 import { placeInSources } from './buildKustomization.ts';
@@ -56,29 +57,30 @@ async function applySteps(
 ): Promise<readonly Verdict[] | undefined> {
   const { files } = useEditor.getState();
   const whole = steps.map(({ text }) => text).join('\n---\n');
-  const documents = countDocuments(whole);
   return applySeveral(whole, async (signal, onProgress) => {
     await prepare?.(signal);
     const root = usePlayback.getState().story?.root;
     const all: Verdict[] = [];
     let done = 0;
-    const onResult = (): void => onProgress(++done, documents);
-    for (const step of steps) {
-      const file = files.find(({ name }) => name === step.name);
-      if (file) markSent(file);
-      const verdicts = await applyStep(step, contents, (text) =>
-        whileSending(applyCommand(step.name), step.build?.sources ?? [step.name], () =>
-          sendManifest(text, documents, { signal, onResult }),
-        ),
-      );
-      all.push(...verdicts);
-      const own = verdicts.map(({ file: at = step.name, ...rest }) => ({
-        ...rest,
-        text: files.find(({ name }) => name === at)?.text,
-        ...(at !== step.name && { file: at }),
-      }));
-      if (file) setVerdicts(file.id, own);
-    }
+    await withStoryOf(whole, async (documents) => {
+      const onResult = (): void => onProgress(++done, documents);
+      for (const step of steps) {
+        const file = files.find(({ name }) => name === step.name);
+        if (file) markSent(file);
+        const verdicts = await applyStep(step, contents, (text) =>
+          whileSending(applyCommand(step.name), step.build?.sources ?? [step.name], () =>
+            sendManifest(text, documents, { signal, onResult }),
+          ),
+        );
+        all.push(...verdicts);
+        const own = verdicts.map(({ file: at = step.name, ...rest }) => ({
+          ...rest,
+          text: files.find(({ name }) => name === at)?.text,
+          ...(at !== step.name && { file: at }),
+        }));
+        if (file) setVerdicts(file.id, own);
+      }
+    });
     setApplied(subjectOf(all.flatMap(({ object }) => object ?? [])));
     if (signal.aborted) return all;
     const error = all.find(({ ok }) => !ok);

@@ -8,4 +8,7 @@ const ELECTS = /^work\.(?:Campaigns|NoQuorum|SteppedDown|Elected)$/;
 export const electionAt = (at: number) =>
   sceneSource(codeOf('election'), (order) => order({ ask: 'election', at }), { at });
 
-export const entry = spanEntry(({ code }) => ELECTS.test(code), ELECTION_SPAN_US, electionAt);
+export const entry = {
+  ...spanEntry(({ code }) => ELECTS.test(code), ELECTION_SPAN_US, electionAt),
+  offer: 'offer.election',
+} as const;

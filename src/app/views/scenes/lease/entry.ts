@@ -12,8 +12,7 @@ export function takeoverAt(at: number) {
 }
 
 /** A second takeover soon after the first has no scene of its own. */
-export const entry = spanEntry(
-  ({ code }) => code === 'work.BecameLeader',
-  TAKEOVER_SPAN_US,
-  takeoverAt,
-);
+export const entry = {
+  ...spanEntry(({ code }) => code === 'work.BecameLeader', TAKEOVER_SPAN_US, takeoverAt),
+  offer: 'offer.lease',
+} as const;

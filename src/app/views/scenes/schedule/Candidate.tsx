@@ -1,7 +1,8 @@
-import { Check, Database, LockOpen, Tag, X } from 'lucide-react';
+import { Check, Database, Link, LockOpen, Tag, X } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
+import { NodeCard, PodCard, PodChip } from '../../../base/draw/cards.tsx';
+import { Cause } from './Causes.tsx';
 import { FixButton } from './FixButton.tsx';
 import { decidingLabel, LabelPair, lackedLabel } from './LabelPair.tsx';
 import { drawnPod } from './podName.ts';
@@ -11,7 +12,8 @@ import { Requested } from './Requested.tsx';
 import { ScoreRows } from './ScoreRows.tsx';
 import type { NodeProps } from './Show.ts';
 import { isFiltering, pictureAt } from './Show.ts';
-import { Stamp, withoutDomain } from './Stamp.tsx';
+import { withoutDomain } from './ruleWords.ts';
+import { Stamp } from './Stamp.tsx';
 import { Token } from './Token.tsx';
 
 const VICTIMS_MAX = 3;
@@ -40,8 +42,16 @@ function Passed(p: NodeProps) {
   const { t } = useTranslation('schedule');
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
   const [taint = ''] = p.node.facts?.tolerated ?? [];
+  const [neighbor] = p.node.facts?.requiredPods ?? [];
   return (
     <>
+      {neighbor && (
+        <div className="sched-drawing" data-id="scene/required-pod">
+          <PodChip pod={drawnPod(pictureAt(p).pod)} />
+          <Link className="ok" />
+          <Cause {...neighbor} />
+        </div>
+      )}
       {decidingLabel(pictureAt(p)) ? (
         <LabelPair {...p} />
       ) : (

@@ -6,7 +6,7 @@ import { PodCard } from '../../../base/draw/cards.tsx';
 import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { NodeResult } from './Picture.ts';
 import { drawnPod, namespaceIn, podName } from './podName.ts';
-import { withoutDomain } from './Stamp.tsx';
+import { withoutDomain } from './ruleWords.ts';
 import { Token } from './Token.tsx';
 
 const SHOWN_MAX = 3;
@@ -26,7 +26,16 @@ export function causesOf({ facts, score }: NodeResult): ScoreCause<ShownPod>[] {
         ? holders.map(({ pod }) => ({ plugin, pod }))
         : facts.causes.filter((cause) => cause.plugin === plugin),
     );
-  return [...new Map(all.map((cause) => [cause.pod?.key ?? cause.text, cause])).values()];
+  const causes = [...facts.requiredPods.slice(0, 1), ...all];
+  return [...new Map(causes.map((cause) => [cause.pod?.key ?? cause.text, cause])).values()];
+}
+
+/** A label, a taint, an image, or a Pod. One on another node has the domain that both nodes share. */
+export function Cause(p: ScoreCause<ShownPod> & { nameless?: boolean }) {
+  const { plugin, pod, text = '', nameless = false } = p;
+  if (!pod) return <Token icon={ICONS[plugin] ?? Tag} text={withoutDomain(text)} />;
+  if (text) return <Token icon={MapPin} text={`${text}: ${pod.workload}`} />;
+  return <PodCard pod={drawnPod(pod)} title={podName(pod)} nameless={nameless} />;
 }
 
 /** A node's causes in one line. Only the first has its name; the others have tooltips. */
@@ -34,12 +43,9 @@ export function Causes({ node }: { node: NodeResult }) {
   const causes = causesOf(node);
   return (
     <div className="sched-causes">
-      {causes.slice(0, SHOWN_MAX).map(({ plugin, pod, text = '' }, i) => {
-        if (!pod)
-          return <Token key={text} icon={ICONS[plugin] ?? Tag} text={withoutDomain(text)} />;
-        if (text) return <Token key={pod.key} icon={MapPin} text={`${text}: ${pod.workload}`} />;
-        return <PodCard key={pod.key} pod={drawnPod(pod)} title={podName(pod)} nameless={i > 0} />;
-      })}
+      {causes.slice(0, SHOWN_MAX).map((cause, i) => (
+        <Cause key={cause.pod?.key ?? cause.text} {...cause} nameless={i > 0} />
+      ))}
       {causes.length > SHOWN_MAX && `+${causes.length - SHOWN_MAX}`}
     </div>
   );

@@ -4,7 +4,7 @@ import { RuleBody } from '../../../base/draw/rules/RuleBody.tsx';
 import type { Picture } from './Picture.ts';
 import type { NodeProps } from './Show.ts';
 import { pictureAt } from './Show.ts';
-import { withoutDomain } from './Stamp.tsx';
+import { withoutDomain } from './ruleWords.ts';
 
 type Node = NodeProps['node'];
 

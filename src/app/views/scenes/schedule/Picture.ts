@@ -65,7 +65,7 @@ export function hasRule(picture: Picture): boolean {
 }
 
 /** Returns why the node that got the first replica is ruled out for the second, if it is. */
-export function laterRefusal(first: Picture, second: Picture): Finding | undefined {
+export function laterRefusal(first: Picture, second: Picture): Finding<ShownPod> | undefined {
   return second.nodes.find((n) => n.name === first.winner?.name)?.refusal?.finding;
 }
 

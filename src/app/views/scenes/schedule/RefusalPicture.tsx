@@ -9,7 +9,7 @@ import { isSystem } from '../../../base/stores/isSystem.ts';
 import { drawnPod, namespaceIn } from './podName.ts';
 import { RoomTray } from './RoomTray.tsx';
 import type { Refusal } from './Stamp.tsx';
-import { withoutDomain } from './Stamp.tsx';
+import { withoutDomain } from './ruleWords.ts';
 import { Token } from './Token.tsx';
 
 const SQUARES_MAX = 7;

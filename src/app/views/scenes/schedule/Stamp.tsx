@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { FindingKind } from '../../../../engine/scheduler/why/Finding.ts';
 import type { NodeAtDecision } from '../../../../protocol/scheduling.ts';
 import { isReserved } from './Picture.ts';
+import { withoutDomain } from './ruleWords.ts';
 
 /** A node's first refusal. */
 export type Refusal = NonNullable<NodeAtDecision['refusal']>;
@@ -28,11 +29,6 @@ const TITLES: Partial<Record<FindingKind, string>> = {
 function stampTitle({ status, finding }: Refusal): string {
   if (finding.kind === 'resources') return status.reasons[0] ?? status.plugin;
   return TITLES[finding.kind] ?? status.plugin;
-}
-
-/** Returns a taint, label or image without its domain, which would take the room of its value. */
-export function withoutDomain(text: string): string {
-  return text.replace(/^(?:[\w.-]+\/)+/, '');
 }
 
 interface Props {

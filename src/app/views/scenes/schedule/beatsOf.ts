@@ -1,3 +1,5 @@
+import type { Finding } from '../../../../engine/scheduler/why/Finding.ts';
+import type { ShownPod } from '../../../../protocol/scheduling.ts';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 import type { HopParams } from '../../../base/story/Hop.ts';
@@ -12,6 +14,7 @@ import {
   toleratedNode,
 } from './Picture.ts';
 import { shownName } from './podName.ts';
+import { ruleWords } from './ruleWords.ts';
 import { winningReason } from './scores.ts';
 import type { Show, Step } from './Show.ts';
 
@@ -25,22 +28,39 @@ const MS: Readonly<Record<Step, number>> = {
   pending: 3200,
   preempt: 3600,
 };
-/** The time for a caption that introduces a rule. */
-const RULE_MS = 3400;
+/** The time for a caption that names a rule. */
+const RULE_MS = 3800;
 const NAME_MAX = 22;
 
 /** A caption's key and its parameters. */
 type Sentence = readonly [key: string, params?: HopParams];
 
-/** Returns the most frequent sort of refusal: by the Pod's own rules, else on the workers, else anywhere. */
-function mainReason(picture: Picture): string {
+/** Returns the most frequent refusal: by the Pod's own rules, else on the workers, else anywhere. */
+function mainRefusal(picture: Picture): Finding<ShownPod> | undefined {
   const refused = groupsOf(picture).flatMap((g) => (g.nodes[0]!.refusal ? [g.nodes[0]!] : []));
-  const byRule = refused.find((n) => picture.requires.includes(n.refusal!.finding.kind));
-  const node = byRule ?? refused.find((n) => !n.controlPlane) ?? refused[0];
-  const finding = node?.refusal?.finding;
-  if (!finding) return 'other';
-  return isReserved(finding) ? 'reserved' : finding.kind;
+  const byRule = refused.find((n) =>
+    picture.requires.some((r) => r.kind === n.refusal!.finding.kind),
+  );
+  return (byRule ?? refused.find((n) => !n.controlPlane) ?? refused[0])?.refusal?.finding;
 }
+
+/** Returns the kind of a refusal with what it names. Among several rules of a kind, it finds the broken one. */
+function refusalWords({ requires }: Picture, finding: Finding<ShownPod> | undefined) {
+  if (!finding || isReserved(finding))
+    return ruleWords({ kind: finding ? 'reserved' : 'other', subject: '' });
+  const { kind, pods } = finding;
+  const subject = kind === 'repelled' ? (pods?.[0]?.workload ?? '') : finding.subject;
+  const own = requires.filter((rule) => rule.kind === kind);
+  const broken = own.find((rule) => [rule.subject, rule.topologyKey].includes(subject)) ?? own[0];
+  // Of these, the finding names the one label or port that the node lacks.
+  if (broken && kind !== 'port' && kind !== 'selector') return ruleWords(broken);
+  return ruleWords({ kind: subject === '' && kind !== 'cordon' ? 'other' : kind, subject });
+}
+
+const mainReason = (picture: Picture) => refusalWords(picture, mainRefusal(picture));
+
+const toleratedTaint = (node: NodeResult | undefined) =>
+  ruleWords({ kind: 'taint', subject: node?.facts?.tolerated[0] ?? '' });
 
 function filterSentence(picture: Picture): Sentence {
   const { nodes, ranked } = picture;
@@ -48,15 +68,16 @@ function filterSentence(picture: Picture): Sentence {
     nodes.filter((n) => n.verdict === verdict).length;
   const [out, unseen] = [count('refused'), count('unseen')];
   if (unseen > 0) return ['filter.enough', { count: ranked.length, unseen }];
-  const kind = mainReason(picture);
-  const tolerated = toleratedNode(picture)?.name;
-  if (tolerated && (out === 0 || kind === 'reserved')) return ['filter.tolerated', { tolerated }];
+  const reason = mainReason(picture);
+  const tolerated = toleratedNode(picture);
+  if (tolerated && (out === 0 || reason.kind === 'reserved'))
+    return ['filter.tolerated', { tolerated: tolerated.name, ...toleratedTaint(tolerated) }];
   if (out === 0) return ['filter.all', { count: nodes.length }];
-  return ['filter', { out, nodes: nodes.length, kind }];
+  return ['filter', { out, nodes: nodes.length, ...reason }];
 }
 
 function scoreSentence({ ranked: { length: count }, prefers: [rule] }: Picture): Sentence {
-  return rule ? ['score.rule', { count, rule }] : ['score', { count }];
+  return rule ? ['score.rule', { count, ...ruleWords(rule) }] : ['score', { count }];
 }
 
 function chooseSentence({ ranked: [winner, next], spreadKeys }: Picture): Sentence {
@@ -67,12 +88,14 @@ function chooseSentence({ ranked: [winner, next], spreadKeys }: Picture): Senten
 
 /** Names a rule that the filter's caption has not, such as one that affects only later replicas. */
 function bindSentence(picture: Picture): Sentence {
-  const { winner, requires } = picture;
-  const kind = requires.find((rule) => rule !== mainReason(picture));
-  if (kind) return ['bind.rule', { kind }];
+  const { winner, requires, prefers } = picture;
   const isTold = filterSentence(picture)[0] === 'filter.tolerated';
-  if (!isTold && winner?.facts?.tolerated.length) return ['bind.rule', { kind: 'taint' }];
-  if (!winner?.score) return ['bind.only'];
+  const told = [mainReason(picture).kind, isTold && 'toleration'];
+  const rule = requires.find(({ kind }) => !told.includes(kind));
+  if (!isTold && winner?.facts?.tolerated.length && (!rule || rule.kind === 'toleration'))
+    return ['bind.rule', toleratedTaint(winner)];
+  if (rule) return ['bind.rule', ruleWords(rule)];
+  if (!winner?.score) return prefers[0] ? ['bind.only.rule', ruleWords(prefers[0])] : ['bind.only'];
   return [winner.score.reason ? 'bind' : 'bind.drawn'];
 }
 
@@ -80,8 +103,11 @@ function bindSentence(picture: Picture): Sentence {
 function secondSentence(first: Picture, second: Picture): Sentence {
   const { nodes, winner } = second;
   const next = winner?.name ?? '';
-  const kind = laterRefusal(first, second)?.kind;
-  if (kind) return [kind === 'spread' ? 'second.constraint' : 'second.refused', { next, kind }];
+  const refusal = laterRefusal(first, second);
+  if (refusal) {
+    const key = refusal.kind === 'spread' ? 'second.constraint' : 'second.refused';
+    return [key, { next, ...refusalWords(second, refusal) }];
+  }
   const used = nodes.find((n) => n.name === first.winner?.name);
   const spreads =
     used?.score?.rows.some(({ topic, lead }) => topic === 'spread' && lead < 0) && used !== winner;
@@ -92,19 +118,22 @@ function restSentence({ first, explained, flights }: Show): Sentence {
   if (flights.length === 0) return ['rest.kubelet', { node: explained.at(-1)!.node }];
   const { pod, node } = flights[0]!;
   if (flights.length === 1) return ['rest.single', { pod: shownName(pod, NAME_MAX), node }];
-  // With its prefix, the label would not fit in a line on a phone.
-  const label = first.spreadKeys[0]?.split('/').at(-1);
+  const label = ruleWords({
+    kind: 'spread',
+    subject: '',
+    topologyKey: first.spreadKeys[0] ?? '',
+  }).topology;
   const areReplicas = flights.every((f) => f.pod.owner !== '' && f.pod.owner === first.pod.owner);
   const count = flights.length;
   return label && areReplicas ? ['rest.spread', { count, label }] : ['rest', { count }];
 }
 
 function pendingSentence({ first, waiting: count, fixes: [fix] }: Show): Sentence {
-  const kind = mainReason(first);
-  if (kind === 'gate') return ['gated'];
+  const reason = mainReason(first);
+  if (reason.kind === 'gate') return ['gated', reason];
   const finding = first.nodes.find((n) => n.name === fix?.node)?.refusal?.finding;
   if (!fix || finding?.subject !== fix.change.what || shortfall(finding) <= 0)
-    return ['pending', { count, kind }];
+    return ['pending', { count, ...reason }];
   const short = amountText(finding.subject, shortfall(finding));
   const params = { count, short, name: resourceName(finding.subject) };
   const equal = first.nodes.filter(
@@ -116,9 +145,11 @@ function pendingSentence({ first, waiting: count, fixes: [fix] }: Show): Sentenc
   return ['pending.short', { ...params, node: fix.node }];
 }
 
-function preemptSentence({ nodes }: Picture): Sentence {
+function preemptSentence({ nodes, requires }: Picture): Sentence {
   const { name, victims } = nodes.find((n) => n.victims.length > 0)!;
-  return ['preempt', { node: name, count: victims.length }];
+  const params = { node: name, count: victims.length };
+  const rule = requires.find(({ kind }) => kind === 'priority');
+  return rule ? ['preempt.class', { ...params, ...ruleWords(rule) }] : ['preempt', params];
 }
 
 const SENTENCES: Readonly<Record<Step, (show: Show) => Sentence>> = {
@@ -165,7 +196,7 @@ export function beatsOf(show: Show): readonly Beat[] {
       name: `schedule:step.${step}`,
       caption: computedKey(`schedule:say.${key}`),
       params: { ...names, ...params },
-      ms: key.endsWith('.rule') ? RULE_MS : MS[step],
+      ms: params?.['subject'] ? Math.max(RULE_MS, MS[step]) : MS[step],
       ...(common.includes(step) && { common: { topic: step, delays: hasRule(show.first) } }),
       ...(!winner && { result: 'waiting' as const }),
     };

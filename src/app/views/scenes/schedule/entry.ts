@@ -1,6 +1,7 @@
 import type { SchedulingAnswer, SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
 import type { Hop, Story } from '../../../base/story/Hop.ts';
@@ -68,7 +69,10 @@ const cue = (hop: Hop, story: Story) => {
   if (key === '' || useCausesHidden.getState()) return undefined;
   const { at, root } = hop;
   const placed = !isRefusal(hop);
-  const decisions = story.hops.filter((h) => h.code === 'work.Decided' && podOf(h) !== '');
+  const { skipped } = usePlayback.getState();
+  const decisions = story.hops.filter(
+    (h) => h.code === 'work.Decided' && podOf(h) !== '' && (h.n >= hop.n || !skipped.has(h.n)),
+  );
   if (decisions.findIndex((h) => h.n === hop.n) >= SCENES_MAX) return undefined;
   const [first] = decisions;
   const isAside = story.hops[0]?.kind === 'work';

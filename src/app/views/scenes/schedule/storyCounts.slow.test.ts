@@ -4,6 +4,7 @@ import { Lecturer } from '../../../../testing/Lecturer.ts';
 import { podWith, specWith, workloadWith } from '../../../../testing/SchedulingLab.ts';
 import { sweep } from '../../../../testing/sweep.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
 import { chooseReadingSpeed } from '../../../base/stores/reading.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';
 
@@ -57,6 +58,12 @@ async function expectTrueCounts(objects: readonly object[]): Promise<void> {
     const message = [workload, ...lecturer.captions].join('\n');
     const told = beats.filter(({ params }) => String(params['pod']).startsWith(workload));
     const real = pods.filter(({ name }) => name.startsWith(workload));
+    // The story goes straight to a later workload's rule.
+    const { story, skipped } = usePlayback.getState();
+    const first = story!.hops.find(
+      ({ code, object }) => code === 'work.Decided' && object.startsWith(`default/${workload}`),
+    );
+    if (first && skipped.has(first.n)) continue;
     const waiting = real.filter(({ node }) => node === '').length;
     expect(countTold(told, PLACES), message).toBe(real.length - waiting);
     // The scene of the Pods that wait comes back after other captions.
