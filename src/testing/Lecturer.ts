@@ -113,7 +113,8 @@ export class Lecturer {
     const shown = beat ?? (hop && `${hop.row} ${hop.code}`);
     if (shown === this.#shown || !shown) return;
     this.#shown = shown;
-    if (!beat && hop?.n === 1) [this.captions, this.beats] = [[], []];
+    const begins = !beat && hop?.n === 1 && playback.skipped.size === 0;
+    if (begins) [this.captions, this.beats] = [[], []];
     if (beat) this.beats.push(beat);
     const text = beat
       ? translate(beat.caption, literals(beat.params))

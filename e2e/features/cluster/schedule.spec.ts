@@ -164,3 +164,38 @@ test('a node that a long affinity rules out shows the whole value of its label @
   await expect(facts.first()).toContainText('the node has zone=zone-a', { timeout: 20_000 });
   expect(new Set(await facts.evaluateAll(cutOff))).toEqual(new Set([0]));
 });
+
+test('a first paste with Pod affinity shows the Pod that it needs, and offers the opening @release', async ({
+  page,
+  editor,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await page.goto('/?lang=en&seed=1&details=0');
+  const term =
+    '{ topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: db } } }';
+  const pod = (metadata: string, more = '') =>
+    `{ apiVersion: v1, kind: Pod, metadata: ${metadata}, spec: { containers: [{ name: c, image: nginx }], ${more} } }`;
+  const affinity = `affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [${term}] } }`;
+  await editor.paste(
+    `---\n${pod('{ name: store, labels: { app: db } }')}\n---\n${pod('{ name: web }', affinity)}`,
+  );
+  // The beat would be over before the checks.
+  await page.evaluate(() => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector('[data-id="scene/schedule"]')) return;
+      observer.disconnect();
+      window.kubarium.pause();
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+  });
+  await editor.apply.click();
+  const caption = page.locator('[data-id="caption"]');
+  await expect(caption).toContainText('same hostname as a Pod with app=db', { timeout: 30_000 });
+  const facts = sceneOf(page, 'web').locator('[data-verdict="fits"] .sched-facts');
+  await expect(facts).toContainText('store');
+  await expect.poll(() => facts.evaluateAll(cutOff)).toEqual([0]);
+  await expect(page.locator('.sched-stamp.detailed').first()).toBeInViewport({ ratio: 0.99 });
+  const opening = page.getByRole('button', { name: 'Watch all steps' });
+  await opening.click();
+  await expect(caption).toContainText('etcd saves the change', { timeout: 30_000 });
+});

@@ -13,7 +13,7 @@ const JUMP_US = 1e6;
 const DRAW_MS = 100;
 /** Controllers have created their Pods after the first time. Nothing after the second is skipped, µs. */
 const CREATED_US = 3e6;
-const SKIPPED_MAX_US = 60e6;
+const SKIPPED_MAX_US = 90e6;
 
 const isStarting = (): boolean =>
   [...readCluster().pods.values()].some(

@@ -11,7 +11,7 @@ import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
 
 /** Many charts have this selector, and every node matches it. */
-const ANY_NODE = 'kubernetes.io/os=linux';
+const ANY_NODE = /^(?:beta\.)?kubernetes\.io\/os=linux$/;
 /** The resources that every node has. */
 const COMMON_RESOURCES = new Set(['cpu', 'memory', 'ephemeral-storage']);
 const RESOURCES = ['milliCPU', 'memory'] as const;
@@ -53,7 +53,7 @@ function confinesVolumes(object: KubeObject): boolean {
 function hasRule(spec: PodSpec): boolean {
   const { requires, prefers } = placementRules(spec);
   const isUnscheduled = Boolean(spec.nodeName || spec.schedulingGates?.length);
-  return isUnscheduled || [...requires, ...prefers].some(({ subject }) => subject !== ANY_NODE);
+  return isUnscheduled || [...requires, ...prefers].some(({ subject }) => !ANY_NODE.test(subject));
 }
 
 /** A limit without a request is also the request. */

@@ -43,12 +43,14 @@ function Passed(p: NodeProps) {
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
   const [taint = ''] = p.node.facts?.tolerated ?? [];
   const [neighbor] = p.node.facts?.requiredPods ?? [];
+  // A card has room for three lines.
+  const checks = (['cpu', 'memory', 'taint'] as const).slice(0, neighbor && !taint ? 2 : 3);
   return (
     <>
       {neighbor && (
-        <div className="sched-drawing" data-id="scene/required-pod">
+        <div className="sched-drawing">
           <PodChip pod={drawnPod(pictureAt(p).pod)} />
-          <Link className="ok" />
+          <Link />
           <Cause {...neighbor} />
         </div>
       )}
@@ -57,7 +59,7 @@ function Passed(p: NodeProps) {
       ) : (
         <Token icon={Tag} text={withoutDomain(label)} />
       )}
-      {(['cpu', 'memory', 'taint'] as const).map((check) => (
+      {checks.map((check) => (
         <p key={check} className="sched-line flex-row">
           <Check className="ok" />
           {t(check === 'taint' && taint ? 'passed.tolerated' : `passed.${check}`)}

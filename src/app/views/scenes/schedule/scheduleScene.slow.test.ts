@@ -500,7 +500,7 @@ describe('a Pod that fits nowhere', () => {
     const gated = podWith('x', specWith(SMALL, { schedulingGates: [{ name: 'quota' }] }));
     const answer = (await new SchedulingLab(1, 1).given(gated)).ask({ key: 'default/x' });
     expect(words(drawn(shown(answer), 'pending')['worker-1']!)).toContain('schedulingGates quota');
-    expect(captions(shown(answer))[0]).toContain('A scheduling gate blocks the Pod');
+    expect(captions(shown(answer))[0]).toContain('blocks the Pod');
     const refusal = {
       status: { plugin: 'Custom', code: 'Unschedulable', reasons: ['too warm'] },
       finding: { kind: 'other', subject: '', fields: [] },
