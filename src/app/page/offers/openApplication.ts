@@ -13,7 +13,7 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { lastEdit, useEditor } from '../../base/stores/editorStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { useScene } from '../../base/stores/sceneStore.ts';
+import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { summarizeStart } from '../../views/application/summarizeStart.ts';
 import { isOffered } from './offers.ts';
@@ -93,8 +93,11 @@ export function openPasted(file: EditorFile, { cluster, root }: Before): boolean
     : isApplication && mayOpen() && (isLarge || !particularHop(added, cluster));
   if (opens) {
     showView('application');
-    summarizeStart('application:status.starting');
-    offerStory(root);
+    // The button that runs the shop has shown a caption of its own.
+    if (currentBeat(useScene.getState())?.caption !== 'application:empty.starting') {
+      summarizeStart('application:status.starting');
+      offerStory(root);
+    }
     if (isLarge) skipToResult(file).catch(reportFailure);
   } else if (isLarge) summarizeHere(file, count);
   return opens;
