@@ -112,9 +112,10 @@ export class Lecturer {
     const hop = captionHop(playback);
     const shown = beat ?? (hop && `${hop.row} ${hop.code}`);
     if (shown === this.#shown || !shown) return;
+    // After a scene, the caption returns to the first hop if all others were skipped.
+    const returns = typeof this.#shown === 'object' && playback.skipped.size > 0;
     this.#shown = shown;
-    const begins = !beat && hop?.n === 1 && playback.skipped.size === 0;
-    if (begins) [this.captions, this.beats] = [[], []];
+    if (!beat && hop?.n === 1 && !returns) [this.captions, this.beats] = [[], []];
     if (beat) this.beats.push(beat);
     const text = beat
       ? translate(beat.caption, literals(beat.params))

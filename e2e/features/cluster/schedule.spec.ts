@@ -184,7 +184,7 @@ test('a first paste with Pod affinity shows the Pod that it needs, and offers th
     const observer = new MutationObserver(() => {
       if (!document.querySelector('[data-id="scene/schedule"]')) return;
       observer.disconnect();
-      window.kubarium.pause();
+      void window.kubarium.pause();
     });
     observer.observe(document.body, { childList: true, subtree: true });
   });

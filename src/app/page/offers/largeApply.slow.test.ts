@@ -2,10 +2,13 @@ import i18next from 'i18next';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Lecturer } from '../../../testing/Lecturer.ts';
 import { specWith, workloadWith } from '../../../testing/SchedulingLab.ts';
+import { sweep } from '../../../testing/sweep.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
+import { director } from '../../base/stores/Director.ts';
 import { notePasted } from '../../base/stores/pastedFiles.ts';
+import { readTime } from '../../base/stores/timeStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { stopApplying, useApplying } from '../../panels/editor/apply/applying.ts';
 import application from '../../views/application/application.en.json';
@@ -43,30 +46,50 @@ beforeAll(() => {
 });
 afterAll(() => vi.unstubAllGlobals());
 
-it.each([
+const FILES = [
   ['an application', APPLICATION, 'application'],
   ['a List', [{ apiVersion: 'v1', kind: 'List', items: APPLICATION }], 'application'],
   ['a file without a Service', CONFIGURED, 'cluster'],
-])('applies %s of eleven objects at once, and soon shows it running', async (_, objects, view) => {
-  await start();
-  const seen = new Set<number>();
-  const { stop } = repeatAsking(
-    () => session.order({ ask: 'rows' }),
-    (rows) =>
-      seen.add(
-        rows.objects.filter((o) => o.kind === 'Deployment' && o.namespace === 'default').length,
-      ),
-    { followsClock: true, waitsForApply: true },
-  );
-  lecturer.apply(...objects);
-  await lecturer.watch(2, () => !useApplying.getState().pending);
-  expect(useApplying.getState().pending).toBe(false);
-  await lecturer.watch(3, () => ready() === 12);
-  stop();
-  expect(ready()).toBe(12);
-  expect(seen).toEqual(new Set([0, 6]));
-  expect(useView.getState()).toMatchObject({ view, pace: 'story' });
-});
+] as const;
+
+it.each(sweep([...FILES], [FILES[0]]))(
+  'applies %s of eleven objects at once, and soon shows it running',
+  async (_, objects, view) => {
+    await start();
+    const began = readTime().now;
+    const seen = new Set<number>();
+    const { stop } = repeatAsking(
+      () => session.order({ ask: 'rows' }),
+      (rows) =>
+        seen.add(
+          rows.objects.filter((o) => o.kind === 'Deployment' && o.namespace === 'default').length,
+        ),
+      { followsClock: true, waitsForApply: true },
+    );
+    lecturer.apply(...objects);
+    await lecturer.watch(2, () => !useApplying.getState().pending);
+    expect(useApplying.getState().pending).toBe(false);
+    await lecturer.watch(3, () => ready() === 12);
+    stop();
+    expect(ready()).toBe(12);
+    expect(seen).toEqual(new Set([0, 6]));
+    expect(useView.getState()).toMatchObject({ view, pace: 'story' });
+
+    // The same commands, repeated at full speed, lead to the same state.
+    const hashAt = async (at?: number) => {
+      if (at !== undefined) director.seek(at);
+      await lecturer.watch(0.5);
+      const hash = session.order({ ask: 'hash' });
+      await lecturer.watch(0.1);
+      return hash;
+    };
+    director.pause();
+    const played = await hashAt();
+    const end = readTime().now;
+    expect(await hashAt(began)).not.toEqual(played);
+    expect(await hashAt(end)).toEqual(played);
+  },
+);
 
 it('tells ten objects one by one', async () => {
   await start();

@@ -19,7 +19,7 @@ import { scoreFacts } from './scoreFacts.ts';
 import type { ForkSource } from './SchedulerFork.ts';
 import { SchedulerFork } from './SchedulerFork.ts';
 
-export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const INSUFFICIENT = 'Insufficient ';
 /** In a larger cluster a domain's other nodes are not searched for Pods. */
 const SEARCHED_NODES_MAX = 200;

@@ -38,6 +38,19 @@ function Victims({ node: { victims } }: NodeProps) {
   );
 }
 
+/** The Pod on a node or near it that satisfies the new Pod's affinity. */
+export function RequiredPod(p: NodeProps) {
+  const [neighbor] = p.node.facts?.requiredPods ?? [];
+  if (!neighbor) return null;
+  return (
+    <div className="sched-drawing" aria-hidden="true">
+      <PodChip pod={drawnPod(pictureAt(p).pod)} />
+      <Link />
+      <Cause {...neighbor} />
+    </div>
+  );
+}
+
 function Passed(p: NodeProps) {
   const { t } = useTranslation('schedule');
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
@@ -47,13 +60,7 @@ function Passed(p: NodeProps) {
   const checks = (['cpu', 'memory', 'taint'] as const).slice(0, neighbor && !taint ? 2 : 3);
   return (
     <>
-      {neighbor && (
-        <div className="sched-drawing">
-          <PodChip pod={drawnPod(pictureAt(p).pod)} />
-          <Link />
-          <Cause {...neighbor} />
-        </div>
-      )}
+      <RequiredPod {...p} />
       {decidingLabel(pictureAt(p)) ? (
         <LabelPair {...p} />
       ) : (

@@ -10,7 +10,7 @@ import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { BEST } from './Board.ts';
 import { FixButton } from './FixButton.tsx';
 import { arrivals } from './Flights.tsx';
-import { Candidate, NodeFacts } from './Candidate.tsx';
+import { Candidate, NodeFacts, RequiredPod } from './Candidate.tsx';
 import type { NodeGroup, NodeResult } from './Picture.ts';
 import { groupsOf } from './Picture.ts';
 import type { Measures } from './Requested.tsx';
@@ -90,6 +90,7 @@ function Group({
           <NodeFacts {...p} node={node} stamped={false} />
         </>
       )}
+      {open && <RequiredPod {...p} node={node} />}
       {fixes
         .filter((fix) => nodes.some((n) => n.name === fix.node))
         .map((fix) => (
