@@ -1,7 +1,8 @@
-import { Check, Database, LockOpen, Tag, X } from 'lucide-react';
+import { Check, Database, Link, LockOpen, Tag, X } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NodeCard, PodCard } from '../../../base/draw/cards.tsx';
+import { NodeCard, PodCard, PodChip } from '../../../base/draw/cards.tsx';
+import { Cause } from './Causes.tsx';
 import { FixButton } from './FixButton.tsx';
 import { decidingLabel, LabelPair, lackedLabel } from './LabelPair.tsx';
 import { drawnPod } from './podName.ts';
@@ -11,7 +12,8 @@ import { Requested } from './Requested.tsx';
 import { ScoreRows } from './ScoreRows.tsx';
 import type { NodeProps } from './Show.ts';
 import { isFiltering, pictureAt } from './Show.ts';
-import { Stamp, withoutDomain } from './Stamp.tsx';
+import { withoutDomain } from './ruleWords.ts';
+import { Stamp } from './Stamp.tsx';
 import { Token } from './Token.tsx';
 
 const VICTIMS_MAX = 3;
@@ -36,18 +38,35 @@ function Victims({ node: { victims } }: NodeProps) {
   );
 }
 
+/** The Pod on a node or near it that satisfies the new Pod's affinity. */
+export function RequiredPod(p: NodeProps) {
+  const [neighbor] = p.node.facts?.requiredPods ?? [];
+  if (!neighbor) return null;
+  return (
+    <div className="sched-drawing" aria-hidden="true">
+      <PodChip pod={drawnPod(pictureAt(p).pod)} />
+      <Link />
+      <Cause {...neighbor} />
+    </div>
+  );
+}
+
 function Passed(p: NodeProps) {
   const { t } = useTranslation('schedule');
   const [label = ''] = p.node.facts?.requiredLabels ?? [];
   const [taint = ''] = p.node.facts?.tolerated ?? [];
+  const [neighbor] = p.node.facts?.requiredPods ?? [];
+  // A card has room for three lines.
+  const checks = (['cpu', 'memory', 'taint'] as const).slice(0, neighbor && !taint ? 2 : 3);
   return (
     <>
+      <RequiredPod {...p} />
       {decidingLabel(pictureAt(p)) ? (
         <LabelPair {...p} />
       ) : (
         <Token icon={Tag} text={withoutDomain(label)} />
       )}
-      {(['cpu', 'memory', 'taint'] as const).map((check) => (
+      {checks.map((check) => (
         <p key={check} className="sched-line flex-row">
           <Check className="ok" />
           {t(check === 'taint' && taint ? 'passed.tolerated' : `passed.${check}`)}
