@@ -10,6 +10,7 @@ import { setLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { hopSentence } from '../../base/stores/useSay.ts';
+import { setPresenting } from '../../base/stores/viewStore.ts';
 import { symptomOf } from '../../base/story/symptomOf.ts';
 import election from '../../views/scenes/election/election.en.json';
 import lease from '../../views/scenes/lease/lease.en.json';
@@ -67,6 +68,12 @@ it.each(sweep(CAUSES, CAUSES.slice(0, 1)))(
 
 it('plays the takeover if the user has stopped the scheduler', async () => {
   expect(await scenesAfter(stop('kube-scheduler'))).toEqual(['lease']);
+});
+
+it('only offers the takeover in Present too', async () => {
+  setPresenting(true);
+  const scenes = await scenesAfter(stop('etcd')).finally(() => setPresenting(false));
+  expect(scenes).toEqual(['election']);
 });
 
 it('plays both scenes in a lesson', async () => {

@@ -1,5 +1,6 @@
 import type { CueOf } from '../../base/stores/Scene.ts';
-import { maySkip } from '../../base/stores/ToldSteps.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { usePlayback } from '../../base/stores/playback.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { SceneEntry } from '../../views/scenes/SceneEntry.ts';
@@ -25,7 +26,9 @@ export function secondScene(hop: Hop, story: Story) {
 
 /** Returns the cue of a hop in the view that is shown. The offers go before the scenes. */
 export const cueOf: CueOf = (hop, story) => {
-  if (maySkip() && secondScene(hop, story)) return undefined;
+  // A lesson's text may refer to the second scene, and Step asks for it.
+  const isOffered = usePlayback.getState().playing && !useLessonOpen.getState();
+  if (isOffered && secondScene(hop, story)) return undefined;
   return [OFFERS, ...SCENE_ENTRIES]
     .filter(({ view }) => view === undefined || view === useView.getState().view)
     .map(({ cue }) => cue?.(hop, story))
