@@ -401,6 +401,7 @@ describe('the house', () => {
       'app/base/kit/keys.ts': 'the list of keys',
       'app/panels/canvas/explain/Explainer.tsx': 'closes on every other key',
       'app/panels/editor/monaco/letTabLeave.ts': "Monaco's own key",
+      'app/panels/editor/text/plainIndent.ts': 'lets Tab leave, as in Monaco',
       'app/panels/terminal/ScreenTerminal.tsx': "the terminal's own key",
     };
     const listens = /['"`]Escape['"`]|\.Escape\b|\b(keyCode|which) [!=]== 27\b/;

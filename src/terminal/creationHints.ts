@@ -43,6 +43,7 @@ function collecting(transport: Transport, { created, updated }: Written): Transp
     watch: (request, onEvent, signal) => transport.watch(request, onEvent, signal),
     now: () => transport.now(),
     sleep: (us, signal) => transport.sleep(us, signal),
+    beforeApply: (objects) => transport.beforeApply?.(objects),
   };
 }
 

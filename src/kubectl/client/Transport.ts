@@ -42,4 +42,6 @@ export interface Transport {
   now(): number;
   /** Waits in the cluster's time. */
   sleep(us: number, signal: AbortSignal): Promise<void>;
+  /** Learns how many objects `kubectl apply` is about to send. Returns a function to call afterwards. */
+  beforeApply?(objects: number): (() => void) | undefined;
 }

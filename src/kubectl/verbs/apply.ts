@@ -58,14 +58,17 @@ async function run(c: Invocation): Promise<void> {
   if (infos.length === 0 && errors.length === 0) {
     throw new KubectlError('no objects passed to apply');
   }
+  const afterApply = c.env.transport.beforeApply?.(infos.length);
   for (const info of infos) {
     try {
       await applyOne(c, info, options, printer);
     } catch (e) {
-      c.env.signal.throwIfAborted();
+      if (c.env.signal.aborted) break;
       errors.push(e as Error);
     }
   }
+  afterApply?.();
+  c.env.signal.throwIfAborted();
   const error = oneOrMany(errors);
   if (error) throw error;
   if (c.flags.bool('prune')) await prune(c, infos, options);

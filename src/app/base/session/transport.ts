@@ -8,6 +8,8 @@ import type {
 import { needEveryFrame } from '../stores/everyFrame.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { scripted } from '../stores/workStore.ts';
+import { isLargeApply } from './largeApply.ts';
+import { holdAsking } from './repeatAsking.ts';
 import type { OnStream, Open, Sender } from './session.ts';
 import { session } from './session.ts';
 
@@ -76,6 +78,7 @@ export function watchThrough(
 export function sessionTransport(options: TransportOptions): Transport {
   const { run, onRoot, onStanding, sender, background = false } = options;
   const runs = run && !onStanding;
+  let largeApplies = 0;
   const stands = (): boolean => !useTime.getState().running;
   const waits = <T>(over: Promise<T>): Promise<T> => {
     if (stands()) onStanding?.(over);
@@ -84,7 +87,8 @@ export function sessionTransport(options: TransportOptions): Transport {
   return {
     async request(r: KubeRequest): Promise<KubeResponse> {
       if (r.background) return waits(session.call({ ...r, run: runs }, sender));
-      const hurry = options.hurry === true || r.query?.['continue'] !== undefined;
+      const hurry =
+        options.hurry === true || largeApplies > 0 || r.query?.['continue'] !== undefined;
       const call = () => session.call({ ...r, run, hurry, background }, sender);
       const { code, body, headers, root } = await (options.isScripted ? scripted(call) : call());
       onRoot?.(root);
@@ -96,6 +100,15 @@ export function sessionTransport(options: TransportOptions): Transport {
           session.open({ ...stream, run: runs }, on),
         ),
       ),
+    beforeApply(objects) {
+      if (!isLargeApply(objects)) return undefined;
+      const release = holdAsking();
+      largeApplies++;
+      return () => {
+        largeApplies--;
+        release();
+      };
+    },
     now: () => session.now,
     async sleep(us, signal) {
       if (runs && stands()) await session.order({ ask: 'advance', us });

@@ -91,6 +91,12 @@ it.each(sweep([...FILES], [FILES[0]]))(
   },
 );
 
+it('applies eleven objects at once in the terminal too', async () => {
+  await start();
+  const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: CONFIGURED });
+  expect(await lecturer.run(`echo '${list}' | kubectl apply -f -`)).toBeLessThan(4);
+});
+
 it('tells ten objects one by one', async () => {
   await start();
   lecturer.apply(...CONFIGURED.slice(1));

@@ -1,5 +1,6 @@
 import type { Info } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
+import { isLargeApply } from '../../../base/session/largeApply.ts';
 import { holdAsking } from '../../../base/session/repeatAsking.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -7,12 +8,6 @@ import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts'
 import { director } from '../../../base/stores/Director.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { particularHop } from './particularHop.ts';
-
-/** More objects are applied at once, also at Story pace. */
-const TOLD_MAX = 10;
-
-/** Returns whether an Apply of this many objects is not told hop by hop. */
-export const isLargeApply = (objects: number): boolean => objects > TOLD_MAX;
 
 /** Returns the number of objects in a text, and those of them that a cluster does not have. */
 export function objectsIn(text: string, { objects, pods }: ClusterView) {

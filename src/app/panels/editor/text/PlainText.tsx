@@ -186,7 +186,9 @@ export function PlainText({ file }: { file: EditorFile }) {
     revealed.current = reveal.line;
     endReveal();
   }, [reveal]);
-  useEffect(() => addLevelKeys(field.current!), []);
+  useEffect(() => {
+    return addLevelKeys(field.current!);
+  }, []);
   const project = useProject();
   const coloured = file.text.length <= COLOURED_MAX;
   return (
