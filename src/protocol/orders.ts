@@ -54,6 +54,8 @@ export type Order =
       readonly ask: 'command';
       readonly command: ClusterCommand;
       readonly run?: boolean;
+      /** For Undo, it belongs to the requests before it. */
+      readonly continues?: boolean;
       readonly reads?: readonly FileRead[];
     }
   | { readonly ask: 'restore'; readonly bytes: Uint8Array }

@@ -427,10 +427,10 @@ export class Host {
     return PENDING;
   }
 
-  #command(run: Run, { command, reads }: Extract<Order, { ask: 'command' }>): number {
+  #command(run: Run, { command, ...notes }: Extract<Order, { ask: 'command' }>): number {
     const refusal = run.cluster.refusal(command);
     if (refusal !== undefined) throw new Refusal('BadArgument', refusal);
-    const root = run.command(command, { reads });
+    const root = run.command(command, notes);
     this.#frames.stir();
     this.#pacer.look(this.#clock(), run.cluster.sim);
     return root;

@@ -1,20 +1,29 @@
 import type { ReactNode } from 'react';
 import { CloseButton } from './Button.tsx';
+import { useCloseWhenRead } from './closeWhenRead.ts';
 import './noteBar.css';
 
 interface Props {
   readonly name: string;
   readonly text: string;
   readonly isAlert?: boolean;
+  /** It is no warning and no question, and its controls exist elsewhere too. It then closes by itself. */
+  readonly onlyInforms?: boolean;
   readonly onClose?: () => void;
   /** Controls that follow the text. */
   readonly children?: ReactNode;
 }
 
 /** A note about the whole page. It has its own room at the bottom, so it never covers a control. */
-export function NoteBar({ name, text, isAlert, onClose, children }: Props) {
+export function NoteBar({ name, text, isAlert, onlyInforms, onClose, children }: Props) {
+  const ref = useCloseWhenRead<HTMLDivElement>(onlyInforms && !isAlert && text, onClose);
   return (
-    <div className="note-bar" role={isAlert ? 'alert' : 'status'} data-id={`note/${name}`}>
+    <div
+      ref={ref}
+      className="note-bar"
+      role={isAlert ? 'alert' : 'status'}
+      data-id={`note/${name}`}
+    >
       <p>
         {text} {children}
       </p>

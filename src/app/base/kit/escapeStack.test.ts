@@ -93,3 +93,10 @@ it('keeps the key of a composition from dialogs, but not from the terminal', () 
   page.pressEscape(composing);
   expect(stops).toBe(1);
 });
+
+it('gives the keys back from a filled field to the presentation', () => {
+  let blurs = 0;
+  open('Present', 'presentation');
+  page.pressEscape({ target: { type: 'text', value: 'web', blur: () => blurs++ } });
+  expect({ blurs, closed }).toEqual({ blurs: 1, closed: [] });
+});

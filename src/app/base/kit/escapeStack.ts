@@ -42,11 +42,17 @@ function spareComposition(event: KeyboardEvent): void {
 function closeTop(event: KeyboardEvent, page: Document): void {
   // Radix hears the key first, and marks it as handled when it closes a menu, dialog or popover.
   if (event.key !== 'Escape' || event.defaultPrevented || event.isComposing || event.repeat) return;
-  if (isInEditor(event.target) || isInFilledField(event.target)) return;
+  if (isInEditor(event.target)) return;
   // The browser closes these itself. `:is` lets older browsers skip a selector that they lack.
   if (page.querySelector(':is(dialog:modal, :popover-open)')) return;
   const top = LEVELS.flatMap((level) => [...opened].filter((each) => each.level === level)).at(-1);
   if (!top) return;
+  if (isInFilledField(event.target)) {
+    // The field has the presenter's keys, and this is the way to get them back.
+    const field = event.target as HTMLInputElement;
+    if (top.level === 'presentation' && field.type !== 'search') field.blur();
+    return;
+  }
   event.preventDefault();
   top.close();
 }

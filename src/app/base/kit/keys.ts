@@ -1,5 +1,5 @@
 import { byMode } from '../../../engine/api/ProxyMode.ts';
-import { isFocusByPointer, POPUPS } from './followFocus.ts';
+import { isFocusByPointer, POPUPS, TEXT_FIELDS } from './followFocus.ts';
 
 /**
  * The keys of the page by the place where they work. Handlers look presses up here with `keyIn`, and the
@@ -147,9 +147,37 @@ export function keyIn<P extends KeyPlace>(
   return found?.[0] as (keyof (typeof KEYS)[P] & string) | undefined;
 }
 
-/** Returns whether a key belongs to its target: Space or Enter on a button that the keyboard has reached, any key in a field. */
-export function meantFor(target: EventTarget | null, key: string): boolean {
-  const el = target as HTMLElement | null;
-  if (hasOwnKeys(el) || el?.closest?.(`${POPUPS}, textarea`)) return true;
-  return (key === ' ' || key === 'Enter') && !isFocusByPointer() && el?.closest?.('button') != null;
+/** These keys edit nothing, so a clicker and the page's commands work from within a field. */
+const PASSES_FIELDS = /^(Page(Up|Down)|F\d+|Mod\+(Enter|k|p))$/;
+const MOVES_VALUE = /^(Arrow\w+|Home|End)$/;
+
+/** Returns whether a key, in the table's notation, edits an element. Every listener above a field must leave it such a key. */
+export function edits(key: string, target: EventTarget | null): boolean {
+  const isIn = (selector: string) => (target as Element | null)?.closest?.(selector) != null;
+  if (hasOwnKeys(target)) return key !== 'F2';
+  if (isIn(TEXT_FIELDS)) return !PASSES_FIELDS.test(key);
+  if (isIn('input[type=range]')) return MOVES_VALUE.test(key);
+  // A list jumps to the entry whose first letters are typed.
+  if (isIn('select') && (MOVES_VALUE.test(key) || key.length === 1)) return key !== '?';
+  // After a click, these keys must not repeat or change that choice: a clicker sends them too.
+  if (isFocusByPointer()) return false;
+  if (isIn('select')) return key === 'Space' || key === 'Enter';
+  return key === 'Space' ? isIn('input') : key.startsWith('Arrow') && isIn('input[type=radio]');
+}
+
+type TargetedPress = Press & Pick<KeyboardEvent, 'target'>;
+
+/** Returns whether a press edits the field that has the focus. */
+export function isForField(e: TargetedPress): boolean {
+  // On a Mac, Ctrl+K and Ctrl+P are among the keys that edit a text.
+  const isMacKey = e.ctrlKey && e.key.length === 1 && navigator.userAgent.includes('Mac');
+  return edits(isMacKey ? `Ctrl+${e.key}` : written(e), e.target);
+}
+
+/** Returns whether a press belongs to its target: a field, a menu, a dialog, or a button that the keyboard has reached. */
+export function meantFor(e: TargetedPress): boolean {
+  const on = e.target as Element | null;
+  if (isForField(e) || on?.closest?.(POPUPS)) return true;
+  const presses = (e.key === ' ' || e.key === 'Enter') && !isFocusByPointer();
+  return presses && on?.closest?.('button, summary') != null;
 }

@@ -2,6 +2,7 @@ import type { ChangeEvent, KeyboardEvent } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ListRow } from '../../../protocol/overview.ts';
+import { isImeKey } from '../../../search/isImeKey.ts';
 import { useCluster } from '../stores/clusterStore.ts';
 import { session } from './session.ts';
 import { useLatestAnswer } from './useLatestAnswer.ts';
@@ -44,7 +45,7 @@ export function Finder({ of, onPick }: Props) {
     else setSearch(value);
   };
   const onKeyDown = (e: KeyboardEvent): void => {
-    if (e.key !== 'Enter' || search === '') return;
+    if (e.key !== 'Enter' || search === '' || isImeKey(e.nativeEvent)) return;
     e.preventDefault();
     void session.order(question).then(({ rows: [first] }) => first && pick(nameOf(first)));
   };

@@ -2,6 +2,8 @@ import type { ClusterCommand, Fault } from '../../../engine/api/ClusterCommand.t
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { ObjectRow } from '../../../protocol/rows.ts';
+import { lacksService, mayAddExample } from '../stores/trafficExample.ts';
+import { handedIn } from './handedIn.ts';
 import type { Call } from './session.ts';
 import { session } from './session.ts';
 import { readCluster } from '../stores/clusterStore.ts';
@@ -114,9 +116,10 @@ export function heal(target: string): void {
   fault({ kind: 'heal', target });
 }
 
-/** Starts one node's kube-proxy anew in another mode. */
+/** Starts one node's kube-proxy anew in another mode. Without a Service, it also adds the example. */
 export function setProxyMode(machine: string, mode: ProxyMode): void {
-  void session.order(proxyModeOrder(mode, { machine }));
+  if (lacksService() && mayAddExample()) void handedIn().switchWithExample(machine, mode);
+  else void session.order(proxyModeOrder(mode, { machine }));
 }
 
 /** Ends the load that the browser or a Pod sends. */

@@ -1,4 +1,5 @@
 import type { ComponentType } from 'react';
+import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 import type { ReachChanges } from '../../../protocol/reach.ts';
 import type { SchedulingQuestion } from '../../../protocol/scheduling.ts';
@@ -27,6 +28,10 @@ interface HandedIn {
   readonly moveTo: (url: string, way?: Way) => Promise<void>;
   /** Prepares that while the page is idle. Returns a function that calls it off, unless it has begun. */
   readonly expectMove: (url: string) => () => void;
+  /** Does what the Start button of the course does. */
+  readonly startCourse: () => Promise<void>;
+  /** Adds the example of the view Traffic, and switches the mode of one machine's kube-proxy. */
+  readonly switchWithExample: (machine: string, mode: ProxyMode) => Promise<void>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   readonly loadAddSlide: () => Promise<() => Promise<unknown>>;

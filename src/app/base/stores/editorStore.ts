@@ -13,6 +13,8 @@ export interface EditorFile {
   readonly id: number;
   /** `ubuntu.yaml` */
   readonly name: string;
+  /** The name that the page has chosen. While the file has it, a paste over the whole text renames the file. */
+  readonly autoName?: string | undefined;
   readonly text: string;
   /** What the terminal reads until the text is edited, if that differs: a mark, UTF-16, mixed line ends. */
   readonly content?: string | undefined;
@@ -74,9 +76,14 @@ interface EditorState {
 /** Where the files are kept between visits. */
 const FILES_KEY = 'kubarium.files.1';
 
+/** Returns the fields of a name that the user has not chosen. */
+export function autoNamed(name: string): Pick<EditorFile, 'name' | 'autoName'> {
+  return { name, autoName: name };
+}
+
 /** The file that is in front at a first visit. */
-export const FIRST_FILE: EditorFile = { id: 1, name: 'nginx.yaml', text: NGINX.trimEnd() };
-const UBUNTU_FILE: EditorFile = { id: 2, name: 'ubuntu.yaml', text: UBUNTU };
+export const FIRST_FILE: EditorFile = { id: 1, ...autoNamed('nginx.yaml'), text: NGINX.trimEnd() };
+const UBUNTU_FILE: EditorFile = { id: 2, ...autoNamed('ubuntu.yaml'), text: UBUNTU };
 /** The files of a first visit. */
 export const FIRST_FILES = [FIRST_FILE, UBUNTU_FILE];
 
@@ -248,7 +255,14 @@ export function writeFile(name: string, text: string, content?: string): number 
   const there = s.files.find((f) => f.name === name);
   const id = there?.id ?? nextId(s);
   if (there?.text === text && there.content === content) return id;
-  const file = { ...there, id, name, text, content };
+  const file = {
+    ...there,
+    id,
+    name,
+    text,
+    content,
+    ...(there?.autoName && { autoName: undefined }),
+  };
   useEditor.setState({
     files: there ? s.files.map((f) => (f === there ? file : f)) : [...s.files, file],
   });
@@ -281,14 +295,15 @@ export function suggestEditor(): void {
 }
 
 /** Opens a manifest in a file of its own; an existing one with the same text is shown instead. */
-export function openFile(name: string, text: string): void {
+export function openFile(name: string, text: string, { isAutoNamed = false } = {}): void {
   useEditor.setState((s) => {
     const same = s.files.find((f) => f.text === text && (text !== '' || f.name.startsWith(name)));
     if (same) return inFront(s.files, same.id);
     const id = nextId(s);
     const taken = [...s.files, ...[...s.binaries.keys()].map((other) => ({ name: other }))];
     const free = freeName(taken, normalizeFileName(`${name}.yaml`));
-    return { files: [...s.files, { id, name: free, text }], active: id };
+    const named = isAutoNamed ? autoNamed(free) : { name: free };
+    return { files: [...s.files, { id, ...named, text }], active: id };
   });
 }
 
@@ -316,7 +331,7 @@ export function setFiles(
   const s = useEditor.getState();
   const ids = new Set(files.map(({ id }) => id));
   for (const { id } of s.files) if (!ids.has(id)) highestRemovedId = Math.max(highestRemovedId, id);
-  const all = files.length > 0 ? files : [{ id: nextId(s), name: 'new.yaml', text: '' }];
+  const all = files.length > 0 ? files : [{ id: nextId(s), ...autoNamed('new.yaml'), text: '' }];
   const verdicts = Object.entries(s.verdicts).filter(
     ([id]) => ids.has(Number(id)) || s.aside?.some((file) => file.id === Number(id)),
   );
@@ -366,6 +381,13 @@ export function dropUnusedFiles(unwanted: readonly EditorFile[]): void {
   }));
 }
 
+let restoredFiles: readonly EditorFile[] = [];
+
+/** Returns whether a file is as it came from an earlier visit, a link or a lesson. The page does not know whether it was applied. */
+export function isRestored({ id, text }: EditorFile): boolean {
+  return restoredFiles.some((file) => file.id === id && file.text === text);
+}
+
 /** Takes over the files of an earlier visit, or exchanges them with a lesson's. */
 export function restoreFiles(
   kept: Pick<EditorState, 'files' | 'active'> & Partial<Pick<EditorState, 'binaries' | 'aside'>>,
@@ -373,6 +395,7 @@ export function restoreFiles(
   const stored = [...(kept.binaries ?? [])].map(([name, content]) => ({ name, content }));
   const files = withNormalNames(kept.files, stored);
   const binaries = withNormalNames(stored, files);
+  restoredFiles = files;
   useEditor.setState({
     ...kept,
     ...inFront(files, kept.active),

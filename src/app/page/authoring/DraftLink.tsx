@@ -7,6 +7,7 @@ import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { encodeText } from '../../base/link/shareCode.ts';
 import { choiceOf, NO_EDITS } from '../../panels/share/Choice.ts';
+import { LoopbackNote } from '../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../panels/share/makeShare.ts';
 import { usePacked } from '../../panels/share/usePacked.ts';
 import { sharedMaterial } from '../recorder/sharing/sharedMaterial.ts';
@@ -38,6 +39,7 @@ function FilesDialog({ text, onClose }: { text: string; onClose: () => void }) {
   return (
     <Dialog title={t('editor.link')} onClose={onClose}>
       {fileList}
+      <LoopbackNote />
       <footer>
         <LinkButton link={link} />
         <Button onClick={onClose}>{t('close')}</Button>

@@ -24,6 +24,7 @@ import { Loading } from '../../base/kit/Loading.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { LongLinkNote } from '../../panels/share/LongLinkNote.tsx';
 import { LINK_MAX } from '../../base/link/linkLimit.ts';
+import { LoopbackNote } from '../../panels/share/LoopbackNote.tsx';
 import { DRAFT } from '../curriculum/catalogue.ts';
 import { IncludeExperiment } from './experiment/IncludeExperiment.tsx';
 import { FileButton } from '../curriculum/FileButton.tsx';
@@ -190,6 +191,7 @@ export function LessonEditor({ onClose }: { onClose: () => void }) {
         </p>
       )}
       {!isTooLong && <LongLinkNote link={link} />}
+      {!isTooLong && <LoopbackNote />}
       <div className="lesson-sides fills" data-kind={kind}>
         <div className="lesson-source">
           <SourcePane {...{ text, problems, warnings, reveal, onCaret }} />

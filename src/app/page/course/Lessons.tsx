@@ -26,7 +26,7 @@ import './lessonsPage.css';
 
 const LessonEditor = late(
   withTexts(
-    ['fileChoice', 'link', 'teach'],
+    ['fileChoice', 'link', 'share', 'teach'],
     async () => (await import('./teach/ItemEditor.tsx')).ItemEditor,
   ),
   Loading,

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { useExampleNote } from '../../base/stores/trafficExample.ts';
 import { useStripOpen } from '../recorder/stripOpen.ts';
 import { scenarioOf } from '../../../scenarios/scenarios.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
@@ -53,6 +54,9 @@ const ShareNote = late(
 const KeepNote = late(
   withTexts(['keep'], async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote),
 );
+const ExampleNote = late(
+  withTexts(['trafficView'], async () => (await import('./ExampleNote.tsx')).ExampleNote),
+);
 const SavedWorkDialog = late(
   withTexts(
     ['keep', 'copies'],
@@ -73,7 +77,17 @@ const NodeEditor = late(
 
 const SlideStrip = late(
   withTexts(
-    ['recording', 'strip', 'evidence', 'keys', 'lecture', 'presenter', 'lessons', 'fileChoice'],
+    [
+      'recording',
+      'strip',
+      'evidence',
+      'keys',
+      'lecture',
+      'presenter',
+      'lessons',
+      'fileChoice',
+      'share',
+    ],
     async () => (await import('../recorder/SlideStrip.tsx')).SlideStrip,
   ),
 );
@@ -126,6 +140,7 @@ function WithCluster({ settings }: { settings: Settings }) {
   const { embed } = settings;
   const opening = usePlayback((p) => p.opening !== undefined || p.noRoom === true);
   const shared = useShare((s) => s.state.is !== 'none');
+  const hasNewExample = useExampleNote();
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const lecture = useLectureMode();
   const isArticle = useReading() === 'article' && lecture === 'script';
@@ -145,6 +160,7 @@ function WithCluster({ settings }: { settings: Settings }) {
       {opening && <OpeningNote />}
       <EngineNotes settings={settings} />
       {shared && <ShareNote />}
+      {hasNewExample && <ExampleNote />}
       <LinkOverlays />
       <EditedNode />
       <Keys />

@@ -56,6 +56,7 @@ export function PaceMenu() {
   return (
     <LazyMenu
       name={`${t('pace')}: ${paceName(pace, t)}`}
+      title={t(computedKey(`frame:pace.${pace}`))}
       dataId="button/pace"
       className="btn bare"
       entries={entries}

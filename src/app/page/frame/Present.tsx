@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
+import { useCluster } from '../../base/stores/clusterStore.ts';
+import { isApplyStarting, untilApplyShows } from '../../panels/editor/apply/awaitApply.ts';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
@@ -31,11 +33,11 @@ import { BeatDashes } from './BeatDashes.tsx';
 import { CaptionText, useCaptionHop } from './CaptionText.tsx';
 import { Clock } from './clock/Clock.tsx';
 import { HopBar } from './HopBar.tsx';
-import { keyName } from '../../base/kit/keyName.ts';
+import { useKeyName } from '../../base/kit/useKeyName.ts';
 import './keys/keys.css';
 import { PanelBody } from './PanelBody.tsx';
 import { PRESENT_ACTIONS, pressApplies } from './presentActions.ts';
-import { prepareStory, usePreparing } from './rehearse.ts';
+import { prepareStory, usePreparing, whilePreparing } from './rehearse.ts';
 import { NotesWindow } from '../presenter/NotesWindow.tsx';
 import { PresenterBar } from '../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
@@ -92,15 +94,24 @@ function PresentBar(props: { presenter: Presenter; status: ReactNode; children: 
   );
 }
 
-/** The keys of a clicker, each with its first name. */
-function PresentKeys() {
+/** Names an action with the first of its keys that works where the focus is. */
+function PresentKey({ id }: { id: (typeof NAMED)[number] }) {
   const { t } = useTranslation('presenter');
+  const key = useKeyName(KEYS.presenter[id]);
+  return (
+    key && (
+      <span>
+        <kbd>{key}</kbd> {t(id)}
+      </span>
+    )
+  );
+}
+
+function PresentKeys() {
   return (
     <span className="keys flex-wrap">
       {NAMED.map((id) => (
-        <span key={id}>
-          <kbd>{keyName(KEYS.presenter[id][0])}</kbd> {t(id)}
-        </span>
+        <PresentKey key={id} id={id} />
       ))}
     </span>
   );
@@ -111,7 +122,9 @@ function subjectOf({ inPlace, view }: ReturnType<typeof useView.getState>) {
   return inPlace === 'controlplane' ? ({ lab: inPlace } as const) : ({ view } as const);
 }
 
-function begin(): void {
+async function begin(): Promise<void> {
+  if (isApplyStarting()) await untilApplyShows();
+  if (!useView.getState().presenting) return;
   choosePace('story');
   const { view } = subjectOf(useView.getState());
   // A load is measured while the clock runs.
@@ -120,7 +133,7 @@ function begin(): void {
   if (view === 'application' && usePlayback.getState().story) return;
   // A scene that the user has opened is what is to be presented.
   if (view === 'traffic' || director.scenes.chosen) director.pause();
-  else void prepareStory();
+  else await prepareStory();
 }
 
 /** Is true in Application while the story is still where it was when the presentation began. */
@@ -136,8 +149,10 @@ function Invitation({ preparing }: { preparing: boolean }) {
   const { t } = useTranslation(['notes', 'presenter']);
   const gesture = useMedia(TOUCH) ? 'presenter:tap' : 'press';
   const file = useEditor((s) => activeFile(s).name);
+  const key = useKeyName(KEYS.presenter.step);
+  const applies = useCluster(pressApplies);
   if (preparing) return t('preparing');
-  return <RichText text={t(`${gesture}${pressApplies() ? 'ToApply' : 'ToStep'}`, { file })} />;
+  return <RichText text={t(`${gesture}${applies ? 'ToApply' : 'ToStep'}`, { file, key })} />;
 }
 
 /** Renders presentation mode: a large caption, a close-up of the current hop, clicker keys. */
@@ -158,7 +173,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   const preparing = usePreparing();
   const subject = useView(useShallow(subjectOf));
   useEffect(() => {
-    begin();
+    void whilePreparing(begin);
   }, []);
   const hasBeat = useScene((s) => s.scene !== undefined);
   const isAlone = useLectureMode() === 'off' && window.top === window;
@@ -202,7 +217,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
             </>
           }
         >
-          <ShareButton />
+          <ShareButton waits={preparing} />
           <AddSlideButton className="present-add" onDone={() => setRecording(true)} />
           <SavePictureButton of={() => view.current} name={subject.lab ?? subject.view ?? 'view'} />
         </PresentBar>

@@ -1,6 +1,8 @@
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { handIn } from '../../base/session/handedIn.ts';
 import { loadScheduling } from '../../views/scenes/schedule/entry.ts';
+import { loadActions } from '../../views/traffic/view/loadActions.ts';
+import { startCourse } from '../curriculum/bar/startCourse.ts';
 import { ProbeLink } from './HowLink.tsx';
 import { PanelBody } from './PanelBody.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
@@ -32,6 +34,9 @@ export function handInParts(isBlock: boolean): void {
     loadOpenShared: () => import('../../panels/share/openShared.ts'),
     moveTo,
     expectMove,
+    startCourse,
+    switchWithExample: async (machine, mode) =>
+      (await loadActions())?.switchWithExample(machine, mode),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
     loadAddSlide: withTexts(

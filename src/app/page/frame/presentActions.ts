@@ -1,5 +1,12 @@
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
+import { withTexts } from '../../base/i18n/withTexts.ts';
+import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { useContextOf } from '../../base/stores/contextStore.ts';
+import { activeFile, isRestored, useEditor } from '../../base/stores/editorStore.ts';
+import { hasUndoable } from '../../base/stores/hasCommands.ts';
+import { useView } from '../../base/stores/viewStore.ts';
+import { workIn } from '../../base/stores/workStore.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { evenSource } from '../../views/scenes/even/evenSource.ts';
 import { session } from '../../base/session/session.ts';
@@ -12,11 +19,20 @@ import { useScene } from '../../base/stores/sceneStore.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
 import { presentFile } from './rehearse.ts';
 
+/** Returns whether the cluster may have the open file already. Applying it again would repair a fault that was staged since. */
+function mayBeApplied(): boolean {
+  const file = activeFile(useEditor.getState());
+  const isSent = useApplying.getState().sent[file.id] === file.text;
+  if (isSent && useEditor.getState().verdicts[file.id]) return true;
+  const { profile } = useContextOf.getState();
+  return isRestored(file) && (hasUndoable(readCluster()) || workIn(profile) !== undefined);
+}
+
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
 export function pressApplies(): boolean {
   const busy = session.calling || useApplying.getState().pending || useLessonOpen.getState();
   const shown = usePlayback.getState().story ?? useScene.getState().scene;
-  return !busy && !shown && !readCluster().past?.inPast;
+  return !busy && !shown && !readCluster().past?.inPast && !mayBeApplied();
 }
 
 /** Shows the next hop or beat. */
@@ -32,10 +48,19 @@ function jump(to: 'first' | 'last'): void {
   else director.look(to === 'first' ? 1 : (usePlayback.getState().story?.hops.length ?? 0));
 }
 
-const showsTraffic = (): boolean => ['path', 'race'].includes(useScene.getState().owner);
+function showsTraffic(): boolean {
+  const { view, inPlace } = useView.getState();
+  return view === 'traffic' && !inPlace;
+}
+
+const loadLoadActions = () =>
+  fetchClicked(withTexts(['load'], () => import('../../views/traffic/load/loadActions.ts')));
 
 function switchMode(mode: ProxyMode): void {
-  if (showsTraffic()) void loadActions().then((code) => code?.chooseMode(mode));
+  if (!showsTraffic()) return;
+  if (useTrafficTab.getState().tab === 'load')
+    void loadLoadActions().then((code) => code?.switchMode(mode));
+  else void loadActions().then((code) => code?.chooseMode(mode));
 }
 
 /** How Present moves, and what its own keys do. */

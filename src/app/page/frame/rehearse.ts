@@ -14,6 +14,8 @@ const BETWEEN_MS = 10;
 /** Is true while a presentation computes its story, during which later hops must not show. */
 export const usePreparing = create(() => false);
 
+let preparations = 0;
+
 /** Resolves once the playback's state passes a test. */
 function playbackWith(test: (p: Playback) => boolean): Promise<void> {
   return new Promise((resolve) => {
@@ -26,14 +28,21 @@ function playbackWith(test: (p: Playback) => boolean): Promise<void> {
   });
 }
 
+/** Counts some work as a part of the preparation. */
+export async function whilePreparing(work: () => Promise<void>): Promise<void> {
+  usePreparing.setState(++preparations > 0, true);
+  await work();
+  usePreparing.setState(--preparations > 0, true);
+}
+
 /** Pauses at the first hop of the story, with the others known. */
-export async function prepareStory(): Promise<void> {
-  usePreparing.setState(true, true);
-  director.pause();
-  await session.caughtUp().catch(reportFailure);
-  await rehearse(1);
-  await playbackWith((p) => p.seeking === 0);
-  usePreparing.setState(false, true);
+export function prepareStory(): Promise<void> {
+  return whilePreparing(async () => {
+    director.pause();
+    await session.caughtUp().catch(reportFailure);
+    await rehearse(1);
+    await playbackWith((p) => p.seeking === 0);
+  });
 }
 
 /** Applies the open file, and prepares its story. */

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { isInEditor } from '../../base/kit/escapeStack.ts';
-import { isFocusByPointer, POPUPS, TEXT_FIELDS } from '../../base/kit/followFocus.ts';
-import { keyIn } from '../../base/kit/keys.ts';
+import { isFocusByPointer, POPUPS } from '../../base/kit/followFocus.ts';
+import { isForField, keyIn } from '../../base/kit/keys.ts';
 import { director } from '../../base/stores/Director.ts';
 import { showsArticle } from '../../base/stores/lectureMode.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
@@ -10,13 +10,12 @@ import { setSearchOpen, useSearch } from './search/searchStore.ts';
 import { undo } from './undo.ts';
 
 /** Widgets in which arrows and Space mean something else, and the diagram that they scroll. */
-const MOVES = 'select, [role=tab], [role=radiogroup], [role=separator], .drawn';
-const USES_ARROWS = `${MOVES}, input:not([type=checkbox]), .dg`;
-const USES_SPACE = `${MOVES}, input, button, summary`;
+const MOVES = '[role=tab], [role=radiogroup], [role=separator], .drawn';
+const USES_ARROWS = `${MOVES}, input[type=radio], .dg`;
+const USES_SPACE = `${MOVES}, button, summary`;
 
-/** Returns whether the element with the focus needs a key. After a click, Space must not repeat that click. */
+/** Returns whether a focused element that is no field needs a key. After a click, Space must not repeat that click. */
 function isUsedBy(on: HTMLElement, key: string): boolean {
-  if (on.closest?.(TEXT_FIELDS)) return true;
   if (key !== '?' && on.closest?.(`${POPUPS}, .experiment`)) return true;
   if (key === ' ') return !isFocusByPointer() && on.closest?.(USES_SPACE) != null;
   return key.startsWith('Arrow') && on.closest?.(USES_ARROWS) != null;
@@ -37,6 +36,7 @@ const ACTIONS = {
 export function useShortcuts(hasSearch: boolean): void {
   useEffect(() => {
     const press = (e: KeyboardEvent): void => {
+      if (isForField(e)) return;
       const on = e.target as HTMLElement;
       const meant = keyIn('page', e);
       if (meant === 'search') {

@@ -5,17 +5,19 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { slideNumber } from '../../../lessons/lecture/outline.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { keyName } from '../../base/kit/keyName.ts';
+import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
 import { KEYS } from '../../base/kit/keys.ts';
 import { useLiveSlot, useReading } from '../../base/stores/lectureMode.ts';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import type { Tool } from '../presenter/PresenterBar.tsx';
 import { PresenterBar, ToolButton } from '../presenter/PresenterBar.tsx';
 import { COMPACT } from '../presenter/screens.ts';
 import type { Presenter } from '../presenter/usePresenter.ts';
 import type { LectureActions } from './lectureKeys.ts';
+import { keysBack, keyToLive } from './liveKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { leaveLecture } from './lecturePlayer.ts';
 import { showAsArticle, leaveLive } from './switchReading.ts';
@@ -37,6 +39,7 @@ interface Props {
 export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   const { t } = useTranslation(['lecture', 'keys']);
   const [isSharing, setSharing] = useState(false);
+  const reading = useReading();
   const { shown, outline, isTooLarge } = open;
   const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
   const isFirst = shown?.step === 0 && shown.slide === 0;
@@ -45,12 +48,12 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
     id: `lecture/${name}`,
     label: t(`keys:lecture.${name}`),
     icon: ICONS[name],
-    shortcut: KEYS.lecture[name][0],
+    keys: name === 'live' ? [keyToLive(reading)] : KEYS.lecture[name],
     act: actions[name],
   });
   const read = { id: 'lecture/read', label: t('read'), icon: BookOpen, act: showAsArticle };
   const leave =
-    useReading() === 'off'
+    reading === 'off'
       ? { label: t('leave'), act: () => void leaveLecture() }
       : { label: t('returnToArticle'), act: showAsArticle };
   const share = {
@@ -83,11 +86,11 @@ export function LiveBar() {
   const isCompact = useMedia(COMPACT);
   const isReading = useReading() === 'article';
   const slot = useLiveSlot();
+  const key = useKeyName(keysBack(useView((s) => s.presenting)));
   const bar = (
     <aside className="lecture-live below-frame flex-row" aria-label={t('live')}>
       <Button look="primary" data-id="lecture/return" onClick={leaveLive}>
-        {t(isReading ? 'returnToArticle' : 'return')}{' '}
-        {!isCompact && <kbd>{keyName(KEYS.live.back[0])}</kbd>}
+        {t(isReading ? 'returnToArticle' : 'return')} {!isCompact && <kbd>{key}</kbd>}
       </Button>
       {!isReading && (
         <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>

@@ -6,8 +6,10 @@ import { KEYS } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { isLoopback } from '../../base/link/isLoopback.ts';
+import { useReading } from '../../base/stores/lectureMode.ts';
 import { TOUCH } from '../presenter/screens.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
+import { keyToLive } from './liveKeys.ts';
 import { QR_LINK_MAX } from './qrLimit.ts';
 import { SlideFigure } from './pictures/SlideFigure.tsx';
 
@@ -22,10 +24,13 @@ const NAMED = {
 /** Says how to move through the lecture. */
 function Instructions() {
   const { t } = useTranslation(['presenter', 'keys']);
+  const live = keyToLive(useReading());
   if (useMedia(TOUCH)) return t('swipe');
   return [
     ...NAMED.presenter.map((id) => [KEYS.presenter[id][0], t(id)] as const),
-    ...NAMED.lecture.map((id) => [KEYS.lecture[id][0], t(`keys:lecture.${id}`)] as const),
+    ...NAMED.lecture.map(
+      (id) => [id === 'live' ? live : KEYS.lecture[id][0], t(`keys:lecture.${id}`)] as const,
+    ),
   ].map(([key, label]) => (
     <span key={key}>
       <kbd>{keyName(key)}</kbd> {label}

@@ -1,9 +1,10 @@
-import { hasOwnKeys, keyIn, meantFor } from '../../base/kit/keys.ts';
+import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { Moves, Presenter } from '../presenter/usePresenter.ts';
 import { actionOf } from '../presenter/usePresenter.ts';
 import { moveLecture, useOpenLecture } from './lecturePlayer.ts';
+import { keysBack } from './liveKeys.ts';
 import { leaveLive } from './switchReading.ts';
 
 /** What a lecturer can do. */
@@ -34,15 +35,14 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
     return undefined;
   }
   if (isForExperiment(e)) return undefined;
-  const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e.target, e.key);
+  const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e);
   return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
 }
 
-/** Returns what a key does during live use. Present has the clicker's keys. */
+/** Returns what a key does during live use. */
 function whileLive(e: KeyboardEvent): (() => void) | undefined {
-  if (hasOwnKeys(e.target) && e.key.startsWith('Page')) return undefined;
-  const isPresented = useView.getState().presenting && keyIn('presenter', e);
-  return keyIn('live', e) && !isPresented ? leaveLive : undefined;
+  const leadsBack = keyIn('live', e) && keysBack(useView.getState().presenting).includes(e.key);
+  return leadsBack && !meantFor(e) ? leaveLive : undefined;
 }
 
 /** Returns what a key does while a lecture is open. */

@@ -3,9 +3,9 @@ import type { ReactNode, RefObject } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { Elapsed } from '../../base/kit/Elapsed.tsx';
-import { keyName } from '../../base/kit/keyName.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { Mirror } from '../../base/kit/Mirror.tsx';
+import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { OwnNotes } from './OwnNotes.tsx';
 import { SecondWindow } from '../../base/kit/SecondWindow.tsx';
 import type { Presenter } from './usePresenter.ts';
@@ -19,6 +19,11 @@ interface Props {
   readonly view: RefObject<HTMLElement | null>;
   readonly caption?: ReactNode;
   readonly children: ReactNode;
+}
+
+function SwitchKey({ keys, where }: { keys: readonly string[]; where: Window }) {
+  const key = useKeyName(keys, where);
+  return key && <kbd>{key}</kbd>;
 }
 
 /** The presenter's window, while it is open: what the class sees, the notes and the time. */
@@ -50,7 +55,7 @@ export function NotesWindow({ presenter, heading, began, view, caption, children
           <span className="grow" />
           {(['blank', 'spot'] as const).map((name) => (
             <Button key={name} aria-pressed={presenter[name]} onClick={actions[name]}>
-              {t(name)} <kbd>{keyName(KEYS.presenter[name][0])}</kbd>
+              {t(name)} <SwitchKey keys={KEYS.presenter[name]} where={notes} />
             </Button>
           ))}
         </footer>

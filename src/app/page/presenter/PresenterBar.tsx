@@ -12,7 +12,7 @@ import {
 import type { MouseEvent, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton, IconButton } from '../../base/kit/Button.tsx';
-import { keyName } from '../../base/kit/keyName.ts';
+import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
@@ -24,7 +24,7 @@ export interface Tool {
   readonly id: string;
   readonly label: string;
   readonly icon: LucideIcon;
-  readonly shortcut?: string;
+  readonly keys?: readonly string[];
   readonly checked?: boolean;
   readonly disabled?: boolean;
   /** The bar shows the label beside the icon. */
@@ -51,12 +51,13 @@ export function keepFocusOffButtons(event: MouseEvent): void {
 }
 
 /** Draws a tool, with its key in the tooltip. */
-export function ToolButton({ id, label, icon, shortcut, checked, disabled, named, act }: Tool) {
+export function ToolButton({ id, label, icon, keys = [], checked, disabled, named, act }: Tool) {
+  const key = useKeyName(keys);
   return (
     <IconButton
       icon={icon}
       label={label}
-      title={shortcut ? `${label} (${keyName(shortcut)})` : label}
+      title={key ? `${label} (${key})` : label}
       aria-pressed={checked}
       aria-disabled={disabled || undefined}
       data-id={id}
@@ -93,7 +94,7 @@ export function PresenterBar(props: Props) {
     id: `${prefix}/${name}`,
     label: t(name),
     icon: ICONS[name],
-    shortcut: KEYS.presenter[name][0],
+    keys: KEYS.presenter[name],
     act: presenter.actions[name],
     ...names?.[name],
   });

@@ -59,7 +59,7 @@ export function actionOf<Place extends 'present' | 'lecture'>(
   actions: Actions<'presenter'> & Actions<Place, Action | undefined>,
 ): Action | undefined {
   const name = keyIn('presenter', event) ?? keyIn(place, event);
-  return name && !meantFor(event.target, event.key) ? actions[name] : undefined;
+  return name && !meantFor(event) ? actions[name] : undefined;
 }
 
 /** Handles keys in the audience's window and in that of the notes, before the page sees them. */

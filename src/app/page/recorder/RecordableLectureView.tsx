@@ -12,7 +12,7 @@ import { showNotice } from './useRecording.ts';
 const RetakeBar = late(async () => (await import('./RetakeBar.tsx')).RetakeBar);
 const SlideLinkDialog = late(
   withTexts(
-    ['fileChoice'],
+    ['fileChoice', 'share'],
     async () => (await import('./sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
   ),
 );

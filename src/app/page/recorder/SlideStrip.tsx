@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton } from '../../base/kit/Button.tsx';
-import { keyIn } from '../../base/kit/keys.ts';
+import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { MenuBody } from '../../base/kit/MenuBody.tsx';
 import { ExperimentPicker } from './dialog/ExperimentPicker.tsx';
 import { ImagePicker } from './dialog/ImagePicker.tsx';
@@ -66,8 +66,7 @@ function Overlays() {
 /** In the strip, Undo is about the slides. The page ignores a key whose default was prevented. */
 function pressUndo(event: KeyboardEvent): void {
   const key = keyIn('slides', event);
-  const target = event.target as Element;
-  if ((key !== 'undo' && key !== 'redo') || target.closest('input, [role=dialog]')) return;
+  if ((key !== 'undo' && key !== 'redo') || meantFor(event)) return;
   event.preventDefault();
   travel(key);
   focusSlide(useStrip.getState().selected);

@@ -8,6 +8,7 @@ import { comparing } from '../../base/stores/comparing.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
+import { isApplyStarting, untilApplyShows } from '../../panels/editor/apply/awaitApply.ts';
 import { releaseMoments } from './holdMoment.ts';
 import type { NewSlide } from './operations.ts';
 import { newestId, withNewSlide, withRetake, withRun } from './operations.ts';
@@ -143,6 +144,7 @@ async function record(page: Awaited<ReturnType<typeof capture>>, target: Target)
 }
 
 async function recordPage(target: Target): Promise<string | undefined> {
+  if (isApplyStarting()) await untilApplyShows();
   while (!isCurrentLoaded()) if (!(await fetchClicked(loadCurrentPicture))) return undefined;
   usePendingSlides.setState((count) => count + 1, true);
   const page = capture(target);

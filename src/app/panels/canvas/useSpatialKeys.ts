@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react';
 import { useCallback } from 'react';
-import { keyIn } from '../../base/kit/keys.ts';
+import { isForField, keyIn } from '../../base/kit/keys.ts';
 
 /** The direction of each arrow key. */
 export const STEP = {
@@ -47,7 +47,7 @@ export function useSpatialKeys() {
     const target = e.target as HTMLElement;
     const meant = keyIn('map', e);
     // Presses in the map's menus and dialogs arrive here as well.
-    if (!meant || e.defaultPrevented || !root.contains(target)) return;
+    if (!meant || e.defaultPrevented || !root.contains(target) || isForField(e)) return;
     const on = target.closest<HTMLElement>('[data-id] > button');
     if (meant === 'choose' || meant === 'menu') {
       if (!on) return;

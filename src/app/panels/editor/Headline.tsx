@@ -1,14 +1,27 @@
 import { useTranslation } from 'react-i18next';
+import { Button } from '../../base/kit/Button.tsx';
+import { handedIn } from '../../base/session/handedIn.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
+import { writeOwn } from './templates/writeOwn.ts';
 import './headline.css';
 
-/** Says what the page is, until the user edits or opens another file. */
+/** Says what the page is and where to begin, until the user edits or opens another file. */
 export function Headline() {
   const { t } = useTranslation('editor');
   if (!useEditor((s) => s.untouched)) return null;
   return (
-    <h2 className="headline">
-      {t('headline.first')} <span>{t('headline.second')}</span>
-    </h2>
+    <div className="headline">
+      <h2>
+        {t('headline.first')} <span>{t('headline.second')}</span>
+      </h2>
+      <p className="flex-wrap">
+        <Button look="link" data-id="headline/course" onClick={() => void handedIn().startCourse()}>
+          {t('headline.course')}
+        </Button>
+        <Button look="link" data-id="headline/own" onClick={writeOwn}>
+          {t('headline.own')}
+        </Button>
+      </p>
+    </div>
   );
 }

@@ -56,6 +56,7 @@ function RestoredNote() {
     <NoteBar
       name="keep"
       text={t(isInPast ? (isCatchingUp ? 'catchingUp' : 'inPast') : 'restored', { subject, at })}
+      onlyInforms={!isInPast}
       onClose={closeVisitNote}
     >
       {previous && (
@@ -89,6 +90,7 @@ export function KeepNote() {
     <NoteBar
       name="keep"
       text={t(sentence, { at: savedAt(other.at, i18n.language) })}
+      onlyInforms
       onClose={closeVisitNote}
     >
       <Button look="link" data-id="button/back" onClick={() => void goBackTo(other.id)}>

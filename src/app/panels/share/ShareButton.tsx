@@ -12,8 +12,15 @@ export const ShareDialog = late(
   ),
 );
 
-/** Opens the dialog whose code is loaded at its first use. `named` shows the word beside the icon. */
-export function ShareButton({ named = false }: { named?: boolean }) {
+interface Props {
+  /** Shows the word beside the icon. */
+  readonly named?: boolean;
+  /** The moment to share is still being prepared, so the dialog opens after that. */
+  readonly waits?: boolean;
+}
+
+/** Opens the dialog whose code is loaded at its first use. */
+export function ShareButton({ named = false, waits = false }: Props) {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
   return (
@@ -31,7 +38,7 @@ export function ShareButton({ named = false }: { named?: boolean }) {
         <Link size={16} strokeWidth={1.75} aria-hidden className="ic" />
         {named && t('share')}
       </button>
-      {open && <ShareDialog onClose={() => setOpen(false)} />}
+      {open && !waits && <ShareDialog onClose={() => setOpen(false)} />}
     </>
   );
 }

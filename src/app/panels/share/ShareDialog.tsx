@@ -14,7 +14,6 @@ import { LoopbackNote } from './LoopbackNote.tsx';
 import type { Moment, Share } from './makeShare.ts';
 import { LINK_MAX } from '../../base/link/linkLimit.ts';
 import { LongLinkNote } from './LongLinkNote.tsx';
-import { pageAddress } from './makeShare.ts';
 import { hasConvertedVariables } from './privateFiles.ts';
 import { writesSecret } from './secrets.ts';
 import { SharedContents } from './SharedContents.tsx';
@@ -173,7 +172,7 @@ export function ShareDialog({
               </Tabs.Content>
             ))}
           </Tabs.Root>
-          <LoopbackNote page={pageAddress()} />
+          <LoopbackNote />
           <Dialog.Close className="btn bare share-close" aria-label={t('close')}>
             <X {...ICON} />
           </Dialog.Close>

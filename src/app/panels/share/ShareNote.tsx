@@ -93,6 +93,7 @@ export function ShareNote() {
       name="share"
       text={sentence}
       isAlert={bad}
+      onlyInforms={['same', 'continued', 'snapshot'].includes(state.is)}
       onClose={() => setShareState({ is: 'none' })}
     />
   );

@@ -7,6 +7,8 @@ import { encodeShare } from '../../base/link/shareCode.ts';
 import { session } from '../../base/session/session.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { captionHop, usePlayback } from '../../base/stores/playback.ts';
+import { untilApplied } from '../editor/apply/awaitApply.ts';
+import { untilFilesSettle } from '../editor/opening/awaitedFiles.ts';
 import { allContents } from '../editor/opening/fileContents.ts';
 import type { Choice } from './Choice.ts';
 import type { History } from './history.ts';
@@ -58,8 +60,10 @@ export function sharedRunOf({
   };
 }
 
-/** Records exactly this moment. */
+/** Records this moment, or the one at which a paste and an Apply in progress have ended. */
 export async function recordMoment(): Promise<Moment> {
+  await untilFilesSettle();
+  await untilApplied();
   const screen = currentScreen();
   const moment = await session.order({ ask: 'sharedMoment' });
   const { story } = usePlayback.getState();

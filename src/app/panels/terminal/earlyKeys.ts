@@ -1,4 +1,5 @@
 import { POPUPS, TEXT_FIELDS } from '../../base/kit/followFocus.ts';
+import { isForField } from '../../base/kit/keys.ts';
 import { mayTakeFocus } from './mayTakeFocus.ts';
 
 const CODES: Readonly<Record<string, string>> = { Enter: '\n', Tab: '\t', Backspace: '\b' };
@@ -18,7 +19,7 @@ function hold(event: Event, data: string | undefined): void {
 function holdKey(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey } = event;
   // Until a command has begun, Tab, Space and Enter operate the page.
-  if (ctrlKey || metaKey || (held.length === 0 && !/^\w$/.test(key))) return;
+  if (ctrlKey || metaKey || isForField(event) || (held.length === 0 && !/^\w$/.test(key))) return;
   hold(event, key.length === 1 ? key : CODES[key]);
 }
 

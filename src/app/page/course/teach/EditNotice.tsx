@@ -1,15 +1,13 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { useCloseWhenRead } from '../../../base/kit/closeWhenRead.ts';
 import { keyIn, meantFor } from '../../../base/kit/keys.ts';
-import { pageClock } from '../../../base/kit/pageClock.ts';
 import { dismissNotice, revisit, useEdits, versionsFor } from './editCourse.ts';
-
-const SHOWN_MS = 10_000;
 
 function undoOnKey(event: KeyboardEvent): void {
   const key = keyIn('slides', event);
-  if ((key !== 'undo' && key !== 'redo') || meantFor(event.target, event.key)) return;
+  if ((key !== 'undo' && key !== 'redo') || meantFor(event)) return;
   // Otherwise the page would undo a command in the hidden cluster.
   event.preventDefault();
   revisit(key);
@@ -26,14 +24,12 @@ export function EditNotice() {
       dismissNotice();
     };
   }, []);
-  useEffect(() => {
-    return notice && pageClock.after(SHOWN_MS, dismissNotice);
-  }, [notice]);
+  const ref = useCloseWhenRead<HTMLParagraphElement>(notice, dismissNotice);
   const back = notice?.back;
   return (
     <div aria-live="polite">
       {notice && (
-        <p className="teach-notice toast flex-spread" data-id="teach/notice">
+        <p ref={ref} className="teach-notice toast flex-spread" data-id="teach/notice">
           <span>{notice.text}</span>
           {back && versionsFor(back).length > 0 && (
             <Button look="link" onClick={() => revisit(back)}>

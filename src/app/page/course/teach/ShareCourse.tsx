@@ -80,7 +80,7 @@ export function ShareCourse({ course, chapter, onClose }: Props) {
               onFocus={({ target }) => target.select()}
             />
             <LongLinkNote link={link} />
-            <LoopbackNote page={pageAddress()} />
+            <LoopbackNote />
           </>
         )
       )}

@@ -5,7 +5,7 @@ import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
-import { keyIn } from '../../../base/kit/keys.ts';
+import { isForField, keyIn } from '../../../base/kit/keys.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { LateNotice } from '../../../base/kit/LateNotice.tsx';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
@@ -40,7 +40,7 @@ async function goOn(run: FinishedRun): Promise<void> {
 
 /** The page's other shortcuts control the user's cluster, which is not shown here. */
 function onKeyDown(event: KeyboardEvent): void {
-  if (keyIn('page', event) !== 'search') return;
+  if (keyIn('page', event) !== 'search' || isForField(event)) return;
   event.preventDefault();
   setSearchOpen(!useSearch.getState().isOpen);
 }

@@ -23,7 +23,7 @@ import './readerPage.css';
 
 const LinkDialog = late(
   withTexts(
-    ['lecture', 'fileChoice'],
+    ['lecture', 'fileChoice', 'share'],
     async () => (await import('../../recorder/sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
   ),
 );

@@ -70,7 +70,7 @@ export function ExperimentShare({ entry: { name, source }, onClose }: Props) {
           </Tabs.Content>
         </Tabs.Root>
       )}
-      <LoopbackNote page={draft.page} />
+      <LoopbackNote />
       <CloseButton className="dialog-corner" onClick={onClose} />
     </Dialog>
   );

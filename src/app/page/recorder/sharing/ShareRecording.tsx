@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { LongLinkNote } from '../../../panels/share/LongLinkNote.tsx';
+import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { hasSecret } from '../../../panels/share/secrets.ts';
 import { SharedContents } from '../../../panels/share/SharedContents.tsx';
@@ -73,6 +74,7 @@ export function ShareRecording({ recording, onClose }: Props) {
         />
       )}
       {isLong ? <p className="warning-note">{t('share.long')}</p> : <LongLinkNote link={link} />}
+      {shared && !isLong && <LoopbackNote />}
       {(writesSecret === true || hasSecret(source)) && (
         <p className="warning-note">{t('share.secret')}</p>
       )}

@@ -6,6 +6,7 @@ import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { download } from '../../../base/kit/download.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
+import { LoopbackNote } from '../../../panels/share/LoopbackNote.tsx';
 import { pageAddress } from '../../../panels/share/makeShare.ts';
 import { usePacked } from '../../../panels/share/usePacked.ts';
 import { knownCourses } from '../../curriculum/progressFile.ts';
@@ -50,6 +51,7 @@ export function SlideLinkDialog({ onClose }: { onClose: () => void }) {
       onClose={onClose}
     >
       {fileList}
+      {!isTooLarge && <LoopbackNote />}
       <footer>
         <Button
           look={isTooLarge ? 'primary' : 'outlined'}

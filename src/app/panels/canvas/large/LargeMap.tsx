@@ -8,6 +8,7 @@ import {
   showLargeView,
   useLargeView,
 } from '../../../base/stores/largeView.ts';
+import { isImeKey } from '../../../../search/isImeKey.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
 import { can } from '../../../base/stores/realStore.ts';
 import { LookInside } from '../LookInside.tsx';
@@ -20,7 +21,7 @@ const SEARCH_MAX = 200;
 
 /** Moves the focus from the search field to its results. */
 function enterResults(e: KeyboardEvent<HTMLElement>): void {
-  if (e.key !== 'ArrowDown' && e.key !== 'Enter') return;
+  if ((e.key !== 'ArrowDown' && e.key !== 'Enter') || isImeKey(e.nativeEvent)) return;
   e.preventDefault();
   e.currentTarget.closest('section')?.querySelector('table')?.focus();
 }

@@ -17,7 +17,9 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { leaveReplay } from '../../../base/stores/replay.ts';
 import { projectFolder } from '../files/projectFolder.ts';
+import { awaitedNames, awaitedTexts, untilFilesSettle } from '../opening/awaitedFiles.ts';
 import { applyCommand } from './applyCommand.ts';
+import { whileAsked } from './askedApplies.ts';
 import { clearCommandNote } from './commandNote.ts';
 import { closeNotesForApply, setFilesNotes } from '../files/filesNotes.ts';
 import {
@@ -106,8 +108,8 @@ export function markSent({ id, text }: EditorFile): void {
 }
 
 function isAnotherRunning(text: string): boolean {
-  const { pending, last } = useApplying.getState();
-  return pending && last?.text !== text && usePlayback.getState().playing;
+  const { pending, deleting, last } = useApplying.getState();
+  return pending && !deleting && last?.text !== text && usePlayback.getState().playing;
 }
 
 /**
@@ -163,7 +165,7 @@ export async function applySeveral<T>(
 ): Promise<T | undefined> {
   const file = activeFile(useEditor.getState());
   const last = { ...file, text };
-  if (isAnotherRunning(text)) await finishApplying();
+  while (isAnotherRunning(text)) await finishApplying();
   const signal = begin(last);
   const onProgress = (done: number, documents: number): void => {
     if (!signal.aborted) useApplying.setState({ progress: { done, documents, stopped: false } });
@@ -179,9 +181,12 @@ export async function applySeveral<T>(
 }
 
 /** Applies every manifest and kustomization of the editor, or the folder of a writing lesson. */
-export async function applyAllFiles(): Promise<void> {
-  const code = await fetchClicked(() => import('../files/applyAll.ts'));
-  await (projectFolder() ? code?.applyProject() : code?.applyAll());
+export function applyAllFiles(): Promise<void> {
+  return whileAsked(async () => {
+    const code = await fetchClicked(() => import('../files/applyAll.ts'));
+    await untilFilesSettle();
+    await (projectFolder() ? code?.applyProject() : code?.applyAll());
+  });
 }
 
 /** Work that precedes an Apply in the same action. Its error is shown as the result. */
@@ -193,11 +198,20 @@ export type Preparation = (signal: AbortSignal) => Promise<void>;
  * converted, and any other file only saved. The errors in `kept` stay among the results.
  * A writing lesson applies its folder in place of the active file.
  */
-export async function applyActive(
+export function applyActive(
   prepare?: Preparation,
   only?: string,
   kept: readonly Verdict[] = [],
 ): Promise<boolean> {
+  return whileAsked(() => applyShown(prepare, only, kept));
+}
+
+async function applyShown(
+  prepare: Preparation | undefined,
+  only: string | undefined,
+  kept: readonly Verdict[],
+): Promise<boolean> {
+  if (awaitedTexts.isOpen) await awaitedTexts.ended();
   if (projectFolder() && only === undefined)
     return (
       (await fetchClicked(() => import('../files/applyAll.ts')))?.applyProject(prepare) ?? false
@@ -206,18 +220,17 @@ export async function applyActive(
     (await fetchClicked(() => import('../compose/converting.ts')))?.convertActive();
     return false;
   }
-  const { name } = activeFile(useEditor.getState());
-  if (isKustomization(name)) {
+  const last = { ...activeFile(useEditor.getState()) };
+  if (isKustomization(last.name)) {
     const code = await fetchClicked(() => import('../files/applyAll.ts'));
-    return code?.applyKustomization(name, prepare) ?? false;
+    return code?.applyKustomization(last.name, prepare) ?? false;
   }
-  if (!isManifest(activeFile(useEditor.getState()))) {
+  if (!isManifest(last)) {
     saveActive();
     return false;
   }
-  const last = { ...activeFile(useEditor.getState()) };
   const { id, text } = last;
-  if (isAnotherRunning(text)) await finishApplying();
+  while (isAnotherRunning(text)) await finishApplying();
   const signal = begin(last);
   markSent(last);
   if (kept.length > 0) setVerdicts(id, kept);
@@ -229,6 +242,8 @@ export async function applyActive(
   try {
     const code = await fetchClicked(() => import('./applyManifest.ts'));
     if (!code) return false;
+    await awaitedNames.ended();
+    const { name } = useEditor.getState().files.find((file) => file.id === id) ?? last;
     const apply = () =>
       whileSending(applyCommand(name), [name], () =>
         code.applyManifest(text, onProgress, signal, only),

@@ -2,6 +2,7 @@ import { Folder, Play, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MANIFEST_MAX } from '../../../../kubectl/manifest/manifestMax.ts';
+import { useCloseWhenRead } from '../../../base/kit/closeWhenRead.ts';
 import { applyAllFiles } from '../apply/applying.ts';
 import { tally } from '../apply/tally.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
@@ -26,23 +27,24 @@ function listed(names: readonly string[]): string {
 interface NoteProps {
   readonly about: keyof ReturnType<typeof useFilesNotes.getState>;
   readonly isBad?: boolean;
+  readonly onlyInforms?: boolean;
   readonly children: ReactNode;
 }
 
-function Note({ about, isBad = false, children }: NoteProps) {
+function Note({ about, isBad = false, onlyInforms = false, children }: NoteProps) {
   const { t } = useTranslation('files');
+  const note = useFilesNotes((notes) => notes[about]);
+  const close = (): void => setFilesNotes({ [about]: undefined });
+  const ref = useCloseWhenRead<HTMLDivElement>(onlyInforms && note, close);
   return (
     <div
+      ref={ref}
       role={isBad ? 'alert' : 'status'}
       className={`files-note prose ${isBad ? 'bad' : ''}`}
       data-id={`files/${about}`}
     >
       <div className="flex-column grow">{children}</div>
-      <CloseButton
-        size="small"
-        label={t('close')}
-        onClick={() => setFilesNotes({ [about]: undefined })}
-      />
+      <CloseButton size="small" label={t('close')} onClick={close} />
     </div>
   );
 }
@@ -150,7 +152,7 @@ function AppliedNote({ verdicts, skipped }: AppliedAll) {
   // An overlay that was left out is a choice that the user may want to change.
   const isOpen = verdicts.length === 0 || skipped.some(({ reason }) => reason === 'overlay');
   return (
-    <Note about="applied" isBad={errors.length > 0}>
+    <Note about="applied" isBad={errors.length > 0} onlyInforms={errors.length === 0 && !isOpen}>
       <p>
         <b>{counts.length === 0 ? t('nothing') : counts.join(' · ')}</b>
       </p>
@@ -194,7 +196,7 @@ function ZippedNote({ commands, renamed, leftOut }: Zipped) {
 function ClosedNote({ name }: { name: string }) {
   const { t } = useTranslation('files');
   return (
-    <Note about="closed">
+    <Note about="closed" onlyInforms>
       <p>{t('closed', { name })}</p>
     </Note>
   );

@@ -78,7 +78,7 @@ interface FilesNotes {
   readonly closed?: string | undefined;
 }
 
-/** The notes between the editor's tabs and its text. None of them closes after a time. */
+/** The notes between the editor's tabs and its text. */
 export const useFilesNotes = create<FilesNotes>(() => ({}));
 
 /** Shows these notes, or closes those that are undefined. The others stay. */

@@ -69,6 +69,7 @@ export function renamePath(from: string, typed: string): Named {
     files.map(({ converted, ...file }) => ({
       ...file,
       name: moved(file.name),
+      ...(covers(from, file.name) && file.autoName && { autoName: undefined }),
       converted: converted && { ...converted, from: moved(converted.from) },
     })),
     new Map([...binaries].map(([name, content]) => [moved(name), content])),

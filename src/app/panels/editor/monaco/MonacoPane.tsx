@@ -111,6 +111,8 @@ function create(host: HTMLElement, label: string): Instance {
     // Equal words need not be related, so only values that must match are marked.
     occurrencesHighlight: 'off',
     insertSpaces: true,
+    // With this, a paste would be inserted later, and the next key could overtake it.
+    pasteAs: { enabled: false },
     renderLineHighlight: 'line',
     renderLineHighlightOnlyWhenFocus: true,
     quickSuggestions: { other: true, comments: false, strings: true },

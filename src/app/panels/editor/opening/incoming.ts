@@ -7,32 +7,38 @@ import { activeFile, FIRST_FILES, isExample, useEditor } from '../../../base/sto
 import { notePasted } from '../../../base/stores/pastedFiles.ts';
 import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
 import { showRefused, useFilesNotes } from '../files/filesNotes.ts';
+import { awaitedNames, awaitedTexts } from './awaitedFiles.ts';
 
-/** Monaco inserts a text some time after the event. */
-function untilInserted(before: EditorFile): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = useEditor.subscribe((s) => {
-      if (activeFile(s).text === before.text) return;
-      stop();
-      resolve();
-    });
+/** Calls back as soon as the text has changed. The paste event comes before the insertion. */
+function onInserted(before: EditorFile, then: (text: string) => void): void {
+  const stop = useEditor.subscribe((s) => {
+    const { id, text } = activeFile(s);
+    if (id === before.id && text === before.text) return;
+    stop();
+    if (id === before.id) then(text);
   });
 }
 
-async function openLink(address: string): Promise<void> {
+function openLink(address: string): void {
   const before = activeFile(useEditor.getState());
-  const pasted = untilInserted(before);
-  const [code] = await Promise.all([fetchClicked(() => import('./openPastedLink.ts')), pasted]);
-  await code?.openPastedLink(address, before);
+  const open = async (): Promise<void> =>
+    (await fetchClicked(() => import('./openPastedLink.ts')))?.openPastedLink(address, before);
+  onInserted(before, () => void awaitedTexts.add(open()));
 }
 
-async function renameExample(text: string): Promise<void> {
+const withoutSpaces = (text: string): string => text.replace(/\s+/g, '');
+
+/** Names the active file after a paste that replaces its whole text, unless the user has chosen its name. */
+export function nameAfterPaste(pasted: string): void {
   const before = activeFile(useEditor.getState());
-  const isUnused = isExample(before) || before.text.trim() === '';
-  if (!isUnused || useLessonOpen.getState() || !FIRST_FILES.some((f) => f.name === before.name))
-    return;
-  await untilInserted(before);
-  (await fetchClicked(() => import('./namePasted.ts')))?.namePasted(before, text);
+  // Earlier releases stored the examples without `autoName`.
+  const isFirstFile = isExample(before) && FIRST_FILES.some(({ name }) => name === before.name);
+  if ((before.autoName !== before.name && !isFirstFile) || useLessonOpen.getState()) return;
+  const rename = async (text: string): Promise<void> =>
+    (await fetchClicked(() => import('./namePasted.ts')))?.namePasted(before, text);
+  onInserted(before, (text) => {
+    if (withoutSpaces(text) === withoutSpaces(pasted)) void awaitedNames.add(rename(text));
+  });
 }
 
 /** Opens a pasted link, finds a file name for a text, or cancels a paste that is longer than a manifest may be. */
@@ -42,21 +48,25 @@ export function takePaste(e: ClipboardEvent): void {
   const text = e.clipboardData.getData('text/plain');
   const fits = text.length <= MANIFEST_MAX;
   showRefused(fits ? [] : [{ code: 'pasteTooLarge', params: {} }]);
-  if (fits && /^\s*https?:\/\/\S+\s*$/.test(text)) return void openLink(text.trim());
+  if (fits && /^\s*https?:\/\/\S+\s*$/.test(text)) return openLink(text.trim());
   if (fits) {
-    void renameExample(text);
+    nameAfterPaste(text);
     return notePasted();
   }
   e.preventDefault();
   e.stopPropagation();
 }
 
-/** Opens the files of a drop or of any file dialog, whatever their kind. */
-export async function openIncoming(files: readonly (File | FileSystemEntry)[]): Promise<void> {
+async function openFiles(files: readonly (File | FileSystemEntry)[]): Promise<void> {
   const code = await fetchClicked(() => import('./openDropped.ts'));
   // Until then, the files of an earlier visit may still replace those of the editor.
   await session.started;
   await code?.openDropped(files);
+}
+
+/** Opens the files of a drop or of any file dialog, whatever their kind. */
+export function openIncoming(files: readonly (File | FileSystemEntry)[]): Promise<void> {
+  return awaitedTexts.add(openFiles(files));
 }
 
 /** Shows the browser's dialog for files or for a folder, and opens what the user chooses. */

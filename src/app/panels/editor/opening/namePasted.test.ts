@@ -8,17 +8,34 @@ import {
   setText,
   setVerdicts,
   useEditor,
+  writeFile,
 } from '../../../base/stores/editorStore.ts';
-import { namePasted } from './namePasted.ts';
+import { formerNamesOf } from '../../../base/stores/terminalFiles.ts';
+import { createFile, renamePath } from '../files/nameFiles.ts';
+import { awaitedNames } from './awaitedFiles.ts';
+import { nameAfterPaste } from './incoming.ts';
+
+await import('./namePasted.ts');
 
 const manifest = (kind: string, name: string): string =>
   `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
 
-function namesAfter(pasted: string, text = pasted): readonly string[] {
-  setText(FIRST_FILE.id, text);
-  namePasted(FIRST_FILE, pasted);
-  expect(activeFile(useEditor.getState())).toMatchObject({ id: FIRST_FILE.id, text });
+function paste(pasted: string, text = pasted): void {
+  nameAfterPaste(pasted);
+  setText(useEditor.getState().active, text);
+}
+
+async function names(): Promise<readonly string[]> {
+  await awaitedNames.ended();
   return useEditor.getState().files.map(({ name }) => name);
+}
+
+async function namesAfter(pasted: string, text = pasted): Promise<readonly string[]> {
+  const { active } = useEditor.getState();
+  paste(pasted, text);
+  const all = await names();
+  expect(activeFile(useEditor.getState())).toMatchObject({ id: active, text });
+  return all;
 }
 
 beforeEach(() => {
@@ -26,21 +43,24 @@ beforeEach(() => {
   dropVerdicts();
 });
 
-it('names the file after the main object of a paste that replaces its text', () => {
+it('names the file after the main object of a paste that replaces its text', async () => {
   const text = `${manifest('Service', 'front')}---\n${manifest('Pod', 'web')}`;
-  expect(namesAfter(text.replaceAll('\n', '\r\n'), text)).toEqual(['web.yaml', 'ubuntu.yaml']);
+  expect(await namesAfter(text.replaceAll('\n', '\r\n'), text)).toEqual([
+    'web.yaml',
+    'ubuntu.yaml',
+  ]);
 });
 
-it('takes the name of an unused example', () => {
-  expect(namesAfter(manifest('Pod', 'ubuntu'))).toEqual(['ubuntu.yaml']);
+it('takes the name of an unused example', async () => {
+  expect(await namesAfter(manifest('Pod', 'ubuntu'))).toEqual(['ubuntu.yaml']);
 });
 
 it.each([
   ['edited', () => setText(FIRST_FILES[1]!.id, '# mine')],
   ['applied', () => setVerdicts(FIRST_FILES[1]!.id, [])],
-])('keeps an example that was %s', (_, use) => {
+])('keeps an example that was %s', async (_, use) => {
   use();
-  expect(namesAfter(manifest('Pod', 'ubuntu'))).toEqual(['ubuntu-2.yaml', 'ubuntu.yaml']);
+  expect(await namesAfter(manifest('Pod', 'ubuntu'))).toEqual(['ubuntu-2.yaml', 'ubuntu.yaml']);
 });
 
 it.each([
@@ -51,6 +71,36 @@ it.each([
   ],
   ['no manifest', '# homework', undefined],
   ['a name that is no file name', manifest('Pod', '"a b"'), undefined],
-])('keeps the name for %s', (_, pasted, text) => {
-  expect(namesAfter(pasted, text)).toEqual(['nginx.yaml', 'ubuntu.yaml']);
+])('keeps the name for %s', async (_, pasted, text) => {
+  expect(await namesAfter(pasted, text)).toEqual(['nginx.yaml', 'ubuntu.yaml']);
+});
+
+it('names the file again at each paste, also after edits, and keeps its earlier names for Share', async () => {
+  paste(manifest('Pod', 'one'));
+  paste(manifest('Pod', 'two'));
+  setText(FIRST_FILE.id, '# typed before the name has arrived');
+  expect(await names()).toEqual(['two.yaml', 'ubuntu.yaml']);
+  expect(await namesAfter(manifest('Pod', 'three'))).toEqual(['three.yaml', 'ubuntu.yaml']);
+  expect(formerNamesOf('three.yaml')).toEqual(expect.arrayContaining(['one.yaml', 'nginx.yaml']));
+});
+
+it.each([
+  ['renamed', () => renamePath('nginx.yaml', 'mine.yaml'), 'mine.yaml'],
+  ['created', () => createFile('mine.yaml'), 'mine.yaml'],
+  ['written in the terminal', () => writeFile('nginx.yaml', '# mine'), 'nginx.yaml'],
+  [
+    'listed in a kustomization',
+    () => writeFile('kustomization.yaml', 'resources: [nginx.yaml]'),
+    'nginx.yaml',
+  ],
+])('keeps the name of a file that was %s', async (_, choose, name) => {
+  choose();
+  await namesAfter(manifest('Pod', 'web'));
+  expect(activeFile(useEditor.getState()).name).toBe(name);
+});
+
+it('keeps a name that the user gives before the automatic one has arrived', async () => {
+  paste(manifest('Pod', 'web'));
+  renamePath('nginx.yaml', 'mine.yaml');
+  expect(await names()).toEqual(['mine.yaml', 'ubuntu.yaml']);
 });

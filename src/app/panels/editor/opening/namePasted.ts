@@ -1,27 +1,40 @@
 import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { isKustomization } from '../../../../kubectl/manifest/isManifest.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
-import { freeName, isExample, setFiles, useEditor } from '../../../base/stores/editorStore.ts';
+import {
+  autoNamed,
+  discardFile,
+  freeName,
+  isExample,
+  setFiles,
+  useEditor,
+} from '../../../base/stores/editorStore.ts';
 import { subjectOf } from '../apply/subjectOf.ts';
+import { renamePath } from '../files/nameFiles.ts';
 
 /** A name with other characters could be a path, or would need quotes in the terminal. */
 const PLAIN_NAME = /^[a-z\d][a-z\d.-]{0,62}$/;
 
 /**
- * Names an example's file after the manifest that a paste has put in its place. Another example
- * that has this name gives way, unless it was edited or applied.
+ * Names a file after the manifest that a paste has put in place of its text. An example that has
+ * this name gives way, unless it was edited or applied.
  */
-export function namePasted(example: EditorFile, pasted: string): void {
+export function namePasted(before: EditorFile, pasted: string): void {
   const { files, verdicts } = useEditor.getState();
-  const file = files.find(({ id }) => id === example.id);
-  const bare = (text: string): string => text.replace(/\s+/g, '');
-  if (!file || bare(file.text) !== bare(pasted)) return;
-  const { name } = parseKey(subjectOf([...writtenObjects(file.text, 'default').keys()]));
+  const file = files.find(({ id }) => id === before.id);
+  // The user may have renamed it since the paste.
+  if (!file || (file.name !== before.name && file.name !== file.autoName)) return;
+  const { name } = parseKey(subjectOf([...writtenObjects(pasted, 'default').keys()]));
+  const others = files.filter((other) => other !== file);
+  const isListed = others.some((one) => isKustomization(one.name) && one.text.includes(file.name));
+  if (!PLAIN_NAME.test(name) || isListed) return;
   const wanted = `${name}.yaml`;
-  if (!PLAIN_NAME.test(name) || wanted === file.name) return;
-  const staying = files.filter(
-    (other) => other.name !== wanted || !isExample(other) || verdicts[other.id],
-  );
-  const renamed = { ...file, name: freeName(staying, wanted) };
-  setFiles(staying.map((other) => (other === file ? renamed : other)));
+  const unused = others.find((one) => one.name === wanted && isExample(one) && !verdicts[one.id]);
+  if (unused) discardFile(unused.id);
+  const taken = others.filter((other) => other !== unused);
+  const named = renamePath(file.name, freeName(taken, wanted));
+  if ('problem' in named) return;
+  const renamed = useEditor.getState().files;
+  setFiles(renamed.map((one) => (one.id === file.id ? { ...one, ...autoNamed(named.path) } : one)));
 }

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Template } from '../../../../scenarios/templates.ts';
 import { TEMPLATES } from '../../../../scenarios/templates.ts';
-import { openFile, revealLine, showEditor } from '../../../base/stores/editorStore.ts';
+import { openFile } from '../../../base/stores/editorStore.ts';
 import { templateText } from '../../../base/stores/templateText.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
@@ -12,8 +12,9 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../../scenarios/scenarios.ts';
-import { openDraft } from '../draft/openDraft.ts';
 import { useMayDraft } from '../draft/useMayDraft.ts';
+import { awaitedTexts } from '../opening/awaitedFiles.ts';
+import { writeOwn } from './writeOwn.ts';
 
 /** The rows that the pointer crosses on its way to the button are not chosen. */
 const HOVER_MS = 120;
@@ -30,6 +31,10 @@ const ENTRIES = [
   ...PRESETS.toReversed().map(({ id }) => ({ id, group: 'large' as const })),
 ];
 const GROUPS = [...new Set(ENTRIES.map((x) => x.group))];
+
+async function openTemplate(id: string): Promise<void> {
+  openFile(id, await templateText(id), { isAutoNamed: true });
+}
 
 /** All templates: groups on the left, the chosen one's manifest on the right. */
 export function Gallery({ onClose }: { onClose: () => void }) {
@@ -49,18 +54,15 @@ export function Gallery({ onClose }: { onClose: () => void }) {
   }, [chosen]);
   const mayDraft = useMayDraft();
   const openEmpty = (): void => {
-    openFile('new', '');
-    if (mayDraft) openDraft();
     // The dialog keeps the focus for as long as it is open.
     flushSync(onClose);
-    flushSync(showEditor);
-    revealLine(1);
+    writeOwn();
   };
   const open = (x: Entry): void => {
     if (x.group === 'own') return openEmpty();
     if (x.group === 'large')
       window.open(`?scenario=${x.id}&lang=${i18n.language}`, '_blank', 'noopener');
-    else void templateText(x.id).then((content) => openFile(x.id, content));
+    else void awaitedTexts.add(openTemplate(x.id));
     onClose();
   };
   const row = (x: Entry) => (

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
+import { useCloseWhenRead } from '../../../base/kit/closeWhenRead.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { keepBoth, replaceOriginal } from '../../../base/documents/chooseCopy.ts';
@@ -9,6 +10,9 @@ import { originalOf } from '../../../base/documents/importDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { slotOf } from '../../../base/documents/SavedDocument.ts';
 import './copyQuestion.css';
+
+/** What these notices can undo is in the trash too. Those about a learner's progress are warnings. */
+const ONLY_INFORM = new Set(['replaced', 'updated', 'outdated', 'ownCourse']);
 
 async function replace(copy: SavedDocument): Promise<void> {
   const kinds = await fetchClicked(handedIn().loadDocumentKinds);
@@ -35,6 +39,8 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
   const copy = asked
     .flatMap((slot) => documents.find((one) => slotOf(one) === slot) ?? [])
     .find(originalOf);
+  const news = !isInline && notice && ONLY_INFORM.has(notice.is) && notice;
+  const ref = useCloseWhenRead<HTMLDivElement>(news, () => showNotice(undefined));
   if (!copy && !notice) return null;
   const named = (name: string): string => name || t('untitled');
   const answer = (act: () => void) => (): void => {
@@ -47,7 +53,11 @@ export function CopyQuestion({ isInline = false, onAnswer }: Props) {
   };
   const original = copy && originalOf(copy)!;
   return (
-    <div className={`copy-question flex-row ${isInline ? '' : 'toast'}`} data-id="notice/copy">
+    <div
+      ref={ref}
+      className={`copy-question flex-row ${isInline ? '' : 'toast'}`}
+      data-id="notice/copy"
+    >
       <div className="flex-column grow">
         <p role="alert">
           {notice

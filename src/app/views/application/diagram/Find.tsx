@@ -1,5 +1,6 @@
 import { Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { isImeKey } from '../../../../search/isImeKey.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { findInDiagram, useDiagram } from './diagramStore.ts';
 import { WORKLOADS_MAX } from './layout/frames.ts';
@@ -30,7 +31,7 @@ export function Find() {
         placeholder={t('find')}
         value={query}
         onChange={(e) => findInDiagram(e.target.value)}
-        onKeyDown={(e) => e.key === 'Enter' && goToFirst()}
+        onKeyDown={(e) => e.key === 'Enter' && !isImeKey(e.nativeEvent) && goToFirst()}
       />
       {query.trim() !== '' && <span>{t('found', { n: count })}</span>}
     </label>

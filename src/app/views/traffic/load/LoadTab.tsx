@@ -11,6 +11,7 @@ import { session } from '../../../base/session/session.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { IPVS_SCHEDULERS } from '../../../../engine/api/ProxyMode.ts';
+import { lacksService } from '../../../base/stores/trafficExample.ts';
 import { useRowsOf } from '../../../base/stores/wanted.ts';
 import { LoadResults } from '../../../panels/load/LoadResults.tsx';
 import { useServices } from '../services/useServices.ts';
@@ -68,7 +69,7 @@ function Modes({ periods }: Pick<LoadCourse, 'periods'>) {
         current={mode}
         times={Object.fromEntries(times)}
         note={t('median')}
-        onChoose={(next) => next !== mode && switchMode(next)}
+        onChoose={(next) => (next !== mode || lacksService()) && switchMode(next)}
       />
     </div>
   );

@@ -3,7 +3,8 @@ import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';
 import { session } from '../../../base/session/session.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { driver, readPicture, showPicture } from '../view/actions.ts';
+import { offeredModes } from '../../../base/stores/proxyModes.ts';
+import { driver, inTurn, readPicture, showPicture, withExample } from '../view/actions.ts';
 import { failureText } from './failureText.ts';
 import { loadCommand } from './loadCommand.ts';
 import type { LoadChoice } from './loadStore.ts';
@@ -60,7 +61,9 @@ export function chooseService(service: string, runs: boolean): void {
 
 /** Switches all kube-proxies, and runs the clock until the new rules are in force. */
 export function switchMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
-  attempt(() => driver.setMode(mode, scheduler));
+  if (!offeredModes().includes(mode)) return;
+  const choose = (): Promise<void> => driver.setMode(mode, scheduler);
+  attempt(() => inTurn(() => withExample(choose, () => setDoing('example'))));
 }
 
 /** Adds a Service with backends and a client. */

@@ -4,9 +4,9 @@ import { CloseButton } from '../../../base/kit/Button.tsx';
 import { CopyButton } from '../../../base/kit/CopyButton.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { Finder } from '../../../base/session/Finder.tsx';
-import { session } from '../../../base/session/session.ts';
+import { setProxyMode } from '../../../base/session/actions.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
+import { offeredModes } from '../../../base/stores/proxyModes.ts';
 import { RULES_TABS } from '../../../../protocol/rulesTabs.ts';
 
 /** What the region shows of a node. */
@@ -36,7 +36,7 @@ function ModeOf({ node }: { node: string }) {
       data-id="rules/mode"
       values={offeredModes()}
       value={mode}
-      onChoose={(next) => void session.order(proxyModeOrder(next, { machine: node }))}
+      onChoose={(next) => setProxyMode(node, next)}
     />
   );
 }

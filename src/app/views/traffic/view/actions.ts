@@ -8,7 +8,7 @@ import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure, wasLeft } from '../../../base/stores/failureStore.ts';
-import { offeredModes } from '../../../base/stores/proxyModes.ts';
+import { offeredModes, proxyModeOrder } from '../../../base/stores/proxyModes.ts';
 import {
   chooseParties,
   openRules,
@@ -18,6 +18,8 @@ import {
   useTrafficTab,
 } from '../../../base/stores/trafficTab.ts';
 import type { Scene } from '../../../base/stores/Scene.ts';
+import { mayAddExample, showExampleNote } from '../../../base/stores/trafficExample.ts';
+import { untilApplied } from '../../../panels/editor/apply/awaitApply.ts';
 import { setCaptionLink } from '../captionLink.ts';
 import { drawnLegs } from '../legs/legStates.ts';
 import { SLOTS } from '../path/tally.ts';
@@ -53,14 +55,24 @@ class PageDriver extends TrafficDriver {
   }
 }
 
+/** The example is being added, and Undo is to drop the commands that follow together with it. */
+let isJoined = false;
+
 export const driver = new PageDriver({
-  order: (order) => session.order(order),
+  order: (order) => session.order(isJoined ? { ...order, continues: true } : order),
   request: (request) => transport.request(request),
 });
 
 export const player = new RequestPlayer(() => void next());
 
-let queue = Promise.resolve(true);
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs some work after all that was asked for before it. */
+export function inTurn<T>(work: () => Promise<T>): Promise<T> {
+  const result = queue.then(work);
+  queue = result.catch(() => undefined);
+  return result;
+}
 
 /** The parties of the view, and the setting that the picture draws. */
 export type Picture = Pick<ReturnType<typeof useTraffic.getState>, 'parties' | 'setting'>;
@@ -105,15 +117,20 @@ function explain(error: unknown): void {
   player.say(note(`obstacle.${reason}`, 'failed', { message }));
 }
 
+function sayDoing(doing: KeyAfter<'trafficView:doing.'>): void {
+  player.say({ ...note(`doing.${doing}`, 'waiting'), silent: true });
+}
+
 /** Runs an action after those before it, with a caption meanwhile. Resolves to whether it worked. */
 function act(
   doing: KeyAfter<'trafficView:doing.'> | undefined,
   action: () => Promise<void>,
 ): Promise<boolean> {
   beginAction();
-  queue = queue.then(async () => {
+  return inTurn(async () => {
     try {
-      if (doing) player.say({ ...note(`doing.${doing}`, 'waiting'), silent: true });
+      if (doing) sayDoing(doing);
+      await untilApplied();
       await action();
       return true;
     } catch (error) {
@@ -124,7 +141,6 @@ function act(
       endAction();
     }
   });
-  return queue;
 }
 
 /** The leg Network is about the way between nodes, so it prefers a Pod on another node. */
@@ -186,6 +202,42 @@ export function addMissing(missing: 'service' | 'client'): Promise<boolean> {
   });
 }
 
+/**
+ * Runs the user's choice of a mode. In a cluster without a Service, the mode would have nothing to
+ * show, so the example is added first. One Undo drops both.
+ */
+export async function withExample(
+  choose: () => Promise<unknown>,
+  onAdding?: () => void,
+): Promise<void> {
+  await untilApplied();
+  if (!mayAddExample() || missingOf(await driver.parties()) !== 'service')
+    return void (await choose());
+  onAdding?.();
+  session.separate();
+  try {
+    await session.together(() => driver.addExample());
+    isJoined = true;
+  } finally {
+    // The mode is what the user has asked for, even if the example has failed.
+    await choose().finally(() => (isJoined = false));
+  }
+  await session.caughtUp();
+  showExampleNote();
+}
+
+/** Switches the mode of one machine's kube-proxy, outside of the view's own controls. */
+export function switchWithExample(machine: string, mode: ProxyMode): Promise<void> {
+  const order = proxyModeOrder(mode, { machine });
+  const switched = inTurn(() =>
+    withExample(() => session.order({ ...order, continues: isJoined })),
+  );
+  // The cluster shows by itself why the example could not start.
+  return switched.catch(
+    (error: unknown) => void (error instanceof Obstacle || reportFailure(error)),
+  );
+}
+
 export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   if (!offeredModes().includes(mode)) return;
   setTrafficTab('path');
@@ -193,8 +245,13 @@ export function chooseMode(mode: ProxyMode, scheduler?: IpvsScheduler): void {
   if (useTrafficTab.getState().rules) openRules();
   awaitMode(mode);
   void act('mode', async () => {
-    await driver.setMode(mode, scheduler);
-    await demonstrate();
+    await withExample(
+      async () => {
+        await driver.setMode(mode, scheduler);
+        await demonstrate();
+      },
+      () => sayDoing('service'),
+    );
     // The leg Name looks the same in every mode.
     const isAtName = player.hasLegs && useTrafficTab.getState().leg === 'name';
     if (isAtName && useTraffic.getState().request) setLeg('service');

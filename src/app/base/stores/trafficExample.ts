@@ -1,0 +1,42 @@
+import { create } from 'zustand';
+import type { ClusterView } from './clusterStore.ts';
+import { allNodesRun, readCluster, useCluster } from './clusterStore.ts';
+import { isSystem } from './isSystem.ts';
+import { useLessonOpen } from './lessonStore.ts';
+import { usePuzzle } from './puzzleStore.ts';
+import { can } from './realStore.ts';
+
+/** Whether the note shows that choosing a proxy mode has added the example. */
+export const useExampleNote = create(() => false);
+
+/** Closes that note. */
+export function closeExampleNote(): void {
+  useExampleNote.setState(false, true);
+}
+
+const commandsOf = ({ past }: ClusterView): number | undefined =>
+  past?.branches.find(({ id }) => id === past.branch)?.commands;
+
+/** Shows that note until the next command, after which Undo would drop something else. */
+export function showExampleNote(): void {
+  useExampleNote.setState(true, true);
+  const stop = useCluster.subscribe((now, was) => {
+    if (now.epoch === was.epoch && commandsOf(now) === commandsOf(was)) return;
+    stop();
+    closeExampleNote();
+  });
+}
+
+/** Returns whether a choice of mode may add the example unasked. A lesson, a puzzle and a broken cluster are left as they are. */
+export function mayAddExample(): boolean {
+  const isStaged = useLessonOpen.getState() || usePuzzle.getState()?.state === 'open';
+  return !isStaged && can('change') && allNodesRun(readCluster());
+}
+
+/** Returns whether the map's rows have no Service of the user's. A large cluster's rows are not complete. */
+export function lacksService(): boolean {
+  const { large, objects } = readCluster();
+  const isOwn = ({ kind, namespace, name }: (typeof objects)[string]): boolean =>
+    kind === 'Service' && !isSystem(namespace) && name !== 'kubernetes';
+  return !large && !Object.values(objects).some(isOwn);
+}
