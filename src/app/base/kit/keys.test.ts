@@ -74,7 +74,7 @@ it('a text field gets every shortcut but those that edit nothing', () => {
 });
 
 it.each([
-  ['input[type=range]', ['ArrowRight', 'Home'], ['ArrowRight', 'Home', 'Space']],
+  ['input[type=range]', ['ArrowRight', 'Home'], ['ArrowRight', 'Home']],
   ['select', ['ArrowRight', 'Home', 'n'], ['ArrowRight', 'Home', 'n', 'Space', 'Enter']],
   ['input[type=radio]', [], ['ArrowRight', 'Space']],
   ['input[type=checkbox]', [], ['Space']],

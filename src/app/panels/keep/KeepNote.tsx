@@ -56,7 +56,7 @@ function RestoredNote() {
     <NoteBar
       name="keep"
       text={t(isInPast ? (isCatchingUp ? 'catchingUp' : 'inPast') : 'restored', { subject, at })}
-      onlyInforms={!isInPast}
+      onlyInforms={!(isInPast && isCatchingUp)}
       onClose={closeVisitNote}
     >
       {previous && (
