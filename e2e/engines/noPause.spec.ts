@@ -10,7 +10,7 @@ test.use({
   serviceWorkers: 'block',
 });
 
-// Each check is soft, so that one failure does not hide those of the later uses.
+// The checks are soft, so that one failure does not hide the next.
 test('the three main uses work with no pause between actions', async ({ page, editor }) => {
   const byId = (id: string) => page.locator(`[data-id="${id}"]`);
   const { keyboard } = page;
@@ -27,7 +27,6 @@ test('the three main uses work with no pause between actions', async ({ page, ed
     await route.continue();
   });
   await page.goto('/?lang=en&details=0&seed=1&scenario=small&pace=10');
-  await expect.soft(byId('headline/course')).toBeInViewport({ ratio: 1 });
 
   await test.step('paste, apply and share', async () => {
     await pasteAndApply('first');

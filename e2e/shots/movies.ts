@@ -125,7 +125,7 @@ for (const [language, name, write] of [
     await page.goto(`/?lang=${language}&theme=light&pace=10&details=0`);
     await page.evaluate(() => window.kubarium.ready);
     await openPlace(page, 'templates');
-    await page.getByRole('button', { name: write }).click();
+    await page.getByRole('dialog').getByRole('button', { name: write }).click();
     await page.locator('[data-id="draft"]').waitFor();
     await page.locator('.monaco-editor').first().click();
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);

@@ -31,7 +31,7 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
   await page.evaluate(() => window.kubarium.ready);
   const before = await hash(page);
   await openPlace(page, 'templates');
-  await page.getByRole('button', { name: 'Write your own' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Write your own' }).click();
   await expect(mark).toContainText('not applied yet');
   await editor.focus();
   await page.keyboard.type('apiVersion: v1\nkind: Pod\nmetadata:\nname: web');

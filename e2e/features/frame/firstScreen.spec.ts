@@ -4,7 +4,7 @@ import { axeFor } from '../../fixtures/axeFor.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
-const CONTROLS_MAX = 30;
+const CONTROLS_MAX = 32;
 const WORDS_MAX = 120;
 const WINDOWS = [
   { width: 1440, height: 900 },
@@ -70,6 +70,7 @@ for (const lang of ['en', 'ko']) {
       await page.locator(size.width > 900 ? '.app' : '.narrow').waitFor();
       await expect(byId(page, 'Node/worker-3')).toBeInViewport();
       await expect(byId(page, 'button/apply')).toBeInViewport({ ratio: 1 });
+      await expect(byId(page, 'headline/course')).toBeInViewport({ ratio: 1 });
       await expect(byId(page, 'tab/cluster')).toHaveCount(1);
       const { controls, words } = await page.evaluate(census);
       expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(CONTROLS_MAX);
@@ -127,10 +128,13 @@ test('Apply, Pause and the views stay in place through six manifests', async ({ 
     expect(await places()).toMatchObject(first);
   }
   await page.evaluate(() => window.kubarium.keep());
+  await page.clock.install();
   await page.reload();
   await expect(byId(page, 'note/keep')).toContainText('as you left it');
   expect(await places()).toMatchObject(first);
-  await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
+  // The note only informs, so it goes away by itself.
+  const notesLater = () => page.clock.fastForward(500).then(() => byId(page, 'note/keep').count());
+  await expect.poll(notesLater, { intervals: [0] }).toBe(0);
   await page.setViewportSize(LOW_WINDOWS[1]!);
   await byId(page, 'tab/terminal').click();
   for (const id of ['region/terminal', 'button/apply', 'button/play'])

@@ -78,8 +78,8 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
 
   await page.evaluate(() => window.kubarium.keep());
   await page.goto('/?lang=en&lesson=broken-kubelet');
-  await strip.expectPhase('open');
   await byId(page, 'note/keep').getByRole('button', { name: 'Close' }).click();
+  await strip.expectPhase('open');
   const room = await terminal.region.boundingBox();
   await terminal.enter('ssh worker-1');
   await expect(terminal.region).toContainText('root@worker-1');

@@ -353,7 +353,11 @@ test('Present and lectures share their keys, and L keeps its meaning in each @re
   await expectSlide(page, 'start.1');
   await pressSharedKeys();
   await page.keyboard.press('l');
-  await expect(byId(page, 'lecture/return')).toBeVisible();
+  await expect(byId(page, 'lecture/return')).toContainText('Page Down');
+  await byId(page, 'button/present').click();
+  await expect(byId(page, 'lecture/return')).toContainText('F2');
+  await page.keyboard.press('F2');
+  await expect(byId(page, 'lecture')).toBeVisible();
 });
 
 test.describe('on a phone', () => {

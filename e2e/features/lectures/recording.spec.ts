@@ -189,6 +189,7 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   expect(source).toContain('notes: Ask why it stays empty.');
   await page.getByRole('checkbox', { name: 'Include speaker notes' }).uncheck();
   await expect(byId(page, 'recording/link')).toHaveValue(/#lecture=/);
+  await expect(page.getByRole('dialog')).toContainText('works on this machine only');
 
   const student = await browser.newPage({ locale: 'en-US' });
   const link = await byId(page, 'recording/link').inputValue();

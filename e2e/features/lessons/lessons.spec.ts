@@ -181,6 +181,7 @@ test('a teacher writes a lesson, and it opens from a link, a folder and a droppe
   await text.fill(`${OWN}    hint: x`);
   await expect(page.getByRole('dialog')).toContainText(/line 9.*Unknown field: hint/);
   await text.fill(OWN);
+  await expect(page.getByRole('dialog')).toContainText('works on this machine only');
   await byId(page, 'editor/link').click();
   await expect(byId(page, 'editor/link')).toHaveText('Copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());

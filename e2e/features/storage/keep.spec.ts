@@ -64,6 +64,8 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await page.evaluate(() => window.kubarium.ready);
   const note = page.locator('[data-id="note/keep"]');
   await expect(note).toContainText('Your cluster “web” was restored as you left it');
+  // Otherwise it would go away on a slow machine.
+  await note.hover();
   expect(await hash(page)).toBe(before);
   await expect(cluster.pod('default/web', 'Running')).toBeVisible();
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
@@ -128,9 +130,9 @@ test('a watched link does not hide work, which the list opens, renames, deletes 
   await open(page, '/?lang=en&scenario=small');
   const before = await work(page);
   await open(page, '/?lang=en#template=deployment');
+  await expect(page.locator('[data-id="note/keep"]')).toContainText('is saved');
   await expect.poll(() => kubectl(page, 'get deployments -o name')).toContain('deployment');
   await page.evaluate(() => window.kubarium.keep());
-  await expect(page.locator('[data-id="note/keep"]')).toContainText('is saved');
   await open(page, '/?lang=en');
   expect(await hash(page)).toBe(before);
 
