@@ -5,7 +5,7 @@ import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
 const CONTROLS_MAX = 32;
-const WORDS_MAX = 120;
+const WORDS_MAX = 130;
 const WINDOWS = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { hasOwnKeys, keyIn } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
+import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { useProject } from '../../base/stores/lessonStore.ts';
 import { applyActive } from './apply/applying.ts';
@@ -61,6 +62,8 @@ export function Editor() {
   const hasNotes = useFilesNotes((notes) => Object.values(notes).some(Boolean));
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
   const [isAdding, setAdding] = useState(false);
+  // A narrow page has the headline above the map.
+  const isNarrow = useMedia(NARROW);
   const AddFile = project ? NewFile : Gallery;
   useEffect(() => {
     window.addEventListener('keydown', applyOnKey, true);
@@ -73,7 +76,7 @@ export function Editor() {
       onPasteCapture={takePaste}
       onKeyDownCapture={saveOnKey}
     >
-      <Headline />
+      {!isNarrow && <Headline />}
       <FileTabs onAdd={() => setAdding(true)} />
       {broken !== '' && (
         <p role="alert" className="editor-broken error-text">
