@@ -229,9 +229,11 @@ export async function withExample(
 /** Switches the mode of one machine's kube-proxy, outside of the view's own controls. */
 export function switchWithExample(machine: string, mode: ProxyMode): Promise<void> {
   const order = proxyModeOrder(mode, { machine });
-  const switched = inTurn(() =>
-    withExample(() => session.order({ ...order, continues: isJoined })),
-  );
+  const choose = async (): Promise<void> => {
+    await session.order({ ...order, continues: isJoined });
+    await driver.settle();
+  };
+  const switched = inTurn(() => withExample(choose));
   // The cluster shows by itself why the example could not start.
   return switched.catch(
     (error: unknown) => void (error instanceof Obstacle || reportFailure(error)),
