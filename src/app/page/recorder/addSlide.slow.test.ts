@@ -10,6 +10,10 @@ import { releaseMoments } from './holdMoment.ts';
 import { changeRecording } from './recordingStore.ts';
 import { drawThumbnails, photographMoment } from './thumbnail.ts';
 
+vi.mock('../../panels/editor/apply/awaitApply.ts', () => ({
+  isApplyStarting: () => false,
+  untilApplyShows: vi.fn(),
+}));
 vi.mock('../../base/documents/loadDocuments.ts', () => ({
   loadDocuments: () => Promise.resolve(),
 }));
