@@ -115,7 +115,7 @@ test('the editor guides from a blank file to a Service for its Pod', async ({ pa
   };
   await page.goto('/?lang=en&paused=1');
   await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Write your own' }).click();
+  await page.getByRole('button', { name: 'Write your own' }).click();
   await expect(editor.region.getByText('Type a kind, such as Pod')).toBeVisible();
   await expect(editor.text).toBeFocused();
   await page.keyboard.type('Pod');

@@ -76,7 +76,7 @@ export function Editor() {
       onPasteCapture={takePaste}
       onKeyDownCapture={saveOnKey}
     >
-      {!isNarrow && <Headline />}
+      {!isNarrow && <Headline isCovered={isAdding} />}
       <FileTabs onAdd={() => setAdding(true)} />
       {broken !== '' && (
         <p role="alert" className="editor-broken error-text">

@@ -5,8 +5,11 @@ import { useEditor } from '../../base/stores/editorStore.ts';
 import { writeOwn } from './templates/writeOwn.ts';
 import './headline.css';
 
-/** Says what the page is and where to begin, until the user edits or opens another file. */
-export function Headline() {
+/**
+ * Says what the page is and where to begin, until the user edits or opens another file. It `isCovered`
+ * from the click on Templates, which has a button of the same name that scripts look for.
+ */
+export function Headline({ isCovered = false }: { isCovered?: boolean }) {
   const { t } = useTranslation('editor');
   if (!useEditor((s) => s.untouched)) return null;
   return (
@@ -14,7 +17,7 @@ export function Headline() {
       <h2>
         {t('headline.first')} <span>{t('headline.second')}</span>
       </h2>
-      <p className="flex-wrap">
+      <p className="flex-wrap" aria-hidden={isCovered || undefined}>
         <Button look="link" data-id="headline/course" onClick={() => void handedIn().startCourse()}>
           {t('headline.course')}
         </Button>
