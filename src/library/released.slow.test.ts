@@ -141,6 +141,7 @@ it.each([
   '1.2.0',
   '1.3.0',
   '1.4.0',
+  '1.4.1',
 ])('runs the containers in the snapshot %s on, and stops them, without an error', async (name) => {
   const lab = labOn(name);
   const { sim } = lab.driver.run.cluster;

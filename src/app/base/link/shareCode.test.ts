@@ -99,3 +99,10 @@ describe('a code of 1.3.0', () => {
     expect(await decodeText(code!)).toBe(String(releasedSample('1.3.0.course.yaml')));
   });
 });
+
+it('a code of 1.4.1 joins a change of proxy mode to the example that came with it', async () => {
+  const { commands } = await decodeShare(String(releasedSample('1.4.1.kubarium')));
+  const others = commands.filter(({ command }) => command.do !== 'request');
+  expect(others).not.toEqual([]);
+  for (const { continues } of others) expect(continues).toBe(true);
+});

@@ -7,6 +7,7 @@ import {
   restoreTerminalFiles,
   sourcesOf,
 } from '../../../base/stores/terminalFiles.ts';
+import { releasedSample } from '../../../../testing/releasedSample.ts';
 import type { BackupEntry, VisitEntry } from './BackupEntry.ts';
 import { readBackup, writeBackup } from './backupFile.ts';
 import { withinFileLimit } from './fileLimit.ts';
@@ -86,4 +87,11 @@ it.each([
   ['a folder with too many files', around(folder(MAX_FILES + 1)), 'tooManyFiles', 2],
 ])('refuses %s', async (_, text, code, line) => {
   await expect(readBackup(new Blob([text]))).rejects.toMatchObject({ code, line });
+});
+
+it('reads which names the page has chosen in a backup of 1.4.1', async () => {
+  const entries = await readBackup(new Blob([new Uint8Array(releasedSample('1.4.1.backup.gz'))]));
+  expect(
+    entries.flatMap((entry) => (entry.is === 'visit' && entry.files?.files) || []),
+  ).toContainEqual(expect.objectContaining({ name: 'note.yaml', autoName: 'note.yaml' }));
 });
