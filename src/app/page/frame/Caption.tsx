@@ -104,6 +104,23 @@ function AgainLink() {
   );
 }
 
+/** Offers to run a paused clock after an action that has had no effect yet. */
+function PausedLink() {
+  const { t } = useTranslation('editor');
+  const waits = usePlayback(
+    ({ playing, story }) => !playing && story?.hops.length === 1 && story.hops[0]!.kind === 'work',
+  );
+  if (!waits) return null;
+  return (
+    <span className="why">
+      {t('paused')}{' '}
+      <Button look="link" data-id="button/run-paused" onClick={() => director.play()}>
+        {t('letRun')}
+      </Button>
+    </span>
+  );
+}
+
 /** What just happened, in one sentence, with its steps and its cause. */
 function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
   const { t } = useTranslation('story');
@@ -130,6 +147,7 @@ function StoryCaption({ hasMap }: { readonly hasMap: boolean }) {
       {hasMap && !undone && <HowLink hop={about === 'now' ? undefined : about} />}
       {hasMap && !undone && <SecondSceneLink />}
       <Way />
+      {!scene && !undone && !back && <PausedLink />}
       {back && <span className="back">{t(playing ? 'lookingBack.playing' : 'lookingBack')}</span>}
       {hop && <Steps head={hop.n} />}
       {hop && hop.because > 0 && (

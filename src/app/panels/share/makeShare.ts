@@ -66,8 +66,9 @@ export async function recordMoment(): Promise<Moment> {
   await untilApplied();
   const screen = currentScreen();
   const moment = await session.order({ ask: 'sharedMoment' });
-  const { story } = usePlayback.getState();
-  const hop = captionHop(usePlayback.getState());
+  const { story, lit, skipped } = usePlayback.getState();
+  // While steps are skipped, the caption still has the one before them.
+  const hop = skipped.has(lit) ? story?.hops[lit - 1] : captionHop(usePlayback.getState());
   return {
     ...sharedRunOf(moment),
     screen,

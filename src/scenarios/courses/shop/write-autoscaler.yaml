@@ -37,10 +37,11 @@ tasks:
     text:
       en: An autoscaler compares a Pod’s usage with its request. Make the container of `web` request `100m` of CPU and `64Mi` of memory, and limit its memory to `256Mi`.
       ko: 오토스케일러는 Pod의 사용량을 요청량과 비교합니다. `web`의 컨테이너가 CPU `100m`과 메모리 `64Mi`를 요청하게 하고, 메모리를 `256Mi`로 제한하세요.
-    example: |
-      resources:
-        requests:
-          cpu: 250m
+    example: |2
+              - name: nginx
+                resources:
+                  requests:
+                    cpu: 250m
     view: application
     open: shop/web.yaml
     hints:

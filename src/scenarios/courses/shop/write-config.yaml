@@ -21,10 +21,11 @@ tasks:
     text:
       en: Write a ConfigMap `web`, whose `apiVersion` is `v1`. In its `data`, set `PODINFO_UI_MESSAGE` to your shop’s name, and `PODINFO_UI_COLOR` to a color such as `teal`. In your Deployment, replace `env` with `envFrom`.
       ko: ConfigMap `web`을 작성하세요. `apiVersion`은 `v1`입니다. `data`의 `PODINFO_UI_MESSAGE`에는 쇼핑몰 이름을, `PODINFO_UI_COLOR`에는 `teal` 같은 색을 적습니다. Deployment의 `env`는 `envFrom`으로 바꾸세요.
-    example: |
-      envFrom:
-        - configMapRef:
-            name: news
+    example: |2
+              - name: nginx
+                envFrom:
+                  - configMapRef:
+                      name: news
     files:
       shop/config.yaml: ''
     view: application

@@ -66,12 +66,13 @@ tasks:
       en: Choose a name for your shop, and put it in the environment variable `PODINFO_UI_MESSAGE`. An existing Pod’s variables cannot change, so Apply alone is rejected. Run `kubectl delete pod web` first.
       ko: 쇼핑몰 이름을 정해 환경 변수 `PODINFO_UI_MESSAGE`에 넣으세요. 이미 만든 Pod의 환경 변수는 바꿀 수 없어서 그냥 적용하면 거부됩니다. `kubectl delete pod web` 명령으로 먼저 삭제한 뒤 적용하세요.
     example: |
-      containers:
-        - name: nginx
-          image: nginx:1.27
-          env:
-            - name: TITLE
-              value: Morning News
+      spec:
+        containers:
+          - name: nginx
+            image: nginx:1.27
+            env:
+              - name: TITLE
+                value: Morning News
     open: shop/web.yaml
     visit: pod/web:9898
     hints:

@@ -21,13 +21,13 @@ tasks:
     text:
       en: On port 9898, podinfo reports at `/readyz` that it can take visitors, and at `/healthz` that it is alive. Give your container a `readinessProbe` and a `livenessProbe`.
       ko: podinfo는 9898번 포트의 `/readyz`로 요청을 받을 수 있는지, `/healthz`로 살아 있는지 알려 줍니다. 컨테이너에 `readinessProbe`와 `livenessProbe`를 추가하세요.
-    example: |
-      - name: nginx
-        image: nginx:1.27
-        readinessProbe:
-          httpGet:
-            path: /index.html
-            port: 80
+    example: |2
+              - name: nginx
+                image: nginx:1.27
+                readinessProbe:
+                  httpGet:
+                    path: /index.html
+                    port: 80
     view: application
     open: shop/web.yaml
     visit: deployment/web:9898

@@ -113,6 +113,18 @@ describe.each([
   });
 });
 
+it('the examples of the lessons are printed in the columns that their keys have in the solution', () => {
+  const startsOf = (text = ''): readonly string[] => text.match(/^ *(?:- )?\w+:/gm) ?? [];
+  const lessons = Object.entries(SOURCES).filter(([path]) => !path.includes('templates'));
+  const tasks = lessons.flatMap(([, source]) => (parse(source) as { tasks: Task[] }).tasks);
+  const withExample = tasks.filter(({ example }) => example !== undefined);
+  expect(withExample).not.toEqual([]);
+  for (const { example, writes = {} } of withExample)
+    expect(Object.values(writes).flatMap(startsOf)).toEqual(
+      expect.arrayContaining([...startsOf(example)]),
+    );
+});
+
 const head = (kind: string, apiVersion = 'v1'): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: web\n`;
 const POD = `${head('Pod')}spec:\n  containers:\n    - name: web\n      image: nginx`;
