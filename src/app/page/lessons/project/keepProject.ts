@@ -12,7 +12,7 @@ import type { Entry } from '../../curriculum/catalogue.ts';
 import { taskKeys } from '../../curriculum/catalogue.ts';
 import { isOfCurrentLearner, useProgress } from '../../curriculum/progress.ts';
 import { usePlayer } from '../playerStore.ts';
-import { savedFiles, saveProject } from './savedProject.ts';
+import { hasUnsavedEdit, noteEdit, savedFiles, saveProject } from './savedProject.ts';
 
 const PAUSE_MS = 500;
 
@@ -57,6 +57,7 @@ class ProjectKeeper {
     void loadDocuments().then(() => {
       const { entry } = usePlayer.getState();
       this.#known ??= (entry && savedFiles(entry)) ?? {};
+      if (keeper === this && entry && hasUnsavedEdit(entry, this.#files())) this.save({});
       report();
     });
   }
@@ -91,8 +92,10 @@ class ProjectKeeper {
 
   #saveEdit(): void {
     this.#timer.clear();
-    if (isSameFolder(this.#last, this.#files())) this.#report();
-    else this.save();
+    if (isSameFolder(this.#last, this.#files())) return this.#report();
+    this.save();
+    const { entry } = usePlayer.getState();
+    if (entry) noteEdit(entry, this.#files());
   }
 
   /** A second attempt replaces a finished result only when it is finished too. */

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
 import { unusedId } from '../../../../lessons/class/unusedId.ts';
 import { readCourse } from '../../../../lessons/readLesson.ts';
@@ -258,4 +258,23 @@ it('says so when a lesson is continued with older files than those of a backup',
   expect(page.useUnusedFiles.getState()).toBeUndefined();
   page.showStatus({ index: 0, phase: 'open', hasChanged: true } as TaskStatus);
   expect(page.useUnusedFiles.getState()).toBe('different');
+}, 60_000);
+
+it('saves the last edit when its lesson continues, if a reload has cut its saving short', async () => {
+  const before = await loadPage();
+  await before.write('a', 'first');
+  await before.storeDocuments();
+  const { at } = before.documentsOf('project')[0]!;
+  vi.setSystemTime(at + 1000);
+  onTestFinished(() => void vi.useRealTimers());
+  before.noteEdit(before.findLesson('a', 'one')!, folder('last key'));
+  const stale = await loadPage();
+  await stale.open('a', 'in another tab');
+  expect(await stale.start('b')).toEqual([folder('first')]);
+  const next = await loadPage();
+  await next.open('b', 'last key');
+  expect(await next.start('c')).toEqual([folder('first')]);
+  const page = await loadPage();
+  await page.open('a', 'last key');
+  expect([await page.start('b'), await page.trashed()]).toEqual([[folder('last key')], ['first']]);
 }, 60_000);

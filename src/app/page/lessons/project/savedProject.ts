@@ -1,9 +1,11 @@
+import { checksumOf } from '../../../../lessons/course/revision.ts';
 import type { ProjectFiles } from '../../../../lessons/project.ts';
 import { hasText, isSameFolder, referenceFiles } from '../../../../lessons/project.ts';
 import { documentsOf, replaceDocument, saveDocument } from '../../../base/documents/documents.ts';
 import { loadDocuments } from '../../../base/documents/loadDocuments.ts';
 import type { SavedDocument } from '../../../base/documents/SavedDocument.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
+import { storage } from '../../../base/kit/storage.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT, entriesOf, useCatalogue } from '../../curriculum/catalogue.ts';
@@ -105,4 +107,24 @@ export function saveProject(entry: Entry, files: ProjectFiles, edited: ProjectFi
     name: `${entry.lesson.project} · ${plainTitle(entry.lesson.title)}`,
     files: Object.entries(files).map(([name, content]) => ({ name, content })),
   });
+}
+
+const LAST_EDIT_KEY = 'kubarium.lastEdit.1';
+
+function checksum(entry: Entry, files: ProjectFiles): string {
+  const text = JSON.stringify(files, Object.keys(files).toSorted());
+  return checksumOf(keyOf(entry, useProgress.getState().id ?? '') + text);
+}
+
+/** Notes an edit at once, because a page that is reloaded or closed cannot wait for its database. */
+export function noteEdit(entry: Entry, files: ProjectFiles): void {
+  const edit = { at: Date.now(), checksum: checksum(entry, files) };
+  if (isSaved(entry)) storage.write(LAST_EDIT_KEY, JSON.stringify(edit));
+}
+
+/** Returns whether a lesson's folder has the last edit in this browser, and the saved one is older. */
+export function hasUnsavedEdit(entry: Entry, files: ProjectFiles): boolean {
+  const edit = storage.readJson(LAST_EDIT_KEY) as Record<string, unknown> | null | undefined;
+  const isLater = Number(edit?.['at']) > (documentOf(entry)?.at ?? 0);
+  return isLater && edit?.['checksum'] === checksum(entry, files);
 }
