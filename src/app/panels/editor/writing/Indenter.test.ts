@@ -8,11 +8,12 @@ import { outerColumn } from './outdent.ts';
 
 /** What Monaco and the plain field do with a key at the end of a line. `\b` is Backspace. */
 class Field {
-  readonly #indenter = new Indenter();
+  readonly #indenter: Indenter;
   readonly #lines: string[];
   #line: number;
 
-  constructor(above = '', below?: string) {
+  constructor(above = '', below?: string, indenter = new Indenter()) {
+    this.#indenter = indenter;
     this.#lines = above.split('\n');
     this.#line = this.#lines.length - 1;
     if (below !== undefined) this.#lines.push(...below.split('\n'));
@@ -152,7 +153,7 @@ it.each([
   ['a custom kind', `${head('Shop', 'example.com/v1')}spec:\n  size:\n    kind: large\nstock: 3`],
   [
     'a text that begins with a list',
-    'images:\n- name: a\n- name: b\n  newTag: v2\n- name: c\nnamespace: dev',
+    'images: # to replace\n- name: a\n- name: b\n  newTag: v2\n- name: c\nnamespace: dev',
   ],
   ['Compose', 'services:\n  db:\n    image: redis\nvolumes:\n  data:\nnetworks:\n  back:'],
   ['JSON', '{\n  "kind": "Pod",\n  "spec": {\n    "containers": [\n    ]\n  }\n}'],
@@ -235,4 +236,15 @@ it('moves a line above others only if they keep their parent, or were missing it
 it('leaves a line that was not typed where it is', () => {
   const pasted = `${head('Pod')}  spec:`;
   expect(new Field(pasted).type('\n').text).toBe(`${pasted}\n    `);
+});
+
+it('does not take the spaces that were typed in one text for those of another', () => {
+  const indenter = new Indenter();
+  new Field('', undefined, indenter).type(`${PORTS}\n`);
+  const script = `${SCRIPT} a\n    echo b`;
+  expect(new Field(script, undefined, indenter).type('\n# c').text).toBe(`${script}\n    # c`);
+});
+
+it.each(['\b\b', '  '])('counts spaces from the margin after a line with only %j', (keys) => {
+  expect(new Field(POD).type(`\n${keys}\n  volumes:`).text).toBe(`${POD}\n\n  volumes:`);
 });

@@ -29,6 +29,9 @@ function lineStart(text: string, line: number, opensBlock: boolean): LineStart |
   return whole ? { line, keys, opensBlock } : undefined;
 }
 
+/** Returns a line's spaces and first word, which a correction further right leaves as they are. */
+const beginningOf = (text: string): string => /^ *\S*/.exec(text)![0];
+
 const lastAbove = (lines: Lines, line: number, pattern: RegExp): number =>
   lines.findLastIndex((text, at) => at < line && pattern.test(text));
 
@@ -43,8 +46,12 @@ function indentedAbove(lines: Lines, line: number): readonly number[] {
  * The two ways send the same keys for a line without spaces, so it remembers which lines had them.
  */
 export class Indenter {
-  /** The lines whose spaces the user has typed. */
-  #spaced: readonly number[] = [];
+  /** The line whose spaces the user is typing, or has typed since the last Enter. */
+  #spacedLine = -1;
+  /** The finished lines whose spaces were typed, with their beginnings: another text has the same numbers. */
+  readonly #spaced = new Map<number, string>();
+  /** Where the last Enter has put the caret. */
+  #fresh = { line: -1, column: 0 };
   /** The line whose key was just typed. */
   #keyLine = -1;
 
@@ -53,15 +60,31 @@ export class Indenter {
     const before = lines[line]!;
     const endsKeyLine = text === '\n' && this.#keyLine === line;
     this.#keyLine = -1;
-    if (text === '\n') this.#spaced = this.#spaced.filter((spaced) => spaced <= line);
-    if (column < before.length) return [];
+    const moves = column < before.length ? [] : this.#movesFor(lines, line, text, endsKeyLine);
+    if (text === '\n') this.#endLine(line, before.slice(0, column));
+    return moves;
+  }
+
+  #endLine(line: number, text: string): void {
+    if (this.#spacedLine === line) this.#spaced.set(line, beginningOf(text));
+    this.#spaced.delete(line + 1);
+    this.#spacedLine = -1;
+    this.#fresh = { line: line + 1, column: indentAfter(text) };
+  }
+
+  #isSpaced(lines: Lines, line: number): boolean {
+    return this.#spacedLine === line || this.#spaced.get(line) === beginningOf(lines[line]!);
+  }
+
+  #movesFor(lines: Lines, line: number, text: string, endsKeyLine: boolean): readonly LineMove[] {
+    const before = lines[line]!;
     if (text.startsWith(' ') && before.trim() === '') return this.#beforeSpace(lines, line);
     const typed = endsKeyLine ? before : before + text;
     const start = lineStart(typed, line, endsKeyLine);
     if (start && !endsKeyLine && typed.includes(':')) this.#keyLine = line;
     // An item such as `- env:prod` has no key.
     if (start && start.keys.length > 1 && text.endsWith(':')) return [];
-    if (start && this.#spaced.includes(line)) return this.#listToMargin(lines, start);
+    if (start && this.#isSpaced(lines, line)) return this.#listToMargin(lines, start);
     const from = indentOf(before);
     const to = start ? this.#columnFor(lines, start) : this.#columnForMark(lines, line, typed);
     return to < from ? [{ line, from, to }] : [];
@@ -69,23 +92,25 @@ export class Indenter {
 
   /** The first space on a freshly indented line replaces the editor's own. */
   #beforeSpace(lines: Lines, line: number): readonly LineMove[] {
-    if (this.#spaced.includes(line)) return [];
-    this.#spaced = [...this.#spaced, line];
+    if (this.#spacedLine === line) return [];
+    this.#spacedLine = line;
     const from = lines[line]!.length;
     return from > 0 && from === this.#freshColumn(lines, line) ? [{ line, from, to: 0 }] : [];
   }
 
   /** Returns where Enter has put the caret. Tab, Backspace and spaces lead elsewhere. */
   #freshColumn(lines: Lines, line: number): number {
-    return indentAfter(lines[lastAbove(lines, line, /\S/)] ?? '');
+    const above = lines[line - 1] ?? '';
+    // A line that stayed empty has lost the spaces that Enter copied.
+    return above === '' && this.#fresh.line === line ? this.#fresh.column : indentAfter(above);
   }
 
   /** Returns whether a line has no spaces although its writer types them, which means the margin. */
   #meansMargin(lines: Lines, line: number): boolean {
     const column = indentOf(lines[line]!);
-    if (this.#spaced.includes(line) || column !== this.#freshColumn(lines, line)) return false;
+    if (this.#isSpaced(lines, line) || column !== this.#freshColumn(lines, line)) return false;
     const recent = indentedAbove(lines, line).slice(-HABIT_LINES);
-    if (recent.length === 0 || !recent.every((at) => this.#spaced.includes(at))) return false;
+    if (recent.length === 0 || !recent.every((at) => this.#isSpaced(lines, at))) return false;
     // Only the spaces of a block scalar's own lines show how it is being typed.
     const isInBlockScalar = (at: number) => !entryFor(lines, at, indentOf(lines[at]!));
     return !isInBlockScalar(line) || isInBlockScalar(lastAbove(lines, line, /\S/));
@@ -108,7 +133,7 @@ export class Indenter {
   /** If a text begins with a list, only its first line with spaces shows that the list is at the margin. */
   #listToMargin(lines: Lines, start: LineStart): readonly LineMove[] {
     const items = itemsOfMargin(lines, start);
-    if (items.some((line) => this.#spaced.includes(line))) return [];
+    if (items.some((line) => this.#isSpaced(lines, line))) return [];
     return items.map((line) => ({ line, from: LEVEL, to: 0 }));
   }
 }

@@ -79,5 +79,5 @@ export function itemsOfMargin(lines: Lines, { line, keys }: LineStart): readonly
   if (indentOf(last) !== LEVEL || column !== wanted || (isDash && !opensBlock)) return [];
   const items: number[] = [];
   for (let at = line - 1; lines[at]?.startsWith('  - '); at--) items.push(at);
-  return /^\S+:$/.test(lines[line - 1 - items.length] ?? '') ? items : [];
+  return /^\S+:(?: +#.*)?$/.test(lines[line - 1 - items.length] ?? '') ? items : [];
 }
