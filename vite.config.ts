@@ -88,10 +88,10 @@ const record: BuildOptions = {
   rolldownOptions: {
     ...node.rolldownOptions,
     input: {
-      record: 'e2e/record/record.ts',
-      clusterCase: 'e2e/record/cluster/clusterCase.ts',
-      conformance: 'e2e/record/conformance/conformance.ts',
-      randomCases: 'e2e/record/randomCases.ts',
+      record: 'e2e/tools/record/record.ts',
+      clusterCase: 'e2e/tools/record/cluster/clusterCase.ts',
+      conformance: 'e2e/tools/record/conformance/conformance.ts',
+      randomCases: 'e2e/tools/record/randomCases.ts',
     },
   },
 };

@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { DOWNLOAD_HOST } from '../src/download/addresses.ts';
 import { sweep } from '../src/testing/sweep.ts';
-import { findBrowser } from './fixtures/browser.ts';
+import { findBrowser } from './tests/fixtures/browser.ts';
 
 const browser = await findBrowser();
 const port = Number(process.env['KUBARIUM_PORT'] ?? 4199);

@@ -107,7 +107,10 @@ const all = filesBelow(ROOT)
   .map(read);
 const E2E = join(ROOT, '../e2e');
 /** The files of the recordings, and their folders. */
-const recordings = filesBelow(join(E2E, 'golden')).flatMap((file) => [file, posix.dirname(file)]);
+const recordings = filesBelow(join(E2E, 'recordings/golden')).flatMap((file) => [
+  file,
+  posix.dirname(file),
+]);
 const sources = all.filter((s) => !/\.test\.tsx?$/.test(s.path));
 
 /** Returns the imports of the project's own files, also those of types and by `import()`. */

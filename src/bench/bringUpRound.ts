@@ -3,7 +3,7 @@ import { workerMachine } from '../engine/api/machines.ts';
 import { Cluster } from '../engine/Cluster.ts';
 import { SECOND } from '../engine/sim/time.ts';
 
-/** The other simulator's adapter: `e2e/bench/rival.js`, bundled. */
+/** The other simulator's adapter: `e2e/tools/bench/rival.js`, bundled. */
 export const RIVAL = 'dist/bench/rival.js';
 
 interface Rival {

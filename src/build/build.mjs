@@ -16,9 +16,11 @@ const SOURCES = [
   'e2e/examples',
   'e2e/pictures',
   'e2e/recipes',
-  ...readdirSync(join(ROOT, 'e2e'), { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => `e2e/${name}/README.md`),
+  ...['e2e/recordings', 'e2e/tools'].flatMap((group) =>
+    readdirSync(join(ROOT, group), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => `${group}/${name}/README.md`),
+  ),
 ];
 
 /** Returns the time of the last change at or below a path, deletions included; 0 if it is missing. */

@@ -9,7 +9,7 @@ import { readProgress } from './readProgress.ts';
 import { readLesson } from './readLesson.ts';
 
 const sample = (name: string): string =>
-  readFileSync(new URL(`../../e2e/released/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../e2e/recordings/released/${name}`, import.meta.url), 'utf8');
 
 describe('a file of a release', () => {
   it('opens as a lesson', () => {

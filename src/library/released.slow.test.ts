@@ -9,7 +9,7 @@ import { releasedSample } from '../testing/releasedSample.ts';
 import { readLesson } from '../lessons/readLesson.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
 
-const SNAPSHOT = new URL('../../e2e/released/e13d8b0b.snapshot.gz', import.meta.url);
+const SNAPSHOT = new URL('../../e2e/recordings/released/e13d8b0b.snapshot.gz', import.meta.url);
 
 function labOn(release: string): TerminalLab {
   const lab = new TerminalLab();

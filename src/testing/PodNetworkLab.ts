@@ -10,7 +10,7 @@ const PACKAGES = 'iproute2 net-tools iputils-ping traceroute tcpdump';
 /** A Pod with its node. They get their addresses in the order in which they are listed. */
 type Placed = readonly [pod: string, node: string];
 
-/** A cluster with the addresses of the recordings in `e2e/golden/podnetwork`, and without CoreDNS. */
+/** A cluster with the addresses of the recordings in `e2e/recordings/golden/podnetwork`, and without CoreDNS. */
 export class PodNetworkLab extends TerminalLab {
   /** `client` is 10.244.5.2, `web-1` 10.244.5.3 and `web-2` 10.244.2.2. A third server on cp-1 is 10.244.3.2. */
   static async create(hasThird = false, port = 80): Promise<PodNetworkLab> {

@@ -13,7 +13,7 @@ interface Answer {
 }
 
 const read = (name: string): string =>
-  readFileSync(join(import.meta.dirname, '../../e2e/controlplane', name), 'utf8');
+  readFileSync(join(import.meta.dirname, '../../e2e/recordings/controlplane', name), 'utf8');
 
 const ANSWERS = JSON.parse(read('answers.json')) as Readonly<Record<string, Answer>>;
 

@@ -25,6 +25,13 @@ it('publishes the files that the manual links to, directly or indirectly', () =>
   expect(example).toContain('&lt;b&gt;\n```\n[not a link](missing.md)');
 });
 
+it('keeps the released URL of a page about recordings', () => {
+  mkdirSync(join(project, 'e2e/recordings/golden'), { recursive: true });
+  writeFileSync(join(project, 'e2e/recordings/golden/README.md'), '# Recordings');
+  const [home] = render('[Recordings](../../e2e/recordings/golden/README.md)');
+  expect(home).toContain('href="e2e-golden-README.html"');
+});
+
 it('embeds an experiment only where its link is a paragraph of its own', () => {
   const link = '[Why?](../scenarios/experiments/a.yaml)';
   expect(render(link)[0]).toContain(

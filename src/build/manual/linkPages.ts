@@ -8,6 +8,9 @@ import { readManual } from './readManual.ts';
 
 const PICTURE = /\.(webp|png|jpg|gif|svg)$/;
 
+/** Released URLs do not have these folders in their names. */
+const E2E_GROUP = /(?<=^e2e\/)(recordings|tools)\//;
+
 /** Longer than any fence inside a file that is shown as code. */
 const FENCE = '`'.repeat(8);
 
@@ -17,7 +20,7 @@ function readSourcePage(project: string, file: string): ManualPage {
   const text = readFileSync(file, 'utf8');
   const listing = `# \`${basename(file)}\`\n\n\`${path}\`\n\n${FENCE}${extname(file).slice(1)}\n${text.trimEnd()}\n${FENCE}`;
   const markdown = parseMarkdown(file.endsWith('.md') && text.startsWith('# ') ? text : listing);
-  const name = path.replace(/\.md$/, '').replaceAll(/\W/g, '-');
+  const name = path.replace(E2E_GROUP, '').replace(/\.md$/, '').replaceAll(/\W/g, '-');
   const title = markdown.sections[0]!.heading;
   return { ...markdown, file, name, title, language: 'en', url: `docs/${name}.html` };
 }

@@ -14,7 +14,7 @@ const TEMPLATES = `${import.meta.dirname}/../../scenarios/templates`;
 const BUILT = resolve(import.meta.dirname, '../../../.cache/kubectl');
 const FETCHED = resolve(BUILT, '../helm');
 const PATH = `${FETCHED}:${process.env['PATH']}:${BUILT}`;
-const CHARTS = resolve(import.meta.dirname, '../../../e2e/charts');
+const CHARTS = resolve(import.meta.dirname, '../../../e2e/recordings/charts');
 const DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments';
 const SESSION_MS = 600_000;
 

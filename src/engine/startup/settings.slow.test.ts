@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { TerminalLab } from '../../testing/TerminalLab.ts';
 
 const HELPERS = readFileSync(
-  join(import.meta.dirname, '../../../e2e/controlplane/helpers.sh'),
+  join(import.meta.dirname, '../../../e2e/recordings/controlplane/helpers.sh'),
   'utf8',
 );
 const [API, MANAGER, SCHEDULER] = [

@@ -18,7 +18,7 @@ interface Step {
   readonly code: number;
 }
 
-/** What `e2e/helm/record.mjs` stores. */
+/** What `e2e/recordings/helm/record.mjs` stores. */
 interface Answers {
   readonly base: Readonly<Record<string, string>>;
   readonly set: string;
@@ -28,7 +28,7 @@ interface Answers {
 
 const FILE =
   process.env['KUBARIUM_HELM_ANSWERS'] ??
-  new URL('../../../e2e/helm/answers.json.gz', import.meta.url);
+  new URL('../../../e2e/recordings/helm/answers.json.gz', import.meta.url);
 const answers = JSON.parse(gunzipSync(readFileSync(FILE)).toString()) as Answers;
 const ignore = (): void => {};
 /** The recording is UTF-8, in which a cut character is a replacement mark. */

@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TerminalLab } from '../../testing/TerminalLab.ts';
 
-const RECORDING = new URL('../../../e2e/golden/certificates/answers.json', import.meta.url);
+const RECORDING = new URL(
+  '../../../e2e/recordings/golden/certificates/answers.json',
+  import.meta.url,
+);
 const { files, answers } = JSON.parse(readFileSync(RECORDING, 'utf8')) as Record<
   'files' | 'answers',
   Record<string, string>

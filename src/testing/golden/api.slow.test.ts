@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { randomCase } from '../../../e2e/record/api/random/randomCase.ts';
-import { recordCase } from '../../../e2e/record/api/recordCase.ts';
+import { randomCase } from '../../../e2e/tools/record/api/random/randomCase.ts';
+import { recordCase } from '../../../e2e/tools/record/api/recordCase.ts';
 import { API_GOLDEN } from './api.ts';
 import { ReplayCluster } from './ReplayCluster.ts';
 import { TemplateMatcher } from './TemplateMatcher.ts';

@@ -31,7 +31,7 @@ export interface CaseStep {
   readonly response?: CaseResponse;
 }
 
-/** A file of `e2e/golden/api`. */
+/** A file of `e2e/recordings/golden/api`. */
 export interface ApiCase {
   readonly name?: string;
   readonly about?: string;

@@ -4,7 +4,7 @@ import type { Comparison } from './GoldenKind.ts';
 import type { Outcome } from './replayKind.ts';
 
 /** The project's recordings. Tests and npm scripts run in the project's root. */
-export const COPIES = join(process.cwd(), 'e2e/golden');
+export const COPIES = join(process.cwd(), 'e2e/recordings/golden');
 
 const FILE = join(COPIES, 'expected.txt');
 

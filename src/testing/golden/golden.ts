@@ -51,7 +51,7 @@ function report(kind: string, outcomes: readonly Outcome[], quiet: boolean): voi
   console.log(`  ${commands.filter((c) => c.equal).length} of ${commands.length} commands equal`);
 }
 
-/** Arguments: `[KIND [PREFIX]] [--ratchet] [--accept]`; see e2e/golden/README.md. */
+/** Arguments: `[KIND [PREFIX]] [--ratchet] [--accept]`; see e2e/recordings/golden/README.md. */
 async function main(args: readonly string[]): Promise<void> {
   const [only, prefix = ''] = args.filter((a) => !a.startsWith('--'));
   const ratchet = args.includes('--ratchet');

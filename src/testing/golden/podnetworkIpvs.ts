@@ -19,7 +19,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 /** The recorder's node lacks the Service `kubernetes`. These are its lines. */
 const API_SERVICE = /^.*(10\.96\.0\.1\b|:6443).*\n(.*valid_lft.*\n)?/gm;
 
-/** Repeats the experiments of `e2e/record/kernel/picks.sh`, with a running kube-proxy in place of ipvsadm. */
+/** Repeats the experiments of `e2e/tools/record/kernel/picks.sh`, with a running kube-proxy in place of ipvsadm. */
 class IpvsReplay {
   readonly #lab: PodNetworkLab;
   #port = 40_000;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LabPod } from '../StopLab.ts';
 
-const SERVERS = join(process.cwd(), 'e2e/record/programs/servers');
+const SERVERS = join(process.cwd(), 'e2e/tools/record/programs/servers');
 const SOURCES = ['server.js', 'package.json', 'app.py', 'server.go', 'Server.java'];
 
 /** The first match of `SIGNAL COMMAND` selects an image with that program and that stop signal. */

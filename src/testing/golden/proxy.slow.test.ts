@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { goldenNames, readGolden } from './goldenFiles.ts';
 import { PROXY_GOLDEN } from './proxy.ts';
 
-const COPIES = join(import.meta.dirname, '../../../e2e/golden/proxy');
+const COPIES = join(import.meta.dirname, '../../../e2e/recordings/golden/proxy');
 
 /** Recordings that are not cases of a mode. */
 const TABLES = ['names', 'outcomes', 'scale'];

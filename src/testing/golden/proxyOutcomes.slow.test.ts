@@ -5,7 +5,7 @@ import type { ProxyCase } from './ProxyReplay.ts';
 import type { OutcomeRow } from './proxyOutcomes.ts';
 import { judgeOutcomes } from './proxyOutcomes.ts';
 
-const COPIES = join(import.meta.dirname, '../../../e2e/golden/proxy');
+const COPIES = join(import.meta.dirname, '../../../e2e/recordings/golden/proxy');
 const all = readGolden(COPIES, 'outcomes') as Readonly<Record<string, readonly OutcomeRow[]>>;
 
 describe('[NW1] [PX7] recorded probe packets end as in the kernel, judged by the rules alone', () => {

@@ -15,7 +15,7 @@ import type { OutcomeRow } from './proxyOutcomes.ts';
 import { wrongOutcomes } from './proxyOutcomes.ts';
 import type { ProxyCase } from './ProxyReplay.ts';
 
-const COPIES = join(import.meta.dirname, '../../../e2e/golden/proxy');
+const COPIES = join(import.meta.dirname, '../../../e2e/recordings/golden/proxy');
 const outcomes = readGolden(COPIES, 'outcomes') as Readonly<Record<string, readonly OutcomeRow[]>>;
 
 const cases = goldenNames(COPIES)

@@ -6,7 +6,7 @@ import { readGolden } from './goldenFiles.ts';
 import type { ProxyCase } from './ProxyReplay.ts';
 import { applyChange } from './ProxyReplay.ts';
 
-const COPIES = join(import.meta.dirname, '../../../e2e/golden/proxy');
+const COPIES = join(import.meta.dirname, '../../../e2e/recordings/golden/proxy');
 
 const CASES = ['clusterip-2-endpoints', 'external-ips', 'nodeport-default', 'loadbalancer-vip'];
 

@@ -39,7 +39,7 @@ interface Measured {
 }
 
 function table(name: string): unknown {
-  return JSON.parse(readFileSync(`e2e/golden/scheduler/tables/${name}.json`, 'utf8'));
+  return JSON.parse(readFileSync(`e2e/recordings/golden/scheduler/tables/${name}.json`, 'utf8'));
 }
 
 const hints = table('hints') as {

@@ -18,7 +18,7 @@ export interface Answer {
 }
 
 /** The folder of the written overlays and of the recorded answers, from the project's root. */
-export const RECORDINGS = 'e2e/golden/kustomize';
+export const RECORDINGS = 'e2e/recordings/golden/kustomize';
 
 /** The directory that holds an overlay's files, in answers. */
 export const TOP = '/top';

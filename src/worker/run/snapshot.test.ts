@@ -11,7 +11,7 @@ import { presentState } from './versions/stateChanges.ts';
 import { Run } from './Run.ts';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.ts';
 
-const RELEASED = join(import.meta.dirname, '../../../e2e/released');
+const RELEASED = join(import.meta.dirname, '../../../e2e/recordings/released');
 
 function released(): Uint8Array {
   return gunzipSync(readFileSync(join(RELEASED, '14ba4a1.snapshot.gz')));

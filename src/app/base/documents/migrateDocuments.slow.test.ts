@@ -6,7 +6,7 @@ import { notesDocument } from './kinds.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 const sample = (name: string): string =>
-  readFileSync(new URL(`../../../../e2e/released/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../../e2e/recordings/released/${name}`, import.meta.url), 'utf8');
 
 const RECORDING = sample('1.1.0.recording.json');
 const RECORDED = sample('1.1.0.lecture.yaml');

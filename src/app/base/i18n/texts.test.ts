@@ -35,7 +35,10 @@ describe('texts of the page', () => {
     expect(named.sort()).toEqual([...STANDALONE].sort());
   });
   it('keep the released names of ARIA regions, because scripts find the parts of the page by them', () => {
-    const released = readFileSync(join(APP, '../../e2e/released/1.1.0.regions.txt'), 'utf8');
+    const released = readFileSync(
+      join(APP, '../../e2e/recordings/released/1.1.0.regions.txt'),
+      'utf8',
+    );
     const current = new Set(english.flatMap((file) => Object.values(read(file))));
     expect(released.match(/.+/g)!.filter((name) => !current.has(name))).toEqual([]);
   });

@@ -71,7 +71,7 @@ describe('share codes', () => {
     expect(await problem(codeIn('\x89PNG\r\n\x1A'))).toBe('foreign');
   });
   it('of the first release open whole', async () => {
-    const file = new URL('../../../../e2e/released/14ba4a1.json', import.meta.url);
+    const file = new URL('../../../../e2e/recordings/released/14ba4a1.json', import.meta.url);
     const { link } = JSON.parse(readFileSync(file, 'utf8')) as { link: string };
     const old = await decodeShare(codeIn(link));
     expect(old).toMatchObject({

@@ -83,7 +83,7 @@ describe.each([
 });
 
 it('counts a guess from 1.3.0 for a question with the same answer and the same wrong options', () => {
-  for (const line of read('../e2e/released/1.3.0.questions.txt').trim().split(/\r?\n/)) {
+  for (const line of read('../e2e/recordings/released/1.3.0.questions.txt').trim().split(/\r?\n/)) {
     const [stored = '', result = '', ...wrong] = line.split(' | ');
     const [count] = countGuesses([{ guesses: { [stored]: { chosen: result, result } } }]);
     const { answer, options } = ALL.find(({ key }) => key === count!.key)!;

@@ -25,7 +25,7 @@ await i18next.init({ lng: 'en', resources: {} });
 
 /** The items of 1.3.0, each with its tasks or steps. */
 const RELEASED = readFileSync(
-  new URL('../../../../e2e/released/1.3.0.items.txt', import.meta.url),
+  new URL('../../../../e2e/recordings/released/1.3.0.items.txt', import.meta.url),
   'utf8',
 )
   .trim()

@@ -33,7 +33,10 @@ class EditorWorld extends LessonWorld {
 
 const world = new EditorWorld();
 const LESSONS = BUILT_IN_COURSES.flatMap((course) => course.lessons);
-const RELEASED = new URL('../../../../e2e/released/b1485f92.lesson.yaml', import.meta.url);
+const RELEASED = new URL(
+  '../../../../e2e/recordings/released/b1485f92.lesson.yaml',
+  import.meta.url,
+);
 const released = (readLesson(readFileSync(RELEASED, 'utf8')) as { value: Lesson }).value;
 
 const shown = () => activeFile(useEditor.getState());

@@ -10,7 +10,7 @@ import { chaptersOf } from './Recording.ts';
 import { recoverRecording } from './recoverRecording.ts';
 
 const sample = (name: string) =>
-  readFileSync(new URL(`../../../../e2e/released/${name}`, import.meta.url));
+  readFileSync(new URL(`../../../../e2e/recordings/released/${name}`, import.meta.url));
 
 const { localStorage: local } = JSON.parse(
   String(gunzipSync(sample('78eea300.storage.json.gz'))),

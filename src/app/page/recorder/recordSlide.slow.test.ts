@@ -355,7 +355,10 @@ describe('a recorded lecture', { timeout: 240_000 }, () => {
   });
 
   it('shares its player with a released lecture that has no times', async () => {
-    const file = new URL('../../../../e2e/released/b1485f92.lecture.yaml', import.meta.url);
+    const file = new URL(
+      '../../../../e2e/recordings/released/b1485f92.lecture.yaml',
+      import.meta.url,
+    );
     const world = new LessonWorld();
     for (const hash of (await play(readFileSync(file, 'utf8'), world)).values())
       expect(hash).toMatch(/^[\da-f]{16}$/);

@@ -12,7 +12,7 @@ vi.mock('../../../scenarios/lectures/running-apps.yaml?raw', () => ({ default: '
 vi.setConfig({ testTimeout: 60_000 });
 
 const sample = (name: string): string =>
-  readFileSync(new URL(`../../../../e2e/released/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../../e2e/recordings/released/${name}`, import.meta.url), 'utf8');
 
 const STORED = sample('1.1.0.recording.json');
 const TYPED_KEY = 'kubarium.recordingTexts.1';

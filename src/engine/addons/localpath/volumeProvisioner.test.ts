@@ -92,7 +92,10 @@ describe('[AD23] volumes of the class `standard`', () => {
   });
 
   it('come from a process of their own, also in a snapshot of the first release', () => {
-    const file = new URL('../../../../e2e/released/14ba4a1.snapshot.gz', import.meta.url);
+    const file = new URL(
+      '../../../../e2e/recordings/released/14ba4a1.snapshot.gz',
+      import.meta.url,
+    );
     const snapshot = decodeSnapshot(gunzipSync(readFileSync(file)));
     const c = new Run(snapshot.config, snapshot).cluster;
     c.command({ do: 'addWorker' });

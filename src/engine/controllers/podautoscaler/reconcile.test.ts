@@ -26,7 +26,10 @@ interface History {
   readonly steps: readonly Sync[];
 }
 
-const FILE = join(import.meta.dirname, '../../../../e2e/golden/autoscaler/histories.json.gz');
+const FILE = join(
+  import.meta.dirname,
+  '../../../../e2e/recordings/golden/autoscaler/histories.json.gz',
+);
 
 /** The seconds since a Pod's start and since its last change of readiness, and that readiness. */
 const AGES: Readonly<Record<string, readonly [number, number, 'True' | 'False']>> = {

@@ -13,7 +13,7 @@ import { removedExit } from './etcdLog.ts';
 type Outcome = string | Readonly<Record<string, unknown>>;
 type Answers = readonly (readonly [line: string, outcome: Outcome])[];
 
-const RECORDED = JSON.parse(readFileSync('e2e/golden/etcd/answers.json', 'utf8')) as {
+const RECORDED = JSON.parse(readFileSync('e2e/recordings/golden/etcd/answers.json', 'utf8')) as {
   readonly starts: Answers;
   readonly changes: Answers;
 };

@@ -12,7 +12,7 @@ interface Answer {
   readonly lines: readonly string[];
 }
 
-const RECORDING = join(import.meta.dirname, '../../../../e2e/addons/proxyAnswers.json');
+const RECORDING = join(import.meta.dirname, '../../../../e2e/recordings/addons/proxyAnswers.json');
 const ANSWERS = JSON.parse(readFileSync(RECORDING, 'utf8')) as Readonly<Record<string, Answer>>;
 const KUBEADM = proxyConfigText('10.244.0.0/16').replace(/kubeconfig: .*/, 'kubeconfig: ""');
 

@@ -114,7 +114,7 @@ function pageAt(
 `);
 }
 
-/** podinfo, as recorded in `e2e/golden/programs`. Its JSON is shortened, and its page is our own. */
+/** podinfo, as recorded in `e2e/recordings/golden/programs`. Its JSON is shortened, and its page is our own. */
 export const podinfo: Model<{ readonly argv: readonly string[] }> = {
   start({ argv, env }, host) {
     const setting = settingIn(argv, env);

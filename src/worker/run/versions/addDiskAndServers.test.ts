@@ -13,7 +13,7 @@ function saved(key: string, value: object): unknown {
 
 it('[WO19] the servers in a snapshot of the first release still answer', async () => {
   const lab = await PodLab.create();
-  const file = new URL('../../../../e2e/released/14ba4a1.snapshot.gz', import.meta.url);
+  const file = new URL('../../../../e2e/recordings/released/14ba4a1.snapshot.gz', import.meta.url);
   await lab.cluster.restore(gunzipSync(readFileSync(file)));
   await lab.start('client', '{ image: nicolaka/netshoot, args: [sleep, 1d] }');
   expect(await lab.sh('client', 'curl -s web')).toContain('Welcome to nginx!');

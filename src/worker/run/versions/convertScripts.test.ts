@@ -8,7 +8,10 @@ import { Run } from '../Run.ts';
 import { decodeSnapshot, encodeSnapshot } from '../snapshot.ts';
 
 /** Written by the first release while six Pods were in the middle of scripts. */
-const FILE = join(import.meta.dirname, '../../../../e2e/released/14ba4a1-scripts.snapshot.gz');
+const FILE = join(
+  import.meta.dirname,
+  '../../../../e2e/recordings/released/14ba4a1-scripts.snapshot.gz',
+);
 
 function open(bytes: Uint8Array = gunzipSync(readFileSync(FILE))) {
   const snapshot = decodeSnapshot(bytes);

@@ -25,7 +25,7 @@ import { durationText, timestampText } from './functions/times.ts';
  * Recorded results of Kubernetes 1.36.3: of cel-go with the API server's libraries, and of the
  * server.
  */
-const RECORDED = join(import.meta.dirname, '../../../../../e2e/golden/cel');
+const RECORDED = join(import.meta.dirname, '../../../../../e2e/recordings/golden/cel');
 
 function read(name: string): unknown {
   return JSON.parse(readFileSync(join(RECORDED, `${name}.json`), 'utf8'));

@@ -25,7 +25,7 @@ import {
 import { explainNft, explainNftChain, explainNftElement, explainNftSet } from './explainNft.ts';
 
 const ROOT = join(import.meta.dirname, '../../../../..');
-const COPIES = join(ROOT, 'e2e/golden/proxy');
+const COPIES = join(ROOT, 'e2e/recordings/golden/proxy');
 
 function textsOf(lang: string): Readonly<Record<string, string>> {
   const path = join(ROOT, `src/app/views/traffic/rules/rules.${lang}.json`);

@@ -1,0 +1,18 @@
+// Records one case. `recordEach` starts it in new namespaces, with the arguments `KIND FOLDER NAME WORK`.
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readGolden } from '../../../../src/testing/golden/goldenFiles.ts';
+import { recordTopic } from '../kubectl/recordTopic.ts';
+import { recordTrace } from '../traces/recordTrace.ts';
+import { RESULT } from './recordEach.ts';
+import type { ScenarioInput } from './Scenario.ts';
+
+const [kind, folder = '', name = '', work = ''] = process.argv.slice(2);
+execFileSync('ip', ['link', 'set', 'lo', 'up']);
+const recorded =
+  kind === 'traces'
+    ? await recordTrace(name, readGolden(folder, name) as ScenarioInput, work)
+    : await recordTopic(folder, name, work);
+writeFileSync(join(work, RESULT), JSON.stringify(recorded));
+process.exit();
