@@ -1,10 +1,12 @@
-// Reads the test runners' reports in test-results. Prints the slowest files, a line for each file
-// and reason with skipped tests, the tests that failed, and last "N passed, N failed, N skipped".
+// Reads the test runners' reports in test-results. Prints the time of each folder and of the slowest
+// files, why tests were skipped, the tests that failed, and last "N passed, N failed, N skipped".
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
 const SLOWEST = 20;
 const folder = process.env.KUBARIUM_REPORT ?? 'test-results';
+/** The page and the features are large, so their subfolders are listed. Windows has other slashes. */
+const FOLDER = /^(src.app|src|e2e.tests.features|e2e.tests)([/\\][^/\\.]+(?=[/\\]))?/;
 const PLAYWRIGHT = { expected: 'passed', skipped: 'skipped' };
 
 /** Returns the tests of Vitest's report. A file's time includes its hooks. */
@@ -44,11 +46,17 @@ const tests = readdirSync(folder)
   .map((f) => JSON.parse(readFileSync(join(folder, f), 'utf8')))
   .flatMap((report) => ('testResults' in report ? unitTests(report) : browserTests(report)));
 
-const times = new Map();
-for (const { file, ms } of tests) times.set(file, (times.get(file) ?? 0) + ms);
-console.log(`The ${SLOWEST} slowest files:`);
-for (const [file, ms] of [...times].sort((a, b) => b[1] - a[1]).slice(0, SLOWEST))
-  console.log(`${(ms / 1000).toFixed(0).padStart(5)} s  ${file}`);
+/** Prints the total time of the tests in each group, the longest first. */
+function printTimes(heading, groupOf, count = Infinity) {
+  const times = new Map();
+  for (const { file, ms } of tests) times.set(groupOf(file), (times.get(groupOf(file)) ?? 0) + ms);
+  console.log(heading);
+  for (const [group, ms] of [...times].sort((a, b) => b[1] - a[1]).slice(0, count))
+    console.log(`${(ms / 1000).toFixed(0).padStart(5)} s  ${group}`);
+}
+
+printTimes('The folders, of which several run at once:', (file) => FOLDER.exec(file)?.[0] ?? file);
+printTimes(`The ${SLOWEST} slowest files:`, (file) => file, SLOWEST);
 
 // The runners also skip tests by themselves, after a failed hook or with a filter.
 const skips = new Map();

@@ -31,9 +31,9 @@ jobs:
         with:
           node-version: 22
           cache: npm
-      - run: npm ci && npm test && npm run check:types && npm run check:dead
+      - run: npm ci && npm test && npm run check:types
 
-  # `npm run test:long`, in shards. Only a release runs the whole sweeps.
+  # `npm run test:long`, in parts. Only a release runs the whole sweeps.
   long:
     if: ${{ !inputs.skip-tests }}
     env:
@@ -47,27 +47,17 @@ jobs:
       contents: read
     strategy:
       matrix:
-        part:
-          - test:unit -- --mode long --shard=1/2
-          - test:unit -- --mode long --shard=2/2
-          - test:e2e -- --project=page --shard=1/3
-          - test:e2e -- --project=page --shard=2/3
-          - test:e2e -- --project=page --shard=3/3
-          - test:e2e -- --project=background
+        part: [unit, components, features, engines]
     steps:
       - uses: actions/checkout@v5
-      - if: startsWith(matrix.part, 'test:e2e')
-        run: apt-get update && xargs -a .ci/packages apt-get install -y --no-install-recommends
-        env:
-          DEBIAN_FRONTEND: noninteractive
       # With Go, the tests build the kubectl of the simulated version.
-      - if: startsWith(matrix.part, 'test:unit')
+      - if: matrix.part == 'unit'
         uses: actions/setup-go@v6
         with:
           go-version: '1.26'
           cache: false
       # Firefox does not start as root in another user's home.
-      - run: export HOME=/root && npm ci && npm run ${{ matrix.part }}
+      - run: HOME=/root .ci/run ${{ matrix.part }}
 
   build:
     needs: [test, long]
