@@ -37,5 +37,18 @@ export function unitTestProjects(mode: string): TestProjectInlineConfiguration[]
         server: { deps: { inline: [/i18next/] } },
       },
     },
+    {
+      extends: true,
+      oxc,
+      test: {
+        name: 'components',
+        include: mode === 'quick' ? [] : ['src/**/*.test.tsx'],
+        env,
+        isolate: false,
+        setupFiles: ['src/testing/page/setUpPage.ts'],
+        expect: { poll: { timeout: 60_000, interval: 20 } },
+        server: { deps: { inline: [/i18next/] } },
+      },
+    },
   ];
 }

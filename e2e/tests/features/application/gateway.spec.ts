@@ -4,28 +4,6 @@ import { test } from '../../fixtures/test.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
-test('a canary shows its weights, why a rule lost, and its shares under load', async ({ page }) => {
-  await page.goto('/?lang=en&seed=1&paused=1&view=application#template=gateway-canary&wait=30s');
-  await page.evaluate(() => window.kubarium.ready);
-  const rule = page.getByRole('treeitem', { name: /^Rule 1/ });
-  await expect(rule).toHaveAccessibleName(/90% to Service news-v1, 10% to Service news-v2/);
-  await expect(page.getByRole('treeitem', { name: /news-kubarium/ })).toHaveCount(0);
-
-  const address = byId(page, 'browser/address');
-  await expect(address).toHaveValue('news.example.com/');
-  await address.press('Enter');
-  await byId(page, 'stop/3').click();
-  await expect(byId(page, 'stop/3')).toContainText('Choice by weight');
-  await expect(byId(page, 'caption')).toContainText('this backend gets 90%');
-  await expect(byId(page, 'loser/HTTPRoute/default/news#1')).toHaveText('header does not match');
-
-  await page.getByRole('button', { name: 'Add load' }).click();
-  await page.evaluate(() => window.kubarium.pause());
-  await page.evaluate(() => window.kubarium.advance('12s'));
-  await expect(page.locator('.load-share')).toHaveText([/^(?:89|90|91)%/, /^(?:9|10|11)%/]);
-  await expect(byId(page, 'caption')).toContainText('splits the requests by weight');
-});
-
 test('without the add-on the editor checks a Gateway, Apply offers to enable it, and a fix sets the class @release', async ({
   page,
   editor,

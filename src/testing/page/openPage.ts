@@ -1,0 +1,54 @@
+import { within } from '@testing-library/dom';
+import { userEvent } from '@testing-library/user-event';
+import type { Root } from 'react-dom/client';
+import { expect, onTestFinished, vi } from 'vitest';
+import type { Kubarium } from '../../protocol/Kubarium.ts';
+import { forgetPageModules } from './forgetPageModules.ts';
+import { openWindow } from './openWindow.ts';
+
+interface Options {
+  /** Below 901, the page has a phone's layout. */
+  readonly width?: number;
+  /** The entries of `localStorage`. */
+  readonly stored?: Readonly<Record<string, string>>;
+}
+
+/** Captions do not wait for a reader. */
+const NO_READING = { 'kubarium.reading': '{"speed":"none"}' };
+
+/** `window.kubarium`. Its clock waits for the page, so that it neither overtakes a click nor is overtaken. */
+const kubarium = new Proxy({} as Kubarium, {
+  get(_, name: keyof Kubarium) {
+    if (name !== 'advance' && name !== 'pause') return window.kubarium[name];
+    return async (duration: string) => {
+      if (name === 'advance') await window.kubarium.shown();
+      const now = await window.kubarium[name](duration);
+      await window.kubarium.shown();
+      return now;
+    };
+  },
+});
+
+/**
+ * Opens the whole page at a URL, as on a first visit, and resolves once its link has run. An error
+ * on the console fails the test, and so does an uncaught one. The page closes when the test ends.
+ */
+export async function openPage(path: string, { width = 1440, stored }: Options = {}) {
+  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), { width, height: 900 });
+  const { createRoot } = vi.mocked(await import('react-dom/client'));
+  const errors = vi.spyOn(console, 'error').mockClear();
+  onTestFinished(async () => {
+    for (const { value } of createRoot.mock.results) (value as Root).unmount();
+    createRoot.mockClear();
+    await vi.dynamicImportSettled();
+    await closeWindow();
+    forgetPageModules();
+    expect(errors.mock.calls).toEqual([]);
+  });
+  for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
+    localStorage.setItem(key, text);
+  document.body.innerHTML = '<div id="root"></div>';
+  await import('../../main.tsx');
+  await window.kubarium?.ready;
+  return { kubarium, screen: within(document.body), user: userEvent.setup({ document }) };
+}

@@ -1,0 +1,22 @@
+// Vitest's setup for the tests of components.
+import { configure } from '@testing-library/dom';
+import '@testing-library/jest-dom/vitest';
+import { vi } from 'vitest';
+
+// `openPage` unmounts the roots that the page creates.
+vi.mock('react-dom/client', { spy: true });
+// The editor keeps its plain field, as it does when this download fails.
+vi.mock('../../app/panels/editor/monaco/MonacoPane.tsx', () => {
+  throw new Error('Monaco needs a browser');
+});
+// It replaces methods of `Node` that Happy DOM also calls itself, and shares between its windows.
+vi.mock('../../app/base/translation/allowTranslation.ts', () => ({ allowTranslation: vi.fn() }));
+
+/** The default prints the whole page, at each attempt of a wait. */
+function getElementError(message: string | null): Error {
+  const error = new Error(message ?? '');
+  Error.captureStackTrace(error, getElementError);
+  return Object.assign(error, { name: 'TestingLibraryElementError' });
+}
+
+configure({ testIdAttribute: 'data-id', asyncUtilTimeout: 60_000, getElementError });
