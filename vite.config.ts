@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
-import type { BuildOptions, Plugin } from 'vite';
+import type { BuildOptions, ConfigEnv, Plugin } from 'vite';
+import type { ViteUserConfig } from 'vitest/config';
 import { defineConfig } from 'vitest/config';
 import packageJson from './package.json' with { type: 'json' };
 import { pagePolicy } from './src/cli/csp.ts';
@@ -106,7 +107,7 @@ const experiments: BuildOptions = {
 const licenses = licensePlugins();
 const shared = new SharedCode();
 
-export default defineConfig(({ isSsrBuild, mode }) => ({
+const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
   // Relative addresses: the built page runs in any folder of any host.
   base: './',
   define: {
@@ -163,6 +164,12 @@ export default defineConfig(({ isSsrBuild, mode }) => ({
     maxWorkers: '100%',
     // The engine allocates quickly; a larger young generation is collected less often.
     execArgv: ['--max-semi-space-size=64'],
-    ...(isTest(mode) && { projects: unitTestProjects(mode) }),
   },
-}));
+});
+
+export default defineConfig((env) => {
+  const config = configFor(env);
+  if (!isTest(env.mode)) return config;
+  const projects = unitTestProjects(env.mode, () => configFor(env));
+  return { ...config, test: { ...config.test, projects } };
+});

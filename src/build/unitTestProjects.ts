@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TestProjectInlineConfiguration } from 'vitest/config';
+import type { TestProjectInlineConfiguration, ViteUserConfig } from 'vitest/config';
+import { mergeConfig } from 'vitest/config';
+import { bundleEnginePlugin } from './bundleEnginePlugin.ts';
 import { filesBelow } from './filesBelow.ts';
 
 const PAGE = join(import.meta.dirname, '../app');
@@ -9,26 +11,33 @@ const PAGE = join(import.meta.dirname, '../app');
 const CHANGES_PROCESS =
   /\b(globalThis|stubGlobal|stubBrowserStorage|useFakeTimers|setSystemTime|resetModules)\b|[mM]ock\('(\w|.*\?raw)/;
 
-/** Returns Vitest's projects. The mode `quick` has all but the slow files, and `long` only those. */
-export function unitTestProjects(mode: string): TestProjectInlineConfiguration[] {
+/**
+ * Returns Vitest's projects. The mode `quick` has all but the slow files, and `long` only those.
+ * Each extends `base()`, because with `extends` Vitest would bundle and load the configuration again.
+ */
+export function unitTestProjects(
+  mode: string,
+  base: () => ViteUserConfig,
+): TestProjectInlineConfiguration[] {
   const isolated = filesBelow(PAGE)
     .filter((file) => file.endsWith('.test.ts'))
     .filter((file) => CHANGES_PROCESS.test(readFileSync(join(PAGE, file), 'utf8')))
     .map((file) => `src/app/${file}`);
   const leftOut = { quick: ['**/*.slow.test.ts'], long: ['**/!(*.slow).test.ts'] }[mode] ?? [];
-  // React's development build takes a stack trace for each element.
-  const oxc = { jsx: { development: false } };
-  const env = { NODE_ENV: 'production' };
-  return [
-    { extends: true, oxc, test: { name: 'isolated', include: isolated, exclude: leftOut, env } },
+  const common: ViteUserConfig = {
+    // All projects get the same plugin, so that it builds only once.
+    plugins: [bundleEnginePlugin()],
+    // React's development build takes a stack trace for each element.
+    oxc: { jsx: { development: false } },
+    test: { exclude: leftOut, env: { NODE_ENV: 'production' } },
+  };
+  const projects: TestProjectInlineConfiguration[] = [
+    { test: { name: 'isolated', include: isolated } },
     {
-      extends: true,
-      oxc,
       test: {
         name: 'shared',
         include: ['src/**/*.test.ts'],
-        exclude: [...isolated, ...leftOut],
-        env,
+        exclude: isolated,
         // The engine is read and optimized once instead of once per file.
         isolate: false,
         runner: 'src/testing/FreshPageRunner.ts',
@@ -38,4 +47,5 @@ export function unitTestProjects(mode: string): TestProjectInlineConfiguration[]
       },
     },
   ];
+  return projects.map((project) => mergeConfig(mergeConfig(base(), common), project));
 }
