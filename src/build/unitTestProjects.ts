@@ -47,12 +47,10 @@ export function unitTestProjects(
       },
     },
     {
-      extends: true,
-      oxc,
       test: {
         name: 'components',
         include: mode === 'quick' ? [] : ['src/**/*.test.tsx'],
-        env,
+        // `openPage` gives each test a new window and new stores.
         isolate: false,
         setupFiles: ['src/testing/page/setUpPage.ts'],
         expect: { poll: { timeout: 60_000, interval: 20 } },
