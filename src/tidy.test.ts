@@ -531,6 +531,12 @@ describe('the house', () => {
     expect(tests.filter((s) => skipped.test(s.text)).map((s) => s.path)).toEqual([]);
   });
 
+  it('connects the real session in tests, and mocks no part of it', () => {
+    const replaces =
+      /\b(mock|doMock)\(\s*(import\()?'[^']*\/session\.ts'|\b(spyOn|assign)\(\s*session,/;
+    expect(all.filter((s) => replaces.test(s.text)).map((s) => s.path)).toEqual([]);
+  });
+
   it('lets no effect return a value by accident', () => {
     // React calls whatever an effect returns, and the type `void` does not promise undefined:
     // `scrollIntoView` returns a Promise in newer browsers. So a cleanup needs an explicit `return`.

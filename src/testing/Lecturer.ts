@@ -20,6 +20,7 @@ import { literals, plainText } from '../protocol/markup.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
 import { runLine } from '../terminal/runLine.ts';
 import { Shell } from '../terminal/Shell.ts';
+import { connectSession } from './connectSession.ts';
 import { HandClock } from './HandClock.ts';
 import { HostPage } from './HostPage.ts';
 import { loadStoryTexts, TICK_MS } from './Viewer.ts';
@@ -37,7 +38,7 @@ export class Lecturer {
   beats: Beat[] = [];
   readonly #clock = new HandClock();
   readonly #worker = new HostPage();
-  readonly #receive = session.connect({ postMessage: (m) => this.#worker.send(m) });
+  readonly #receive = connectSession({ relay: (m) => this.#worker.send(m) }).receive;
   readonly #shell = new Shell(sessionTransport({ run: true, sender: 'terminal' }));
   /** The beat that has the caption, or else the row of its hop. */
   #shown: Beat | string | undefined;
@@ -49,6 +50,7 @@ export class Lecturer {
       i18next.addResourceBundle('en', name, texts);
     i18next.addResourceBundle('ko', 'schedule', scheduleKo);
     pageClock.inject(this.#clock);
+    // Only a browser paints, so `watch` sets the rate of frames.
     vi.spyOn(session.pictures, 'draw').mockImplementation((draw) => draw(() => undefined));
     connectDirector();
     this.#worker.messages.length = 0;

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Cluster } from '../engine/Cluster.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { LessonPort } from '../lessons/Attempt.ts';
 import { Attempt } from '../lessons/Attempt.ts';
@@ -46,7 +47,8 @@ export class LessonWorld implements LessonPort {
     () => this.#ms++,
     QUESTIONS,
   );
-  #id = 0;
+  /** Lower ids are those of the page's session. */
+  #id = 1e9;
   /** When the last step or check began, µs. */
   #since = 0;
   #home = new Map<string, string>();
@@ -61,6 +63,10 @@ export class LessonWorld implements LessonPort {
   /** Virtual time, µs. */
   get now(): number {
     return this.#host.present?.run.cluster.sim.now ?? 0;
+  }
+
+  get cluster(): Cluster {
+    return this.#host.present!.run.cluster;
   }
 
   readonly order: SendOrder = async (order) => {
@@ -199,6 +205,14 @@ export class LessonWorld implements LessonPort {
     this.#host.receive({ type: 'drawn' });
     this.#host.frame();
     return this.#inbox.splice(0).find((m) => m.type === 'frame')!;
+  }
+
+  /** Handles a message of the page's session at once. The clock runs for each request, and no frame is drawn. */
+  relay(message: ToWorker, respond: (m: ToPage) => void): void {
+    if ('id' in message) this.#receivers.set(message.id, respond);
+    const isLiveCall = message.type === 'call' && message.hidden === undefined;
+    this.#host.receive(isLiveCall ? { ...message, run: true } : message);
+    while (this.#host.busy) this.#host.slice();
   }
 
   #order(order: Order, to: Partial<typeof HIDDEN>): unknown {

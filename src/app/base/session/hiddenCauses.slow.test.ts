@@ -1,32 +1,20 @@
-import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { forkTransport } from '../../../kubectl/client/forkTransport.ts';
-import type { ToPage } from '../../../protocol/messages.ts';
 import type { Ask } from '../../../protocol/questions.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
-import { Host } from '../../../worker/Host.ts';
-import { QUESTIONS } from '../../../worker/questions.ts';
+import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { WITHOUT_CAUSES } from '../../../worker/withoutCauses.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { hideCauses } from '../stores/lessonStore.ts';
+import { automation } from './automation.ts';
+import { clusters } from './clusters.ts';
+import { repeatAsking } from './repeatAsking.ts';
+import { session } from './session.ts';
 
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
-const { automation } = await import('./automation.ts');
-const { clusters } = await import('./clusters.ts');
-const { repeatAsking } = await import('./repeatAsking.ts');
-const { session } = await import('./session.ts');
-
-// The page's session with the real worker. Its clock runs only for requests, and no frame is drawn.
-let ms = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    host.receive(m.type === 'call' ? { ...m, run: true } : m);
-    while (host.busy) host.slice();
-  },
-});
+connectSession(new LessonWorld());
 
 const BROKEN = `
 apiVersion: v1

@@ -4,7 +4,6 @@ import type { TextFile } from './openFiles.ts';
 
 const page = vi.hoisted(() => ({ isBlock: false, loadDocumentKinds: async () => ({}) }));
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => page }));
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));
 
 const LESSON = 'id: lab\ntitle: A\ntasks:\n  - { id: b, text: B, check: [{ get: pod/web }] }\n';

@@ -15,7 +15,6 @@ const page = vi.hoisted(() => ({
   downloads: [] as TextFile[],
 }));
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => page }));
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));
 vi.mock('../../base/kit/download.ts', () => ({
   download: (name: string, text: string) => page.downloads.push([name, text]),

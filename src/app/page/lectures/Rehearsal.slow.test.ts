@@ -5,7 +5,6 @@ import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { Rehearsal } from './Rehearsal.ts';
 import { sceneSlides } from './sceneSlides.ts';
 
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('./sceneSlides.ts', () => ({ sceneSlides: vi.fn(async (_, slide: unknown) => [slide]) }));
 
 /** The Service gets more endpoints some seconds after the request. */

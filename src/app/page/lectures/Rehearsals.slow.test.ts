@@ -2,14 +2,12 @@ import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
 import { lectureOutline } from '../../../lessons/lecture/outline.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
-import type { ToWorker } from '../../../protocol/messages.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { longLecture } from '../../../testing/longLecture.ts';
 import { releasedSample } from '../../../testing/releasedSample.ts';
-import { Host } from '../../../worker/Host.ts';
-import { QUESTIONS } from '../../../worker/questions.ts';
 import { RecentCalls } from '../../../worker/simulated/RecentCalls.ts';
 import { session } from '../../base/session/session.ts';
 import { templateText } from '../../base/stores/templateText.ts';
@@ -20,28 +18,14 @@ import { Walk } from './Walk.ts';
 
 vi.mock('../../base/stores/templateText.ts', { spy: true });
 
+const pageWorld = new LessonWorld();
 /** The messages to the worker since the last lecture was opened. */
-const sent: ToWorker[] = [];
-let host: Host;
+const { sent, orders } = connectSession(pageWorld);
 const order: SendOrder = (given) => session.order(given);
 const hash = () => order({ ask: 'hash' });
-const starts = () => sent.filter((m) => m.type === 'order' && m.order.ask === 'startTrial').length;
+const starts = () => orders('startTrial').length;
 
-beforeAll(async () => {
-  host = new Host(
-    (m) => queueMicrotask(() => receive(m)),
-    () => 0,
-    QUESTIONS,
-  );
-  const receive = session.connect({
-    postMessage(message) {
-      sent.push(message);
-      host.receive(message);
-      while (host.busy) host.slice();
-    },
-  });
-  await order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
-});
+beforeAll(() => order({ ask: 'start', config: scenarioConfig('small', 1), paused: true }));
 
 function open(source: string) {
   const read = readLecture(source);
@@ -120,7 +104,7 @@ it('a slide has the calls of its last seconds, also those before the previous sl
       wait: 20s, run: kubectl exec web -- curl -s web] },
     { id: later, kind: tour, text: T, do: [wait: 2s] } ] }] }`);
   await hashOf(1);
-  expect(RecentCalls.of(host.present!.run.cluster).all()).toMatchObject([{ port: 80 }]);
+  expect(RecentCalls.of(pageWorld.cluster).all()).toMatchObject([{ port: 80 }]);
 });
 
 const run = (name: string, end = '30s'): string => `{ title: T, start: { cluster: small }, steps: [

@@ -2,8 +2,8 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { lectureOutline, secondsOf, slideNumber } from '../../../lessons/lecture/outline.ts';
 import { stringsIn } from '../../../lessons/readLesson.ts';
-import type { SendOrder } from '../../../protocol/orders.ts';
 import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { fieldsIn, fieldsToQuote } from '../../../testing/writtenFields.ts';
 import type { Choices } from '../../../lessons/experiment/Experiment.ts';
@@ -29,10 +29,8 @@ import type { DiagramAction } from '../../views/application/still/ApplicationFac
 type Slides = Record<string, readonly Slide[]>;
 
 const world = new LessonWorld();
+connectSession(world);
 
-vi.mock('../../base/session/session.ts', () => ({
-  session: { order: ((order) => world.order(order)) as SendOrder },
-}));
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 
 /** Runs a lecture and returns the slides of each step by its id. */

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
-import type { SendOrder } from '../../../protocol/orders.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { showClaim } from '../../base/stores/sceneStore.ts';
 import { recallScene } from '../../views/scenes/recallScene.ts';
@@ -12,10 +12,8 @@ import type { Slide } from './Slide.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 
 const world = new LessonWorld();
+connectSession(world);
 
-vi.mock('../../base/session/session.ts', () => ({
-  session: { order: ((order) => world.order(order)) as SendOrder },
-}));
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 
 afterEach(() => showClaim());

@@ -1,9 +1,7 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import { printedCommands, printedFiles } from './printedActions.ts';
 import type { Slide } from './Slide.ts';
-
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 
 const read = readLecture(`id: demo
 title: Demo

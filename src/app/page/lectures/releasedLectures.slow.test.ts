@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
 import type { PicturedStep } from '../../../lessons/lecture/Lecture.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
@@ -6,8 +6,6 @@ import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { releasedSample } from '../../../testing/releasedSample.ts';
 import { sweep } from '../../../testing/sweep.ts';
 import { Rehearsal } from './Rehearsal.ts';
-
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 
 const SHOP = String(releasedSample('1.1.0-shop.lecture.yaml'));
 

@@ -1,19 +1,20 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { hiddenCluster } from './hiddenCluster.ts';
 
-const log = vi.hoisted((): string[] => []);
+const log: string[] = [];
 
-vi.mock('../../base/session/session.ts', () => ({
-  session: {
-    async askHidden({ path = 'sleep' }: { path?: string }) {
-      log.push(`begin ${path}`);
-      await Promise.resolve();
-      log.push(`end ${path}`);
-      if (path === '/a') throw new Error('refused');
-      return { at: 0 };
-    },
-  },
-}));
+async function work(name: string): Promise<void> {
+  log.push(`begin ${name}`);
+  await Promise.resolve();
+  log.push(`end ${name}`);
+  if (name === '/a') throw new Error('refused');
+}
+
+connectSession(undefined, {
+  advance: () => work('sleep'),
+  call: ({ path }) => work(path).then(() => ({ code: 200, body: {} })),
+});
 
 it('runs the clock for one request or wait at a time, even after a failure', async () => {
   const { hurried } = hiddenCluster(1);

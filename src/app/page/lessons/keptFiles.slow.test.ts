@@ -4,7 +4,6 @@ import type { Attempt } from '../../../lessons/Attempt.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../base/session/handedIn.ts', () => ({ handedIn: () => ({}) }));
 vi.mock('../../base/screen/navigate.ts', () => ({ navigate: vi.fn() }));
 vi.mock('../../base/screen/currentScreen.ts', () => ({ currentScreen: vi.fn() }));

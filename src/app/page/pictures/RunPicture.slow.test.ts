@@ -17,14 +17,13 @@ import { loadEntry } from './pictureTable.ts';
 import { readRunPicture } from './readRunPicture.ts';
 import { RunPicture } from './RunPicture.tsx';
 
-// The page has no cluster here, so all that is drawn comes from the run.
-vi.mock('../../base/session/session.ts', () => ({ session: {}, SessionError: Error }));
 // The page is never rendered on a server, so its own subscriptions have no snapshot for that.
 vi.mock('react', async (original) => ({
   ...(await original<object>()),
   useSyncExternalStore: (_: unknown, read: () => unknown) => read(),
 }));
 
+// The session is not connected, so all that is drawn comes from the run.
 const worker = new HostWorker();
 const WEB = 'Deployment/default/web';
 

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Choices, Experiment } from '../../../lessons/experiment/Experiment.ts';
 import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
 import { diagramFaults, movedBoxes, wordingIn } from '../../../testing/diagramFaults.ts';
@@ -17,8 +17,6 @@ import type { ApplicationFacts } from '../../views/application/still/Application
 import { layOutStills } from '../../views/application/still/layout/layOutStills.ts';
 import { stillsOf } from '../../views/application/still/stillsOf.ts';
 import { readRunPicture } from './readRunPicture.ts';
-
-vi.mock('../../base/session/session.ts', () => ({ session: {}, SessionError: Error }));
 
 const worker = new HostWorker();
 const BOX = { width: 470, height: 380 };

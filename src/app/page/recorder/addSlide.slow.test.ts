@@ -17,10 +17,6 @@ vi.mock('../../panels/editor/apply/awaitApply.ts', () => ({
 vi.mock('../../base/documents/loadDocuments.ts', () => ({
   loadDocuments: () => Promise.resolve(),
 }));
-vi.mock('../../base/session/session.ts', () => ({ session: { now: 0, order: vi.fn() } }));
-vi.mock('../../base/session/scriptJournal.ts', () => ({ notedScripts: vi.fn() }));
-vi.mock('../../base/stores/timeStore.ts', () => ({ readTime: () => ({ now: 0 }) }));
-vi.mock('../../base/stores/viewStore.ts', () => ({ useView: { getState: () => ({}) } }));
 vi.mock('./proposeSlide.ts', () => ({ proposeSlide: () => Promise.resolve({ picture: {} }) }));
 vi.mock('../lectures/currentPicture.ts', () => ({
   isCurrentLoaded: () => true,

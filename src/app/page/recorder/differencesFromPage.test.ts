@@ -13,7 +13,6 @@ import { currentPicture, loadCurrentPicture } from '../lectures/currentPicture.t
 import { screenOfStep } from '../lectures/liveView.ts';
 import { differencesFromPage } from './differencesFromPage.ts';
 
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../base/screen/currentScreen.ts', () => ({ currentScreen: vi.fn() }));
 
 type Case = Partial<Screen> & { readonly named?: string };

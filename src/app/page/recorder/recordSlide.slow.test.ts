@@ -33,8 +33,6 @@ import { recordSlide } from './recordSlide.ts';
 import { recoverRecording } from './recoverRecording.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 
-vi.mock('../../base/session/session.ts', () => ({ session: {} }));
-
 const manifest = (replicas: number): string => `# 웹 서버
 apiVersion: apps/v1
 kind: Deployment

@@ -2,6 +2,7 @@ import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import i18next from 'i18next';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StorageFailure } from '../../../protocol/keeping.ts';
+import type { Answers } from '../../../testing/connectSession.ts';
 import { breakRecord } from '../../../testing/stubBrowserStorage.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import type { Work } from '../../base/stores/workStore.ts';
@@ -10,14 +11,9 @@ import type { VisitRow } from './PageStore.ts';
 import { PageStore } from './PageStore.ts';
 import type { Tab } from './tab.ts';
 
-type Order = Record<string, unknown>;
-
 const browser = vi.hoisted(() => ({
   /** Visits of other open tabs. */
   held: [] as readonly string[],
-  orders: [] as Order[],
-  /** The worker's responses, by the order's name. */
-  answers: {} as Record<string, () => unknown>,
   /** Reports a failure of the worker's to store something. */
   fail: (_failure: StorageFailure): void => undefined,
 }));
@@ -29,16 +25,6 @@ vi.mock('../../base/kit/claim.ts', () => {
     heldVisits: async () => new Set(browser.held),
   };
 });
-vi.mock('../../base/session/session.ts', () => ({
-  session: {
-    caughtUp: async () => undefined,
-    order: async (order: { ask: string }) => {
-      browser.orders.push(order);
-      if (order.ask === 'unkept') return new Promise((resolve) => (browser.fail = resolve));
-      return browser.answers[order.ask]?.();
-    },
-  },
-}));
 vi.mock('../../base/session/automation.ts', () => ({
   automation: { keep: async () => undefined },
 }));
@@ -73,6 +59,9 @@ interface Load {
 
 let indexedDB: IDBFactory;
 let local: Map<string, string>;
+let answers: Answers;
+/** Returns the orders of the page that was loaded last. */
+let ordered: (ask?: keyof Omit<Answers, 'call'>) => readonly Record<string, unknown>[];
 
 function storageOf(items: Map<string, string>) {
   return {
@@ -84,14 +73,12 @@ function storageOf(items: Map<string, string>) {
 
 const failToWrite = (name: string): void => browser.fail({ during: 'write', name, message: 'why' });
 
-const ordered = (ask: string): readonly Order[] => browser.orders.filter((o) => o['ask'] === ask);
-
 /** Loads the page with new stores, as a tab does. */
 async function load(how: Load = {}) {
   const { search = '', tab, held = [], rows = [], type = 'navigate', hasLocks = true } = how;
   vi.clearAllTimers();
   vi.resetModules();
-  Object.assign(browser, { held, orders: [] });
+  browser.held = held;
   const href = `https://kubarium.test/${search}`;
   const window = Object.assign(new EventTarget(), {
     localStorage: storageOf(local),
@@ -112,6 +99,8 @@ async function load(how: Load = {}) {
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
   const store = await PageStore.open();
   await store.write(rows.map((stored) => [stored]));
+  const { connectSession } = await import('../../../testing/connectSession.ts');
+  ordered = connectSession(undefined, answers).orders;
   const code = {
     ...(await import('../../base/kit/storage.ts')),
     ...(await import('../../base/stores/contextStore.ts')),
@@ -133,7 +122,7 @@ async function load(how: Load = {}) {
   };
   const settings = { scenario: 'small', seed: 1, paused: true, pace: 1 } as Settings;
   const started = await code.beginVisit(settings, how.shared ?? false);
-  const { visit, from } = browser.orders[0] ?? {};
+  const { visit, from } = ordered()[0] ?? {};
   return {
     ...code,
     window,
@@ -160,7 +149,7 @@ const ids = (rows: readonly VisitRow[]): readonly string[] => rows.map(({ id }) 
 beforeEach(() => {
   indexedDB = new IDBFactory();
   local = new Map();
-  browser.answers = { profiles: () => [] };
+  answers = { profiles: () => [], unkept: () => new Promise((fail) => (browser.fail = fail)) };
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 1000 });
 });
 
@@ -246,7 +235,7 @@ describe('the visit of a page', () => {
     await vi.advanceTimersByTimeAsync(300);
     await first.stored();
     local.clear();
-    browser.answers['resume'] = () => ({ written: 7, running: true, pace: 10, open: 'dev' });
+    answers.resume = () => ({ written: 7, running: true, pace: 10, open: 'dev' });
     const next = await load({ search: '?pace=1' });
     expect(ordered('resume')).toMatchObject([{ from: first.id, paused: true, pace: 1 }]);
     expect(next.fileNames()).toContain('homework.yaml');
@@ -260,8 +249,8 @@ describe('the visit of a page', () => {
   it('is catching up until the worker has reached the moment at which it was left', async () => {
     let arrive!: () => void;
     const arrival = new Promise<void>((resolve) => (arrive = resolve));
-    browser.answers['resume'] = () => ({ written: 7, running: true, pace: 10, open: 'lab' });
-    browser.answers['arrive'] = () => arrival;
+    answers.resume = () => ({ written: 7, running: true, pace: 10, open: 'lab' });
+    answers.arrive = () => arrival;
     const page = await load({ rows: ROWS });
     expect(page.useVisit.getState().isCatchingUp).toBe(true);
     arrive();
@@ -410,7 +399,7 @@ describe('work', () => {
   it('is backed up except for a failed export and an invalid entry, which are named', async () => {
     const page = await load({ search: '?seed=5', rows: [row('invalid', -1), row('valid', 1)] });
     page.writeFile('first.yaml', 'A');
-    browser.answers['exportVisit'] = vi.fn().mockRejectedValueOnce(new Error('unreadable'));
+    answers.exportVisit = vi.fn().mockRejectedValueOnce(new Error('unreadable'));
     const { backup, missing } = await page.makeBackup();
     expect(missing).toEqual([
       { what: 'cluster', name: 'first.yaml' },
@@ -443,7 +432,7 @@ describe('work', () => {
   it('of release 1.0.0 is listed by its objects without being opened', async () => {
     const body = { metadata: { name: 'web' } };
     const command = { do: 'request', method: 'POST', path: '/api/v1/namespaces', body };
-    browser.answers['storedCommands'] = () => [command];
+    answers.storedCommands = () => [command];
     const rows = [{ id: 'old', at: 5, touched: true, ...PAGE }];
     expect(await (await load({ search: '?seed=5', rows })).names()).toEqual(['web']);
   });
@@ -484,7 +473,7 @@ describe('work', () => {
   });
 
   it('of release 1.0.0 counts in every profile', async () => {
-    browser.answers['profiles'] = () => [{ name: 'lab' }, { name: 'dev' }];
+    answers.profiles = () => [{ name: 'lab' }, { name: 'dev' }];
     const page = await load({ rows: [{ id: 'old', at: 5, touched: true, ...PAGE }] });
     await page.stored();
     const clusters = { lab: [], dev: [] };
@@ -550,7 +539,7 @@ describe('a cluster that is replaced', () => {
     page.noteClusterWork('lab', 'web');
     const work = page.useWork.getState();
     let crash = (_error: object): void => undefined;
-    browser.answers['copy'] = () => new Promise((_, reject) => (crash = reject));
+    answers.copy = () => new Promise((_, reject) => (crash = reject));
     page.setClusterAside();
     await page.save();
     expect(await page.stored()).toMatchObject([{ id: page.id, touched: true, work }]);
@@ -636,13 +625,13 @@ describe('when storing fails', () => {
 
   it('work is never deleted: the page asks until the user has made room', async () => {
     const page = await load({ rows: [...ROWS, row('third', 0.5)] });
-    browser.answers['keep'] = () => Promise.reject(new Error('full'));
+    answers.keep = () => Promise.reject(new Error('full'));
     failToWrite('QuotaExceededError');
     await page.stored();
     expect(await page.names()).toEqual(['old', 'third']);
     await page.eraseWork('third');
     expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([['full'], true]);
-    browser.answers = {};
+    delete answers.keep;
     await page.eraseWork('old');
     expect([page.useStorageProblems.getState(), page.isAskingToLeave()]).toEqual([[], false]);
   });

@@ -1,10 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
-const worker = vi.hoisted(() => ({ confirm: (): void => undefined }));
-vi.mock('../../base/session/session.ts', () => ({
-  session: { order: () => new Promise<void>((resolve) => (worker.confirm = resolve)) },
-}));
 vi.mock('./savedWork.ts', () => ({
   listWork: async () => [],
   deleteWork: vi.fn(),
@@ -13,6 +9,9 @@ vi.mock('./savedWork.ts', () => ({
 
 it("keeps a lesson's files in the visit until their copy is stored", async () => {
   stubBrowserStorage();
+  const { connectSession } = await import('../../../testing/connectSession.ts');
+  let confirm!: () => void;
+  connectSession(undefined, { copy: () => new Promise<void>((resolve) => (confirm = resolve)) });
   const { restoreFiles, useEditor } = await import('../../base/stores/editorStore.ts');
   const { noteClusterWork } = await import('../../base/stores/workStore.ts');
   const { OpenVisit } = await import('./OpenVisit.ts');
@@ -29,7 +28,7 @@ it("keeps a lesson's files in the visit until their copy is stored", async () =>
   await visit.save();
   expect(await store.files('own')).toMatchObject({ files, aside: own.files });
 
-  worker.confirm();
+  confirm();
   // It waits until the copy is stored.
   await reopenLessonWork(copy);
   expect(await store.files('own')).toMatchObject(own);

@@ -2,52 +2,41 @@ import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
-import type { ToPage } from '../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
+import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { releasedSample } from '../../../testing/releasedSample.ts';
 import { sweep } from '../../../testing/sweep.ts';
-import { Host } from '../../../worker/Host.ts';
-import { QUESTIONS } from '../../../worker/questions.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { decodeShare, decodeText } from '../../base/link/shareCode.ts';
+import { automation } from '../../base/session/automation.ts';
+import { notedScripts } from '../../base/session/scriptJournal.ts';
+import { session } from '../../base/session/session.ts';
+import { activateFileNamed, FIRST_FILES, restoreFiles } from '../../base/stores/editorStore.ts';
+import { restoreTerminalFiles } from '../../base/stores/terminalFiles.ts';
+import { lectureSource } from '../../page/recorder/lectureSource.ts';
+import { withNewSlide, withRun } from '../../page/recorder/operations.ts';
 import type { Recording } from '../../page/recorder/Recording.ts';
+import { recordSlide } from '../../page/recorder/recordSlide.ts';
+import { sharedMaterial } from '../../page/recorder/sharing/sharedMaterial.ts';
+import { recordedFiles, sharedRecording } from '../../page/recorder/sharing/sharedRecording.ts';
+import { applyActive } from '../editor/apply/applying.ts';
+import { convertActive, editManifests } from '../editor/compose/converting.ts';
+import { renamePath } from '../editor/files/nameFiles.ts';
+import { writeContent } from '../editor/opening/fileContents.ts';
+import { addTerminal, closeTerminal, runInTerminal } from '../terminal/pageShell.ts';
 import type { Edits } from './Choice.ts';
+import { choiceOf, NO_EDITS, withTicks } from './Choice.ts';
+import { historyOf } from './history.ts';
+import { filesOfMoment, makeShare, recordMoment } from './makeShare.ts';
 
 vi.mock('../editor/files/deletedFiles.ts', () => ({ keepCopy: vi.fn() }));
 vi.stubGlobal('window', { location: { origin: '', pathname: '/', search: '', hash: '' } });
 pageClock.inject(new HandClock());
-const { automation } = await import('../../base/session/automation.ts');
-const { notedScripts } = await import('../../base/session/scriptJournal.ts');
-const { session } = await import('../../base/session/session.ts');
-const { activateFileNamed, FIRST_FILES, restoreFiles } =
-  await import('../../base/stores/editorStore.ts');
-const { restoreTerminalFiles } = await import('../../base/stores/terminalFiles.ts');
-const { lectureSource } = await import('../../page/recorder/lectureSource.ts');
-const { withNewSlide, withRun } = await import('../../page/recorder/operations.ts');
-const { recordSlide } = await import('../../page/recorder/recordSlide.ts');
-const { recordedFiles, sharedRecording } =
-  await import('../../page/recorder/sharing/sharedRecording.ts');
-const { sharedMaterial } = await import('../../page/recorder/sharing/sharedMaterial.ts');
-const { applyActive } = await import('../editor/apply/applying.ts');
-const { convertActive, editManifests } = await import('../editor/compose/converting.ts');
-const { writeContent } = await import('../editor/opening/fileContents.ts');
-const { renamePath } = await import('../editor/files/nameFiles.ts');
-const { addTerminal, closeTerminal, runInTerminal } = await import('../terminal/pageShell.ts');
-const { choiceOf, NO_EDITS, withTicks } = await import('./Choice.ts');
-const { historyOf } = await import('./history.ts');
-const { filesOfMoment, makeShare, recordMoment } = await import('./makeShare.ts');
 vi.stubGlobal('document', { documentElement: { lang: 'en' } });
 
-let ms = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    host.receive(structuredClone(m.type === 'call' ? { ...m, run: true } : m));
-    while (host.busy) host.slice();
-  },
-});
+connectSession(new LessonWorld());
 
 let empty: Uint8Array;
 let firstScript = 0;

@@ -1,5 +1,7 @@
 import revision from 'virtual:engine-revision';
 import { beforeEach, expect, it, vi } from 'vitest';
+import type { Answers } from '../../../testing/connectSession.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import type { SharedRun } from '../../base/link/shareCode.ts';
 import { encodeShare } from '../../base/link/shareCode.ts';
 import { openShared } from './openShared.ts';
@@ -7,21 +9,6 @@ import type { ShareState } from './shareStore.ts';
 import { useShare } from './shareStore.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 
-const worker = vi.hoisted(() => ({
-  answers: {} as Record<string, unknown>,
-  orders: [] as object[],
-}));
-vi.mock('../../base/session/session.ts', () => ({
-  session: {
-    now: 1,
-    order: async (order: { ask: string }) => {
-      worker.orders.push(order);
-      return worker.answers[order.ask];
-    },
-  },
-}));
-vi.mock('../../base/session/reportNoRoom.ts', () => ({ reportNoRoom: () => false }));
-vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
 vi.mock('../keep/setAside.ts', () => ({ setClusterAside: () => () => undefined }));
 vi.mock('../keep/OpenVisit.ts', () => ({ OpenVisit: {} }));
 vi.mock('./sharedFiles.ts', () => ({ showRunFiles: () => '' }));
@@ -44,9 +31,18 @@ const RUN: SharedRun = {
   file: { name: 'a.yaml', text: '' },
 };
 
+let answers: Answers;
+let worker: ReturnType<typeof connectSession>;
+
 beforeEach(() => {
-  worker.orders = [];
-  worker.answers = { counterparts: {}, missedCommands: [], hash: 'aa', now: 9000 };
+  answers = {
+    counterparts: () => ({}),
+    missedCommands: () => [],
+    hash: () => 'aa',
+    now: () => 9000,
+  };
+  worker = connectSession(undefined, answers);
+  worker.reportTime(1);
 });
 
 /** Opens a run and returns the status after its replay. */
@@ -60,21 +56,22 @@ async function open(changes: Partial<SharedRun>): Promise<ShareState> {
 
 it('says that a replay with the same hash is the shared moment', async () => {
   expect(await open({})).toEqual({ is: 'same', at: 9e6 });
-  expect(worker.orders[0]).toMatchObject({ ask: 'start', config: { seed: 3 }, byTime: false });
+  expect(worker.orders()[0]).toMatchObject({ ask: 'start', config: { seed: 3 }, byTime: false });
 });
 
 it("replays another engine's run by time, and shows the corresponding Pod", async () => {
-  const names = (worker.answers['counterparts'] = { 'web-bbbbb': 'web-ccccc' });
+  const names = { 'web-bbbbb': 'web-ccccc' };
+  answers.counterparts = () => names;
   const state = await open({ engine: 'old', hash: 'bb', selected: 'Pod/default/web-bbbbb' });
   expect(state).toEqual({ is: 'differs', names, misses: [], isLenient: true });
-  expect(worker.orders[0]).toMatchObject({ byTime: true, config: { strictFrom: 9e6 + 1 } });
+  expect(worker.orders()[0]).toMatchObject({ byTime: true, config: { strictFrom: 9e6 + 1 } });
   expect(navigate).toHaveBeenCalledWith({ select: 'Pod/default/web-ccccc' });
   expect(navigate).toHaveBeenCalledWith({ show: 'pod', subject: 'Pod/default/web-ccccc' });
 });
 
 it('spares no container of a run that says it is strict', async () => {
   await open({ strictFrom: 0 });
-  expect(worker.orders[0]).not.toHaveProperty('config.strictFrom');
+  expect(worker.orders()[0]).not.toHaveProperty('config.strictFrom');
 });
 
 it('does not count another generated name as a difference', async () => {
@@ -82,10 +79,10 @@ it('does not count another generated name as a difference', async () => {
     'default/web-bbbbb': 'worker-1, Running',
     'default/web-ccccc': 'worker-2, Running',
   };
-  worker.answers['podOutline'] = {
+  answers.podOutline = () => ({
     'default/web-ddddd': 'worker-2, Running',
     'default/web-fffff': 'Pending',
-  };
+  });
   expect(await open({ engine: 'old', hash: 'bb', pods })).toMatchObject({
     pods: [{ pod: 'default/web-bbbbb', original: 'worker-1, Running', replayed: 'Pending' }],
   });
@@ -93,9 +90,9 @@ it('does not count another generated name as a difference', async () => {
 
 it('names the Pods that differ, or says that none does', async () => {
   const pods = { 'default/a': 'worker-1, Running', 'default/b': 'Pending' };
-  worker.answers['podOutline'] = pods;
+  answers.podOutline = () => pods;
   expect(await open({ engine: 'old', hash: 'bb', pods })).toMatchObject({ pods: [] });
-  worker.answers['podOutline'] = { 'default/a': 'worker-2, Running' };
+  answers.podOutline = () => ({ 'default/a': 'worker-2, Running' });
   expect(await open({ engine: 'old', hash: 'bb', pods })).toMatchObject({
     pods: [
       { pod: 'default/a', original: 'worker-1, Running', replayed: 'worker-2, Running' },
@@ -109,7 +106,7 @@ it('says that a run was altered if the same engine ends elsewhere', async () => 
 });
 
 it('says where a replay was stopped', async () => {
-  worker.answers['now'] = 5000;
+  answers.now = () => 5000;
   expect(await open({})).toEqual({ is: 'stopped', at: 5e6, until: 9e6 });
 });
 
@@ -118,5 +115,5 @@ it('leaves the cluster alone for an unknown scenario or a damaged code', async (
   expect(state).toEqual({ is: 'broken', problem: 'scenario', detail: 'none', stays: true });
   expect(await openShared('1.abcdefg')).toBe(false);
   expect(useShare.getState().state).toMatchObject({ is: 'broken', problem: 'damaged' });
-  expect(worker.orders).toEqual([]);
+  expect(worker.orders()).toEqual([]);
 });

@@ -2,14 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Fault } from '../../../engine/api/ClusterCommand.ts';
 import { controlPlaneMachine, workerMachine } from '../../../engine/api/machines.ts';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
-import type { SendOrder } from '../../../protocol/orders.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { Passage } from '../../../protocol/scenes.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { sweep } from '../../../testing/sweep.ts';
-import { session } from '../../base/session/session.ts';
 import { machineOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { Stories } from '../../base/story/Stories.ts';
@@ -28,17 +27,8 @@ import { ExampleRun } from './ExampleRun.ts';
 
 const ENTRIES = import.meta.glob<SceneEntry>('./*/entry.ts', { import: 'entry', eager: true });
 const world = new LessonWorld();
+connectSession(world);
 
-vi.mock('../../base/session/session.ts', () => ({
-  session: { order: ((order) => world.order(order)) as SendOrder },
-}));
-vi.mock('../../base/session/automation.ts', () => ({
-  automation: {
-    kubectl: async (line: string) => ({
-      stdout: (await world.run(`kubectl ${line}`)).output.trim(),
-    }),
-  },
-}));
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -82,10 +72,10 @@ function offered(name: SceneName, hops: readonly Hop[], among = hops) {
   const source = among
     .map((hop) => ENTRIES[`./${name}/entry.ts`]!.explain!(hop, hops, () => true))
     .findLast(Boolean);
-  const order = vi.spyOn(session, 'order').mockResolvedValue(undefined as never);
+  const { orders } = connectSession();
   void source?.load();
-  const question: unknown = order.mock.lastCall?.[0];
-  order.mockRestore();
+  connectSession(world);
+  const question: unknown = orders().at(-1);
   return question as { row: number; resource: string; name: string; at: number };
 }
 

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -14,15 +15,8 @@ vi.stubGlobal('window', new EventTarget());
 pageClock.inject(new HandClock());
 
 const world = new LessonWorld();
+connectSession(world);
 await world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
-
-vi.mock('../../../base/session/session.ts', () => ({
-  session: { order: (order: never) => world.order(order), pause: () => undefined },
-}));
-vi.mock('../../../base/session/transport.ts', () => ({
-  sessionTransport: () => world.transport,
-  transport: {},
-}));
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const map = (name: string): string =>

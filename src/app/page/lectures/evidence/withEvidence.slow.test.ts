@@ -1,10 +1,8 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { Rehearsal } from '../Rehearsal.ts';
-
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
 const sourceWith = (fields: string): string => `id: demo
 title: Demo

@@ -6,9 +6,9 @@ import { chapterConfig } from '../../../../lessons/lecture/chapterConfig.ts';
 import type { PicturedStep, StepOf } from '../../../../lessons/lecture/Lecture.ts';
 import { drawing } from '../../../../lessons/lecture/picture.ts';
 import { readLecture } from '../../../../lessons/lecture/readLecture.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
 import { SCENE_NAMES } from '../../../../protocol/sceneNames.ts';
 import { SUBVIEW_NAMES } from '../../../../protocol/subviews.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { parseExperiment, SUPPLIES } from '../../../../testing/experiments/experimentLab.ts';
 import { HostWorker } from '../../../../testing/experiments/HostWorker.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
@@ -44,13 +44,10 @@ import { factsOf, readSlide } from '../slideFacts.ts';
 import { StepPicture } from './StepPicture.tsx';
 
 const world = new LessonWorld();
+connectSession(world);
 const worker = new HostWorker();
 const BOX = { width: 1184, height: 496 };
 
-vi.mock('../../../base/session/session.ts', () => ({
-  session: { order: ((order) => world.order(order)) as SendOrder },
-  SessionError: Error,
-}));
 // The page is never rendered on a server, so its own subscriptions have no snapshot for that.
 vi.mock('react', async (original) => ({
   ...(await original<object>()),

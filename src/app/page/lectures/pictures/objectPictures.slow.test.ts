@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { initReactI18next } from 'react-i18next';
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { PicturedStep } from '../../../../lessons/lecture/Lecture.ts';
 import { startConfig } from '../../../../lessons/startConfig.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
@@ -14,8 +14,6 @@ import type { Slide } from '../Slide.ts';
 import { ObjectTree } from '../../../views/objects/ObjectTree.tsx';
 import { NamespaceRows } from '../../../views/objects/NamespaceRows.tsx';
 import { readNamespaces } from '../../../views/objects/readNamespaces.ts';
-
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
 const world = new LessonWorld();
 const { lecture } = useLectures.getState()[0]!;

@@ -6,7 +6,6 @@ import { HandClock } from '../../../../testing/HandClock.ts';
 import { stubBrowserStorage } from '../../../../testing/stubBrowserStorage.ts';
 
 const host = vi.hoisted(() => ({ isBlock: false }));
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.mock('../../../base/session/handedIn.ts', () => ({ handedIn: () => host }));
 
 function newBrowser(): void {

@@ -10,7 +10,6 @@ import {
 } from '../../../../testing/Teacher.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 120_000 });
 
 beforeAll(loadProposalTexts);

@@ -11,7 +11,6 @@ import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 import { keysInFocus } from '../withSubject.ts';
 
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 120_000 });
 
 beforeAll(loadProposalTexts);

@@ -8,7 +8,6 @@ import { comparedStates } from '../../../views/application/still/comparedStates.
 import { entry } from '../../../views/application/still/definition.ts';
 import { stillsOf } from '../../../views/application/still/stillsOf.ts';
 
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 240_000 });
 
 interface Subject {

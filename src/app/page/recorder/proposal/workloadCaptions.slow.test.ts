@@ -2,7 +2,6 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { DIAGRAM, loadProposalTexts, MAP, pod, Teacher } from '../../../../testing/Teacher.ts';
 import { showClaim } from '../../../base/stores/sceneStore.ts';
 
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 vi.setConfig({ testTimeout: 120_000 });
 
 beforeAll(loadProposalTexts);

@@ -1,4 +1,4 @@
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
@@ -6,8 +6,6 @@ import { appliedOf } from './applyManifest.ts';
 import { tally } from './tally.ts';
 import { setVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
 import { isCausedByRejection } from '../../../base/stores/rejections.ts';
-
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
 const world = new LessonWorld();
 beforeAll(() => world.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true }));

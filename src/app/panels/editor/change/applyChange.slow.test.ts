@@ -1,38 +1,25 @@
-import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { ToPage } from '../../../../protocol/messages.ts';
+import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
-import { Host } from '../../../../worker/Host.ts';
-import { QUESTIONS } from '../../../../worker/questions.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { activeFile, editorShown, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { setPolicy, toggleSecret } from '../../../views/application/image/changeOrigin.ts';
+import { applyActive, stopApplying, useApplying } from '../apply/applying.ts';
+import { useCommandNote } from '../apply/commandNote.ts';
+import { followTerminalApplies } from '../apply/followTerminalApplies.ts';
+import { recreateObject, repairText } from './applyChange.ts';
+import { dropResolved } from './dropResolved.ts';
+import { addObject, fixObject } from './fixObject.ts';
 
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
-const { automation } = await import('../../../base/session/automation.ts');
-const { session } = await import('../../../base/session/session.ts');
-const { activeFile, editorShown, setText, useEditor } =
-  await import('../../../base/stores/editorStore.ts');
-const { rejectionsIn } = await import('../../../base/stores/rejections.ts');
-const { useCluster } = await import('../../../base/stores/clusterStore.ts');
-const { useTime } = await import('../../../base/stores/timeStore.ts');
-const { applyActive, stopApplying, useApplying } = await import('../apply/applying.ts');
-const { useCommandNote } = await import('../apply/commandNote.ts');
-const { followTerminalApplies } = await import('../apply/followTerminalApplies.ts');
-const { recreateObject, repairText } = await import('./applyChange.ts');
-const { dropResolved } = await import('./dropResolved.ts');
-const { addObject, fixObject } = await import('./fixObject.ts');
-const { setPolicy, toggleSecret } =
-  await import('../../../views/application/image/changeOrigin.ts');
-
-let ms = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    host.receive(m.type === 'call' ? { ...m, run: true } : m);
-    while (host.busy) host.slice();
-  },
-});
+connectSession(new LessonWorld());
 
 let empty: Uint8Array;
 beforeAll(async () => {

@@ -1,4 +1,4 @@
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { withoutPatch } from '../../../../errors/withoutPatch.ts';
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { findMistakes } from '../../../../kubectl/repair/findMistakes.ts';
@@ -12,8 +12,6 @@ import type { Help, Sources } from './listDiagnostics.ts';
 import { indexAt, listDiagnostics } from './listDiagnostics.ts';
 import { problemDiagnostics } from './problemDiagnostics.ts';
 import { currentRejection } from './textDiagnostics.ts';
-
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment

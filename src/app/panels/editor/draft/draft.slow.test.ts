@@ -1,59 +1,53 @@
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { stringify } from 'yaml';
 import { forgetKinds } from '../../../../kubectl/resources/customKinds.ts';
-import type { ToPage } from '../../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import GATEWAY from '../../../../scenarios/templates/gateway.yaml?raw';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import {
   changedObjects,
   changeText,
   drawChanges,
 } from '../../../../testing/randomChanges/changes.ts';
 import { sweep } from '../../../../testing/sweep.ts';
-import { Host } from '../../../../worker/Host.ts';
-import { QUESTIONS } from '../../../../worker/questions.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { session } from '../../../base/session/session.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import {
+  endDraft,
+  resumeDraft,
+  shownDraft,
+  showNow,
+  suspendDraft,
+  useDraft,
+  wantDraft,
+} from '../../../base/stores/draftStore.ts';
+import { activeFile, setText, useEditor, writeFile } from '../../../base/stores/editorStore.ts';
+import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { showView } from '../../../base/stores/viewStore.ts';
+import { applyActive, useApplying } from '../apply/applying.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
+import { followText } from '../diagnostics/followText.ts';
+import { finishTyping, typeInLine } from '../text/caret.ts';
+import { useUnapplied } from '../text/unapplied.ts';
+import { useDraftDetails } from './draftDetails.ts';
+import { draftDiagnostics } from './draftDiagnostics.ts';
+import { DraftFollower } from './DraftFollower.ts';
+import { draftSentence } from './draftSentence.ts';
+import { followFiles, readManifests, useAbsentKeys } from './followFiles.ts';
+import { hasWholeValue } from './settleAfterPause.ts';
 
-vi.stubGlobal('window', {});
 // A slice then never ends early, so that no draft counts as slow on a busy machine.
 const workerTime = vi.spyOn(performance, 'now').mockReturnValue(0);
 const clock = new HandClock();
 pageClock.inject(clock);
-const { automation } = await import('../../../base/session/automation.ts');
-const { session } = await import('../../../base/session/session.ts');
-const { endDraft, resumeDraft, shownDraft, showNow, suspendDraft, useDraft, wantDraft } =
-  await import('../../../base/stores/draftStore.ts');
-const { activeFile, setText, useEditor, writeFile } =
-  await import('../../../base/stores/editorStore.ts');
-const { useLeftovers } = await import('../../../base/stores/leftoverStore.ts');
-const { showView } = await import('../../../base/stores/viewStore.ts');
-const { useCluster } = await import('../../../base/stores/clusterStore.ts');
-const { applyActive, useApplying } = await import('../apply/applying.ts');
-const { followText } = await import('../diagnostics/followText.ts');
-const { finishTyping, typeInLine } = await import('../text/caret.ts');
-const { useUnapplied } = await import('../text/unapplied.ts');
-const { useDraftDetails } = await import('./draftDetails.ts');
-const { draftDiagnostics } = await import('./draftDiagnostics.ts');
-const { DraftFollower } = await import('./DraftFollower.ts');
-const { draftSentence } = await import('./draftSentence.ts');
-const { followFiles, readManifests, useAbsentKeys } = await import('./followFiles.ts');
-const { hasWholeValue } = await import('./settleAfterPause.ts');
 await import('../../../../kubectl/addons/addons.ts');
 
-let ms = 0;
-let copies = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    if (m.type === 'order' && m.order.ask === 'fork') copies++;
-    host.receive(m.type === 'call' ? { ...m, run: true } : m);
-    while (host.busy) host.slice();
-  },
-});
+const { sent, orders } = connectSession(new LessonWorld());
 
 const t = ((key: string, params?: object) =>
   [key, ...Object.values({ ...params })].filter(Boolean).join(' | ')) as Translate<'draft'>;
@@ -76,6 +70,7 @@ beforeEach(async () => {
   stops = [stopChecks, followFiles(), () => follower.stop(), endDraft];
 });
 afterEach(() => stops.forEach((stop) => stop()));
+afterAll(forgetKinds);
 
 /** The worker answers at once, so only timers and imports are left to wait for. */
 async function settle(): Promise<void> {
@@ -272,22 +267,23 @@ describe('while a file is written', { timeout: 60_000 }, () => {
   });
 
   it('runs for an edit beside the diagram and on request, and for nothing else', async () => {
-    copies = 0;
+    sent.length = 0;
+    const copies = (): number => orders('fork').length;
     writeFile('web.yaml', SECRET);
     await settle();
     showView('cluster');
     await paste(SERVICE);
-    expect(copies).toBe(0);
+    expect(copies()).toBe(0);
     showView('application');
     await paste(DEPLOYMENT);
     await session.order({ ask: 'advance', us: 60e6 });
     await type('\n  minReadySec');
     showNow();
     await settle();
-    expect([copies, draft()]).toEqual([1, undefined]);
+    expect([copies(), draft()]).toEqual([1, undefined]);
     wantDraft();
     await settle();
-    expect([copies, caption()]).toEqual([2, 'would.create | Deployment web']);
+    expect([copies(), caption()]).toEqual([2, 'would.create | Deployment web']);
   });
 
   it('drops a run that another edit or Apply overtakes', async () => {
@@ -356,6 +352,7 @@ describe('while a file is written', { timeout: 60_000 }, () => {
   });
 
   it('waits for the button after a slow run, until one is fast again', async () => {
+    let ms = 0;
     workerTime.mockImplementation(() => (ms += 10));
     await paste(DEPLOYMENT.replace('s: 1', 's: 30'));
     workerTime.mockReturnValue(0);

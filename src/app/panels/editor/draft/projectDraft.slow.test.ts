@@ -1,58 +1,56 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ToPage } from '../../../../protocol/messages.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
-import { Host } from '../../../../worker/Host.ts';
-import { QUESTIONS } from '../../../../worker/questions.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { forgetOrigins } from '../../../base/session/origins.ts';
+import { session } from '../../../base/session/session.ts';
+import { endDraft, shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
+import {
+  activateFile,
+  activeFile,
+  setText,
+  useEditor,
+  writeFile,
+} from '../../../base/stores/editorStore.ts';
+import { setEarlierTexts, useLeftovers } from '../../../base/stores/leftoverStore.ts';
+import {
+  hideCauses,
+  setInExam,
+  setPredicting,
+  setProject,
+} from '../../../base/stores/lessonStore.ts';
+import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { showView } from '../../../base/stores/viewStore.ts';
+import { applyActive } from '../apply/applying.ts';
+import { sendManifest } from '../apply/applyManifest.ts';
+import { recreateObject } from '../change/applyChange.ts';
 import type { CheckedText } from '../diagnostics/followText.ts';
+import { filesBehind, followText } from '../diagnostics/followText.ts';
 import { listDiagnostics } from '../diagnostics/listDiagnostics.ts';
+import { createFile, renamePath } from '../files/nameFiles.ts';
+import { moveIntoProject, outsideProject } from '../files/outsideProject.ts';
+import { pathForDropped } from '../files/projectFolder.ts';
+import { fileNames } from '../opening/fileContents.ts';
+import { deletePath } from '../opening/putFiles.ts';
+import { useUnapplied } from '../text/unapplied.ts';
+import { useDraftDetails } from './draftDetails.ts';
+import { draftDiagnostics } from './draftDiagnostics.ts';
+import { DraftFollower } from './DraftFollower.ts';
+import { draftSentence } from './draftSentence.ts';
+import { followFiles } from './followFiles.ts';
+import { storedNow } from './storedNow.ts';
+import { mayDraft } from './useMayDraft.ts';
 
-vi.stubGlobal('window', {});
 vi.mock('../../../base/session/handedIn.ts', () => ({ handedIn: () => ({ isBlock: true }) }));
 // No draft may count as slow on a busy machine.
 vi.spyOn(performance, 'now').mockReturnValue(0);
 const clock = new HandClock();
 pageClock.inject(clock);
-const { automation } = await import('../../../base/session/automation.ts');
-const { forgetOrigins } = await import('../../../base/session/origins.ts');
-const { session } = await import('../../../base/session/session.ts');
-const { endDraft, shownDraft, useDraft } = await import('../../../base/stores/draftStore.ts');
-const { activateFile, activeFile, setText, useEditor, writeFile } =
-  await import('../../../base/stores/editorStore.ts');
-const { setEarlierTexts, useLeftovers } = await import('../../../base/stores/leftoverStore.ts');
-const { hideCauses, setInExam, setPredicting, setProject } =
-  await import('../../../base/stores/lessonStore.ts');
-const { rejectionsIn } = await import('../../../base/stores/rejections.ts');
-const { showView } = await import('../../../base/stores/viewStore.ts');
-const { applyActive } = await import('../apply/applying.ts');
-const { sendManifest } = await import('../apply/applyManifest.ts');
-const { recreateObject } = await import('../change/applyChange.ts');
-const { filesBehind, followText } = await import('../diagnostics/followText.ts');
-const { createFile, renamePath } = await import('../files/nameFiles.ts');
-const { moveIntoProject, outsideProject } = await import('../files/outsideProject.ts');
-const { pathForDropped } = await import('../files/projectFolder.ts');
-const { fileNames } = await import('../opening/fileContents.ts');
-const { deletePath } = await import('../opening/putFiles.ts');
-const { useUnapplied } = await import('../text/unapplied.ts');
-const { useDraftDetails } = await import('./draftDetails.ts');
-const { draftDiagnostics } = await import('./draftDiagnostics.ts');
-const { DraftFollower } = await import('./DraftFollower.ts');
-const { draftSentence } = await import('./draftSentence.ts');
-const { followFiles } = await import('./followFiles.ts');
-const { storedNow } = await import('./storedNow.ts');
-const { mayDraft } = await import('./useMayDraft.ts');
-
-let ms = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    host.receive(m.type === 'call' ? { ...m, run: true } : m);
-    while (host.busy) host.slice();
-  },
-});
+connectSession(new LessonWorld());
 
 const t = ((key: string, params?: object) =>
   [key, ...Object.values({ ...params })].filter(Boolean).join(' | ')) as Translate<'draft'>;

@@ -1,5 +1,5 @@
 import builtIn from 'virtual:kubernetes-schema';
-import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import type { JsonSchema } from '../../../../engine/api/fields/jsonSchema.ts';
 import { lookUpImage } from '../../../../engine/runtime/images/registry.ts';
@@ -15,8 +15,6 @@ import { withGatewayFields } from './gatewaySchema.ts';
 import { schemaKinds } from './schemaField.ts';
 import { SKELETONS } from './skeletons.ts';
 import { valueSources } from './valueSources.ts';
-
-vi.mock('../../../base/session/session.ts', () => ({ session: {} }));
 
 const schema = withGatewayFields(builtIn as JsonSchema);
 const world = new LessonWorld();

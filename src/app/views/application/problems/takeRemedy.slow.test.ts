@@ -1,43 +1,32 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
-import type { ToPage } from '../../../../protocol/messages.ts';
+import { forgetKinds } from '../../../../kubectl/resources/customKinds.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import type { BrokenApp } from '../../../../testing/BrokenApp.ts';
 import { BROKEN_APPS } from '../../../../testing/brokenApps.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
+import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { edited, HEALTHY_APP } from '../../../../testing/smallApp.ts';
-import { Host } from '../../../../worker/Host.ts';
-import { QUESTIONS } from '../../../../worker/questions.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
+import { automation } from '../../../base/session/automation.ts';
+import { session } from '../../../base/session/session.ts';
+import { activeFile, setText, useEditor } from '../../../base/stores/editorStore.ts';
+import { usePlayback } from '../../../base/stores/playback.ts';
+import { useTerminalLines } from '../../../base/stores/terminalLines.ts';
+import { useTime } from '../../../base/stores/timeStore.ts';
+import { useWanted } from '../../../base/stores/wanted.ts';
+import { useWhy } from '../../../base/stores/whyStore.ts';
+import { useCommandNote } from '../../../panels/editor/apply/commandNote.ts';
+import { recreateObject } from '../../../panels/editor/change/applyChange.ts';
 import { changedValue } from '../../inspector/why/changePod.ts';
+import { fixPod } from '../../inspector/why/fixPod.ts';
+import { takeRemedy } from './takeRemedy.ts';
 
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
-const { recreateObject } = await import('../../../panels/editor/change/applyChange.ts');
-const { useCommandNote } = await import('../../../panels/editor/apply/commandNote.ts');
-const { automation } = await import('../../../base/session/automation.ts');
-const { session } = await import('../../../base/session/session.ts');
-const { activeFile, setText, useEditor } = await import('../../../base/stores/editorStore.ts');
-const { usePlayback } = await import('../../../base/stores/playback.ts');
-const { useTerminalLines } = await import('../../../base/stores/terminalLines.ts');
-const { useTime } = await import('../../../base/stores/timeStore.ts');
-const { useWanted } = await import('../../../base/stores/wanted.ts');
-const { useWhy } = await import('../../../base/stores/whyStore.ts');
-const { fixPod } = await import('../../inspector/why/fixPod.ts');
-const { takeRemedy } = await import('./takeRemedy.ts');
-
-// The page's session with the real worker. Its clock runs for each request, and no frame is drawn.
-let ms = 0;
-const answer = (m: ToPage): void => void (/^(reply|done|failed)$/.test(m.type) && receive(m));
-const host = new Host(answer, () => ms++, QUESTIONS);
-const receive = session.connect({
-  postMessage(m) {
-    host.receive(m.type === 'call' ? { ...m, run: true } : m);
-    while (host.busy) host.slice();
-  },
-});
+connectSession(new LessonWorld());
 
 const problems = (): Promise<readonly Finding[]> => session.order({ ask: 'problems' });
 const shownText = (): string => activeFile(useEditor.getState()).text;
@@ -74,6 +63,7 @@ beforeAll(async () => {
     clusters.set(addon, await automation.snapshot());
   }
 }, 120_000);
+afterAll(forgetKinds);
 
 /** Brings a broken application into the cluster and the editor. Returns its only problem. */
 async function open(app: BrokenApp, text = app.manifest): Promise<Finding> {

@@ -1,7 +1,8 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import type { Order } from '../../../../protocol/orders.ts';
+import type { Answers } from '../../../../testing/connectSession.ts';
+import { connectSession } from '../../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pin, Pins } from '../../../base/kit/pinnable.ts';
 import { readRules } from '../../../base/picture/readRules.ts';
@@ -14,11 +15,10 @@ import { type LiveChanges, useLiveChanges } from '../diagram/changes/useLiveChan
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import { followFacts } from '../followFacts.ts';
 
-const order = vi.hoisted(() => vi.fn<(sent: Order) => Promise<unknown>>());
-vi.mock('../../../base/session/session.ts', () => ({ session: { order } }));
-
 const WEB = 'Deployment/default/web';
 const world = new LessonWorld();
+const answers: Answers = {};
+connectSession(world, answers);
 let scaledAt = 0;
 
 beforeAll(async () => {
@@ -29,7 +29,6 @@ beforeAll(async () => {
   scaledAt = world.now;
   await world.type('kubectl scale deploy web --replicas=3');
   await world.advance(1);
-  order.mockImplementation(world.order);
 }, 120_000);
 
 /** Resolves at the next change of a store. */
@@ -69,11 +68,9 @@ it('the live page has no rule and no mark while the cause of a fault is hidden',
 
 it('the diagram keeps its facts if the effects cannot be read', async () => {
   const logged = vi.spyOn(console, 'error').mockReturnValue();
-  order.mockImplementation((sent) =>
-    sent.ask === 'effects' ? Promise.reject(new Error('no effects')) : world.order(sent),
-  );
+  answers.effects = () => Promise.reject(new Error('no effects'));
   onTestFinished(() => {
-    order.mockImplementation(world.order);
+    delete answers.effects;
     logged.mockRestore();
     dismissFailure();
   });
