@@ -5,6 +5,7 @@ import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
 import { HandClock } from '../../../testing/HandClock.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { QUESTIONS } from '../../../worker/questions.ts';
 import { WITHOUT_CAUSES } from '../../../worker/withoutCauses.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { hideCauses } from '../stores/lessonStore.ts';
