@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { fromBytes } from '../../../engine/shell/text/bytes.ts';
 import { MAX_FILES } from '../../../engine/shell/fileNames.ts';
 import { bootDriver } from '../../../library/bootDriver.ts';
@@ -22,7 +22,6 @@ import { hasConvertedVariables } from './privateFiles.ts';
 import { hasSecret, writesSecret } from './secrets.ts';
 import { packFiles, showRunFiles } from './sharedFiles.ts';
 
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
 
 const STAMP = { at: 1, seq: 1, step: 1 };

@@ -1,11 +1,10 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { HandClock } from '../../../../testing/HandClock.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
+import { useEditor } from '../../../base/stores/editorStore.ts';
+import { scrollsToLit } from './scrollsToLit.ts';
 
-vi.stubGlobal('window', {});
 pageClock.inject(new HandClock());
-const { useEditor } = await import('../../../base/stores/editorStore.ts');
-const { scrollsToLit } = await import('./scrollsToLit.ts');
 
 it.each([
   [14, 'blue', true],
