@@ -2,7 +2,8 @@ import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import i18next from 'i18next';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StorageFailure } from '../../../protocol/keeping.ts';
-import type { Answers } from '../../../testing/connectSession.ts';
+import type { Order } from '../../../protocol/orders.ts';
+import type { Answers, connectSession } from '../../../testing/connectSession.ts';
 import { breakRecord } from '../../../testing/stubBrowserStorage.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import type { Work } from '../../base/stores/workStore.ts';
@@ -60,8 +61,7 @@ interface Load {
 let indexedDB: IDBFactory;
 let local: Map<string, string>;
 let answers: Answers;
-/** Returns the orders of the page that was loaded last. */
-let ordered: (ask?: keyof Omit<Answers, 'call'>) => readonly Record<string, unknown>[];
+let worker: ReturnType<typeof connectSession>;
 
 function storageOf(items: Map<string, string>) {
   return {
@@ -72,6 +72,9 @@ function storageOf(items: Map<string, string>) {
 }
 
 const failToWrite = (name: string): void => browser.fail({ during: 'write', name, message: 'why' });
+
+const ordered = (ask?: Order['ask']): readonly Record<string, unknown>[] =>
+  worker.orders(ask).map((order) => ({ ...order }));
 
 /** Loads the page with new stores, as a tab does. */
 async function load(how: Load = {}) {
@@ -99,8 +102,7 @@ async function load(how: Load = {}) {
   vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as never]);
   const store = await PageStore.open();
   await store.write(rows.map((stored) => [stored]));
-  const { connectSession } = await import('../../../testing/connectSession.ts');
-  ordered = connectSession(undefined, answers).orders;
+  worker = (await import('../../../testing/connectSession.ts')).connectSession(undefined, answers);
   const code = {
     ...(await import('../../base/kit/storage.ts')),
     ...(await import('../../base/stores/contextStore.ts')),
