@@ -1,10 +1,10 @@
 // What the overview and the close-up contain.
-import type { TimeAction, TimePod } from '../../../../../../protocol/overTime.ts';
+import type { TimeAction } from '../../../../../../protocol/overTime.ts';
 import type { NoteAnchor, TimeNote } from '../../../../../../protocol/timeNotes.ts';
 import type { CloseUp, TimeInput } from '../TimePictureProps.ts';
 import { isConfig } from './configRows.ts';
 import { allLanes, chooseLanes } from './lanes.ts';
-import { podRow, podRows } from './podRows.ts';
+import { podRow, podRows, selectedPod } from './podRows.ts';
 import type { Period, Row } from './Row.ts';
 import { isCited } from './Row.ts';
 import { isWithin, touches } from './spans.ts';
@@ -29,19 +29,6 @@ export const isRouting = ({ lane }: Pick<Row, 'lane'>): boolean =>
 
 const lanesCitedBy = (notes: readonly TimeNote[]) =>
   notes.flatMap(({ anchor }) => anchor.lane ?? []);
-
-/** Returns the Pod that has lanes. */
-export function selectedPod({
-  recording: { pods },
-  explanation,
-  choice,
-}: TimeInput): TimePod | undefined {
-  return (
-    pods.find(({ uid }) => uid === choice.pod) ??
-    pods.find(({ uid }) => uid === explanation.selected) ??
-    pods[0]
-  );
-}
 
 /** Returns the close-up that is open. A phone starts with the overview, which the close-up would hide. */
 function openCloseUp({ recording, explanation, choice, medium }: TimeInput): CloseUp | undefined {

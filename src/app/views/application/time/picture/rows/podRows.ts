@@ -137,6 +137,19 @@ function failureOf(pod: TimePod): string {
 export const revisionOf = (pod: TimePod): string =>
   `${pod.workload} ${isJobPod(pod) || pod.revision}`;
 
+/** Returns the Pod that has lanes. */
+export function selectedPod({
+  recording: { pods },
+  explanation,
+  choice,
+}: TimeInput): TimePod | undefined {
+  return (
+    pods.find(({ uid }) => uid === choice.pod) ??
+    pods.find(({ uid }) => uid === explanation.selected) ??
+    pods[0]
+  );
+}
+
 function fold(input: TimeInput): Row[] {
   const { recording, explanation, choice } = input;
   const { pods } = recording;
@@ -146,7 +159,8 @@ function fold(input: TimeInput): Row[] {
     (group) => (group.find(({ uid }) => cited.includes(uid)) ?? group[0]!).uid,
   );
   const kept = [
-    choice.pod,
+    // A folded row has no lanes, so those that the user has asked for would disappear.
+    choice.lanes?.length ? selectedPod(input)?.uid : choice.pod,
     ...(input.unfolded ??
       [...new Set([...distinct, ...cited])].filter(Boolean).slice(0, limitsOf(input).kept)),
   ];
