@@ -1,8 +1,8 @@
 import { within } from '@testing-library/dom';
-import { userEvent } from '@testing-library/user-event';
 import type { Root } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { Kubarium } from '../../protocol/Kubarium.ts';
+import { currentUser } from './actions.ts';
 import { forgetPageModules } from './forgetPageModules.ts';
 import { openWindow } from './openWindow.ts';
 
@@ -29,26 +29,32 @@ const kubarium = new Proxy({} as Kubarium, {
   },
 });
 
+let closePage: (() => Promise<void>) | undefined;
+
 /**
  * Opens the whole page at a URL, as on a first visit, and resolves once its link has run. An error
- * on the console fails the test, and so does an uncaught one. The page closes when the test ends.
+ * on the console fails the test, and so does an uncaught one. The page closes when the test ends
+ * or opens another.
  */
 export async function openPage(path: string, { width = 1440, stored }: Options = {}) {
+  await closePage?.();
   const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), { width, height: 900 });
   const { createRoot } = vi.mocked(await import('react-dom/client'));
   const errors = vi.spyOn(console, 'error').mockClear();
-  onTestFinished(async () => {
+  closePage = async () => {
+    closePage = undefined;
     for (const { value } of createRoot.mock.results) (value as Root).unmount();
     createRoot.mockClear();
     await vi.dynamicImportSettled();
     await closeWindow();
     forgetPageModules();
     expect(errors.mock.calls).toEqual([]);
-  });
+  };
+  onTestFinished(() => closePage?.());
   for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
     localStorage.setItem(key, text);
   document.body.innerHTML = '<div id="root"></div>';
   await import('../../main.tsx');
   await window.kubarium?.ready;
-  return { kubarium, screen: within(document.body), user: userEvent.setup({ document }) };
+  return { kubarium, screen: within(document.body), user: currentUser() };
 }
