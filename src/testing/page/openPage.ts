@@ -4,11 +4,10 @@ import { expect, onTestFinished, vi } from 'vitest';
 import type { Kubarium } from '../../protocol/Kubarium.ts';
 import { currentUser } from './actions.ts';
 import { forgetPageModules } from './forgetPageModules.ts';
+import type { Device } from './openWindow.ts';
 import { openWindow } from './openWindow.ts';
 
-interface Options {
-  /** Below 901, the page has a phone's layout. */
-  readonly width?: number;
+interface Options extends Device {
   /** The entries of `localStorage`. */
   readonly stored?: Readonly<Record<string, string>>;
 }
@@ -36,9 +35,9 @@ let closePage: (() => Promise<void>) | undefined;
  * on the console fails the test, and so does an uncaught one. The page closes when the test ends
  * or opens another.
  */
-export async function openPage(path: string, { width = 1440, stored }: Options = {}) {
+export async function openPage(path: string, { stored, ...device }: Options = {}) {
   await closePage?.();
-  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), { width, height: 900 });
+  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), device);
   const { createRoot } = vi.mocked(await import('react-dom/client'));
   const errors = vi.spyOn(console, 'error').mockClear();
   closePage = async () => {

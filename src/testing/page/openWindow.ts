@@ -4,6 +4,12 @@ import { builtinEnvironments } from 'vitest/runtime';
 import { fixLayout } from './fixedLayout.ts';
 import { InProcessWorker } from './InProcessWorker.ts';
 
+export interface Device {
+  /** Below 901, the page has a phone's layout. */
+  readonly width?: number;
+  readonly reducedMotion?: boolean;
+}
+
 type Class<Instance> = new (...args: never[]) => Instance;
 
 /** Notes the timers, channels and workers that are created from now on. Returns a function that ends them. */
@@ -35,9 +41,10 @@ function trackActivity(): () => void {
 }
 
 /** Makes the globals those of a new window in a new browser. Returns a function that closes it. */
-export async function openWindow(url: URL, size: { width: number; height: number }) {
+export async function openWindow(url: URL, { width = 1440, reducedMotion }: Device) {
+  const device = { prefersReducedMotion: reducedMotion ? 'reduce' : 'no-preference' };
   const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, {
-    happyDOM: { url: url.href, ...size },
+    happyDOM: { url: url.href, width, height: 900, settings: { device } },
   });
   const endActivity = trackActivity();
   fixLayout();

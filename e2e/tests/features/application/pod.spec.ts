@@ -1,6 +1,6 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { axeFor } from '../../fixtures/axeFor.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 import { openPlace } from '../../fixtures/places.ts';
@@ -67,7 +67,7 @@ test('an opened Pod shows which file a restart and a deletion take', async ({ pa
   await byId(page, 'container/kill').click();
   await expect(byId(page, 'files/lost')).toContainText('/tmp/a');
   await expect(byId(page, 'volume/cache').getByTitle('b', { exact: true })).toBeInViewport();
-  const axe = await new AxeBuilder({ page }).include('[data-id="region/pod"]').analyze();
+  const axe = await (await axeFor(page, '[data-id="region/pod"]')).analyze();
   expect(axe.violations).toEqual([]);
   await continueInPod();
   await byId(page, 'inside/delete').click();

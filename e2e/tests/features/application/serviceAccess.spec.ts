@@ -1,59 +1,6 @@
 import { expect } from '@playwright/test';
 import { exposedApp } from '../../../../src/testing/exposedApp.ts';
-import { axeFor } from '../../fixtures/axeFor.ts';
 import { test } from '../../fixtures/test.ts';
-
-test('an opened Service shows who can reach it, and its inputs change the manifest', async ({
-  page,
-  editor,
-  terminal,
-}) => {
-  const byId = (id: string) => page.locator(`[data-id="${id}"]`);
-  /** Advances the clock until a change has been applied and a caller shows it. */
-  const expectResult = (caller: string, text: string) =>
-    expect
-      .poll(async () => {
-        await page.evaluate(() => window.kubarium.advance('2s'));
-        return (await byId(`service/caller/${caller}`).allTextContents()).join();
-      })
-      .toContain(text);
-  await page.goto('/?lang=en&seed=1&paused=1&pace=1&panel=terminal');
-  await terminal.line.waitFor();
-  await page.evaluate(async (text) => {
-    await window.kubarium.apply(text);
-    await window.kubarium.advance('60s');
-  }, exposedApp());
-  await terminal.enter('curl web');
-  await byId('terminal/service').click();
-  await expect(byId('service/caller/client')).toHaveAccessibleName(
-    'Cluster, Pod client, web:80: 200 OK. Send again',
-  );
-  await expect(byId('service/caller/you')).toContainText('closed');
-
-  await byId('service/add/NodePort').press('Enter');
-  await expectResult('you', '200 OK');
-  await expect(editor.region).toContainText('NodePort');
-  await byId('service/add/forward').click();
-  await expectResult('forward', '200 OK');
-
-  await byId('service/targetPort').fill('3000');
-  await page.keyboard.press('Enter');
-  await expectResult('you', 'refused');
-  await expect(byId('service/callout')).toContainText('nginx listens on 8080');
-  await expect(byId('service/caller/forward')).toContainText('200 OK');
-  const axe = await axeFor(page, '[data-id="region/service"]');
-  expect((await axe.analyze()).violations).toEqual([]);
-  await byId('button/undo').click();
-  await expectResult('you', '200 OK');
-  await expect(byId('editor/differs')).toBeHidden();
-
-  await byId('service/stop-forward').click();
-  await expect(byId('service/add/forward')).toBeVisible();
-  await byId('service/type').selectOption('ClusterIP');
-  await expectResult('you', 'closed');
-  await byId('service/packets').click();
-  await expect(page).toHaveURL(/view=traffic/);
-});
 
 test('the picture fits above the terminal, and a phone keeps it in view during a fix @release', async ({
   page,

@@ -7,21 +7,6 @@ const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: t
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-test('the empty view runs the shop, and the strip and the address follow', async ({ page }) => {
-  await page.goto('/?lang=en&view=application&details=0&pace=10');
-  await byId(page, 'button/run-shop').click();
-  await expect(byId(page, 'caption')).toContainText('is up: 5 Pods are ready behind 3 Services');
-  await expect(byId(page, 'strip').locator('.workload-chip')).toHaveCount(5);
-  await tab(page, 'Who may talk').click();
-  await expect(page).toHaveURL(/show=matrix/);
-
-  await page.evaluate(() => window.kubarium.fault({ kind: 'stop', target: 'cp-2', how: 'power' }));
-  await expect(byId(page, 'strip')).toContainText('cp-2 down');
-
-  await byId(page, 'button/open-cluster').click();
-  await expect(page).not.toHaveURL(/show=/);
-});
-
 test('the view opens after the first Apply by hand that makes a Service @release', async ({
   page,
   editor,

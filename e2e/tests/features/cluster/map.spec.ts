@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { diskUser } from '../../fixtures/diskUser.ts';
 import '../../fixtures/kubarium.ts';
+import { openPlace } from '../../fixtures/places.ts';
 import { test } from '../../fixtures/test.ts';
 
 const CALM = '/?lang=en&seed=1&paused=1&pace=10&details=0';
@@ -31,7 +32,9 @@ function cutTexts(page: Page): Promise<string[]> {
     .evaluateAll((all) => all.filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.innerHTML));
 }
 
-test('every part of the map says what it does, by mouse and by keys', async ({ page }) => {
+test('every part of the map says what it does, by mouse and by keys; a lost majority passes the audit', async ({
+  page,
+}) => {
   await page.goto('/?lang=en');
   const callout = byId(page, 'callout');
   const sentences = {
@@ -58,6 +61,17 @@ test('every part of the map says what it does, by mouse and by keys', async ({ p
   await expect(callout).toHaveCount(0);
   await byId(page, 'Node/worker-2').click();
   await expect(inspector).toContainText('A machine that runs your Pods');
+
+  await page.evaluate(() => window.kubarium.pause());
+  await openPlace(page, 'controlplane');
+  const leader = page.locator('.member.leader:not(.bad)');
+  for (const fault of ['stop', 'cut']) {
+    await page.evaluate(() => window.kubarium.advance('4s'));
+    await byId(page, (await leader.getAttribute('data-id'))!.replace('member', fault)).click();
+  }
+  await page.evaluate(() => window.kubarium.advance('4s'));
+  await expect(byId(page, 'region/quorum')).toContainText('can neither read nor write');
+  expect((await (await axeFor(page, '.cplane')).analyze()).violations).toEqual([]);
 });
 
 test('the API line starts at Apply, also after either end has moved @release', async ({ page }) => {

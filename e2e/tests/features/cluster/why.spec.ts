@@ -9,37 +9,6 @@ spec:
   containers: [{ name: c, image: "nginx:1.27" }]
 `;
 
-test('a nodeSelector that no node matches: read why, take the offered change, watch it bind, draft another Pod', async ({
-  page,
-  cluster,
-  editor,
-}) => {
-  await page.goto('/?lang=en&seed=1&pace=10');
-  await editor.paste(SSD);
-  await editor.apply.click();
-  await cluster.pod('default/fast', 'Pending').getByRole('button').first().click();
-  await page.getByRole('tab', { name: 'Why' }).click();
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Why, node by node' }).click();
-  const why = page.getByRole('region', { name: 'Why', exact: true });
-  await expect(why).toContainText("3 node(s) didn't match Pod's node affinity/selector");
-  await why.getByRole('button', { name: 'NodeAffinity, 3: rejects' }).click();
-  const inspector = page.getByRole('region', { name: 'Inspector' });
-  await expect(inspector).toContainText('required label disk');
-  await inspector.getByRole('button', { name: 'line 5' }).click();
-  await inspector.getByRole('button', { name: 'Label worker-1 to match the Pod' }).click();
-  await why.getByRole('button', { name: 'Close' }).click();
-  await expect(cluster.pod('default/fast', 'Running')).toBeVisible({ timeout: 30_000 });
-
-  await editor.paste(SSD.replace('fast', 'next').replace('{ disk: ssd }', '{}'));
-  await editor.region.getByRole('button', { name: 'See draft' }).click();
-  await page.getByRole('button', { name: 'Changes', exact: true }).click();
-  await page.getByText('Pod next would be created').click();
-  await page.getByRole('button', { name: 'Where would it go?' }).click();
-  await expect(
-    why.getByRole('button', { name: /^NodeResourcesFit, worker-1: \d+$/ }),
-  ).toBeVisible();
-});
-
 test('a table shows every score, and a cell its formula, in Korean too @release', async ({
   page,
 }) => {
@@ -61,25 +30,6 @@ test('a table shows every score, and a cell its formula, in Korean too @release'
   await expect(page.getByRole('region', { name: 'TaintToleration, worker-2' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(why).toBeHidden();
-});
-
-test("the scheduler's configuration: mistakes in its words, who would move, and using it", async ({
-  page,
-}) => {
-  await page.goto('/?lang=en&seed=1&paused=1#cp-1/kube-scheduler');
-  await page.getByRole('button', { name: 'Configuration…' }).click();
-  const text = page.getByRole('textbox', { name: 'KubeSchedulerConfiguration' });
-  await expect(text).toHaveValue(/schedulerName: default-scheduler/);
-  await text.fill(
-    'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\nprofile: []\n',
-  );
-  await page.getByRole('button', { name: 'Use it' }).click();
-  await expect(page.getByText('strict decoding error: unknown field "profile"')).toBeVisible();
-  await page.getByRole('button', { name: 'Example: pack tightly' }).click();
-  await page.getByRole('button', { name: 'Which Pods would move?' }).click();
-  await expect(page.getByText(/would go to a different node/)).toBeVisible();
-  await page.getByRole('button', { name: 'Use it' }).click();
-  await expect(page.getByText('The schedulers now use this configuration.')).toBeVisible();
 });
 
 test('a preemption is shown: candidates, victims, the nominated node @release', async ({

@@ -21,14 +21,6 @@ function chooseMode(page: Page, mode: string): Promise<void> {
   return page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio', { name: mode }).click();
 }
 
-/** Expects the numbers of requests that the backends have answered, smallest first. */
-async function expectCounts(page: Page, counts: readonly number[]): Promise<void> {
-  const cells = byId(page, 'path/backends').locator('td:last-child');
-  await expect
-    .poll(async () => (await cells.allTextContents()).map(Number).sort((a, b) => a - b))
-    .toEqual(counts);
-}
-
 /** Expects what the buttons of the modes keep, in their order. */
 async function expectTimes(page: Page, times: readonly (string | RegExp)[]): Promise<void> {
   const radios = page.getByRole('radiogroup', { name: 'Mode' }).getByRole('radio');
@@ -46,79 +38,56 @@ async function openExample(page: Page, query = ''): Promise<void> {
   await expectCaptionAfter(page, () => add.click(), 'The client connects to the ClusterIP of web');
 }
 
-const MODES = {
-  userspace: 'kube-proxy opens a second connection',
-  nftables: 'finds the Service by its address',
-  iptables: 'checks the rules one by one until',
-  ipvs: 'The IPVS rr scheduler picks the Pods in turn',
-};
-
-test('two clicks lead to a request, and four more to four times', async ({ page, editor }) => {
-  await openExample(page);
-  await expect(hops(page)).toContainText(MODES.iptables);
+test('Path, its rules and Network keep their layout and the focus, and pass the audit', async ({
+  page,
+  editor,
+}) => {
+  const audit = async (selector: string) =>
+    expect((await (await axeFor(page, selector)).analyze()).violations).toEqual([]);
+  await openExample(page, '&seed=1&paused=1');
   await expect(editor.region).toHaveCount(0);
   await expect(byId(page, 'button/send')).toBeFocused();
-  await expectTimes(page, ['not tried yet', '79 µs', 'not tried yet', 'not tried yet']);
-  const backends = byId(page, 'path/backends').getByRole('rowheader');
-  const order = await backends.allTextContents();
-  await expect(byId(page, 'mode/equal')).toContainText('only a few rules');
-  await expect(byId(page, 'path')).not.toContainText(/\+1\s000/);
   for (const word of ['Slide', 'Picture', 'Manual'])
     await expect(page.locator('.view-bar').getByText(word, { exact: true })).toBeVisible();
   const lastMode = await byId(page, 'mode/nftables').boundingBox();
-  for (const [mode, hop] of Object.entries(MODES)) {
+
+  const drawer = page.getByRole('complementary', { name: 'Rules' });
+  const line = drawer.locator('[aria-current]');
+  await page.getByRole('button', { name: 'Rule 3: 10.96.0.10:53' }).click();
+  await expect(line).toContainText('10.96.0.10/32');
+  await expect(line).toBeInViewport();
+  await page.getByRole('button', { name: /^Rule 2: / }).click();
+  await expect(drawer.getByText(/more lines that change nothing/)).toBeVisible();
+  await audit('.app');
+  await page.keyboard.press('Escape');
+  await expect(drawer).toHaveCount(0);
+
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const mode of ['userspace', 'nftables', 'ipvs']) {
     await chooseMode(page, mode);
-    await expect(hops(page)).toContainText(hop);
-    await expectCounts(page, [0, 0, 1]);
-    await expect(backends).toHaveText(order);
+    await expect(byId(page, `mode/${mode}`)).toHaveAccessibleDescription(/µs/);
   }
-  await expectTimes(page, ['177 µs', '79 µs', '79 µs, estimated', '79 µs']);
   await expect(byId(page, 'mode/equal')).toContainText('equally fast');
   expect(await byId(page, 'mode/nftables').boundingBox()).toEqual(lastMode);
-  await page.getByRole('slider', { name: 'Services' }).press('End');
-  await expectTimes(page, ['587 µs', '174 µs', '79 µs, estimated', '79 µs']);
-  await page.getByRole('button', { name: 'yours' }).click();
-  expect(await kubectl(page, 'get cm kube-proxy -n kube-system -o yaml')).toMatch(/mode: "?ipvs/);
-  await page.getByRole('button', { name: '× 12' }).click();
-  await expect(byId(page, 'caption')).toContainText(
-    '3 Pods answered 12 requests. The Pods are picked in turn',
-  );
-  await expectCounts(page, [4, 4, 4]);
-  await page.getByRole('button', { name: 'About DNAT' }).click();
-  await expect(byId(page, 'path/term')).toContainText('changes a packet’s destination');
-  await page.keyboard.press('Escape');
-  await byId(page, 'path/scheduler').click();
-  await byId(page, 'scheduler/sh').click();
-  await expect(hops(page)).toContainText('sh scheduler hashes the client’s address');
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await byId(page, 'beat/3').click();
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
-  await expect(byId(page, 'caption')).toContainText('DNAT rewrites the destination');
-  await page.getByRole('button', { name: 'Step back' }).click();
-  await expect(byId(page, 'caption')).toContainText('sh scheduler hashes');
-  expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
+  await audit('.app');
 
-  await page.getByRole('button', { name: 'Present' }).click();
-  await expect(page.locator('.present [data-id="path"]')).toBeVisible();
-  await page.keyboard.press('4');
-  await expect(hops(page)).toContainText('finds the Service by its address');
-  await page.keyboard.press('PageDown');
-  await expect(byId(page, 'caption')).toContainText('finds the Service by its address');
-  for (const first of ['leaves the Pod', 'first search domain', 'connects to the ClusterIP']) {
-    await page.keyboard.press('End');
-    await page.keyboard.press('PageDown');
-    await expect(byId(page, 'caption')).toContainText(first);
-  }
-  await page.keyboard.press('PageUp');
-  await expect(byId(page, 'caption')).toContainText('This name exists');
-  await page.keyboard.press('PageDown');
-  await expect(byId(page, 'caption')).toContainText('The client connects to the ClusterIP');
-  await page.keyboard.press('r');
+  await page.getByRole('radio', { name: 'Network' }).click();
+  await page.getByRole('radio', { name: 'VXLAN' }).click();
+  await expect(hops(page)).toContainText('flannel.1 encapsulates the packet');
+  const ethernet = page.getByRole('button', { name: /^tcpdump: worker-\d eth0$/ }).first();
+  const tcpdump = page.getByRole('region', { name: 'tcpdump' });
+  await ethernet.press('Enter');
+  await expect(tcpdump).toContainText('Flags [S]');
+  await audit('.traffic-view');
+  await tcpdump.getByRole('button', { name: 'Close' }).press('Escape');
+  await expect(ethernet).toBeFocused();
+
+  await tab(page, 'Race').click();
+  await expect(page).toHaveURL(/tab=race/);
+  await page.reload();
   await expect(page.getByRole('table', { name: 'Race' })).toBeAttached();
-  await page.keyboard.press('Escape');
-  const back = tab(page, 'Path');
-  await expectCaptionAfter(page, () => back.click(), 'The client connects to the ClusterIP');
-  await page.getByRole('tab', { name: 'Cluster' }).click();
+  await tab(page, 'Cluster').click();
   await expect(editor.apply).toBeVisible();
 });
 
@@ -153,39 +122,6 @@ test('Path, Race and Load have the same figures @release', async ({ page }) => {
       .poll(async () => Math.abs(parseInt((await median.textContent())!) / parseInt(times[i]!) - 1))
       .toBeLessThan(0.12);
   }
-});
-
-test('a rung opens the rules at its line; the drawer follows the mode', async ({ page }) => {
-  await openExample(page, '&seed=1&paused=1');
-  const drawer = page.getByRole('complementary', { name: 'Rules' });
-  const line = drawer.locator('[aria-current]');
-  const rung = page.getByRole('button', { name: /^Rule 2: / });
-  await page.getByRole('button', { name: 'Rule 3: 10.96.0.10:53' }).click();
-  await expect(drawer.getByRole('tab', { selected: true })).toHaveText('All rules');
-  await expect(line).toContainText('-A KUBE-SERVICES -d 10.96.0.10/32');
-  await expect(line).toBeInViewport();
-  await rung.click();
-  await expect(drawer.getByRole('tab', { selected: true })).toHaveText('This request');
-  await expect(line).toContainText('default/web cluster IP');
-  await expect(drawer.getByText(/more lines that change nothing/)).toBeVisible();
-  expect((await (await axeFor(page, '.app')).analyze()).violations).toEqual([]);
-  for (const [mode, spot, text] of [
-    ['nftables', /^Map element/, '. tcp . 80 : goto service-'],
-    ['ipvs', /^Virtual server/, 'Round robin'],
-    ['userspace', /^Rule \d: /, '-j REDIRECT'],
-  ] as const) {
-    await chooseMode(page, mode);
-    await expect(drawer.locator('.rule-way')).toContainText(mode === 'ipvs' ? '-> 10.244.' : text);
-    await page.getByRole('button', { name: spot }).first().press('Enter');
-    await expect(line).toContainText(text);
-  }
-  await page.keyboard.press('Escape');
-  await expect(drawer).toHaveCount(0);
-  await tab(page, 'Rules').click();
-  await expect(drawer).toBeVisible();
-  await expect(tab(page, 'Rules')).toHaveAttribute('aria-selected', 'true');
-  await tab(page, 'Path').click();
-  await expect(drawer).toHaveCount(0);
 });
 
 const CASES = {

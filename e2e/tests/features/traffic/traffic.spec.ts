@@ -1,28 +1,8 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { WEB_AND_SHELL } from '../../../../src/testing/webAndShell.ts';
 import { test } from '../../fixtures/test.ts';
 import { openPlace } from '../../fixtures/places.ts';
-
-const WEB = `apiVersion: apps/v1
-kind: Deployment
-metadata: { name: web }
-spec:
-  replicas: 3
-  selector: { matchLabels: { app: web } }
-  template:
-    metadata: { labels: { app: web } }
-    spec: { containers: [{ name: web, image: "nginx:1.27" }] }
----
-apiVersion: v1
-kind: Service
-metadata: { name: web }
-spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
----
-apiVersion: v1
-kind: Pod
-metadata: { name: shell }
-spec: { containers: [{ name: c, image: "nicolaka/netshoot", command: [sleep, 1d] }] }
-`;
 
 /** A Pod that sends requests to `web` endlessly. */
 const LOAD = `apiVersion: v1
@@ -45,7 +25,7 @@ async function open(page: Page, query = ''): Promise<void> {
   await page.evaluate(async (yaml) => {
     await window.kubarium.ready;
     await window.kubarium.apply(yaml);
-  }, WEB);
+  }, WEB_AND_SHELL);
   await advance(page, '40s');
 }
 
@@ -74,19 +54,6 @@ async function breakEndpoint(page: Page, name: RegExp): Promise<void> {
   await expect(entry).toBeChecked();
   await page.keyboard.press('Escape');
 }
-
-test('a request from the browser outside', async ({ page }) => {
-  await open(page);
-  await page.locator('[data-id="button/visit"]').click();
-  await expect(page.getByLabel('Address', { exact: true })).toHaveValue(/^[\d.:]+\/$/);
-  await page.locator('[data-id="visit/open"]').click();
-  await page.locator('[data-id="stop/3"]').click();
-  await expect(page.locator('[data-id="visit/page"]')).toContainText('Welcome to nginx!');
-  await page.evaluate(() => window.kubarium.kubectl('kubectl scale deploy web --replicas=0'));
-  await advance(page, '10s');
-  await page.locator('[data-id="visit/open"]').click();
-  await expect(page.locator('[data-id="visit/error"]')).toContainText('refused');
-});
 
 /** Finds a mark on the Pod network, which lies lowest on the map, and clicks on it. */
 async function openPacket(page: Page): Promise<void> {
@@ -127,50 +94,6 @@ test('a packet is opened on the map while the clock is paused @release', async (
     .first()
     .click();
   await expect(hops.locator('code', { hasText: '-j KUBE-SVC-' })).toHaveCount(1);
-});
-
-test('load keeps the times of the race in each mode, and shows who fails by an endpoint that refuses', async ({
-  page,
-}) => {
-  await open(page, '&panel=traffic');
-  await startLoad(page);
-  const rows = page.getByRole('table', { name: 'Load', exact: true }).getByRole('row');
-  const cells = (mode: string) =>
-    rows.filter({ hasText: new RegExp(`^${mode}`) }).getByRole('cell');
-  for (const [mode, raceUs] of Object.entries({
-    userspace: 177,
-    iptables: 79,
-    ipvs: 79,
-    nftables: 79,
-  })) {
-    await chooseMode(page, mode);
-    await advance(page, '12s');
-    await expect(cells(mode)).toHaveText([/\d µs/, /\d µs/, '0%', /\d ms/]);
-    await expect
-      .poll(async () => Math.abs(parseInt((await cells(mode).first().textContent())!) / raceUs - 1))
-      .toBeLessThan(0.12);
-    await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/^\d+ µs/);
-  }
-  await expect(page.locator('[data-id="caption"]')).toContainText(
-    /Response times are similar in nftables mode .* and ipvs mode/,
-  );
-
-  await breakEndpoint(page, /refuses connections/);
-  await advance(page, '20s');
-  await expect(cells('nftables').nth(2)).toHaveText(/^[1-3]\d%/);
-  await expect(page.locator('[data-id="caption"]')).toContainText(/fail in nftables.*refused/);
-  await chooseMode(page, 'userspace');
-  await advance(page, '15s');
-  await expect(page.locator('[data-id="period/userspace"]')).toHaveCount(2);
-  await expect(cells('userspace').nth(2)).toHaveText('0%');
-
-  await page.getByRole('tab', { name: 'Application' }).click();
-  await expect(page.getByRole('region', { name: 'What Pod shell received' })).toContainText(
-    /200.*median.*p99/,
-  );
-  await expect(page.getByRole('button', { name: 'Add load' })).toBeVisible();
-  await page.locator('[data-id="button/stop-load"]').click();
-  await expect(page.locator('[data-id="button/stop-load"]')).toHaveCount(0);
 });
 
 test('an endpoint leaves while connections are open; ipvs spreads by its scheduler @release', async ({

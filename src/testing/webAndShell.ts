@@ -1,0 +1,21 @@
+/** Three Pods behind the NodePort Service `web`, and the client `shell`. */
+export const WEB_AND_SHELL = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: web, image: "nginx:1.27" }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80 }] }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: shell }
+spec: { containers: [{ name: c, image: "nicolaka/netshoot", command: [sleep, 1d] }] }
+`;
