@@ -26,6 +26,10 @@ async function usable(query: Query): Promise<HTMLElement> {
 }
 
 export async function click(query: Query): Promise<void> {
+  // A dialog turns the pointer off for the page, and on for itself only with its next render.
+  await expect
+    .poll(() => only(query).closest<HTMLElement>('[style*="pointer-events"]')?.style.pointerEvents)
+    .not.toBe('none');
   await quickUser().click(await usable(query));
 }
 

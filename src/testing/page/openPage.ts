@@ -11,6 +11,10 @@ interface Options {
   readonly width?: number;
   /** The entries of `localStorage`. */
   readonly stored?: Readonly<Record<string, string>>;
+  /** Returns the text of a file that the page requests. By default, no file is found. */
+  readonly serve?: (url: string) => string | undefined;
+  /** If false, the page is returned while its link still runs, or waits for an answer. */
+  readonly waits?: boolean;
 }
 
 /** Captions do not wait for a reader. */
@@ -36,7 +40,8 @@ let closePage: (() => Promise<void>) | undefined;
  * on the console fails the test, and so does an uncaught one. The page closes when the test ends
  * or opens another.
  */
-export async function openPage(path: string, { width = 1440, stored }: Options = {}) {
+export async function openPage(path: string, options: Options = {}) {
+  const { width = 1440, stored, serve, waits = true } = options;
   await closePage?.();
   const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), { width, height: 900 });
   const { createRoot } = vi.mocked(await import('react-dom/client'));
@@ -53,8 +58,12 @@ export async function openPage(path: string, { width = 1440, stored }: Options =
   onTestFinished(() => closePage?.());
   for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
     localStorage.setItem(key, text);
+  vi.stubGlobal('fetch', async (url: string | URL) => {
+    const text = serve?.(String(url));
+    return new Response(text, { status: text === undefined ? 404 : 200 });
+  });
   document.body.innerHTML = '<div id="root"></div>';
   await import('../../main.tsx');
-  await window.kubarium?.ready;
+  if (waits) await window.kubarium?.ready;
   return { kubarium, screen: within(document.body), user: currentUser() };
 }

@@ -6,6 +6,11 @@ import { InProcessWorker } from './InProcessWorker.ts';
 
 type Class<Instance> = new (...args: never[]) => Instance;
 
+/** Happy DOM would send real requests for the targets of links and frames. */
+const NO_REQUESTS = {
+  navigation: { disableChildFrameNavigation: true, disableChildPageNavigation: true },
+};
+
 /** Notes the timers, channels and workers that are created from now on. Returns a function that ends them. */
 function trackActivity(): () => void {
   const ends: (() => void)[] = [];
@@ -26,7 +31,11 @@ function trackActivity(): () => void {
     vi.stubGlobal(name, new Proxy(Tracked, { construct }));
   }
   track('MessageChannel', MessageChannel, ({ port1 }) => port1.close());
-  track('BroadcastChannel', BroadcastChannel, (channel) => channel.close());
+  track('BroadcastChannel', BroadcastChannel, (channel) => {
+    channel.close();
+    // A write that was under way still tells the other tabs.
+    channel.postMessage = () => undefined;
+  });
   track('Worker', InProcessWorker, (worker) => worker.terminate());
   return () => {
     // Ending one can begin another.
@@ -37,7 +46,7 @@ function trackActivity(): () => void {
 /** Makes the globals those of a new window in a new browser. Returns a function that closes it. */
 export async function openWindow(url: URL, size: { width: number; height: number }) {
   const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, {
-    happyDOM: { url: url.href, ...size },
+    happyDOM: { url: url.href, ...size, settings: NO_REQUESTS },
   });
   const endActivity = trackActivity();
   fixLayout();

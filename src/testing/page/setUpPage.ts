@@ -9,6 +9,7 @@ vi.mock('react-dom/client', { spy: true });
 vi.mock('../../app/panels/editor/monaco/MonacoPane.tsx', () => {
   throw new Error('Monaco needs a browser');
 });
+vi.mock('../../app/page/authoring/SourcePane.tsx', () => import('./SourcePane.tsx'));
 // It replaces methods of `Node` that Happy DOM also calls itself, and shares between its windows.
 vi.mock('../../app/base/translation/allowTranslation.ts', () => ({ allowTranslation: vi.fn() }));
 
