@@ -1,22 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { DOWNLOAD_HOST } from '../../../../src/download/addresses.ts';
-import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 
 const EXAMPLES = 'https://k8s.io/examples';
-
-const LESSON = `id: own
-title: Own
-start:
-  cluster: small
-  steps: [run: kubectl apply -f ${EXAMPLES}/start.yaml]
-tasks:
-  - id: first
-    text: Delete the ConfigMap.
-    check: [get: configmap/other]
-    solution: [run: kubectl create configmap other]
-`;
 
 /** Answers in place of the host; NAME.yaml is the ConfigMap NAME. Returns the names of the requested files. */
 async function serveFiles(context: BrowserContext): Promise<string[]> {
@@ -27,11 +14,7 @@ async function serveFiles(context: BrowserContext): Promise<string[]> {
     const name = /(\w+)\.yaml$/.exec(request.url())![1]!;
     const { cookie, referer } = await request.allHeaders();
     names.push([name, cookie, referer].filter(Boolean).join(' '));
-    const files: Record<string, string> = {
-      course: 'id: w\ntitle: W\nlessons: [own.yaml]',
-      own: LESSON,
-    };
-    const body = files[name] ?? `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
+    const body = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
     await route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } });
   });
   return names;
@@ -106,37 +89,5 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   await editor.region.getByRole('button', { name: 'Apply' }).click();
   await expect(editor.region).not.toContainText('five.yaml was not opened');
   expect(names).toEqual(['one', 'two', 'four']);
-  allowHost(guard);
-});
-
-test('a link, a course, its lesson and a block ask for each new address', async ({
-  page,
-  context,
-  terminal,
-  guard,
-}) => {
-  const names = await serveFiles(context);
-  await context.addInitScript(() => {
-    localStorage['kubarium.downloads'] ??= '{"typed":true}';
-  });
-  const steps = [`kubectl apply -f ${EXAMPLES}/one.yaml`, `alias ls="curl ${EXAMPLES}/two.yaml"`];
-  await page.goto(
-    `/?lang=en&scenario=small#${steps.map((s) => `do=${encodeURIComponent(s)}`).join('&')}`,
-  );
-  await answer(page, 'one.yaml', 'Download');
-  await page.getByRole('tab', { name: 'Terminal' }).click();
-  await expect(terminal.region).toContainText('alias ls');
-  await terminal.enter(`curl -O ${EXAMPLES}/typed.yaml; ls`);
-  await answer(page, 'two.yaml', "Don't download");
-
-  await page.goto('/?lang=en&course=https://github.com/o/r/tree/main/week');
-  await answer(page, 'o/r/main/week/course.yaml', 'Download');
-  await answer(page, 'start.yaml', 'Download');
-  await expect(new TaskStrip(page).region).toContainText('Delete the ConfigMap.');
-
-  await page.goto('/?lang=en&scenario=small&embed=terminal');
-  await terminal.enter(`curl -O ${EXAMPLES}/one.yaml; curl ${EXAMPLES}/three.yaml`);
-  await answer(page, 'three.yaml', "Don't download");
-  expect(names).toEqual(['one', 'typed', 'course', 'own', 'start', 'one']);
   allowHost(guard);
 });

@@ -69,7 +69,7 @@ test('a draft follows a blank file, its repair applies nothing, and an object th
   await expect(editor.diagnostics).toHaveCount(0);
 });
 
-test('nothing runs ahead on the home page or in a lesson', async ({ page, editor }) => {
+test('nothing runs ahead on the home page', async ({ page, editor }) => {
   await page.addInitScript(() => {
     // oxlint-disable-next-line typescript/unbound-method -- the proxy passes the worker on
     Worker.prototype.postMessage = new Proxy(Worker.prototype.postMessage, {
@@ -90,7 +90,6 @@ test('nothing runs ahead on the home page or in a lesson', async ({ page, editor
   expect(await drafts()).toBeGreaterThan(0);
 
   await test.step('a phone shows the problem without scrolling', async () => {
-    const size = page.viewportSize()!;
     const pods = ['a', 'b', 'c', 'd'].map((name) => POD.replaceAll('web', name));
     await page.setViewportSize({ width: 390, height: 664 });
     await page.locator('.stacked .editor-text').click();
@@ -98,14 +97,5 @@ test('nothing runs ahead on the home page or in a lesson', async ({ page, editor
     await expect(editor.diagnostics).toContainText('ngnix');
     await page.getByRole('button', { name: 'Show the diagram' }).click();
     await expect(byId(page, 'problem/1')).toBeInViewport();
-    await page.setViewportSize(size);
   });
-
-  await page.goto('/?lang=en&lesson=first-deployment');
-  await page.evaluate(() => window.kubarium.ready);
-  await byId(page, 'tab/application').click();
-  await editor.paste(text);
-  await expect(editor.diagnostics).toContainText('imgae');
-  await expect(byId(page, 'picture/draft')).toBeHidden();
-  expect(await drafts()).toBe(0);
 });

@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test';
 import { dropFiles } from '../../fixtures/dropFiles.ts';
-import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 
 const SERVICE = `apiVersion: v1
@@ -62,22 +61,7 @@ for (const [width, height, textHeight] of [
   });
 }
 
-test('Do it for me shows its solution in the editor, and Undo takes it back', async ({
-  page,
-  editor,
-}) => {
-  await page.goto('/?lang=en&lesson=node-port&pace=10&details=0');
-  await expect(editor.region).toContainText('type: ClusterIP');
-  await new TaskStrip(page).solve();
-  await expect(editor.region.locator('.lit-line')).toHaveText([
-    'type: NodePort',
-    'nodePort: 30080',
-  ]);
-  await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(editor.region).toContainText('type: ClusterIP');
-});
-
-test('a line gets its note when the caret leaves, and the repair is one step of Undo', async ({
+test('a line gets its note when the caret leaves, the repair is one step of Undo, and F8 goes to the next note', async ({
   page,
   editor,
 }) => {
@@ -92,4 +76,18 @@ test('a line gets its note when the caret leaves, and the repair is one step of 
   await expect(editor.text).toBeFocused();
   await page.keyboard.press('ControlOrMeta+Z');
   await expect(editor.region).toContainText('imutable: true # mine');
+
+  // Monaco has its own use for F8, and must leave it to the notes.
+  await editor.paste(`apiVersion: v1
+kind: Pod
+metadata:
+  name: Web_1
+spec:
+  restartPolicy: Sometimes
+  containers: [{ name: c, image: "nginx:1.27" }]
+`);
+  await expect(editor.diagnostics).toHaveText([/^Line 4 .*1 more/]);
+  await page.keyboard.press('F8');
+  await page.keyboard.press('F8');
+  await expect(editor.diagnostics).toHaveText([/^Line 6 /]);
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { axeFor } from '../../fixtures/axeFor.ts';
+import { dropFiles } from '../../fixtures/dropFiles.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -68,7 +69,10 @@ test("Continue takes the files and the cluster along, and keeps the user's work"
   editor,
 }) => {
   await page.goto('/?lang=en');
-  await editor.paste('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: mine }\n');
+  await dropFiles(editor.region, [
+    ['own.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: mine }\n'],
+  ]);
+  await expect(editor.region).toContainText('name: mine');
   await editor.apply.click();
   await expect(editor.answers).toContainText('created');
   await page.evaluate(() => window.kubarium.keep());

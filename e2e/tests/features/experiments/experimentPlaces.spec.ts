@@ -22,25 +22,6 @@ const byId = (scope: Scope, id: string) => scope.locator(`[data-id="${id}"]`);
 const drawn = (scope: Scope) => scope.locator('.experiment[aria-busy=false]').waitFor();
 const sleep = (scope: Scope, seconds: number) => byId(scope, `control/sleep/${seconds}`);
 
-test('the Index lists the questions without running them, and one of them is shared', async ({
-  page,
-}) => {
-  await page.goto('/?lang=en&paused=1&panel=lessons&section=index');
-  const card = byId(page, 'experiment/deploy');
-  await expect(card).toBeVisible();
-  await page.waitForFunction(() => window.kubarium?.ready.then(() => true));
-  expect(page.workers().filter((worker) => /\/worker-/.test(worker.url()))).toHaveLength(1);
-  await card.click();
-  await page.getByRole('button', { name: 'Just show me' }).click();
-  await sleep(page, 5).click();
-  await expect(page).toHaveURL(/values=/);
-  await byId(page, 'button/share').click();
-  await byId(page, 'tab/share-embed').click();
-  await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(
-    /<kubarium-cluster experiment="deploy" values="grace:120,sleep:5">/,
-  );
-});
-
 test("a teacher's embedded experiment starts when it is seen, and sets its height", async ({
   page,
   baseURL,

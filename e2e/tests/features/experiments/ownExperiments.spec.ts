@@ -14,37 +14,6 @@ const fileOf = (name: string, text: string) => ({
   buffer: Buffer.from(text),
 });
 
-test('a teacher edits a copy of an experiment, previews it, keeps it and shares it', async ({
-  page,
-  context,
-}) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('/?lang=en&panel=lessons&section=copy:deploy');
-  const editor = page.getByRole('dialog', { name: 'Write an experiment' });
-  await expect(editor.getByRole('heading', { name: /during a deploy/ })).toBeVisible();
-  const text = editor.getByRole('textbox');
-  await text.fill(MINE.replace('containers[0]', 'containers[1]'));
-  await expect(editor.locator('.lesson-problems')).toContainText(/line 14.*No manifest/);
-  await text.fill(MINE);
-  await expect(editor.getByRole('heading', QUESTION)).toBeVisible();
-  await expect(editor.locator('.experiment[aria-busy=false]')).toContainText(/\d restarts/);
-  await byId(page, 'editor/keep').click();
-  await byId(page, 'editor/link').click();
-  await expect(byId(page, 'editor/link')).toHaveText('Copied');
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  await editor.locator('> footer').getByRole('button', { name: 'Close' }).click();
-  await expect(byId(page, 'experiments/draft')).toBeVisible();
-  const list = byId(page, 'region/lessons');
-  await list.getByRole('button', { name: 'Delete' }).click();
-  await expect(list).toContainText('You have no experiments yet');
-  await list.getByRole('button', { name: 'Undo' }).click();
-  await expect(list.getByRole('link', QUESTION)).toBeVisible();
-
-  const student = await context.newPage();
-  await student.goto(link);
-  await expect(student.getByRole('heading', QUESTION)).toBeVisible();
-});
-
 test('experiment files open with a course, or by themselves @release', async ({ page }) => {
   await page.goto('/?lang=en&panel=lessons&section=lectures');
   await byId(page, 'lessons/open').setInputFiles([

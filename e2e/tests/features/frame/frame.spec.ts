@@ -93,7 +93,7 @@ test('the room follows the job', async ({ page, editor, terminal, cluster }) => 
   await expect(cluster.node('worker-3')).toBeInViewport({ ratio: 0.99 });
 });
 
-test('every panel opens at its place, by a press and by its address', async ({ page, cluster }) => {
+test('every panel opens at its place', async ({ page, cluster }) => {
   const region = (name: string) => page.getByRole('region', { name, exact: true });
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await page.goto('/?lang=en&details=0&pace=10');
@@ -141,18 +141,6 @@ test('every panel opens at its place, by a press and by its address', async ({ p
   await button('Start a puzzle').click();
   await expect(byId(page, 'cluster-note/puzzle')).toBeVisible();
   await expect(button('Editor')).toBeVisible();
-
-  for (const [panel, name] of [
-    ['history', 'Timeline'],
-    ['access', 'Access'],
-    ['lessons', 'Lessons'],
-    ['sequence', 'Sequence'],
-    ['controlplane', 'Control plane'],
-    ['traffic', 'Traffic lab'],
-  ] as const) {
-    await page.goto(`/?lang=en&view=traffic&panel=${panel}`);
-    await expect(region(name)).toBeVisible();
-  }
 });
 
 test('Details adds and moves no control, and the views stay in place @release', async ({

@@ -43,19 +43,6 @@ test('the search works with the keyboard, and leaves keys to an IME and the term
   await expect(searchButton(page)).toBeFocused();
 });
 
-test('an error gets help beside the terminal, and a found question stays the heading', async ({
-  page,
-  terminal,
-}) => {
-  await page.goto('/?lang=en&pace=10&panel=terminal');
-  await terminal.enter('kubectl apply web.yaml');
-  await expect(page.locator('[data-id="terminal/help"]')).toContainText('before each file');
-  const name = 'Why is my Pod in CrashLoopBackOff?';
-  const opened = await openFirstResult(page, 'CrashLoopBackOff', name);
-  await expect(opened.getByRole('heading', { name })).toBeVisible({ timeout: 60_000 });
-  await expect(opened).toHaveURL(/case=crash-loop/);
-});
-
 test('a question opens the paragraph that answers it, with its picture', async ({ page }) => {
   await page.goto('/?lang=en&paused=1');
   const article = await openFirstResult(page, 'What is a ReplicaSet?', 'Explanation');

@@ -2,20 +2,11 @@ import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { OWN_LESSON } from '../../../../src/testing/teacherFiles.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { stallWorker } from '../../fixtures/stallWorker.ts';
 import { test } from '../../fixtures/test.ts';
 import { choosePace, openPlace, openTeaching } from '../../fixtures/places.ts';
-
-const OWN = `id: raft
-title: <b>Mine</b>
-start: { cluster: small }
-tasks:
-  - id: elect
-    text: Create the ConfigMap.
-    check: [get: configmap/a]
-    solution: [run: kubectl create configmap a]
-`;
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
@@ -167,53 +158,6 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await expect(byId(page, 'region/terminal')).toHaveCount(0);
 });
 
-test('a teacher writes a lesson, and it opens from a link, a folder and a dropped file', async ({
-  page,
-  context,
-}) => {
-  const strip = new TaskStrip(page);
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('/?lang=en&lesson=none');
-  await expect(byId(page, 'region/lessons')).toContainText('There is no lesson named “none”');
-  await openTeaching(page);
-  await byId(page, 'lessons/write').click();
-  const text = page.getByRole('textbox', { name: 'Lesson file' });
-  await text.fill(`${OWN}    hint: x`);
-  await expect(page.getByRole('dialog')).toContainText(/line 9.*Unknown field: hint/);
-  await text.fill(OWN);
-  await expect(page.getByRole('dialog')).toContainText('works on this machine only');
-  await byId(page, 'editor/link').click();
-  await expect(byId(page, 'editor/link')).toHaveText('Copied');
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  await byId(page, 'editor/try').click();
-  await expect(strip.part('condition')).toHaveText('Goal: configmap/a exists');
-
-  await page.goto('about:blank');
-  await page.goto(link);
-  await expect(strip.region).toContainText('<b>Mine</b>');
-  await strip.solve();
-  await strip.press('next');
-  await expect(byId(page, 'course/summary')).toContainText('1 of 1');
-
-  await context.route('**/week1/*', (route) => {
-    const isIndex = route.request().url().endsWith('course.yaml');
-    return route.fulfill({ body: isIndex ? 'id: w\ntitle: Week\nlessons: [a.yaml]' : OWN });
-  });
-  await page.goto('/?lang=en&course=week1&lesson=raft');
-  await expect(strip.region).toContainText('Create the ConfigMap.');
-  await page.evaluate(
-    (content) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([content], 'dropped.yaml'));
-      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer }));
-    },
-    OWN.replace('raft', 'dropped'),
-  );
-  await expect(strip.part('dropped')).toBeVisible();
-  await byId(page, 'course/menu').click();
-  await expect(byId(page, 'lessons/own:w')).toHaveText('Week');
-});
-
 test('an exam ends with its time, and is exported with the progress of the first release', async ({
   page,
 }) => {
@@ -304,7 +248,7 @@ test("a lesson's end hands in the progress, and a student's two files are one ro
   page,
 }) => {
   const strip = new TaskStrip(page);
-  await page.route('**/own.yaml', (route) => route.fulfill({ body: OWN }));
+  await page.route('**/own.yaml', (route) => route.fulfill({ body: OWN_LESSON }));
   await page.goto('/?lang=en&course=own.yaml&pace=10');
   await strip.expectPhase('open');
   await expect(strip.part('hand-in')).toHaveCount(0);

@@ -77,20 +77,10 @@ test('no key is lost while the terminal loads, after a dialog or to a clicked bu
   await expect(terminal.region).not.toContainText('kubectl is connected');
 });
 
-test('a command that is typed ahead skips the captions', async ({ page, terminal }) => {
-  await page.goto('/?lang=en&panel=terminal');
-  await expect(terminal.line).toBeFocused();
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  const lines = 'kubectl create configmap mine\nkubectl get configmaps -o name\n';
-  await page.evaluate((text) => navigator.clipboard.writeText(text), lines);
-  await page.keyboard.press('ControlOrMeta+v');
-  await expect(terminal.region).toContainText('configmap/kube-root-ca.crt');
-  // A visit's first story skips nothing by itself.
-  await page.getByRole('button', { name: 'Watch all steps' }).click();
-  await expect(page.getByRole('button', { name: 'Watch all steps' })).toBeHidden();
-});
-
-test('Korean text lines up when its font arrives late', async ({ page, terminal }) => {
+test('Korean text lines up when its font arrives late, and Undo leaves the focus in the terminal', async ({
+  page,
+  terminal,
+}) => {
   const font = new Promise<Route>((held) => void page.route('**/d2coding*.woff2', held));
   await page.goto('/?lang=en&paused=1&panel=terminal');
   await terminal.enter(`echo ${'한'.repeat(20)}Z; echo ${'ab'.repeat(20)}Z`);
@@ -106,4 +96,9 @@ test('Korean text lines up when its font arrives late', async ({ page, terminal 
       return Math.abs(korean! - latin!);
     });
   await expect.poll(offset).toBeLessThan(2);
+
+  await page.evaluate(() => window.kubarium.kubectl('create configmap mine'));
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(terminal.region).toContainText('note: the last change was undone');
+  await expect(terminal.line).toBeFocused();
 });

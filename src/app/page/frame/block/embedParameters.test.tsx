@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
+import { openPage } from '../../../../testing/page/openPage.ts';
+import { byRole, bySelector, only } from '../../../../testing/page/queries.ts';
+
+/** Opens an embedded experiment, and returns the name of its first Pod. */
+async function podName(parameters: string): Promise<string> {
+  await openPage(`/?lang=en&embed=rollout${parameters}`, { waits: false });
+  const drawn = () => only(bySelector('.experiment[aria-busy="false"]')).innerHTML;
+  const name = /web-\w{8,10}-\w{5}/;
+  await expect.poll(drawn).toMatch(name);
+  return name.exec(drawn())![0];
+}
+
+it('an embedded experiment uses the seed, and says that it has its own nodes', async () => {
+  const usual = await podName('');
+  expect(document.body).not.toHaveTextContent('is ignored');
+  expect(await podName('&seed=7&nodes=name=big,cpu=8')).not.toBe(usual);
+  await expectOne(byRole('note')).toHaveTextContent('the nodes parameter is ignored');
+  await expectId('link/open').toHaveAttribute('href', expect.stringContaining('seed=7'));
+});
