@@ -7,10 +7,17 @@ import { InProcessWorker } from './InProcessWorker.ts';
 export interface Device {
   /** Below 901, the page has a phone's layout. */
   readonly width?: number;
+  /** The height of every element. Some parts are shown only in a tall one. */
+  readonly elementHeight?: number;
   readonly reducedMotion?: boolean;
 }
 
 type Class<Instance> = new (...args: never[]) => Instance;
+
+/** Happy DOM would send real requests for the targets of links and frames. */
+const NO_REQUESTS = {
+  navigation: { disableChildFrameNavigation: true, disableChildPageNavigation: true },
+};
 
 /** Notes the timers, channels and workers that are created from now on. Returns a function that ends them. */
 function trackActivity(): () => void {
@@ -32,7 +39,11 @@ function trackActivity(): () => void {
     vi.stubGlobal(name, new Proxy(Tracked, { construct }));
   }
   track('MessageChannel', MessageChannel, ({ port1 }) => port1.close());
-  track('BroadcastChannel', BroadcastChannel, (channel) => channel.close());
+  track('BroadcastChannel', BroadcastChannel, (channel) => {
+    channel.close();
+    // A write that was under way still tells the other tabs.
+    channel.postMessage = () => undefined;
+  });
   track('Worker', InProcessWorker, (worker) => worker.terminate());
   return () => {
     // Ending one can begin another.
@@ -41,13 +52,14 @@ function trackActivity(): () => void {
 }
 
 /** Makes the globals those of a new window in a new browser. Returns a function that closes it. */
-export async function openWindow(url: URL, { width = 1440, reducedMotion }: Device) {
+export async function openWindow(url: URL, options: Device) {
+  const { width = 1440, elementHeight = 640, reducedMotion } = options;
   const device = { prefersReducedMotion: reducedMotion ? 'reduce' : 'no-preference' };
   const { teardown } = await builtinEnvironments['happy-dom'].setup(globalThis, {
-    happyDOM: { url: url.href, width, height: 900, settings: { device } },
+    happyDOM: { url: url.href, width, height: 900, settings: { ...NO_REQUESTS, device } },
   });
   const endActivity = trackActivity();
-  fixLayout();
+  fixLayout(elementHeight);
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('IDBKeyRange', IDBKeyRange);
   // Browsers paint 60 frames a second. Happy DOM would paint as many as it can.

@@ -1,5 +1,5 @@
 import type { ByRoleMatcher } from '@testing-library/dom';
-import { queryAllByRole, queryAllByText } from '@testing-library/dom';
+import { queryAllByRole } from '@testing-library/dom';
 
 /** Finds elements anew at each call, because React may replace them. */
 export type Query = () => HTMLElement[];
@@ -25,8 +25,12 @@ export function byRole(role: ByRoleMatcher, name?: Text, scope = wholePage): Que
 
 export const button = (name: Text, scope?: Query): Query => byRole('button', name, scope);
 
+/** Finds the innermost elements that have a text. */
 export function byText(text: Text, scope = wholePage): Query {
-  return () => scope().flatMap((parent) => queryAllByText(parent, matcherFor(text)));
+  const matches = matcherFor(text);
+  const hasText = (one: Element) => matches(one.textContent.replaceAll(/\s+/g, ' ').trim());
+  return () =>
+    bySelector('*', scope)().filter((one) => hasText(one) && ![...one.children].some(hasText));
 }
 
 /** Keeps one of the matches. A negative index counts from the end. */

@@ -9,10 +9,13 @@ import {
 } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { byId, byRole } from '../../../../testing/page/queries.ts';
+import { PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
 import SHOP from '../../../../scenarios/templates/shop.yaml?raw';
 
 it('a load spreads over the Pods, goes on through a rollout, and stops from any view', async () => {
-  const { kubarium } = await openPage('/?lang=en&seed=1&paused=1&details=0&view=application');
+  const { kubarium } = await openPage('/?lang=en&seed=1&paused=1&details=0&view=application', {
+    stored: PLAIN_TERMINAL,
+  });
   await kubarium.kubectl('minikube addons enable ingress');
   await kubarium.advance('1s');
   await kubarium.apply(SHOP);

@@ -3,12 +3,13 @@ import { clickId, fill, pressOn, selectOption } from '../../../../testing/page/a
 import { editor } from '../../../../testing/page/editor.ts';
 import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
-import { byId, byRole, textsOf } from '../../../../testing/page/queries.ts';
+import { byId, textsOf } from '../../../../testing/page/queries.ts';
+import { enterCommand, PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
 import { exposedApp } from '../../../../testing/exposedApp.ts';
 
 it('an opened Service shows who can reach it, and its inputs change the manifest', async () => {
   const { kubarium, user } = await openPage('/?lang=en&seed=1&paused=1&pace=1&panel=terminal', {
-    stored: { 'kubarium.terminal.plain': '1' },
+    stored: PLAIN_TERMINAL,
   });
   /** Advances the clock until a change has been applied and a caller shows it. */
   const expectResult = (caller: string, text: string) =>
@@ -20,8 +21,7 @@ it('an opened Service shows who can reach it, and its inputs change the manifest
       .toContain(text);
   await kubarium.apply(exposedApp());
   await kubarium.advance('60s');
-  await fill(byRole('textbox', 'Command line'), 'curl web');
-  await user.keyboard('{Enter}');
+  await enterCommand('curl web');
   await clickId('terminal/service');
   await expectId('service/caller/client').toHaveAccessibleName(
     'Cluster, Pod client, web:80: 200 OK. Send again',

@@ -6,7 +6,9 @@ import { openPage } from '../../../../testing/page/openPage.ts';
 import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
 
 it('the empty view runs the shop, and the strip and the address follow', async () => {
-  const { kubarium } = await openPage('/?lang=en&view=application&details=0&pace=10');
+  const { kubarium } = await openPage('/?lang=en&view=application&details=0&pace=10', {
+    elementHeight: 800,
+  });
   await clickId('button/run-shop');
   await expectCaption('is up: 5 Pods are ready behind 3 Services');
   await expectCount(bySelector('.workload-chip', byId('strip')), 5);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { click, pressOn } from '../../../../testing/page/actions.ts';
-import { expectOne } from '../../../../testing/page/expectShown.ts';
+import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { button, byRole, nth } from '../../../../testing/page/queries.ts';
 
@@ -13,6 +13,7 @@ it('the map leads to Network, whose interfaces open tcpdump; a failure links to 
   await click(button('Follow a packet between Pods'));
   await click(button('Add an example'));
   await expectHop('as the next hop');
+  await expectId('button/send').toHaveFocus();
   await click(byRole('radio', 'VXLAN', byRole('radiogroup', 'Between nodes')));
   await expectHop('flannel.1 encapsulates the packet');
   const ethernet = nth(0, button(/^tcpdump: worker-\d eth0$/));
