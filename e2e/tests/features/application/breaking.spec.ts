@@ -5,6 +5,7 @@ import { test } from '../../fixtures/test.ts';
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const advance = (page: Page, time: string) =>
   page.evaluate((t) => window.kubarium.advance(t), time);
+const problems = (page: Page) => page.evaluate(() => window.kubarium.problems());
 
 async function open(page: Page, query: string): Promise<void> {
   await page.goto(`/?lang=en&seed=1&pace=1&${query}`);
@@ -22,6 +23,28 @@ async function breakIt(page: Page, component: string, fault: string): Promise<vo
   await byId(page, `break/${fault}`).click();
   await expect(page.getByRole('dialog')).toBeHidden();
 }
+
+test('a fault shows its symptom and its line, and one Undo takes its three commands back', async ({
+  page,
+}) => {
+  await open(page, '');
+  await breakIt(page, 'worker-1/kubelet', 'kubelet-binary');
+  await advance(page, '4s');
+  await expect(byId(page, 'tag/worker-1/kubelet')).toContainText('crash loop');
+  const callout = byId(page, 'problem/1');
+  await expect(callout).toContainText('ExecStart=/usr/local/bin/kubelet');
+
+  await byId(page, 'button/undo').click();
+  await expect(callout).toBeHidden();
+  await run(page, "! ssh worker-1 'systemctl cat kubelet | grep /usr/local'");
+  await advance(page, '15s');
+  expect(await problems(page)).toEqual([]);
+
+  await breakIt(page, 'cp-1/etcd', 'etcd-unknown-flag');
+  await advance(page, '4s');
+  await callout.getByRole('button', { name: /Open line/ }).click();
+  await expect(page.getByRole('region', { name: 'Terminal' })).toContainText('--datadir=');
+});
 
 test('a machine stands aside without lines until it joins, and again after a reset @release', async ({
   page,

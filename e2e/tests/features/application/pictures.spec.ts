@@ -17,7 +17,7 @@ const STEPS = [
   'kubectl exec deploy/shop -- touch /tmp/cart',
 ].map((line) => `do=${encodeURIComponent(line)}`);
 
-test('the pictures of an application pass the audit, return the focus, are saved, and lead to Vim', async ({
+test('the pictures of an application pass the audit, return the focus, and are saved', async ({
   page,
   terminal,
 }) => {
@@ -88,18 +88,5 @@ test('the pictures of an application pass the audit, return the focus, are saved
     await advance('2s');
     await expect(byId('service/callout')).toContainText('nginx listens on 8080');
     await audit('[data-id="region/service"]');
-  });
-
-  await test.step('the line of a fault', async () => {
-    await byId('tab/cluster').click();
-    await byId('cp-1/etcd').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: 'Break it' }).click();
-    await byId('break/etcd-unknown-flag').click();
-    await expect(page.getByRole('dialog')).toBeHidden();
-    await advance('4s');
-    await byId('problem/1')
-      .getByRole('button', { name: /Open line/ })
-      .click();
-    await expect(terminal.region).toContainText('--datadir=');
   });
 });

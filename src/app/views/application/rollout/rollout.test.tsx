@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { click } from '../../../../testing/page/actions.ts';
-import { expectOne, expectTexts } from '../../../../testing/page/expectShown.ts';
+import { expectCount, expectOne, expectTexts } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
-import { button, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
+import { button, byId, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
 
 it('a stuck rollout is the same in the page, on its slide and after going live', async () => {
   const { kubarium, user } = await openPage(
@@ -30,5 +30,7 @@ it('a stuck rollout is the same in the page, on its slide and after going live',
   await expectTexts(byRole('rowheader', undefined, shown)).toEqual(pods);
   await expectOne(byRole('table', undefined, shown)).toHaveTextContent(stuck);
   await user.keyboard('l');
+  await expectCount(byId('lecture'), 0);
+  await expect.poll(() => document.body).not.toHaveAttribute('aria-busy');
   await expectTexts(podsInPanel).toEqual(pods);
 });
