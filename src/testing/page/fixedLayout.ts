@@ -1,7 +1,7 @@
 // Happy DOM lays nothing out and paints nothing. Pictures are drawn only once their frame has a size.
 
-/** The size of every element. */
-const BOX = { width: 1000, height: 640 };
+/** The width of every element. */
+const WIDTH = 1000;
 
 class FirstSizeObserver {
   readonly #report: (entries: readonly Partial<ResizeObserverEntry>[]) => void;
@@ -15,8 +15,9 @@ class FirstSizeObserver {
     this.#observed.add(target);
     setTimeout(() => {
       if (!this.#observed.has(target)) return;
-      const borderBoxSize = [{ inlineSize: BOX.width, blockSize: BOX.height }];
-      this.#report([{ target, borderBoxSize, contentRect: target.getBoundingClientRect() }]);
+      const contentRect = target.getBoundingClientRect();
+      const borderBoxSize = [{ inlineSize: contentRect.width, blockSize: contentRect.height }];
+      this.#report([{ target, borderBoxSize, contentRect }]);
     });
   }
 
@@ -57,15 +58,14 @@ function animate(this: Element, frames: Keyframe[], options: KeyframeEffectOptio
 }
 
 /** Gives every element of the window the same size, and puts it in sight. */
-export function fixLayout(): void {
-  const { width, height } = BOX;
-  const sizes = { clientWidth: width, clientHeight: height };
+export function fixLayout(height: number): void {
+  const sizes = { clientWidth: WIDTH, clientHeight: height };
   defineValues(Element.prototype, {
     ...sizes,
     animate,
-    getBoundingClientRect: () => new DOMRect(0, 0, width, height),
+    getBoundingClientRect: () => new DOMRect(0, 0, WIDTH, height),
   });
-  defineValues(HTMLElement.prototype, { ...sizes, offsetWidth: width, offsetHeight: height });
+  defineValues(HTMLElement.prototype, { ...sizes, offsetWidth: WIDTH, offsetHeight: height });
   defineValues(HTMLCanvasElement.prototype, {
     getContext: () => blankCanvas,
     transferControlToOffscreen: () => blankCanvas,

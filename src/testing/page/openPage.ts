@@ -4,13 +4,16 @@ import { expect, onTestFinished, vi } from 'vitest';
 import type { Kubarium } from '../../protocol/Kubarium.ts';
 import { currentUser } from './actions.ts';
 import { forgetPageModules } from './forgetPageModules.ts';
+import type { Device } from './openWindow.ts';
 import { openWindow } from './openWindow.ts';
 
-interface Options {
-  /** Below 901, the page has a phone's layout. */
-  readonly width?: number;
+interface Options extends Device {
   /** The entries of `localStorage`. */
   readonly stored?: Readonly<Record<string, string>>;
+  /** Returns the text of a file that the page requests. By default, no file is found. */
+  readonly serve?: (url: string) => string | undefined;
+  /** If false, the page is returned while its link still runs, or waits for an answer. */
+  readonly waits?: boolean;
 }
 
 /** Captions do not wait for a reader. */
@@ -36,9 +39,10 @@ let closePage: (() => Promise<void>) | undefined;
  * on the console fails the test, and so does an uncaught one. The page closes when the test ends
  * or opens another.
  */
-export async function openPage(path: string, { width = 1440, stored }: Options = {}) {
+export async function openPage(path: string, options: Options = {}) {
+  const { stored, serve, waits = true, ...device } = options;
   await closePage?.();
-  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), { width, height: 900 });
+  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), device);
   const { createRoot } = vi.mocked(await import('react-dom/client'));
   const errors = vi.spyOn(console, 'error').mockClear();
   closePage = async () => {
@@ -53,8 +57,12 @@ export async function openPage(path: string, { width = 1440, stored }: Options =
   onTestFinished(() => closePage?.());
   for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
     localStorage.setItem(key, text);
+  vi.stubGlobal('fetch', async (url: string | URL) => {
+    const text = serve?.(String(url));
+    return new Response(text, { status: text === undefined ? 404 : 200 });
+  });
   document.body.innerHTML = '<div id="root"></div>';
   await import('../../main.tsx');
-  await window.kubarium?.ready;
+  if (waits) await window.kubarium?.ready;
   return { kubarium, screen: within(document.body), user: currentUser() };
 }
