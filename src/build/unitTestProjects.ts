@@ -7,9 +7,8 @@ import { filesBelow } from './filesBelow.ts';
 
 const PAGE = join(import.meta.dirname, '../app');
 
-/** Signs that a test changes globals, the clock, a package or a module outside of the page. */
-const CHANGES_PROCESS =
-  /\b(globalThis|stubGlobal|stubBrowserStorage|useFakeTimers|setSystemTime|resetModules)\b|[mM]ock\('(\w|.*\?raw)/;
+/** A mock of a package or of a text file, which the runner would not undo for the next file. */
+const MOCKS_OUTSIDE_PAGE = /[mM]ock\('(\w|.*\?raw)/;
 
 /**
  * Returns Vitest's projects. The mode `quick` has all but the slow files, and `long` only those.
@@ -21,7 +20,7 @@ export function unitTestProjects(
 ): TestProjectInlineConfiguration[] {
   const isolated = filesBelow(PAGE)
     .filter((file) => file.endsWith('.test.ts'))
-    .filter((file) => CHANGES_PROCESS.test(readFileSync(join(PAGE, file), 'utf8')))
+    .filter((file) => MOCKS_OUTSIDE_PAGE.test(readFileSync(join(PAGE, file), 'utf8')))
     .map((file) => `src/app/${file}`);
   const leftOut = { quick: ['**/*.slow.test.ts'], long: ['**/!(*.slow).test.ts'] }[mode] ?? [];
   const common: ViteUserConfig = {
