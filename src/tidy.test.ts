@@ -85,51 +85,45 @@ interface Source {
   /** Below `src`. */
   readonly path: string;
   readonly text: string;
+}
+
+/** A file with its syntax tree. Trees are not kept, because all of them would fill the heap. */
+interface Parsed extends Source {
   readonly program: SourceNode;
   readonly comments: readonly Pick<SourceNode, 'start' | 'end'>[];
-  readonly imports: readonly string[];
-  readonly reexports: readonly string[];
 }
 
-function read(path: string): Source {
-  const text = readFileSync(join(ROOT, path), 'utf8');
-  const parsed = parseSync(path, text);
-  const imports = parsed.module.staticImports.map((i) => i.moduleRequest.value);
-  const entries = parsed.module.staticExports.flatMap((e) => e.entries);
-  const reexports = entries.flatMap((e) => (e.moduleRequest ? [e.moduleRequest.value] : []));
-  const program = parsed.program as unknown as SourceNode;
-  const { comments } = parsed;
-  return { path, text, program, comments, imports: [...imports, ...reexports], reexports };
+function parse({ path, text }: Source): Parsed {
+  const { program, comments } = parseSync(path, text);
+  return { path, text, program: program as unknown as SourceNode, comments };
 }
 
-const all = filesBelow(ROOT)
+const all: readonly Source[] = filesBelow(ROOT)
   .filter((f) => /\.tsx?$/.test(f) && !f.endsWith('.d.ts'))
-  .map(read);
+  .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
 const E2E = join(ROOT, '../e2e');
 /** The files of the recordings, and their folders. */
 const recordings = filesBelow(join(E2E, 'recordings/golden')).flatMap((file) => [
   file,
   posix.dirname(file),
 ]);
-const sources = all.filter((s) => !/\.test\.tsx?$/.test(s.path));
+
+const specifierOf = (n: SourceNode): unknown =>
+  (n['source'] as SourceNode | null | undefined)?.['value'];
 
 /** Returns the imports of the project's own files, also those of types and by `import()`. */
-function importsOf({ path, program }: Source): readonly (Import & { isLate: boolean })[] {
-  const found: (Import & { isLate: boolean })[] = [];
-  visit(program, (n) => {
-    const specifier = (n['source'] as SourceNode | null | undefined)?.['value'];
-    if (typeof specifier !== 'string' || !specifier.startsWith('.')) return;
-    found.push({
+function importsOf(path: string, nodes: readonly SourceNode[]): (Import & { isLate: boolean })[] {
+  return nodes.flatMap((n) => {
+    const specifier = specifierOf(n);
+    if (typeof specifier !== 'string' || !specifier.startsWith('.')) return [];
+    return {
       from: path,
       to: posix.join(posix.dirname(path), specifier.replace(/\?.*$/, '')),
       isType: n['importKind'] === 'type' || n.type === 'TSImportType',
       isLate: n.type === 'ImportExpression',
-    });
+    };
   });
-  return found;
 }
-
-const imports = sources.flatMap(importsOf);
 
 /** A rule of a SPEC.md: its id, and the recordings that it names after `golden`. */
 interface Rule {
@@ -168,7 +162,7 @@ function citedIds(): ReadonlySet<string> {
 }
 
 /** Blanks comments, strings and regular expressions, so that only code remains. */
-function codeOf({ text, program, comments }: Source): string {
+function codeOf({ text, program, comments }: Parsed): string {
   const spans = [...comments];
   visit(program, (n) => {
     if (n.type === 'TemplateElement' || (n.type === 'Literal' && /['"/]/.test(text[n.start]!)))
@@ -191,42 +185,26 @@ function visit(node: unknown, f: (n: SourceNode) => void): void {
 
 const FUNCTIONS = new Set(['FunctionDeclaration', 'FunctionExpression', 'ArrowFunctionExpression']);
 
-function longFunctions(source: Source): readonly string[] {
-  const max = source.path.endsWith('.tsx') ? COMPONENT_LINES_MAX : FUNCTION_LINES_MAX;
-  const found: string[] = [];
-  visit(source.program, (n) => {
-    if (!FUNCTIONS.has(n.type)) return;
-    const lines = source.text.slice(n.start, n.end).split('\n').length;
-    if (lines <= max) return;
-    const at = source.text.slice(0, n.start).split('\n').length;
-    found.push(`${source.path}:${at} has a function of ${lines} lines`);
+const lineAt = (text: string, at: number): number => text.slice(0, at).split('\n').length;
+
+function longFunctions({ path, text }: Source, functions: readonly SourceNode[]): string[] {
+  const max = path.endsWith('.tsx') ? COMPONENT_LINES_MAX : FUNCTION_LINES_MAX;
+  return functions.flatMap(({ start, end }) => {
+    const lines = text.slice(start, end).split('\n').length;
+    return lines > max ? `${path}:${lineAt(text, start)} has a function of ${lines} lines` : [];
   });
-  return found;
 }
 
-/** Returns functions with too many positional parameters, as `path name`. */
-function longParameterLists(source: Source): readonly string[] {
-  const found: string[] = [];
-  const look = (node: unknown, name: string): void => {
-    if (Array.isArray(node)) for (const n of node) look(n, name);
-    else if (typeof node === 'object' && node !== null) {
-      const n = node as SourceNode;
-      const own = (n['id'] ?? n['key']) as { readonly name?: string } | null | undefined;
-      const called = own?.name ?? name;
-      const params = n['params'] as readonly unknown[];
-      if (FUNCTIONS.has(n.type) && params.length > PARAMETERS_MAX) {
-        found.push(`${source.path} ${called}`);
-      }
-      for (const k in n) if (k !== 'parent') look(n[k], called);
-    }
-  };
-  look(source.program, '');
-  return found;
+/** Returns the places of functions with too many positional parameters. */
+function longParameterLists({ path, text }: Source, functions: readonly SourceNode[]): string[] {
+  return functions
+    .filter((n) => (n['params'] as readonly unknown[]).length > PARAMETERS_MAX)
+    .map((n) => `${path}:${lineAt(text, n.start)}`);
 }
 
-function exportedNames(source: Source): readonly string[] {
+function exportedNames(program: SourceNode): readonly string[] {
   const found: string[] = [];
-  for (const n of (source.program['body'] as SourceNode[]) ?? []) {
+  for (const n of (program['body'] as SourceNode[]) ?? []) {
     if (n.type !== 'ExportNamedDeclaration') continue;
     const d = n['declaration'] as SourceNode | null;
     const id = d?.['id'] as { name?: string } | undefined;
@@ -238,16 +216,42 @@ function exportedNames(source: Source): readonly string[] {
   return found;
 }
 
+/** Collects, in one walk through a file, what the checks of all files need from its tree. */
+function survey(source: Source) {
+  const { program } = parse(source);
+  const functions: SourceNode[] = [];
+  const loads: SourceNode[] = [];
+  visit(program, (n) => {
+    if (FUNCTIONS.has(n.type)) functions.push(n);
+    else if (n['source']) loads.push(n);
+  });
+  const statements = loads.filter(({ type }) => type.endsWith('Declaration'));
+  return {
+    ...source,
+    ownImports: importsOf(source.path, loads),
+    specifiers: statements.map((n) => specifierOf(n) as string),
+    reexports: statements.some(({ type }) => type.startsWith('Export')),
+    exportedNames: exportedNames(program),
+    longFunctions: longFunctions(source, functions),
+    longParameterLists: longParameterLists(source, functions),
+  };
+}
+
+type Survey = ReturnType<typeof survey>;
+
+const sources = all.filter((s) => !/\.test\.tsx?$/.test(s.path)).map(survey);
+const imports = sources.flatMap((s) => s.ownImports);
+
 function normal(name: string): string {
   return name.replace(/_/g, '').toLowerCase();
 }
 
 /** Returns whether the file of a class or component is not named after its export. */
-function misnamed(source: Source): boolean {
+function misnamed(source: Survey): boolean {
   const name = basename(source.path).replace(/\.tsx?$/, '');
   const needed = /^export (abstract )?class /m.test(source.text) || source.path.endsWith('.tsx');
   if (!/^[A-Z]/.test(name) || !needed) return false;
-  return !exportedNames(source).some((n) => normal(n).startsWith(normal(name)));
+  return !source.exportedNames.some((n) => normal(n).startsWith(normal(name)));
 }
 
 function linesMax(path: string): number {
@@ -257,19 +261,16 @@ function linesMax(path: string): number {
   return table ? TABLE_LINES_MAX : LINES_MAX;
 }
 
-function overloaded(source: Source): readonly string[] {
-  return exportedNames(source).filter((n) => OVERLOADED.has(n));
+function overloaded(source: Survey): readonly string[] {
+  return source.exportedNames.filter((n) => OVERLOADED.has(n));
 }
 
 const inEngine = (s: Source): boolean => /^(engine|go|lab)\//.test(s.path);
 
 /** Returns the places that write a store which the file does not create, or pass its `setState` on. */
-function foreignWrites({
-  path,
-  text,
-  program,
-}: Pick<Source, 'path' | 'text' | 'program'>): readonly string[] {
+function foreignWrites({ path, text }: Source): readonly string[] {
   if (!text.includes('setState')) return [];
+  const { program } = parse({ path, text });
   const nameOf = (node: unknown): unknown => (node as SourceNode | null | undefined)?.['name'];
   const own = new Set<unknown>();
   const called = new Set<unknown>();
@@ -285,7 +286,7 @@ function foreignWrites({
     (n['object'] as SourceNode | undefined)?.type === 'ThisExpression';
   return found
     .filter((n) => !isReact(n) && !(called.has(n) && own.has(nameOf(n['object']))))
-    .map((n) => `${path}:${text.slice(0, n.start).split('\n').length}`);
+    .map((n) => `${path}:${lineAt(text, n.start)}`);
 }
 
 const PICTURE_NAMES = new Set<unknown>([
@@ -295,7 +296,7 @@ const PICTURE_NAMES = new Set<unknown>([
 ]);
 
 /** Returns whether code has the full name of a picture, or compares a field that names one. */
-function testsPictureName({ text, program }: Pick<Source, 'text' | 'program'>): boolean {
+function testsPictureName({ text, program }: Parsed): boolean {
   const isTest = (field: unknown, literal: unknown): boolean => {
     const name = (literal as SourceNode | null)?.['value'];
     const code = text.slice((field as SourceNode).start, (field as SourceNode).end);
@@ -363,7 +364,7 @@ describe('the house', () => {
 
   it('takes only pure packages into the engine', () => {
     const bad = sources.filter(inEngine).flatMap((s) =>
-      s.imports
+      s.specifiers
         .filter((i) => !i.startsWith('.'))
         .filter((i) => !ENGINE_PACKAGES.has(i.split('/', i.startsWith('@') ? 2 : 1).join('/')))
         .map((i) => `${s.path} imports ${i}`),
@@ -372,8 +373,11 @@ describe('the house', () => {
   });
 
   it('has no ambient time, chance or waiting in the engine', () => {
-    const bad = sources.filter(inEngine).flatMap((s) => {
-      const lines = codeOf(s).split('\n');
+    const suspects = sources.filter(
+      (s) => inEngine(s) && BANNED.some(([word]) => word.test(s.text)),
+    );
+    const bad = suspects.flatMap((s) => {
+      const lines = codeOf(parse(s)).split('\n');
       return BANNED.flatMap(([word, instead]) =>
         lines.flatMap((l, i) => (word.test(l) ? [`${s.path}:${i + 1}: use ${instead}`] : [])),
       );
@@ -454,12 +458,7 @@ describe('the house', () => {
       other.setState(1);
       export const patch = own.setState;
       const { setState } = other;`;
-    const program = parseSync('a.ts', planted).program as unknown as SourceNode;
-    expect(foreignWrites({ path: 'a.ts', text: planted, program })).toEqual([
-      'a.ts:3',
-      'a.ts:4',
-      'a.ts:5',
-    ]);
+    expect(foreignWrites({ path: 'a.ts', text: planted })).toEqual(['a.ts:3', 'a.ts:4', 'a.ts:5']);
   });
 
   it("reads a picture's traits, and not its name, in the places that show any picture", () => {
@@ -478,7 +477,7 @@ describe('the house', () => {
     };
     const hosts =
       /^(lessons|app\/base\/(picture|experiment)|app\/views\/comparison|app\/page\/(authoring|experiments|figures|lectures|lessons|pictures|reader|recorder))\/|\/(openSubview|followRollouts|pictureOf)\.ts$/;
-    const testing = sources.filter((s) => hosts.test(s.path) && testsPictureName(s));
+    const testing = sources.filter((s) => hosts.test(s.path) && testsPictureName(parse(s)));
     expect(testing.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
     for (const text of [
       "step.view === 'cluster'",
@@ -486,8 +485,7 @@ describe('the house', () => {
       "new Set(['show:time'])",
       "switch (scene) { case 'write': }",
     ]) {
-      const program = parseSync('a.ts', text).program as unknown as SourceNode;
-      expect(testsPictureName({ text, program }), text).toBe(true);
+      expect(testsPictureName(parse({ path: 'a.ts', text })), text).toBe(true);
     }
   });
 
@@ -499,8 +497,7 @@ describe('the house', () => {
 
   it('has no barrels', () => {
     const bad = sources.filter(
-      (s) =>
-        /(^|\/)index\.tsx?$/.test(s.path) || s.reexports.length > 0 || /^export \*/m.test(s.text),
+      (s) => /(^|\/)index\.tsx?$/.test(s.path) || s.reexports || /^export \*/m.test(s.text),
     );
     expect(bad.map((s) => s.path)).toEqual([]);
   });
@@ -515,11 +512,11 @@ describe('the house', () => {
       .map((s) => ({ path: s.path, lines: s.text.split('\n').length - 1 }))
       .filter((s) => s.lines > linesMax(s.path));
     expect(long).toEqual([]);
-    expect(sources.flatMap(longFunctions)).toEqual([]);
+    expect(sources.flatMap((s) => s.longFunctions)).toEqual([]);
   });
 
   it('names what a function gets beyond four parameters', () => {
-    expect(sources.flatMap(longParameterLists)).toEqual([]);
+    expect(sources.flatMap((s) => s.longParameterLists)).toEqual([]);
   });
 
   it('leaves nothing for later', () => {
@@ -535,7 +532,9 @@ describe('the house', () => {
     // React calls whatever an effect returns, and the type `void` does not promise undefined:
     // `scrollIntoView` returns a Promise in newer browsers. So a cleanup needs an explicit `return`.
     const implicit: string[] = [];
-    for (const { path, program } of sources.filter(({ text }) => text.includes('Effect('))) {
+    for (const { path, program } of sources
+      .filter(({ text }) => text.includes('Effect('))
+      .map(parse)) {
       visit(program, (node) => {
         const name = (node['callee'] as SourceNode | undefined)?.['name'];
         if (name !== 'useEffect' && name !== 'useLayoutEffect') return;
@@ -589,7 +588,7 @@ describe('the house', () => {
     };
     const found = new Set<string>();
     for (const s of sources.filter(({ text }) => text.includes('RegExp'))) {
-      visit(s.program, (n) => {
+      visit(parse(s).program, (n) => {
         const callee = n['callee'] as SourceNode | undefined;
         const name = ((callee?.['property'] as SourceNode | undefined) ?? callee)?.['name'];
         const [pattern] = (n['arguments'] as unknown[] | undefined) ?? [];
