@@ -45,6 +45,17 @@ export function unitTestProjects(
         server: { deps: { inline: [/i18next/] } },
       },
     },
+    {
+      test: {
+        name: 'components',
+        include: mode === 'quick' ? [] : ['src/**/*.test.tsx'],
+        // `openPage` gives each test a new window and new stores.
+        isolate: false,
+        setupFiles: ['src/testing/page/setUpPage.ts'],
+        expect: { poll: { timeout: 60_000, interval: 20 } },
+        server: { deps: { inline: [/i18next/] } },
+      },
+    },
   ];
   return projects.map((project) => mergeConfig(mergeConfig(base(), common), project));
 }
