@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Database } from '../../../protocol/Database.ts';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 import { notesDocument } from './kinds.ts';
 
@@ -30,9 +31,8 @@ const MIGRATED = [
   ['notes', 'Speak slowly.'],
 ];
 
-async function load(prepare?: () => Promise<void>) {
+async function load() {
   vi.resetModules();
-  await prepare?.();
   await (await import('./loadDocuments.ts')).loadDocuments();
   const { useDocuments, listTrash } = await import('./documents.ts');
   const all = [...useDocuments.getState(), ...(await listTrash())];
@@ -56,10 +56,9 @@ it('lists the documents and keeps the old keys while storage is full', async () 
 
 it('keeps the old keys if a write succeeds but cannot be read back', async () => {
   const { local } = stubBrowserStorage(FORMER);
-  await load(async () => {
-    const { Database } = await import('../../../protocol/Database.ts');
-    vi.spyOn(Database.prototype, 'update').mockResolvedValue();
-  });
+  const update = vi.spyOn(Database.prototype, 'update').mockResolvedValue();
+  onTestFinished(() => update.mockRestore());
+  await load();
   expect(Object.fromEntries(local)).toEqual(FORMER);
 });
 
