@@ -4,7 +4,6 @@ import type { Plugin } from 'vite';
 import { build, normalizePath } from 'vite';
 import { filesBelow } from './filesBelow.ts';
 import { schemaPlugin } from './reference/schemaPlugin.ts';
-import { spreadSourcesPlugin } from './spreadPlugin.ts';
 
 const SOURCE = normalizePath(join(import.meta.dirname, '..'));
 const ENTRY = 'virtual:engine-modules';
@@ -66,7 +65,7 @@ async function bundle(files: ReadonlySet<string>): Promise<ReadonlyMap<string, s
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    plugins: [entry, schemaPlugin(), spreadSourcesPlugin()],
+    plugins: [entry, schemaPlugin()],
     build: {
       ssr: true,
       target: 'node20',

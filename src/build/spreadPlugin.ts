@@ -53,21 +53,6 @@ function collect(node: object, out: Insertion[]): void {
   }
 }
 
-/** Every line keeps its number, so source maps stay valid. */
-function withFastSpreads(code: string, program: object): { code: string; map: null } | undefined {
-  const insertions: Insertion[] = [];
-  collect(program, insertions);
-  if (insertions.length === 0) return undefined;
-  insertions.sort(([x], [y]) => x - y);
-  let out = `const ${EMPTY} = {}; `;
-  let last = 0;
-  for (const [at, text] of insertions) {
-    out += code.slice(last, at) + text;
-    last = at;
-  }
-  return { code: out + code.slice(last), map: null };
-}
-
 /**
  * Rewrites object spreads so that they are fast in Node 20. Its V8 (11.3) calls into the runtime
  * for each field that follows a spread once a site has seen objects of several shapes, and gives
@@ -78,21 +63,17 @@ export function spreadPlugin(): Plugin {
   return {
     name: 'spread',
     renderChunk(code) {
-      return withFastSpreads(code, this.parse(code));
-    },
-  };
-}
-
-/** Does the same to each source file, which spares parsing the files that have no such spread. */
-export function spreadSourcesPlugin(): Plugin {
-  return {
-    name: 'spread-sources',
-    enforce: 'pre',
-    transform: {
-      filter: { id: /\.ts$/, code: /\{\s*\.\.\./ },
-      handler(code) {
-        return withFastSpreads(code, this.parse(code, { lang: 'ts' }));
-      },
+      const insertions: Insertion[] = [];
+      collect(this.parse(code), insertions);
+      if (insertions.length === 0) return undefined;
+      insertions.sort(([x], [y]) => x - y);
+      let out = `const ${EMPTY} = {};\n`;
+      let last = 0;
+      for (const [at, text] of insertions) {
+        out += code.slice(last, at) + text;
+        last = at;
+      }
+      return { code: out + code.slice(last), map: null };
     },
   };
 }
