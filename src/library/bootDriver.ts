@@ -1,6 +1,6 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClusterConfig } from '../engine/api/ClusterConfig.ts';
 import { forgetKinds } from '../kubectl/resources/customKinds.ts';
 import type { Origin } from '../worker/run/Run.ts';
 import { Run } from '../worker/run/Run.ts';
@@ -8,27 +8,22 @@ import { decodeSnapshot } from '../worker/run/snapshot.ts';
 import type { ClusterOptions } from './api.ts';
 import { clusterConfig, isDescribed } from './clusterConfig.ts';
 import { Driver } from './Driver.ts';
+import { earlierBoot, keepBoot } from './earlierBoots.ts';
 
-/** The state after the last boot. Tests create the same cluster many times, and loading is faster. */
-let lastBoot: { readonly key: string; readonly origin: Origin } | undefined;
-
-/** Returns the state after an equal boot: the last one, or the one that the build has stored. */
-function earlierBoot(key: string): Origin | undefined {
-  if (lastBoot?.key === key) return lastBoot.origin;
-  const stored = join(import.meta.dirname, `booted-${key}.snapshot`);
-  return existsSync(stored) ? decodeSnapshot(readFileSync(stored)) : undefined;
+/** Returns the state after the boot, if the build has stored it. */
+function storedBoot(options: ClusterOptions, config: ClusterConfig): Origin | undefined {
+  if (options.scenario !== undefined || isDescribed(options.nodes)) return undefined;
+  const size = `${config.controlPlanes.length}-${config.workers.length}`;
+  const file = join(import.meta.dirname, `booted-${config.seed}-${size}.snapshot`);
+  return existsSync(file) ? decodeSnapshot(readFileSync(file)) : undefined;
 }
 
 /** Boots a cluster. Without options it is the cluster that the page opens. */
 export function bootDriver(options: ClusterOptions): Driver {
   const config = clusterConfig(options);
-  const workers = isDescribed(options.nodes)
-    ? createHash('sha256').update(JSON.stringify(config.workers)).digest('hex')
-    : config.workers.length;
-  const size = `${config.controlPlanes.length}-${workers}`;
-  const key = `${config.seed}-${options.scenario ?? size}`;
-  const run = new Run(config, earlierBoot(key));
-  lastBoot = { key, origin: { cluster: run.cluster.save(), commands: [] } };
+  const earlier = earlierBoot(config);
+  const run = new Run(config, earlier ?? storedBoot(options, config));
+  if (!earlier) keepBoot(run.cluster);
   forgetKinds();
   return new Driver(run);
 }

@@ -8,8 +8,7 @@ import type { Finding } from '../protocol/problems.ts';
 import { runLine } from '../terminal/runLine.ts';
 import { QUESTIONS } from '../worker/questions.ts';
 import { Refusal } from '../worker/run/Refusal.ts';
-import { Run } from '../worker/run/Run.ts';
-import { decodeSnapshot } from '../worker/run/snapshot.ts';
+import { restoredRun } from '../worker/run/restoredRun.ts';
 import type * as api from './api.ts';
 import { openWatch, sendRequest } from './apiCalls.ts';
 import { bootDriver } from './bootDriver.ts';
@@ -57,15 +56,6 @@ export function applyResult({
   warnings,
 }: AppliedObject): api.ApplyResult {
   return { key, verb, status: code, message, line: problems[0]?.line ?? line, warnings };
-}
-
-function restoredRun(bytes: Uint8Array): Run {
-  try {
-    const snapshot = decodeSnapshot(bytes);
-    return new Run(snapshot.config, snapshot);
-  } catch (error) {
-    throw new Refusal('BadSnapshot', (error as Error).message);
-  }
 }
 
 function clusterOf(driver: Driver): api.Cluster {

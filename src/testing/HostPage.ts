@@ -2,8 +2,8 @@ import type { Frame, Reply, ToPage, ToWorker } from '../protocol/messages.ts';
 import type { Order, Results } from '../protocol/orders.ts';
 import type { Answers } from '../protocol/questions.ts';
 import { scenarioConfig } from '../scenarios/scenarios.ts';
-import { Host } from '../worker/Host.ts';
-import { QUESTIONS } from '../worker/questions.ts';
+import type { Host } from '../worker/Host.ts';
+import { testHost } from './testHost.ts';
 
 /** A Pod for tests, and where Pods are created. */
 export const POD = {
@@ -24,10 +24,9 @@ export class HostPage {
   #id = 0;
 
   constructor(scenario = 'default', paused = true) {
-    this.host = new Host(
+    this.host = testHost(
       (m) => this.messages.push(structuredClone(m)),
       () => (this.#ms += this.lookMs),
-      QUESTIONS,
     );
     const config = scenarioConfig(scenario, 5);
     this.order({ ask: 'start', config, paused, pace: 1 });

@@ -12,9 +12,9 @@ import type { Order, SendOrder } from '../protocol/orders.ts';
 import { startConfig } from '../lessons/startConfig.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
-import { Host } from '../worker/Host.ts';
-import { QUESTIONS } from '../worker/questions.ts';
 import { Run } from '../worker/run/Run.ts';
+import { bootedRun } from './booted.ts';
+import { testHost } from './testHost.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 
@@ -22,9 +22,6 @@ const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 const WAIT_MAX_US = 120e6;
 
 const HIDDEN = { hidden: 1 };
-
-/** For each scenario and seed, returns a copy of its cluster just after the boot. */
-const BOOTED = new Map<string, () => Run>();
 
 function copier({ cluster, commands }: Run): () => Run {
   const origin = { cluster: cluster.save(), commands };
@@ -37,14 +34,13 @@ export class LessonWorld implements LessonPort {
   /** The receivers of the passive requests and watches, by id. */
   readonly #receivers = new Map<number, (m: ToPage) => void>();
   #ms = 0;
-  readonly #host = new Host(
+  readonly #host = testHost(
     (m) => {
       const receiver = 'id' in m && this.#receivers.get(m.id);
       if (receiver) queueMicrotask(() => receiver(m));
       else this.#inbox.push(m);
     },
     () => this.#ms++,
-    QUESTIONS,
   );
   #id = 0;
   /** When the last step or check began, µs. */
@@ -119,10 +115,7 @@ export class LessonWorld implements LessonPort {
 
   /** Replaces the cluster by one that has just booted. */
   boot(start: Parameters<typeof startConfig>[0]): void {
-    const { cluster, seed, nodes } = start;
-    const key = JSON.stringify([cluster, seed, nodes]);
-    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(start))));
-    this.resume(BOOTED.get(key)!());
+    this.resume(bootedRun(startConfig(start)));
   }
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */

@@ -8,8 +8,9 @@ import type { SchedulingAnswer, SchedulingQuestion } from '../protocol/schedulin
 import { runLine } from '../terminal/runLine.ts';
 import { Shell } from '../terminal/Shell.ts';
 import { QUESTIONS } from '../worker/questions.ts';
-import { Run } from '../worker/run/Run.ts';
+import type { Run } from '../worker/run/Run.ts';
 import { schedulerOf } from '../worker/simulated/schedulerOf.ts';
+import { bootedRun } from './booted.ts';
 import { pass } from './failover.ts';
 
 /** Returns the spec of a Pod with one container. */
@@ -43,7 +44,7 @@ export class SchedulingLab {
   /** `workers` is their number, or how each differs from the usual one. */
   constructor(seed = 1, workers: number | readonly Partial<MachineConfig>[] = 3) {
     const own = typeof workers === 'number' ? Array.from({ length: workers }, () => ({})) : workers;
-    this.run = new Run({
+    this.run = bootedRun({
       seed,
       controlPlanes: [controlPlaneMachine(0)],
       workers: own.map((changes, i) => ({ ...workerMachine(i), ...changes })),

@@ -1,6 +1,7 @@
-import { Cluster } from '../engine/Cluster.ts';
+import type { Cluster } from '../engine/Cluster.ts';
 import type { RuntimeContainer } from '../engine/runtime/RuntimePod.ts';
 import { SECOND } from '../engine/sim/time.ts';
+import { bootedCluster } from './booted.ts';
 import { post } from './networkWorld.ts';
 
 const NAMESPACE = '/api/v1/namespaces/default';
@@ -23,8 +24,7 @@ export class StopLab {
   #pods = 0;
 
   constructor(seed = 1) {
-    this.cluster = new Cluster({ seed, controlPlanes: 1, workers: 1, addons: true });
-    this.cluster.boot();
+    this.cluster = bootedCluster({ seed, controlPlanes: 1, workers: 1, addons: true });
   }
 
   /** The worker's runtime. */

@@ -1,12 +1,13 @@
 import type { Fault } from '../engine/api/ClusterCommand.ts';
 import { controlPlaneMachine, workerMachine } from '../engine/api/machines.ts';
 import type { TraceRow } from '../engine/sim/Trace.ts';
-import { Run } from '../worker/run/Run.ts';
+import type { Run } from '../worker/run/Run.ts';
+import { bootedRun } from './booted.ts';
 
 /** Returns a run with some control-plane machines and one worker. */
 export function runOf(seed: number, members: number): Run {
   const controlPlanes = Array.from({ length: members }, (_, i) => controlPlaneMachine(i));
-  return new Run({ seed, controlPlanes, workers: [workerMachine(0)], addons: false });
+  return bootedRun({ seed, controlPlanes, workers: [workerMachine(0)], addons: false });
 }
 
 /** Lets some seconds pass, and calls `each` after every step. */

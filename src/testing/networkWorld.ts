@@ -1,6 +1,7 @@
 import { kindOfObject } from '../engine/api/kinds.ts';
 import { parseAllDocuments } from 'yaml';
-import { Cluster } from '../engine/Cluster.ts';
+import type { Cluster } from '../engine/Cluster.ts';
+import { bootedCluster } from './booted.ts';
 
 /** Creates an object. */
 export function post(c: Cluster, path: string, body: object): void {
@@ -27,7 +28,5 @@ export function postAll(c: Cluster, yaml: string): void {
 
 /** A cluster of one control-plane machine and three workers, with kube-proxy and CoreDNS. */
 export function networked(seed: number): Cluster {
-  const c = new Cluster({ seed, controlPlanes: 1, workers: 3, addons: true });
-  c.boot();
-  return c;
+  return bootedCluster({ seed, controlPlanes: 1, workers: 3, addons: true });
 }

@@ -23,9 +23,10 @@ import type { Profiles } from './run/profiles.ts';
 import { profileOrder, switchProfile } from './run/profiles.ts';
 import type { QUESTIONS } from './questions.ts';
 import { errorText, Refusal } from './run/Refusal.ts';
+import { restoredRun } from './run/restoredRun.ts';
 import { Run } from './run/Run.ts';
 import { decodeSnapshot } from './run/snapshot.ts';
-import { TrialOrigins } from './run/TrialOrigins.ts';
+import { type KnownBoots, TrialOrigins } from './run/TrialOrigins.ts';
 import { SurvivedFaults } from './SurvivedFaults.ts';
 import { openingProgress } from './run/openingProgress.ts';
 
@@ -49,6 +50,8 @@ const REHEARSED_US = 60e6;
  * a pause takes effect at once, responds to the page, and sends it frames of changes.
  */
 export class Host {
+  /** Spares tests their boots. A replay still boots, so that it is compared with a restored run. */
+  boots: KnownBoots | undefined;
   readonly #post: (m: ToPage) => void;
   readonly #clock: () => number;
   readonly #pacer = new Pacer();
@@ -84,6 +87,7 @@ export class Host {
     this.#hidden = new HiddenHosts(post, (respond) => {
       const host = new Host(respond, clock, this.#questions);
       host.#trials = origins;
+      host.boots = this.boots;
       return host;
     });
   }
@@ -353,7 +357,9 @@ export class Host {
   #start(id: number, o: Extract<Order, { ask: 'start' }>): unknown {
     const config = o.input?.config ?? o.config;
     checkRoom(config, this.#profiles.aside);
-    const run = new Run(config, o.booted && decodeSnapshot(o.booted), openingProgress(this.#post));
+    const known = o.input ? undefined : this.boots?.(config);
+    const origin = o.booted ? decodeSnapshot(o.booted) : known;
+    const run = new Run(config, origin, openingProgress(this.#post));
     run.cluster.sim.trace.level = 'all';
     this.#running = o.paused !== true && !o.input;
     if (o.pace !== undefined) this.#pacer.pace = o.pace;
@@ -369,7 +375,7 @@ export class Host {
   #startTrial(order: TrialOrder): void {
     this.#trials ??= new TrialOrigins();
     this.#running = false;
-    this.#begin(this.#trials.start(order));
+    this.#begin(this.#trials.start(order, this.boots));
   }
 
   #profile(run: Run, o: ProfileOrder): unknown {
@@ -380,13 +386,7 @@ export class Host {
   }
 
   #restore(bytes: Uint8Array): undefined {
-    let run;
-    try {
-      const snapshot = decodeSnapshot(bytes);
-      run = new Run(snapshot.config, snapshot);
-    } catch (error) {
-      throw new Refusal('BadSnapshot', error instanceof Error ? error.message : String(error));
-    }
+    const run = restoredRun(bytes);
     this.#running = false;
     this.#begin(run);
     return undefined;

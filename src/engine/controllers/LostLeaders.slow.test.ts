@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { bootedCluster } from '../../testing/booted.ts';
 import type { Deployment } from '../api/apps/deployment/fields.ts';
 import type { ReplicaSet } from '../api/apps/replicaset/fields.ts';
 import type { Job } from '../api/batch/job/fields.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
-import { Cluster } from '../Cluster.ts';
+import type { Cluster } from '../Cluster.ts';
 import type { Actor } from '../sim/Actor.ts';
 import { MINUTE, SECOND } from '../sim/time.ts';
 
@@ -17,9 +18,7 @@ const SOON = ['not-ready', 'unreachable'].map((k) => ({
 }));
 
 function booted(seed: number): Cluster {
-  const c = new Cluster({ seed, controlPlanes: 3, workers: 2 });
-  c.boot();
-  return c;
+  return bootedCluster({ seed, controlPlanes: 3, workers: 2 });
 }
 
 function get(c: Cluster, path: string): unknown {

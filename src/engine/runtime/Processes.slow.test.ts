@@ -1,15 +1,15 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { bootedCluster } from '../../testing/booted.ts';
 import type { Pod } from '../api/core/pod/fields.ts';
 import type { ApiRequest, SessionInput, SessionOutput } from '../api/Request.ts';
-import { Cluster } from '../Cluster.ts';
+import type { Cluster } from '../Cluster.ts';
 import { SECOND } from '../sim/time.ts';
 
 const BASE = '/api/v1/namespaces/default';
 let c: Cluster;
 
 beforeEach(() => {
-  c = new Cluster({ seed: 1, controlPlanes: 1, workers: 1, addons: true });
-  c.boot();
+  c = bootedCluster({ seed: 1, controlPlanes: 1, workers: 1, addons: true });
 });
 
 const ask = (method: ApiRequest['method'], path: string, more: Partial<ApiRequest> = {}) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { bootedRun } from '../../testing/booted.ts';
 import { TerminalLab } from '../../testing/TerminalLab.ts';
-import { Run } from '../../worker/run/Run.ts';
 import { NEVER_STRICT } from '../api/strictFrom.ts';
 
 const env = ['POSTGRES_PASSWORD', 'MARIADB_ROOT_PASSWORD'].map((name) => ({ name, value: 'x' }));
@@ -31,7 +31,7 @@ const CORRECTED = {
 function labUntil(strictFrom: (now: number) => number): TerminalLab {
   const lab = new TerminalLab();
   const { config, sim } = lab.driver.run.cluster;
-  lab.driver.replace(new Run({ ...config, strictFrom: strictFrom(sim.now) }));
+  lab.driver.replace(bootedRun({ ...config, strictFrom: strictFrom(sim.now) }));
   return lab;
 }
 

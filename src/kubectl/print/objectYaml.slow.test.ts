@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { Cluster } from '../../engine/Cluster.ts';
+import type { Cluster } from '../../engine/Cluster.ts';
 import { applyText } from '../apply/applyText.ts';
 import { LAST_APPLIED } from '../../engine/api/meta/lastApplied.ts';
 import type { Transport } from '../client/Transport.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { manifestYaml, objectYaml } from './objectYaml.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
+import { bootedCluster } from '../../testing/booted.ts';
 
 /** Texts that YAML 1.1 reads as something else where they have no quotes. */
 const ODD = ['no', 'on', 'y', 'Yes', '~', '1_000', '0o7', '0x1F', '1:30', '1e3', '.5', '2026-01-02']
@@ -75,8 +76,7 @@ function lasting(o: KubeObject | undefined): unknown {
 
 describe('an object opened in the editor', () => {
   it('is taken by Apply and changes nothing, whatever its kind', async () => {
-    const cluster = new Cluster({ seed: 1, controlPlanes: 1, workers: 1, addons: true });
-    cluster.boot();
+    const cluster = bootedCluster({ seed: 1, controlPlanes: 1, workers: 1, addons: true });
     const transport = transportTo(cluster);
     const objects = new Map<string, KubeObject>();
     cluster.etcds[0]!.etcd.state.kvs.range('/registry/', '/registry0', ({ value }) => {

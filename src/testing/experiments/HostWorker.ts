@@ -1,15 +1,13 @@
 import type { TrialWorker } from '../../lessons/experiment/TrialPort.ts';
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
-import { Host } from '../../worker/Host.ts';
-import { QUESTIONS } from '../../worker/questions.ts';
+import { testHost } from '../testHost.ts';
 
 /** The worker of experiments in Node. As in a browser, each message is a copy and arrives in a task of its own. */
 export class HostWorker implements TrialWorker {
   hasEnded = false;
-  readonly #host = new Host(
+  readonly #host = testHost(
     (message) => this.send(message),
     () => performance.now(),
-    QUESTIONS,
   );
   #receive: (message: ToPage) => void = () => undefined;
   #isWorking = false;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterCommand } from '../../engine/api/ClusterCommand.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import { bootedRun } from '../../testing/booted.ts';
 import { Host } from '../Host.ts';
 import { QUESTIONS } from '../questions.ts';
 import { Run } from '../run/Run.ts';
@@ -110,10 +111,10 @@ function opened({ clusters, last }: Kept): Run {
 
 describe('clusters that are kept', () => {
   it('do not get the paused clock of a lecture that opens while they are written', async () => {
-    const own = new Run(scenarioConfig('small', 3));
+    const own = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(own);
     await visitor.changeWhileWriting({
-      run: new Run(scenarioConfig('small', 4)),
+      run: bootedRun(scenarioConfig('small', 4)),
       profiles: { open: 'lecture', aside: new Map([['lab', own]]) },
       running: false,
       pace: 10,
@@ -123,7 +124,7 @@ describe('clusters that are kept', () => {
   });
 
   it('[WO20] come back at the exact moment, with commands given since, and go on alike', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     go(run, 5);
     await visitor.keep();
@@ -141,7 +142,7 @@ describe('clusters that are kept', () => {
   });
 
   it('come back in the present after the replay of an engine that took more steps', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     run.repeat([], { at: run.stamp().at + 2e6, step: 1e6, seq: 1e6 }, true);
     await visitor.keep();
@@ -157,7 +158,7 @@ describe('clusters that are kept', () => {
       run.command({ do: 'traffic', from: { at: 'outside' }, command: ['curl', '10.0.0.21'] });
       go(run, 0.5);
     };
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     await visitor.keep();
     send(run);
@@ -170,7 +171,7 @@ describe('clusters that are kept', () => {
   });
 
   it('[WO20] take a command only when the replay has reached their moment', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     await visitor.keep();
     go(run, 20);
@@ -204,7 +205,7 @@ describe('clusters that are kept', () => {
   });
 
   it('[WO20] keep their branches and a place in the past', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     const begin = run.cluster.sim.now;
     run.command(POD);
@@ -228,7 +229,7 @@ describe('clusters that are kept', () => {
   });
 
   it('[WO20] of another engine come back at their newest keyframe', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     run.command(POD);
     go(run, 30);
@@ -240,7 +241,7 @@ describe('clusters that are kept', () => {
   });
 
   it('[WO20] are not reported as kept when the browser refuses', async () => {
-    const run = new Run(scenarioConfig('small', 3));
+    const run = bootedRun(scenarioConfig('small', 3));
     const visitor = new Visitor(run);
     visitor.store.fails = true;
     expect(await visitor.keep()).toBe(false);

@@ -1,7 +1,9 @@
+import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
 import { Prng } from '../../engine/sim/Prng.ts';
 import type { TrialOrder } from '../../protocol/orders.ts';
 import type { Position } from '../../protocol/Position.ts';
 import { Refusal } from './Refusal.ts';
+import type { Origin } from './Run.ts';
 import { Run } from './Run.ts';
 import type { Snapshot } from './snapshot.ts';
 import { decodeSnapshot } from './snapshot.ts';
@@ -9,11 +11,15 @@ import { decodeSnapshot } from './snapshot.ts';
 /** Enough for every value of a control that changes the nodes. */
 const ORIGINS_MAX = 6;
 
-function originOf(order: Exclude<TrialOrder, { past: unknown }>): Snapshot {
+/** Returns the state after a cluster's boot, if it is known. */
+export type KnownBoots = (config: ClusterConfig) => Origin | undefined;
+
+function originOf(order: Exclude<TrialOrder, { past: unknown }>, boots?: KnownBoots): Snapshot {
   if ('snapshot' in order) return decodeSnapshot(order.snapshot);
   const { config, booted } = order;
   if (booted) return { ...decodeSnapshot(booted), config };
-  return { config, commands: [], cluster: new Run(config).cluster.save() };
+  const cluster = boots?.(config)?.cluster ?? new Run(config).cluster.save();
+  return { config, commands: [], cluster };
 }
 
 /** The clusters from which the runs of an experiment start. Each is booted or decoded only once. */
@@ -27,10 +33,10 @@ export class TrialOrigins {
     this.#open = open;
   }
 
-  start(order: TrialOrder): Run {
+  start(order: TrialOrder, boots?: KnownBoots): Run {
     if ('past' in order) return this.#copyPast(order.past);
     const key = 'snapshot' in order ? 'snapshot' : JSON.stringify(order.config);
-    const origin = this.#origins.get(key) ?? originOf(order);
+    const origin = this.#origins.get(key) ?? originOf(order, boots);
     this.#origins.delete(key);
     this.#origins.set(key, origin);
     if (this.#origins.size > ORIGINS_MAX) this.#origins.delete(this.#origins.keys().next().value!);

@@ -2,9 +2,9 @@ import { expect, it, vi } from 'vitest';
 import type { Fault } from '../../engine/api/ClusterCommand.ts';
 import { startConfig } from '../../lessons/startConfig.ts';
 import type { NodeRow } from '../../protocol/rows.ts';
+import { bootedRun } from '../../testing/booted.ts';
 import { LessonWorld } from '../../testing/LessonWorld.ts';
 import { Observer } from '../Observer.ts';
-import { Run } from '../run/Run.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -14,7 +14,7 @@ const POWER_OFF: Fault = { kind: 'stop', target, how: 'power' };
 /** Returns a cluster whose node has a Pod for each toleration, in seconds. Undefined tolerates for ever. */
 async function withPods(...tolerated: (number | undefined)[]) {
   const world = new LessonWorld();
-  const run = new Run(startConfig({ cluster: 'default', seed: 1 }));
+  const run = bootedRun(startConfig({ cluster: 'default', seed: 1 }));
   world.resume(run);
   for (const [i, tolerationSeconds] of tolerated.entries()) {
     const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];

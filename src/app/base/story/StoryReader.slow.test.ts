@@ -1,18 +1,18 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { TextKeys } from '../kit/translate.ts';
-import { Cluster } from '../../../engine/Cluster.ts';
+import type { Cluster } from '../../../engine/Cluster.ts';
 import type { Hop } from './Hop.ts';
 import { caption } from './caption.ts';
 import { StoryReader } from './StoryReader.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
+import { bootedCluster } from '../../../testing/booted.ts';
 
 const SECOND = 1_000_000;
 
 /** A living cluster whose chains are read as the page reads them. */
 function start(seed = 1) {
-  const cluster = new Cluster({ seed, controlPlanes: 3, workers: 3 });
+  const cluster = bootedCluster({ seed, controlPlanes: 3, workers: 3 });
   cluster.sim.trace.level = 'caused';
-  cluster.boot();
   return cluster;
 }
 

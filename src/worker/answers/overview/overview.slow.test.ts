@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { ListQuestion } from '../../../protocol/overview.ts';
 import { CELL, CELL_BYTES } from '../../../protocol/overview.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { bootedRun } from '../../../testing/booted.ts';
 import { Observer } from '../../Observer.ts';
-import { Run } from '../../run/Run.ts';
+import type { Run } from '../../run/Run.ts';
 import { sourceOf } from '../../simulated/sourceOf.ts';
 import { whyAnswer } from '../scheduling/why.ts';
 import { listPage } from './listPage.ts';
@@ -31,7 +32,7 @@ function advance({ cluster: { sim } }: Run, seconds: number): void {
 
 /** Returns a cluster with 12 Pods in three zones. With `indexed`, the index exists before the Pods. */
 function start(indexed = true): Run {
-  const run = new Run(scenarioConfig('lesson', 1));
+  const run = bootedRun(scenarioConfig('lesson', 1));
   if (indexed) overview(run.cluster, []);
   run.command({ do: 'request', method: 'POST', path: DEPLOYMENTS, body: deployment('nginx:1.27') });
   advance(run, 30);
@@ -107,7 +108,7 @@ describe('the overview of a cluster', () => {
   });
 
   it('sends the newest row of a chain, for which Story waits, when it omits others', () => {
-    const run = new Run(scenarioConfig('lesson', 1));
+    const run = bootedRun(scenarioConfig('lesson', 1));
     const observer = new Observer(run.cluster, true);
     run.command({
       do: 'request',

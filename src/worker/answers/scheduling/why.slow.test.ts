@@ -4,13 +4,14 @@ import type { WhyAnswer } from '../../../protocol/answers.ts';
 import type { Answers } from '../../../protocol/questions.ts';
 import { whyCsv, whyText } from '../../../app/views/inspector/why/exportWhy.ts';
 import { whyModel } from '../../../app/views/inspector/why/whyModel.ts';
+import { bootedRun } from '../../../testing/booted.ts';
 import { QUESTIONS } from '../../questions.ts';
-import { Run } from '../../run/Run.ts';
+import type { Run } from '../../run/Run.ts';
 
 const SECOND = 1e6;
 
 function runWith(...pods: readonly object[]): Run {
-  const run = new Run(scenarioConfig('', 1));
+  const run = bootedRun(scenarioConfig('', 1));
   for (const body of pods) {
     const path = '/api/v1/namespaces/default/pods';
     run.command({ do: 'request', method: 'POST', path, body });
@@ -76,7 +77,7 @@ describe('why', () => {
   });
 
   it('[SC8] a cordoned node or a taint: the command that lifts it, and not its toleration', () => {
-    const run = new Run(scenarioConfig('', 1));
+    const run = bootedRun(scenarioConfig('', 1));
     const patch = (node: string, spec: object): void => {
       const headers = { 'content-type': 'application/merge-patch+json' };
       const path = `/api/v1/nodes/${node}`;
