@@ -78,7 +78,7 @@ class Ring {
 
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
     const i = this.written & (this.#n - 1);
-    if (this.#small.length === 0) this.#allocate();
+    if (this.#small.length <= i * 2) this.#grow(i);
     const f = this.#numbers;
     const u = this.#small;
     let k = i * 6;
@@ -99,10 +99,15 @@ class Ring {
     if (this.written - this.#oldest > this.#n) this.#oldest = this.written - this.#n;
   }
 
-  /** Takes megabytes, which a cluster without commands or without a trace never needs. */
-  #allocate(): void {
-    this.#numbers = new Float64Array(this.#n * 6);
-    this.#small = new Uint32Array(this.#n * 2);
+  /** Makes room for a row. A full ring takes megabytes, which a short-lived copy of a cluster never needs. */
+  #grow(index: number): void {
+    const rows = Math.min(this.#n, Math.max(1024, 4 * index));
+    const numbers = new Float64Array(rows * 6);
+    const small = new Uint32Array(rows * 2);
+    numbers.set(this.#numbers);
+    small.set(this.#small);
+    this.#numbers = numbers;
+    this.#small = small;
   }
 
   /** Rewinds to a row count. Rows that were overwritten or never stored stay lost. */
