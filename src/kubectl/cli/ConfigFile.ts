@@ -74,9 +74,14 @@ export function profileConfig({
   });
 }
 
+/** Each command reads its kubeconfig, which seldom changes. */
+let last: { readonly key: string; readonly parsed: ReturnType<typeof parseKubeconfig> } | undefined;
+
 /** Returns the content of a kubeconfig, or why it cannot be read. */
 export function readConfig(path: string, text: string): ConfigFile | string {
-  const parsed = parseKubeconfig(path, text);
+  const key = `${path}\0${text}`;
+  if (last?.key !== key) last = { key, parsed: parseKubeconfig(path, text) };
+  const { parsed } = last;
   if ('error' in parsed) return parsed.error;
   const list = (s: Section): Map<string, Json> =>
     new Map(listAt(parsed.value, `${s}s`).map((e) => [textAt(e, 'name'), mapAt(e, s)]));
