@@ -3,18 +3,18 @@ import { createShell, withTimeout } from '../library/createShell.ts';
 import type { ImageOrigin } from '../protocol/imageOrigin.ts';
 import type { Finding } from '../protocol/problems.ts';
 import { QUESTIONS } from '../worker/questions.ts';
-import { Run } from '../worker/run/Run.ts';
-import { decodeSnapshot } from '../worker/run/snapshot.ts';
+import { restoredRun } from '../worker/run/restoredRun.ts';
+import { bootedRun } from './booted.ts';
 
 /** A cluster with three workers and a terminal, for tests that build images and deploy them as `hello`. */
 export class ImageLab {
   readonly driver = bootDriver({ controlPlanes: 1, nodes: 3 });
-  readonly #booted = QUESTIONS.snapshot(this.driver.run);
+  readonly #config = this.driver.run.cluster.config;
   #shell = createShell(this.driver);
 
-  restore(bytes = this.#booted): void {
-    const snapshot = decodeSnapshot(bytes);
-    this.driver.replace(new Run(snapshot.config, snapshot));
+  /** Continues from a snapshot, or else from the boot. */
+  restore(bytes?: Uint8Array): void {
+    this.driver.replace(bytes ? restoredRun(bytes) : bootedRun(this.#config));
     this.#shell = createShell(this.driver);
   }
 

@@ -23,11 +23,6 @@ const WAIT_MAX_US = 120e6;
 
 const HIDDEN = { hidden: 1 };
 
-function copier({ cluster, commands }: Run): () => Run {
-  const origin = { cluster: cluster.save(), commands };
-  return () => new Run(cluster.config, origin);
-}
-
 /** Runs lessons in Node, on the worker's host. The clock is paused and moves only on request. */
 export class LessonWorld implements LessonPort {
   readonly #inbox: ToPage[] = [];
@@ -53,6 +48,11 @@ export class LessonWorld implements LessonPort {
     write: (name, text) => void this.#home.set(name, text),
     remove: (name) => void this.#home.delete(name),
   };
+
+  /** The open run, which `resume` can return to. */
+  get present(): Run {
+    return this.#host.present!.run;
+  }
 
   /** Virtual time, µs. */
   get now(): number {
@@ -126,14 +126,24 @@ export class LessonWorld implements LessonPort {
     return attempt;
   }
 
-  /** Returns a function that replaces the cluster by the present one, and continues an attempt there. */
-  snapshot({ lesson, records }: Attempt): () => Attempt {
-    const copy = copier(this.#host.present!.run);
-    const kept = structuredClone(records);
+  /** Returns a function that brings back the present cluster, without its past, and the present files. */
+  save(): () => void {
+    const { cluster, commands } = this.present;
+    const { config } = cluster;
+    const origin = { cluster: cluster.save(), commands };
     const home = [...this.#home];
     return () => {
       this.#home = new Map(home);
-      this.resume(copy());
+      this.resume(new Run(config, origin));
+    };
+  }
+
+  /** Like `save`, but the function also continues an attempt. */
+  snapshot({ lesson, records }: Attempt): () => Attempt {
+    const restore = this.save();
+    const kept = structuredClone(records);
+    return () => {
+      restore();
       return new Attempt(lesson, this, structuredClone(kept));
     };
   }
@@ -174,7 +184,7 @@ export class LessonWorld implements LessonPort {
 
   /** Replaces the run by its record, as a reload of the page does. */
   reload(): void {
-    const record = this.#host.present!.run.record(() => true);
+    const record = this.present.record(() => true);
     const run = Run.from(record);
     run.goTo(record.moment, () => false);
     this.resume(run);

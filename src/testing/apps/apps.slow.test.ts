@@ -34,20 +34,22 @@ const setCartPassword = (password: string) =>
 
 const problems = async () => (await world.order({ ask: 'problems' })).map(({ id }) => id);
 
-beforeAll(() => {
+let restore: () => void;
+
+beforeAll(async () => {
   const lessons = BUILT_IN_COURSES.flatMap((course) => course.lessons);
   for (const project of ['shop', 'blog']) {
     const last = lessons.findLast((lesson) => lesson.project === project)!;
     setProjectFiles(world.files, project, referenceFiles(last, last.tasks.length));
   }
-});
-
-beforeEach(async () => {
   world.boot({ cluster: 'small', seed: 1 });
   await change(
     'minikube addons enable ingress && minikube addons enable metrics-server && kubectl apply -f shop/ -f blog/',
   );
+  restore = world.save();
 });
+
+beforeEach(() => restore());
 
 it('the shop shows its message on its color, and both stay data', async () => {
   expect(await curl(PAGE)).toMatch(/^200 .*teal.*<h1>Corner Books<.*Pod web-.*v6.14.1/s);

@@ -26,6 +26,7 @@ import type { LossRun } from '../../../protocol/failover.ts';
 import type { PodInside } from '../../../protocol/podInside.ts';
 import type { DiagramAction } from '../../views/application/still/ApplicationFacts.ts';
 
+type Run = LessonWorld['present'];
 type Slides = Record<string, readonly Slide[]>;
 
 const world = new LessonWorld();
@@ -35,14 +36,19 @@ vi.mock('../../base/session/session.ts', () => ({
 }));
 vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 
-/** Runs a lecture and returns the slides of each step by its id. */
-async function rehearse({ lecture }: LectureEntry, chapters = lecture.chapters): Promise<Slides> {
+/** Runs a lecture and returns the slides of each step by its id. `runs` gets the run of each chapter. */
+async function rehearse(
+  { lecture }: LectureEntry,
+  chapters = lecture.chapters,
+  runs: Run[] = [],
+): Promise<Slides> {
   const all: Slides = {};
   for (const chapter of chapters) {
     const config = chapterConfig(chapter);
     await world.order({ ask: 'start', config, paused: true });
     const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
     for (const [i, { id }] of chapter.steps.entries()) all[id] = steps[i]!;
+    runs.push(world.present);
   }
   return all;
 }
@@ -56,7 +62,7 @@ function entryOf(source: string): LectureEntry {
 const evidenceOf = ([slide]: readonly Slide[]): string =>
   slide!.evidence!.flatMap(({ rows }) => rows.map(({ text }) => text)).join('\n');
 
-/** Returns what Over time says on a slide of the chapter that was run last. */
+/** Returns what Over time says on a slide of the open chapter. */
 async function explanationAt({ at }: Slide, key: string) {
   await world.order({ ask: 'seek', at });
   let answer;
@@ -105,8 +111,9 @@ function itIsComplete(entry: LectureEntry, slides: () => Slides): void {
 describe('the lecture core-concepts', () => {
   const entry = useLectures.getState()[0]!;
   const outline = lectureOutline(entry.lecture);
+  const runs: Run[] = [];
   let slides: Slides;
-  beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
+  beforeAll(async () => void (slides = await rehearse(entry, undefined, runs)), 120_000);
   const beatsOf = (id: string): string[] =>
     slides[id]!.map(({ scene }) => scene!.beats[scene!.beat]!.caption);
 
@@ -205,7 +212,7 @@ describe('the lecture core-concepts', () => {
   }, 60_000);
 
   it('delays the restart after repeated probe failures', async () => {
-    await rehearse(entry, [entry.lecture.chapters[4]!]);
+    world.resume(runs[4]!);
     const { notes } = await explanationAt(slides['break-again']![0]!, 'Pod/default/app');
     expect(notes.map(({ says }) => says.en).join(' ')).toMatch(/liveness.*restart waits/);
   }, 60_000);
@@ -223,10 +230,11 @@ describe('the lecture core-concepts', () => {
 
 describe('the lecture running-apps', () => {
   const entry = useLectures.getState()[1]!;
+  const runs: Run[] = [];
   let slides: Slides;
-  beforeAll(async () => void (slides = await rehearse(entry)), 120_000);
+  beforeAll(async () => void (slides = await rehearse(entry, undefined, runs)), 120_000);
 
-  const openChapter = (index: number, from = entry) =>
+  const openChapter = (index: number, from: LectureEntry) =>
     rehearse(from, [from.lecture.chapters[index]!]);
   const goTo = (id: string) => world.order({ ask: 'seek', at: slides[id]!.at(-1)!.at });
   const beatOf = (id: string) => {
@@ -286,7 +294,7 @@ describe('the lecture running-apps', () => {
   });
 
   it('keeps three Pods ready through an update and a rollback, but none with Recreate', async () => {
-    await openChapter(0);
+    world.resume(runs[0]!);
     const claims = {
       app: { serving: '1.27 1.27 1.27', others: [], surge: 1, unavailable: 0 },
       surge: { serving: '1.27 1.27 1.27', others: ['1.28 waiting'] },
@@ -313,7 +321,7 @@ describe('the lecture running-apps', () => {
   }, 60_000);
 
   it('places Pods by taint and zone, and replaces the Pods of a lost zone', async () => {
-    await openChapter(1);
+    world.resume(runs[1]!);
     expect(beatOf('taint').params).toMatchObject({ out: 4, kind: 'taint' });
     const web = [1, 1, 2, 2].map((n) => `web worker-${n} Running`);
     expect(await placesAt('reserved')).toEqual(web);
@@ -358,7 +366,7 @@ describe('the lecture running-apps', () => {
   }, 60_000);
 
   it('binds a claim to one node, where its file outlives the Pod', async () => {
-    await openChapter(2);
+    world.resume(runs[2]!);
     expect(await objectsAt('claim', 'PersistentVolumeClaim')).toMatchObject([
       { status: { phase: 'Pending' } },
     ]);

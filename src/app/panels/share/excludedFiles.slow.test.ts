@@ -57,6 +57,8 @@ beforeAll(async () => {
 }, 60_000);
 beforeEach(async () => {
   await automation.restore(empty);
+  // To replay a command at a run's very first moment, the worker would have to boot a cluster.
+  await automation.advance(1);
   restoreFiles({ files: FIRST_FILES, active: 1, binaries: new Map() });
   restoreTerminalFiles({ sources: new Map(), formerNames: new Map() });
   // The session gets no frames here, so it learns the restored time from a response.

@@ -4,6 +4,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { storedBelow } from '../../../engine/operations/replay/findCounterparts.ts';
 import type { RunInput } from '../../../protocol/RunInput.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { bootedCluster } from '../../../testing/booted.ts';
 import { releasedSample } from '../../../testing/releasedSample.ts';
 import { TerminalLab } from '../../../testing/TerminalLab.ts';
 import { sweep } from '../../../testing/sweep.ts';
@@ -13,7 +14,7 @@ import { decodeSnapshot } from '../snapshot.ts';
 
 /** Replays like an engine that draws more random numbers and writes more. Returns the failed changes too. */
 function replay({ config, commands, until }: RunInput, extraDraws: number) {
-  const { cluster } = new Run(config);
+  const cluster = bootedCluster(config);
   if (extraDraws > 0) {
     const body = { metadata: { name: 'extra' } };
     cluster.command({ do: 'request', method: 'POST', path: '/api/v1/namespaces', body });
