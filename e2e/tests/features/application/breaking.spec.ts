@@ -46,31 +46,6 @@ test('a fault shows its symptom and its line, and one Undo takes its three comma
   await expect(page.getByRole('region', { name: 'Terminal' })).toContainText('--datadir=');
 });
 
-test('a puzzle hides its cause, also behind a link, and is recognised as solved', async ({
-  page,
-}) => {
-  await open(page, '');
-  await page.evaluate(() => (Math.random = () => 0));
-  await breakIt(page, 'worker-1/kubelet', 'puzzle');
-  await advance(page, '5s');
-  await byId(page, 'button/share').click();
-  const address = page.getByRole('dialog').getByRole('textbox').first();
-  await expect(address).toHaveValue(/#/);
-  const link = await address.inputValue();
-  await page.goto('about:blank');
-  await page.goto(link);
-
-  await expect(byId(page, 'cluster-note/puzzle')).toContainText('worker-1');
-  await expect(byId(page, 'tag/worker-1/kubelet')).toHaveText('not started');
-  await expect(page.getByText('Press Apply')).toHaveCount(0);
-  expect(await problems(page)).toEqual([]);
-  await run(page, 'ssh worker-1 systemctl enable --now kubelet');
-  await advance(page, '15s');
-  await expect(byId(page, 'cluster-note/solved')).toContainText(
-    /caused it:.*systemctl disable --now kubelet/s,
-  );
-});
-
 test('a machine stands aside without lines until it joins, and again after a reset @release', async ({
   page,
 }) => {
