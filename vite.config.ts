@@ -162,8 +162,12 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
     hookTimeout: 120_000,
     // All cores: Vitest keeps one for itself, which is half of a small machine.
     maxWorkers: '100%',
-    // The engine allocates quickly; a larger young generation is collected less often.
-    execArgv: ['--max-semi-space-size=64'],
+    execArgv: [
+      // The engine allocates quickly; a larger young generation is collected less often.
+      '--max-semi-space-size=64',
+      // With every core in use, inlining costs the compiler more time than it saves the tests.
+      '--no-turbo-inlining',
+    ],
   },
 });
 
