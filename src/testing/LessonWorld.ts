@@ -13,9 +13,9 @@ import type { Order, SendOrder } from '../protocol/orders.ts';
 import { startConfig } from '../lessons/startConfig.ts';
 import { withAddons } from '../scenarios/templates.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
-import { Host } from '../worker/Host.ts';
-import { QUESTIONS } from '../worker/questions.ts';
 import { Run } from '../worker/run/Run.ts';
+import { bootedRun } from './booted.ts';
+import { testHost } from './testHost.ts';
 
 const TEMPLATES = join(import.meta.dirname, '../scenarios/templates');
 
@@ -24,28 +24,19 @@ const WAIT_MAX_US = 120e6;
 
 const HIDDEN = { hidden: 1 };
 
-/** For each scenario and seed, returns a copy of its cluster just after the boot. */
-const BOOTED = new Map<string, () => Run>();
-
-function copier({ cluster, commands }: Run): () => Run {
-  const origin = { cluster: cluster.save(), commands };
-  return () => new Run(cluster.config, origin);
-}
-
 /** Runs lessons in Node, on the worker's host. The clock is paused and moves only on request. */
 export class LessonWorld implements LessonPort {
   readonly #inbox: ToPage[] = [];
   /** The receivers of the passive requests and watches, by id. */
   readonly #receivers = new Map<number, (m: ToPage) => void>();
   #ms = 0;
-  readonly #host = new Host(
+  readonly #host = testHost(
     (m) => {
       const receiver = 'id' in m && this.#receivers.get(m.id);
       if (receiver) queueMicrotask(() => receiver(m));
       else this.#inbox.push(m);
     },
     () => this.#ms++,
-    QUESTIONS,
   );
   /** Lower ids are those of the page's session. */
   #id = 1e9;
@@ -59,6 +50,11 @@ export class LessonWorld implements LessonPort {
     write: (name, text) => void this.#home.set(name, text),
     remove: (name) => void this.#home.delete(name),
   };
+
+  /** The open run, which `resume` can return to. */
+  get present(): Run {
+    return this.#host.present!.run;
+  }
 
   /** Virtual time, µs. */
   get now(): number {
@@ -125,10 +121,7 @@ export class LessonWorld implements LessonPort {
 
   /** Replaces the cluster by one that has just booted. */
   boot(start: Parameters<typeof startConfig>[0]): void {
-    const { cluster, seed, nodes } = start;
-    const key = JSON.stringify([cluster, seed, nodes]);
-    if (!BOOTED.has(key)) BOOTED.set(key, copier(new Run(startConfig(start))));
-    this.resume(BOOTED.get(key)!());
+    this.resume(bootedRun(startConfig(start)));
   }
 
   /** Starts a lesson's cluster and brings it to the beginning of a task. */
@@ -139,14 +132,24 @@ export class LessonWorld implements LessonPort {
     return attempt;
   }
 
-  /** Returns a function that replaces the cluster by the present one, and continues an attempt there. */
-  snapshot({ lesson, records }: Attempt): () => Attempt {
-    const copy = copier(this.#host.present!.run);
-    const kept = structuredClone(records);
+  /** Returns a function that brings back the present cluster, without its past, and the present files. */
+  save(): () => void {
+    const { cluster, commands } = this.present;
+    const { config } = cluster;
+    const origin = { cluster: cluster.save(), commands };
     const home = [...this.#home];
     return () => {
       this.#home = new Map(home);
-      this.resume(copy());
+      this.resume(new Run(config, origin));
+    };
+  }
+
+  /** Like `save`, but the function also continues an attempt. */
+  snapshot({ lesson, records }: Attempt): () => Attempt {
+    const restore = this.save();
+    const kept = structuredClone(records);
+    return () => {
+      restore();
       return new Attempt(lesson, this, structuredClone(kept));
     };
   }
@@ -187,7 +190,7 @@ export class LessonWorld implements LessonPort {
 
   /** Replaces the run by its record, as a reload of the page does. */
   reload(): void {
-    const record = this.#host.present!.run.record(() => true);
+    const record = this.present.record(() => true);
     const run = Run.from(record);
     run.goTo(record.moment, () => false);
     this.resume(run);
