@@ -10,14 +10,8 @@ const SHOP = readFileSync(
   new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
   'utf8',
 );
-const STEPS = [
-  'minikube addons enable ingress',
-  'kubectl create deployment shop --image=nginx:1.27',
-  ...imageExamples().onlyLocal,
-  'kubectl exec deploy/shop -- touch /tmp/cart',
-].map((line) => `do=${encodeURIComponent(line)}`);
 
-test('the pictures of an application pass the audit, return the focus, and are saved', async ({
+test('the pictures of an application pass the audit, and return the focus', async ({
   page,
   terminal,
 }) => {
@@ -28,35 +22,26 @@ test('the pictures of an application pass the audit, return the focus, and are s
   const audit = async (selector: string) =>
     expect((await (await axeFor(page, selector)).analyze()).violations).toEqual([]);
   await page.goto(
-    `/?lang=en&seed=1&paused=1&view=application&show=storage&subject=Deployment/default/shop#${STEPS.join('&')}`,
+    '/?lang=en&seed=1&paused=1&view=application&show=storage&subject=Deployment/default/shop',
   );
   await page.waitForFunction(() => window.kubarium);
   await page.evaluate(() => window.kubarium.ready);
 
   await test.step('where the data lives', async () => {
+    await kubectl('create deployment shop --image=nginx:1.27');
+    await advance('20s');
+    await kubectl('exec deploy/shop -- touch /tmp/cart');
     const picture = page.getByRole('region', { name: 'Where the data lives' });
     await picture.getByRole('button', { name: 'the Pod is deleted' }).press('Enter');
     await expect(picture.getByRole('table')).toContainText(/would be lost.*cart/);
     await audit('.storage-view');
     await page.keyboard.press('Escape');
-  });
-
-  await test.step('where the image comes from', async () => {
-    const picture = page.getByRole('region', { name: 'Where the image comes from' });
-    await page.locator('[data-id="picture/image-not-found"]:visible').click();
-    await expect(picture.getByRole('list')).toContainText('The image is only here');
-    await audit('.origin');
-    const behavior = picture.getByRole('button', { name: 'App behavior' });
-    await behavior.press('Enter');
-    await expect(page.getByRole('dialog')).toContainText('team/hello:v1');
-    await page.keyboard.press('Escape');
-    await expect(behavior).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(picture).toBeHidden();
-    await kubectl('delete deployments --all');
+    await kubectl('delete deployment shop');
   });
 
   await test.step('a rollout under load', async () => {
+    await kubectl('minikube addons enable ingress');
+    await advance('1s');
     await apply(SHOP);
     await advance('60s');
     await byId('browser/address').fill('books.example.com/books/');
@@ -69,11 +54,24 @@ test('the pictures of an application pass the audit, return the focus, and are s
     const panel = page.getByRole('region', { name: 'Rollout of web' });
     await expect(panel).toContainText('at most 3 Pods');
     await audit('.application-body');
-    const download = page.waitForEvent('download');
-    await byId('button/picture').click();
-    expect((await download).suggestedFilename()).toMatch(/\.png$/);
     await byId('browser/load').click();
-    await kubectl('delete deployments --all -n bookshop');
+    await kubectl('delete namespace bookshop');
+  });
+
+  await test.step('where the image comes from', async () => {
+    for (const line of imageExamples().onlyLocal) await kubectl(`help >/dev/null; ${line}`);
+    const picture = page.getByRole('region', { name: 'Where the image comes from' });
+    await page.locator('[data-id="picture/image-not-found"]:visible').click();
+    await expect(picture.getByRole('list')).toContainText('The image is only here');
+    await audit('.origin');
+    const behavior = picture.getByRole('button', { name: 'App behavior' });
+    await behavior.press('Enter');
+    await expect(page.getByRole('dialog')).toContainText('team/hello:v1');
+    await page.keyboard.press('Escape');
+    await expect(behavior).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(picture).toBeHidden();
+    await kubectl('delete deployments --all');
   });
 
   await test.step('who can reach a Service', async () => {

@@ -1,5 +1,38 @@
 import { expect } from '@playwright/test';
+import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+
+test('a stuck rollout is the same in the page, on its slide and after going live', async ({
+  page,
+}) => {
+  const run = (line: string) =>
+    page.evaluate(async (command) => {
+      await window.kubarium.kubectl(command);
+      await window.kubarium.advance('20s');
+    }, line);
+  await page.goto('/?lang=en&seed=1&details=0&view=application&paused=1&scenario=small');
+  await page.evaluate(() => window.kubarium.ready);
+  await run('create deployment web --image=nginx:1.27 --replicas=4');
+  await run('expose deployment web --port=80');
+  await run('set image deployment/web nginx=nginx:1.277');
+  const panel = page.getByRole('region', { name: 'Rollout of web' });
+  await expect(panel.getByRole('table')).toContainText('stuck; Now: 5 Pods, 3 ready');
+  const pods = await panel.getByRole('rowheader').allTextContents();
+  expect(pods).toHaveLength(5);
+
+  const download = page.waitForEvent('download');
+  await page.locator('[data-id="button/picture"]').click();
+  expect((await download).suggestedFilename()).toMatch(/\.png$/);
+
+  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await page.getByRole('button', { name: /^Edit slide 1/ }).click();
+  await page.getByRole('button', { name: 'Present from here' }).click();
+  const slide = page.locator('[data-id="lecture"][aria-busy="false"]');
+  await expect(slide.getByRole('rowheader')).toHaveText(pods);
+  await expect(slide.getByRole('table')).toContainText('stuck; Now: 5 Pods, 3 ready');
+  await page.keyboard.press('l');
+  await expect(panel.getByRole('rowheader')).toHaveText(pods);
+});
 
 test('the embed scrolls in a low frame, asks its host for a higher one, and plays @release', async ({
   page,

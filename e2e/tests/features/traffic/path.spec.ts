@@ -65,7 +65,7 @@ test('Path, its rules and Network keep their layout and the focus, and pass the 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const mode of ['userspace', 'nftables', 'ipvs']) {
     await chooseMode(page, mode);
-    await expect(byId(page, `mode/${mode}`)).toHaveAccessibleDescription(/µs/);
+    await expect(page.getByRole('radio', { name: mode })).toHaveAccessibleDescription(/µs/);
   }
   await expect(byId(page, 'mode/equal')).toContainText('equally fast');
   expect(await byId(page, 'mode/nftables').boundingBox()).toEqual(lastMode);
