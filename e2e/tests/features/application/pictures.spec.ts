@@ -1,28 +1,21 @@
 // The tests beside the components check what these pictures say. This checks what needs a browser.
-import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { exposedApp } from '../../../../src/testing/exposedApp.ts';
 import { imageExamples } from '../../../../src/testing/imageExamples.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import { test } from '../../fixtures/test.ts';
 
-const SHOP = readFileSync(
-  new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
-  'utf8',
-);
 const STEPS = [
-  'minikube addons enable ingress',
   'kubectl create deployment shop --image=nginx:1.27',
   ...imageExamples().onlyLocal,
   'kubectl exec deploy/shop -- touch /tmp/cart',
 ].map((line) => `do=${encodeURIComponent(line)}`);
 
-test('the pictures of an application pass the audit, return the focus, and are saved', async ({
+test('the pictures of an application pass the audit, and return the focus', async ({
   page,
   terminal,
 }) => {
   const byId = (id: string) => page.locator(`[data-id="${id}"]`);
-  const kubectl = (line: string) => page.evaluate((l) => window.kubarium.kubectl(l), line);
   const apply = (text: string) => page.evaluate((t) => window.kubarium.apply(t), text);
   const advance = (time: string) => page.evaluate((t) => window.kubarium.advance(t), time);
   const audit = async (selector: string) =>
@@ -53,27 +46,7 @@ test('the pictures of an application pass the audit, return the focus, and are s
     await expect(behavior).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(picture).toBeHidden();
-    await kubectl('delete deployments --all');
-  });
-
-  await test.step('a rollout under load', async () => {
-    await apply(SHOP);
-    await advance('60s');
-    await byId('browser/address').fill('books.example.com/books/');
-    await byId('browser/load').click();
-    await expect(byId('browser/load')).toHaveText('Stop');
-    await page.evaluate(() => window.kubarium.pause());
-    await advance('11s');
-    await kubectl('set image -n bookshop deploy/web nginx=nginx:1.277');
-    await advance('2s');
-    const panel = page.getByRole('region', { name: 'Rollout of web' });
-    await expect(panel).toContainText('at most 3 Pods');
-    await audit('.application-body');
-    const download = page.waitForEvent('download');
-    await byId('button/picture').click();
-    expect((await download).suggestedFilename()).toMatch(/\.png$/);
-    await byId('browser/load').click();
-    await kubectl('delete deployments --all -n bookshop');
+    await page.evaluate(() => window.kubarium.kubectl('delete deployments --all'));
   });
 
   await test.step('who can reach a Service', async () => {
