@@ -24,8 +24,9 @@ export function unitTestProjects(
     .map((file) => `src/app/${file}`);
   const leftOut = { quick: ['**/*.slow.test.ts'], long: ['**/!(*.slow).test.ts'] }[mode] ?? [];
   const common: ViteUserConfig = {
-    // All projects get the same plugin, so that it builds only once.
-    plugins: [bundleEnginePlugin()],
+    // All projects get the same plugin, so that it builds only once. The bundle loads sooner but
+    // runs more slowly, which does not pay in the long tests.
+    plugins: mode === 'long' ? [] : [bundleEnginePlugin()],
     // React's development build takes a stack trace for each element.
     oxc: { jsx: { development: false } },
     test: { exclude: leftOut, env: { NODE_ENV: 'production' } },
