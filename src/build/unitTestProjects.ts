@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TestProjectInlineConfiguration, ViteUserConfig } from 'vitest/config';
 import { mergeConfig } from 'vitest/config';
-import { bundleEnginePlugin } from './bundleEnginePlugin.ts';
 import { filesBelow } from './filesBelow.ts';
 
 const PAGE = join(import.meta.dirname, '../app');
@@ -24,9 +23,6 @@ export function unitTestProjects(
     .map((file) => `src/app/${file}`);
   const leftOut = { quick: ['**/*.slow.test.ts'], long: ['**/!(*.slow).test.ts'] }[mode] ?? [];
   const common: ViteUserConfig = {
-    // All projects get the same plugin, so that it builds only once. The bundle loads sooner but
-    // runs more slowly, which does not pay in the long tests.
-    plugins: mode === 'long' ? [] : [bundleEnginePlugin()],
     // React's development build takes a stack trace for each element.
     oxc: { jsx: { development: false } },
     test: { exclude: leftOut, env: { NODE_ENV: 'production' } },

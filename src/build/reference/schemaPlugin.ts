@@ -65,14 +65,11 @@ const MODULES: Readonly<Record<string, () => unknown>> = {
 export function schemaPlugin(): Plugin {
   return {
     name: 'kubernetes-schema',
-    resolveId: {
-      filter: { id: /^virtual:kubernetes-/ },
-      handler: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
-    },
-    load: {
-      filter: { id: /^\0virtual:kubernetes-/ },
-      handler: (id) =>
-        `export default JSON.parse(${JSON.stringify(JSON.stringify(MODULES[id.slice(1)]!()))})`,
+    resolveId: (id) => (Object.hasOwn(MODULES, id) ? `\0${id}` : undefined),
+    load(id) {
+      const make = MODULES[id.slice(1)];
+      if (!id.startsWith('\0') || make === undefined) return undefined;
+      return `export default JSON.parse(${JSON.stringify(JSON.stringify(make()))})`;
     },
   };
 }
