@@ -75,6 +75,7 @@ const node: BuildOptions = {
       library: 'src/library/library.ts',
       golden: 'src/testing/golden/golden.ts',
       bench: 'src/bench/bench.ts',
+      engine: 'src/testing/engineInNode.ts',
     },
     checks: { bundlerTimings: false },
     output: { chunkFileNames: '[name]-[hash].js' },

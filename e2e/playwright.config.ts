@@ -21,6 +21,7 @@ const BACKGROUND = /@background|\b(package|gallery)\.spec/;
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
+  build: { external: ['**/dist/node/**'] },
   outputDir: '../test-results/e2e',
   // The background begins first, because it has the longest tests.
   workers: 2,

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vite';
 import page from '../../../vite.config.ts';
@@ -11,18 +12,34 @@ const galleryEntry: Plugin = {
   },
 };
 
-/** The gallery runs only in the tests' Chromium, so it may use what older browsers lack. */
-const isForOldBrowsers = (plugin: unknown): boolean =>
-  (plugin as Partial<Plugin> | null)?.name === 'newer-apis';
+const WORKER_URL = /new URL\('[./]+\/worker\/worker\.ts'/;
+
+/** Starts the engine's worker of `dist/page`, which takes longer to build than all the rest. */
+function builtWorker(): Plugin {
+  const file = readdirSync('dist/page/assets').find((name) => name.startsWith('worker-'))!;
+  return {
+    name: 'built-worker',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /\.ts$/, code: WORKER_URL },
+      handler: (code) => code.replace(WORKER_URL, `new URL(/* @vite-ignore */ './${file}'`),
+    },
+  };
+}
+
+/** These plugins serve only a published site: its downloads, its manual, and older browsers. */
+const LEFT_OUT = /^(late-files|licenses|shared-code|preview|manual|preload|standalone|newer-apis)$/;
 
 export default defineConfig((environment) => {
-  const { plugins = [], build, ...rest } = page(environment);
+  const { plugins = [], build, worker, ...rest } = page(environment);
   return {
     ...rest,
     plugins: [
-      ...((plugins as unknown[]).flat().filter((plugin) => !isForOldBrowsers(plugin)) as Plugin[]),
+      ...((plugins as unknown[]).flat() as Plugin[]).filter(({ name }) => !LEFT_OUT.test(name)),
       galleryEntry,
+      builtWorker(),
     ],
+    worker: { ...worker, plugins: () => [] },
     build: { ...build, outDir: 'dist/gallery', minify: false, reportCompressedSize: false },
   };
 });

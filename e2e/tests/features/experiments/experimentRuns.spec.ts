@@ -1,8 +1,7 @@
-import { exec } from 'node:child_process';
-import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
 import type { ToPage } from '../../../../src/protocol/messages.ts';
 import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
+import { loadEngine } from '../../fixtures/loadEngine.ts';
 import { test } from '../../fixtures/test.ts';
 
 const OUTCOME = /\d+ of \d+ requests failed/;
@@ -23,15 +22,11 @@ function noteHashes(): void {
 
 test('an experiment ends in the same state in the browser as in Node', async ({ page }) => {
   test.setTimeout(180_000);
-  const { stdout } = await promisify(exec)('npm run -s experiments -- deploy --main');
+  const { outcome, hash } = await (await loadEngine()).endOfExperiment('deploy');
   await page.addInitScript(noteHashes);
   await page.goto('?experiment=deploy&lang=en');
-  await expect(page.locator('body')).toHaveAttribute(
-    'data-hash',
-    /state hash: (\w+)/.exec(stdout)![1]!,
-    SLOW,
-  );
-  await expect(page.locator('.experiment')).toContainText(OUTCOME.exec(stdout)![0]);
+  await expect(page.locator('body')).toHaveAttribute('data-hash', hash, SLOW);
+  await expect(page.locator('.experiment')).toContainText(OUTCOME.exec(JSON.stringify(outcome))![0]);
 });
 
 test.describe('with a failing download', () => {

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { expect } from '@playwright/test';
-import { test } from '../../fixtures/guardedTest.ts';
+import { expect, test } from '@playwright/test';
+import { test as pageTest } from '../../fixtures/guardedTest.ts';
 import { PROJECT, readManual } from '../../../../src/build/manual/readManual.ts';
 
 const PROGRAM = join(PROJECT, 'dist/node/kubarium.js');
@@ -108,7 +108,7 @@ for (const { content } of claim(({ name }) => name === 'library')) {
 }
 
 for (const { file, content } of claim(({ name }) => name === 'page')) {
-  test(
+  pageTest(
     `the script of ${file} runs in the browser console`,
     { tag: tagOf(file) },
     async ({ page }) => {
@@ -122,7 +122,7 @@ for (const { file, content } of claim(({ name }) => name === 'page')) {
 
 const [steps] = claim(({ content }) => content.startsWith('#template='));
 const [nodes] = claim(({ content }) => content.startsWith('name='));
-test('the setup link runs on the described nodes', async ({ page }) => {
+pageTest('the setup link runs on the described nodes', async ({ page }) => {
   await page.goto(`/?paused=1&nodes=${nodes!.content.trim()}${steps!.content.trim()}`);
   await expect(page.locator('[data-id="Node/big"]').first()).toBeVisible();
   await expect(page.locator('li[data-id^="Pod/default/web"]')).toHaveCount(5);
