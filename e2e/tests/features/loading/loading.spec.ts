@@ -11,6 +11,8 @@ declare global {
   }
 }
 
+test.use({ coldStart: true });
+
 const POD = `apiVersion: v1
 kind: Pod
 metadata: { name: ubuntu }

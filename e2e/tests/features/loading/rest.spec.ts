@@ -52,7 +52,7 @@ test('routine work is neither painted nor sent at the full rate, until Details s
 });
 
 test.describe('with the downloads of an idle page', () => {
-  test.use({ idleLoads: 'all' });
+  test.use({ idleLoads: 'all', coldStart: true });
 
   test('no stylesheet is linked twice', async ({ page }) => {
     await page.goto('/?lang=en&lesson=pod-network');

@@ -4,7 +4,7 @@ import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
 import { choosePace } from '../../fixtures/places.ts';
 
-test.use({ idleLoads: 'all', waitsForPage: false });
+test.use({ idleLoads: 'all', waitsForPage: false, coldStart: true });
 
 /** How much slower the page's main thread runs. */
 const THROTTLING = 6;

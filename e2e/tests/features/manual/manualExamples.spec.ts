@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { test as pageTest } from '../../fixtures/guardedTest.ts';
+import { test as pageTest } from '../../fixtures/test.ts';
 import { PROJECT, readManual } from '../../../../src/build/manual/readManual.ts';
 
 const PROGRAM = join(PROJECT, 'dist/node/kubarium.js');
