@@ -110,7 +110,7 @@ export async function walkMainUses(
     restart,
     ...moreUses,
   };
-  const host = new StaticHost();
+  const host = new StaticHost({ isCached: true });
   host.read = watchedFile;
   try {
     const visitor = new Visitor(tab, await host.start());

@@ -1,15 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { SCENE_NAMES } from '../../../src/protocol/sceneNames.ts';
 import { VIEWS } from '../../../src/app/base/stores/views.ts';
-import { StaticHost } from '../fixtures/StaticHost.ts';
 import type { Listed, Opened, PictureFault, Place } from './Gallery.ts';
 import type { PictureExample } from '../../../src/testing/pictureExamples.ts';
 import { type Visit, visitPlaces, visitSlides } from './visitPlaces.ts';
-
-const BUILD = fileURLToPath(new URL('../../../dist/gallery/', import.meta.url));
 
 /** Every scene, every view, an opened Service, and Over time. */
 export const SUBJECTS = [...SCENE_NAMES, ...VIEWS, 'service', 'time'];
@@ -50,32 +44,24 @@ export interface Picture extends Screen {
   readonly faults: readonly PictureFault[];
 }
 
-/** Serves the gallery's build, and runs its examples. */
+/** Runs the examples of the gallery's build, one at a time. */
 export class GalleryHost {
-  readonly #host = new StaticHost();
-  #address = '';
-  #browser: Browser | undefined;
+  readonly #address: string;
+  /** Returns a blank tab with empty storage, and ends what the last one showed. */
+  readonly newPage: () => Promise<Page>;
 
-  async start(browser: Browser): Promise<void> {
-    this.#host.read = (name) =>
-      existsSync(join(BUILD, name)) ? readFileSync(join(BUILD, name)) : undefined;
-    this.#address = await this.#host.start();
-    this.#browser = browser;
-  }
-
-  stop(): void {
-    this.#host.stop();
+  constructor(address: string, newPage: () => Promise<Page>) {
+    this.#address = address;
+    this.newPage = newPage;
   }
 
   async list(subject: string): Promise<readonly Listed[]> {
     // An embed starts no cluster before a click.
     const page = await this.#load('embed=map&start=click');
-    const listed = await page.evaluate((name) => window.gallery.list(name), subject);
-    await page.close();
-    return listed;
+    return page.evaluate((name) => window.gallery.list(name), subject);
   }
 
-  /** Runs an example in a new page, which the caller closes. */
+  /** Runs an example in a new page. */
   async open(
     subject: string,
     { variant, scenario }: Listed,
@@ -103,20 +89,16 @@ export class GalleryHost {
       if (!nodes.has(run.firstNode)) yield run;
       nodes.add(run.firstNode);
       ({ hasNames } = run);
-      await run.page.close();
     }
-    if (!hasNames) return;
-    const run = await this.open(subject, example, { hasLongNames: true });
-    yield run;
-    await run.page.close();
+    if (hasNames) yield await this.open(subject, example, { hasLongNames: true });
   }
 
-  /** Yields the places of an example in a page that the caller closes. */
+  /** Yields the places of an example. */
   visits(page: Page, example: PictureExample, only?: RegExp): AsyncGenerator<Visit> {
     return visitPlaces(page, this.#address, example, only);
   }
 
-  /** Yields the slides of a built-in lecture in a page that the caller closes. */
+  /** Yields the slides of a built-in lecture. */
   slides(page: Page, lecture: string) {
     return visitSlides(page, this.#address, lecture);
   }
@@ -124,20 +106,6 @@ export class GalleryHost {
   async #load(query: string): Promise<Page> {
     const page = await this.newPage();
     await page.goto(`${this.#address}?lang=en&${query}`);
-    return page;
-  }
-
-  async newPage(): Promise<Page> {
-    const page = await this.#browser!.newPage({
-      reducedMotion: 'reduce',
-      serviceWorkers: 'block',
-      viewport: { width: 1440, height: 900 },
-    });
-    await page.addInitScript(() => {
-      localStorage.setItem('kubarium.reading', '{"speed":"none"}');
-      // The page then loads code only when it needs it.
-      window.requestIdleCallback = () => 0;
-    });
     return page;
   }
 }

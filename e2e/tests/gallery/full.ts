@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
-import { test } from '../fixtures/guardedTest.ts';
 import { ContactSheet } from './ContactSheet.ts';
 import type { Screen } from './GalleryHost.ts';
-import { faultLines, GalleryHost, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
+import { faultLines, LANGUAGES, picturesOf, SIZES, SUBJECTS } from './GalleryHost.ts';
+import { test } from './galleryTest.ts';
 import { PICTURE_EXAMPLES } from '../../../src/testing/pictureExamples.ts';
 import { nameOf } from './visitPlaces.ts';
 
@@ -20,12 +20,8 @@ const SCREENS: readonly Screen[] = (['page', 'present'] as const)
   )
   .filter(({ size, language, place }) => `${size} ${language} ${place}`.match(ONLY));
 
-const host = new GalleryHost();
-test.beforeAll(({ browser }) => host.start(browser));
-test.afterAll(() => host.stop());
-
 for (const subject of SUBJECTS) {
-  test(`gallery ${subject}`, async ({ browser }) => {
+  test(`gallery ${subject}`, async ({ browser, host }) => {
     mkdirSync(RESULTS, { recursive: true });
     let faults = 0;
     for (const example of await host.list(subject)) {
@@ -58,7 +54,7 @@ const misplaced: string[] = [];
 
 for (const [index, example] of PICTURE_EXAMPLES.entries()) {
   const name = `${index}-${nameOf(example)}`;
-  test(`places of ${name}`, async ({ browser }) => {
+  test(`places of ${name}`, async ({ browser, host }) => {
     test.setTimeout(120_000);
     mkdirSync(RESULTS, { recursive: true });
     const page = await host.newPage();
@@ -70,7 +66,6 @@ for (const [index, example] of PICTURE_EXAMPLES.entries()) {
     }
     const file = join(RESULTS, `places-${name}`);
     await sheet.save(browser, `${file}.png`);
-    await page.close();
     writeFileSync(`${file}.txt`, lines.join('\n'));
     console.log(`places of ${name}: ${lines.length} faults`);
     // A failed test restarts the browser, so the faults are judged together at the end.
@@ -79,11 +74,10 @@ for (const [index, example] of PICTURE_EXAMPLES.entries()) {
 }
 
 for (const lecture of ['core-concepts', 'running-apps'])
-  test(`places of the slides of ${lecture}`, async () => {
+  test(`places of the slides of ${lecture}`, async ({ host }) => {
     const page = await host.newPage();
     for await (const { id, faults } of host.slides(page, lecture))
       misplaced.push(...faults.map((fault) => `${lecture} ${id} | ${fault}`));
-    await page.close();
   });
 
 test('places of all pictures have no fault', () => expect(misplaced).toEqual([]));

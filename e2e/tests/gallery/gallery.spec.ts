@@ -3,23 +3,20 @@ import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import { PICTURE_EXAMPLES } from '../../../src/testing/pictureExamples.ts';
 import { sweep } from '../../../src/testing/sweep.ts';
-import { test } from '../fixtures/guardedTest.ts';
 import type { FaultKind } from './Gallery.ts';
 import type { Screen } from './GalleryHost.ts';
-import { faultLines, GalleryHost, picturesOf, SUBJECTS } from './GalleryHost.ts';
+import { faultLines, picturesOf, SUBJECTS } from './GalleryHost.ts';
+import { test } from './galleryTest.ts';
 import { expectSurvival } from './expectSurvival.ts';
 import { nameOf } from './visitPlaces.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const BUILD = ['node_modules/vite/bin/vite.js', 'build', '-c', 'e2e/tests/gallery/vite.config.ts'];
 
-const host = new GalleryHost();
-
-test.beforeAll(async ({ browser }) => {
-  execFileSync(process.execPath, [...BUILD, '--logLevel', 'error'], { cwd: ROOT });
-  await host.start(browser);
+test.beforeAll(() => {
+  const flags = ['--mode', 'built-worker', '--logLevel', 'error'];
+  execFileSync(process.execPath, [...BUILD, ...flags], { cwd: ROOT });
 });
-test.afterAll(() => host.stop());
 
 const label = (style: string, text = 'A planted label'): string =>
   `<div style="position: absolute; top: 0; left: 0; font-size: 20px; white-space: nowrap; ${style}">${text}</div>`;
@@ -65,7 +62,7 @@ const PLANTED: readonly (readonly [FaultKind, string, string])[] = [
   ['tiny', 'a view box', drawing('<text y="40" font-size="20">A planted label</text>')],
 ];
 
-test('the gallery finds each planted fault, and none without them', async () => {
+test('the gallery finds each planted fault, and none without them', async ({ host }) => {
   const { page } = await host.open('write', { variant: 'majority', scenario: 'default' });
   await page.evaluate(() => window.gallery.show(0));
   const kinds = async () => [
@@ -95,7 +92,6 @@ test('the gallery finds each planted fault, and none without them', async () => 
     await planted.evaluate((element, text) => void (element.style.cssText = text), style);
     expect(await kinds(), style).toEqual(expected);
   }
-  await page.close();
 });
 
 const LAPTOP: Screen = { size: '1366x768', language: 'en', place: 'page' };
@@ -140,11 +136,10 @@ const SAMPLE: readonly (readonly [
 for (const [index, [subject, variant, scenario, ...allScreens]] of SAMPLE.entries()) {
   const screens = sweep(allScreens, [allScreens[index % allScreens.length]!]);
   const tag = SAMPLE.findIndex(([first]) => first === subject) === index ? [] : '@release';
-  test(`the pictures of ${subject} ${variant} fit their frames`, { tag }, async () => {
+  test(`the pictures of ${subject} ${variant} fit their frames`, { tag }, async ({ host }) => {
     const run = await host.open(subject, { variant, scenario });
     const faults: string[] = [];
     for await (const picture of picturesOf(run, screens)) faults.push(...faultLines(run, picture));
-    await run.page.close();
     expect(run.steps).toBeGreaterThan(0);
     expect(faults).toEqual([]);
   });
@@ -156,7 +151,7 @@ const PLACED = sweep(
   [/^matrix/],
 );
 
-test('a picture has its subject in view and legible labels in every place', async () => {
+test('a picture has its subject in view and legible labels in every place', async ({ host }) => {
   test.slow();
   const examples = PICTURE_EXAMPLES.filter((one) => PLACED.some((name) => name.test(nameOf(one))));
   expect(examples).toHaveLength(PLACED.length);
@@ -166,7 +161,6 @@ test('a picture has its subject in view and legible labels in every place', asyn
     const page = await host.newPage();
     for await (const visit of host.visits(page, example))
       faults.push(...visit.faults.map((fault) => `${nameOf(example)} | ${visit.place} | ${fault}`));
-    await page.close();
   }
   expect(faults).toEqual([]);
 });
@@ -177,7 +171,7 @@ const IN_VIEWS = new Set(['lookup', 'request', 'network', 'rollout']);
 const WITH_SCREENS = SUBJECTS.filter((name) => !IN_VIEWS.has(name));
 
 for (const subject of sweep(WITH_SCREENS, ['schedule'])) {
-  test(`the screens of ${subject} survive Back, a slide, a link and a reload`, async () => {
+  test(`the screens of ${subject} survive Back, a slide, a link and a reload`, async ({ host }) => {
     test.slow();
     const seen = new Set<string>();
     const examples = await host.list(subject);
@@ -188,7 +182,6 @@ for (const subject of sweep(WITH_SCREENS, ['schedule'])) {
       // Many examples differ only in their cluster, as do all examples of one scene or subview.
       if (!seen.has(JSON.stringify(screen))) await expectSurvival(run);
       seen.add(JSON.stringify(screen));
-      await run.page.close();
       if (screen['scene'] || subject === 'time' || subject === 'service') break;
     }
   });

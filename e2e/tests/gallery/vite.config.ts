@@ -31,15 +31,25 @@ function builtWorker(): Plugin {
 const LEFT_OUT = /^(late-files|licenses|shared-code|preview|manual|preload|standalone|newer-apis)$/;
 
 export default defineConfig((environment) => {
-  const { plugins = [], build, worker, ...rest } = page(environment);
+  const { plugins = [], build, ...rest } = page(environment);
   return {
     ...rest,
     plugins: [
       ...((plugins as unknown[]).flat() as Plugin[]).filter(({ name }) => !LEFT_OUT.test(name)),
       galleryEntry,
-      builtWorker(),
+      // The tests run against the last build, and `npm run gallery` needs none.
+      environment.mode === 'built-worker' && builtWorker(),
     ],
-    worker: { ...worker, plugins: () => [] },
-    build: { ...build, outDir: 'dist/gallery', minify: false, reportCompressedSize: false },
+    build: {
+      ...build,
+      outDir: 'dist/gallery',
+      minify: false,
+      reportCompressedSize: false,
+      // The gallery's entry imports much that the page loads late.
+      rolldownOptions: {
+        ...build?.rolldownOptions,
+        checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
+      },
+    },
   };
 });

@@ -2,9 +2,9 @@ import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { Prng } from '../../../../src/engine/sim/Prng.ts';
 import { sweep } from '../../../../src/testing/sweep.ts';
+import { test } from '../../fixtures/diskTest.ts';
 import { NETWORK_ERRORS } from '../../fixtures/guardedTest.ts';
 import { stallWorker } from '../../fixtures/stallWorker.ts';
-import { applyOptions, test } from '../../fixtures/test.ts';
 
 const NEXT = '[data-id="course/skip"], [data-id="course/start"]';
 const DRAWN = {
@@ -119,7 +119,7 @@ for (const [seed, chapter] of CHAPTERS.entries())
   test(`a walk from the chapter ${chapter} opens items as their links do, and keeps the user’s work`, async ({
     page,
     editor,
-    browser,
+    openBrowser,
   }) => {
     test.slow();
     const random = new Prng(seed + 1);
@@ -156,14 +156,11 @@ for (const [seed, chapter] of CHAPTERS.entries())
     await expectOwnWork();
     expect(await kubectl(page, 'config get-contexts -o name')).toBe('lab\n');
     expect(loads).toBe(0);
-    await page.close();
     for (const link of new Set(seen.map(([url]) => url))) {
-      const cold = await browser.newPage();
-      await applyOptions(cold.context(), { idleLoads: 'none', waitsForPage: false });
-      await cold.addInitScript(markSetUp);
-      await cold.goto(link);
-      const linked = await readItem(cold);
-      await cold.close();
+      const fresh = await openBrowser('emptied', { idleLoads: 'none', waitsForPage: false });
+      await fresh.addInitScript(markSetUp);
+      await fresh.goto(link);
+      const linked = await readItem(fresh);
       for (const [, item] of seen.filter(([url]) => url === link))
         expect(item, link).toEqual(linked);
     }

@@ -26,7 +26,9 @@ test('an experiment ends in the same state in the browser as in Node', async ({ 
   await page.addInitScript(noteHashes);
   await page.goto('?experiment=deploy&lang=en');
   await expect(page.locator('body')).toHaveAttribute('data-hash', hash, SLOW);
-  await expect(page.locator('.experiment')).toContainText(OUTCOME.exec(JSON.stringify(outcome))![0]);
+  await expect(page.locator('.experiment')).toContainText(
+    OUTCOME.exec(JSON.stringify(outcome))![0],
+  );
 });
 
 test.describe('with a failing download', () => {

@@ -56,7 +56,7 @@ async function expectSlide(page: Page, id: string): Promise<void> {
 
 test('a lecture that was recorded and revised shows the same states in a new profile', async ({
   page,
-  browser,
+  openBrowser,
   editor,
   terminal,
   cluster,
@@ -191,8 +191,8 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   await expect(byId(page, 'recording/link')).toHaveValue(/#lecture=/);
   await expect(page.getByRole('dialog')).toContainText('works on this machine only');
 
-  const student = await browser.newPage({ locale: 'en-US' });
   const link = await byId(page, 'recording/link').inputValue();
+  const student = await openBrowser('emptied');
   await student.goto(link);
   for (const [i, id] of [6, 1, 2, 4, 5, 7].entries()) {
     if (id === 4) {
@@ -212,7 +212,6 @@ test('a lecture that was recorded and revised shows the same states in a new pro
   ).toString();
   expect(received).toContain('A fourth node joins.');
   expect(received).not.toContain('Ask why');
-  await student.close();
 });
 
 test.describe('on a phone', () => {

@@ -142,7 +142,7 @@ test('all that 78eea300 saved moves to another browser in a dropped backup', asy
   const backup = readFileSync(await here.downloadBackup());
   expect(await page.evaluate(() => localStorage.getItem('kubarium.recording.1'))).toBeNull();
 
-  const other = await openBrowser('other');
+  const other = await openBrowser('emptied');
   await open(other);
   await dropFiles(other.locator('body'), [['backup.gz', [...backup]]]);
   const there = new SavedWork(other);
@@ -157,7 +157,6 @@ test('all that 78eea300 saved moves to another browser in a dropped backup', asy
   await there.show();
   await there.dialog.getByRole('button', { name: 'Open 3주차: rollouts' }).click();
   await expectSlides(other);
-  await other.close();
 });
 
 test.describe('the work of 1.2.0', () => {
