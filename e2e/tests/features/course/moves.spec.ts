@@ -16,8 +16,7 @@ const KINDS = ['experiment', 'lecture', 'lesson'] as const;
 const CHAPTERS = sweep(['why', 'pods', 'controllers'], ['why']);
 const ITEMS = sweep(10, 5);
 
-// Otherwise the page saves data, and prepares nothing ahead.
-test.use({ idleLoads: 'all', serviceWorkers: 'block' });
+test.use({ idleLoads: 'next' });
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
