@@ -1,5 +1,19 @@
 import type { Prefetch, ToPage, ToWorker } from '../../protocol/messages.ts';
+import { encodeSnapshot } from '../../worker/run/snapshot.ts';
 import { runWorker } from '../../worker/runWorker.ts';
+import { bootedOrigin } from '../booted.ts';
+
+/** Adds the cluster's boot to an order that starts one, as the worker's entry adds a stored boot. */
+function withBoot(message: ToWorker): ToWorker {
+  if (message.type !== 'order' || !('config' in message.order)) return message;
+  const { order } = message;
+  if (order.ask !== 'startProfile' && order.ask !== 'startTrial' && order.ask !== 'start')
+    return message;
+  const origin = 'input' in order ? undefined : bootedOrigin(order.config);
+  if (!origin) return message;
+  const booted = encodeSnapshot({ ...origin, config: order.config });
+  return { ...message, order: { ...order, booted } };
+}
 
 /** Replaces `Worker`. The engine's worker runs in the test's process, and those that paint do nothing. */
 export class InProcessWorker extends EventTarget {
@@ -8,14 +22,15 @@ export class InProcessWorker extends EventTarget {
 
   constructor(script: URL) {
     super();
-    if (script.pathname.endsWith('/worker/worker.ts'))
-      this.#receive = runWorker((message) => this.#toPage(message), Promise.resolve());
+    if (!script.pathname.endsWith('/worker/worker.ts')) return;
+    this.#receive = runWorker((message) => this.#toPage(message), Promise.resolve());
+    setInterval(() => this.#toPage({ type: 'alive' }), 1000);
   }
 
   postMessage(message: ToWorker | Prefetch): void {
     if (!this.#receive) return;
     if (message.type === 'prefetch') return this.#toPage({ type: 'prefetching' });
-    const copy = structuredClone(message);
+    const copy = withBoot(structuredClone(message));
     setImmediate(() => this.#receive?.(copy));
   }
 

@@ -3,4 +3,4 @@ import { byId, byRole } from './queries.ts';
 
 /** Finds a Pod on the map by `namespace/name`, optionally with the STATUS that it must show. */
 export const podOnMap = (key: string, status = ''): Query =>
-  byRole('listitem', new RegExp(`^Pod ${key}, ${status}`), byId('region/cluster'));
+  byRole('listitem', `Pod ${key}, ${status}`, byId('region/cluster'));

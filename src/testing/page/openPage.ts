@@ -1,9 +1,8 @@
-import { within } from '@testing-library/dom';
 import type { Root } from 'react-dom/client';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { Kubarium } from '../../protocol/Kubarium.ts';
+import { forgetPage } from '../pageModules.ts';
 import { currentUser } from './actions.ts';
-import { forgetPageModules } from './forgetPageModules.ts';
 import type { Device } from './openWindow.ts';
 import { openWindow } from './openWindow.ts';
 
@@ -51,7 +50,7 @@ export async function openPage(path: string, options: Options = {}) {
     createRoot.mockClear();
     await vi.dynamicImportSettled();
     await closeWindow();
-    forgetPageModules();
+    forgetPage();
     expect(errors.mock.calls).toEqual([]);
   };
   onTestFinished(() => closePage?.());
@@ -64,5 +63,5 @@ export async function openPage(path: string, options: Options = {}) {
   document.body.innerHTML = '<div id="root"></div>';
   await import('../../main.tsx');
   if (waits) await window.kubarium?.ready;
-  return { kubarium, screen: within(document.body), user: currentUser() };
+  return { kubarium, user: currentUser() };
 }

@@ -69,6 +69,13 @@ export async function openWindow(url: URL, options: Device) {
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
   // Happy DOM's `locks` is an empty string. The page works without locks, as it must without HTTPS.
   Reflect.deleteProperty(Object.getPrototypeOf(navigator), 'locks');
+  // React Flow follows a drag through the event's window, which Testing Library leaves out.
+  for (const type of ['mousedown', 'mouseup'])
+    addEventListener(
+      type,
+      (event) => Object.defineProperty(event, 'view', { value: window }),
+      true,
+    );
   return async (): Promise<void> => {
     endActivity();
     vi.unstubAllGlobals();

@@ -1,5 +1,5 @@
-import type { Place } from '../../../e2e/tests/fixtures/places.ts';
-import { WAYS } from '../../../e2e/tests/fixtures/places.ts';
+import type { Place } from '../waysToPlaces.ts';
+import { WAYS } from '../waysToPlaces.ts';
 import { clickId } from './actions.ts';
 
 /** Opens a place as a user does, from the cluster of a wide window. */

@@ -1,5 +1,4 @@
 // Vitest's setup for the tests of components.
-import { configure } from '@testing-library/dom';
 import '@testing-library/jest-dom/vitest';
 import { vi } from 'vitest';
 
@@ -12,12 +11,3 @@ vi.mock('../../app/panels/editor/monaco/MonacoPane.tsx', () => {
 vi.mock('../../app/page/authoring/SourcePane.tsx', () => import('./SourcePane.tsx'));
 // It replaces methods of `Node` that Happy DOM also calls itself, and shares between its windows.
 vi.mock('../../app/base/translation/allowTranslation.ts', () => ({ allowTranslation: vi.fn() }));
-
-/** The default prints the whole page, at each attempt of a wait. */
-function getElementError(message: string | null): Error {
-  const error = new Error(message ?? '');
-  Error.captureStackTrace(error, getElementError);
-  return Object.assign(error, { name: 'TestingLibraryElementError' });
-}
-
-configure({ testIdAttribute: 'data-id', asyncUtilTimeout: 60_000, getElementError });

@@ -1,15 +1,22 @@
-import { within } from '@testing-library/dom';
 import { expect, it } from 'vitest';
-import { expectId, expectTexts } from '../../../testing/page/expectShown.ts';
+import { click } from '../../../testing/page/actions.ts';
+import {
+  expectCount,
+  expectId,
+  expectOne,
+  expectTexts,
+} from '../../../testing/page/expectShown.ts';
 import { openPage } from '../../../testing/page/openPage.ts';
+import { openPlace } from '../../../testing/page/places.ts';
+import { button, byId, byRole, bySelector, byText, nth } from '../../../testing/page/queries.ts';
 
 const LOAD = 'while sleep 0.01; do wget -q -O- http://php-apache; done';
 const PODS = '[data-id^="Pod/default/php-apache"]';
 
+const expectRegion = (name: string) => expectOne(byRole('region', name));
+
 it('the walkthrough of the autoscaler scales up, and down five minutes after the load', async () => {
-  const { kubarium, screen, user } = await openPage('/?lang=en&seed=1&paused=1');
-  const region = (name: string) => screen.getByRole('region', { name });
-  const expectRegion = (name: string) => expect.poll(() => region(name));
+  const { kubarium } = await openPage('/?lang=en&seed=1&paused=1');
 
   async function run(line: string): Promise<string> {
     const { stdout, stderr, exitCode } = await kubarium.kubectl(line);
@@ -30,7 +37,7 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
   await run('kubectl apply -f https://k8s.io/examples/application/php-apache.yaml');
   await run('kubectl autoscale deployment php-apache --cpu=50% --min=1 --max=10');
   await kubarium.advance('20s');
-  await user.click(await screen.findByTestId('HorizontalPodAutoscaler/default/php-apache'));
+  await click(byRole('button', undefined, byId('HorizontalPodAutoscaler/default/php-apache')));
   await expectRegion('Scaling decision').toHaveTextContent('metrics-server is not installed');
   await run('minikube addons enable metrics-server');
   await kubarium.advance('1m');
@@ -55,18 +62,16 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
     'The autoscaler recently recommended more replicas',
   );
   expect(await replicas(1, '80s')).toEqual([1]);
-  await expectTexts(PODS).toHaveLength(1);
-  await user.click(document.querySelector(`${PODS} button`)!);
+  await expectCount(bySelector(PODS), 1);
+  await click(nth(0, bySelector(`${PODS} button`)));
   await expectRegion('Usage').toHaveTextContent('limit 500m');
 
-  await user.click(screen.getByTestId('tab/traffic-view'));
-  await user.click(await screen.findByTestId('tab/traffic-load'));
-  await user.click(await screen.findByRole('button', { name: 'Start load' }));
-  await user.click(await screen.findByText('Figures'));
+  await openPlace('traffic');
+  await click(button('Start load'));
+  await click(byText(/^Figures$/));
   await kubarium.pause();
   await kubarium.advance('90s');
-  const figures = await screen.findByRole('region', { name: 'Load over time' });
-  await user.click(within(figures).getByRole('button'));
+  await click(byRole('button', undefined, byRole('region', 'Load over time')));
   await expectId('time/subject').toHaveTextContent(/^php-apache$/);
   // The Pods fold into one row during the replay, and the link's lane must outlast that.
   await expectRegion('Pods over time').toHaveTextContent('Pods: 1 → 10');

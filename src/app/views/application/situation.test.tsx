@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { clickId } from '../../../testing/page/actions.ts';
+import { click, clickId } from '../../../testing/page/actions.ts';
 import { expectCaption } from '../../../testing/page/captions.ts';
 import { expectCount, expectId, expectTexts } from '../../../testing/page/expectShown.ts';
 import { openPage } from '../../../testing/page/openPage.ts';
-import { byId, byRole, bySelector, byText, nth, only } from '../../../testing/page/queries.ts';
+import { byId, byRole, bySelector, byText, nth } from '../../../testing/page/queries.ts';
 import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
 
 it('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo', async () => {
@@ -26,14 +26,12 @@ it('Application folds a finished rollout, copies a Pod’s name, presents its st
   await clickId('button/present');
   await expectCount(byId('button/leave'), 1);
   await expectCaption('Pods');
-  expect(bySelector('.hop-bar')()).toEqual([]);
+  await expectCount(bySelector('.hop-bar'), 0);
   await clickId('button/leave');
 
   await expectCount(byId('button/leave'), 0);
   const podName = nth(0, bySelector('.dg-code[data-copies]'));
-  await expectCount(podName, 1);
-  // The diagram's zoom needs the window of a press, which Testing Library leaves out.
-  only(podName).click();
+  await click(podName);
   await expectCount(byText(/^Copied: web-/), 1);
   const name = await navigator.clipboard.readText();
   await expectTexts('.inside-head h2').toEqual([`${name} Pod`]);

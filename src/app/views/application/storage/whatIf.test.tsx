@@ -1,6 +1,8 @@
-import { within } from '@testing-library/dom';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
+import { pressOn } from '../../../../testing/page/actions.ts';
+import { expectOne } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
+import { button, byRole } from '../../../../testing/page/queries.ts';
 
 const STEPS = [
   'kubectl create deployment shop --image=nginx:1.27',
@@ -9,18 +11,18 @@ const STEPS = [
 ].map((line) => `do=${encodeURIComponent(line)}`);
 
 it('What if… foretells a loss, Try it causes it, and Undo brings the file back', async () => {
-  const { kubarium, screen, user } = await openPage(
+  const { kubarium } = await openPage(
     `/?lang=en&paused=1&view=application&show=storage&subject=Deployment/default/shop#${STEPS.join('&')}`,
   );
-  const picture = () => within(screen.getByRole('region', { name: 'Where the data lives' }));
-  const expectTable = () => expect.poll(() => picture().getByRole('table'));
-  const press = async (name: RegExp) => user.click(await screen.findByRole('button', { name }));
-  await press(/the Pod is deleted/);
-  await expectTable().toHaveTextContent(/would be lost.*cart/);
-  await press(/^Try it/);
-  await expectTable().toHaveTextContent('Terminating');
+  const picture = byRole('region', 'Where the data lives');
+  const table = byRole('table', undefined, picture);
+  const press = (name: string) => pressOn(button(name, picture), '{Enter}');
+  await press('the Pod is deleted');
+  await expectOne(table).toHaveTextContent(/would be lost.*cart/);
+  await press('Try it');
+  await expectOne(table).toHaveTextContent('Terminating');
   await kubarium.advance('40s');
-  await expectTable().toHaveTextContent('cart gone');
-  await user.click(await picture().findByRole('button', { name: /Undo/ }));
-  await expectTable().toHaveTextContent(/lost on restart.*cart$/);
+  await expectOne(table).toHaveTextContent('cart gone');
+  await press('Undo');
+  await expectOne(table).toHaveTextContent(/lost on restart.*cart$/);
 });
