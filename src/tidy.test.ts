@@ -556,7 +556,7 @@ describe('the house', () => {
     const unguarded = filesBelow(E2E).filter((file) => {
       const text = file.endsWith('.spec.ts') ? readFileSync(join(E2E, file), 'utf8') : '';
       return (
-        /\btest\b.* from '@playwright/.test(text) &&
+        /\btest\b(?! as ).* from '@playwright/.test(text) &&
         /async \(\{[^}]*\b(page|context|browser)\b/.test(text)
       );
     });

@@ -50,6 +50,11 @@ jobs:
         part: [unit, components, features, engines]
     steps:
       - uses: actions/checkout@v5
+      # .ci/run would only skip the tests of a browser that it cannot install.
+      - if: matrix.part == 'features' || matrix.part == 'engines'
+        run: apt-get update && xargs -a .ci/packages apt-get install -y --no-install-recommends
+        env:
+          DEBIAN_FRONTEND: noninteractive
       # With Go, the tests build the kubectl of the simulated version.
       - if: matrix.part == 'unit'
         uses: actions/setup-go@v6

@@ -116,4 +116,4 @@ async function printAll(): Promise<void> {
 }
 
 // A top-level await would block the late chunks, which import this one.
-void printAll();
+export const printed = printAll();

@@ -1,15 +1,14 @@
 import type { Prefetch, ToPage, ToWorker } from '../../protocol/messages.ts';
+import { takesBoot } from '../../worker/load/BootDownloads.ts';
 import { encodeSnapshot } from '../../worker/run/snapshot.ts';
 import { runWorker } from '../../worker/runWorker.ts';
 import { bootedOrigin } from '../booted.ts';
 
 /** Adds the cluster's boot to an order that starts one, as the worker's entry adds a stored boot. */
 function withBoot(message: ToWorker): ToWorker {
-  if (message.type !== 'order' || !('config' in message.order)) return message;
+  if (message.type !== 'order' || !takesBoot(message.order)) return message;
   const { order } = message;
-  if (order.ask !== 'startProfile' && order.ask !== 'startTrial' && order.ask !== 'start')
-    return message;
-  const origin = 'input' in order ? undefined : bootedOrigin(order.config);
+  const origin = bootedOrigin(order.config);
   if (!origin) return message;
   const booted = encodeSnapshot({ ...origin, config: order.config });
   return { ...message, order: { ...order, booted } };

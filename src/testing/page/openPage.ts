@@ -10,7 +10,7 @@ interface Options extends Device {
   /** The entries of `localStorage`. */
   readonly stored?: Readonly<Record<string, string>>;
   /** Returns the text of a file that the page requests. By default, no file is found. */
-  readonly serve?: (url: string) => string | undefined;
+  readonly serve?: (url: string, options?: RequestInit) => string | undefined;
   /** If false, the page is returned while its link still runs, or waits for an answer. */
   readonly waits?: boolean;
 }
@@ -22,11 +22,11 @@ const NO_READING = { 'kubarium.reading': '{"speed":"none"}' };
 const kubarium = new Proxy({} as Kubarium, {
   get(_, name: keyof Kubarium) {
     if (name !== 'advance' && name !== 'pause') return window.kubarium[name];
-    return async (duration: string) => {
-      if (name === 'advance') await window.kubarium.shown();
-      const now = await window.kubarium[name](duration);
+    return async (...values: [string]) => {
       await window.kubarium.shown();
-      return now;
+      const result = await window.kubarium[name](...values);
+      await window.kubarium.shown();
+      return result;
     };
   },
 });
@@ -35,7 +35,7 @@ let closePage: (() => Promise<void>) | undefined;
 
 /**
  * Opens the whole page at a URL, as on a first visit, and resolves once its link has run. An error
- * on the console fails the test, and so does an uncaught one. The page closes when the test ends
+ * on the console fails the test, and an uncaught one the run. The page closes when the test ends
  * or opens another.
  */
 export async function openPage(path: string, options: Options = {}) {
@@ -56,12 +56,13 @@ export async function openPage(path: string, options: Options = {}) {
   onTestFinished(() => closePage?.());
   for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
     localStorage.setItem(key, text);
-  vi.stubGlobal('fetch', async (url: string | URL) => {
-    const text = serve?.(String(url));
+  vi.stubGlobal('fetch', async (url: string | URL, init?: RequestInit) => {
+    const text = serve?.(String(url), init);
     return new Response(text, { status: text === undefined ? 404 : 200 });
   });
   document.body.innerHTML = '<div id="root"></div>';
   await import('../../main.tsx');
+  // The page of an experiment has no `window.kubarium`.
   if (waits) await window.kubarium?.ready;
   return { kubarium, user: currentUser() };
 }

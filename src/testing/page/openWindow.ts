@@ -69,6 +69,8 @@ export async function openWindow(url: URL, options: Device) {
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
   // Happy DOM's `locks` is an empty string. The page works without locks, as it must without HTTPS.
   Reflect.deleteProperty(Object.getPrototypeOf(navigator), 'locks');
+  // The page then prepares no next item, which would begin at a different moment on each machine.
+  Object.assign(navigator, { connection: { saveData: true } });
   // React Flow follows a drag through the event's window, which Testing Library leaves out.
   for (const type of ['mousedown', 'mouseup'])
     addEventListener(

@@ -4,7 +4,7 @@ import { queryAllByRole } from '@testing-library/dom';
 /** Finds elements anew at each call, because React may replace them. */
 export type Query = () => HTMLElement[];
 
-/** A string matches any text that contains it, as in Playwright. */
+/** A string matches any text that contains it. */
 type Text = string | RegExp;
 
 const wholePage: Query = () => [document.body];

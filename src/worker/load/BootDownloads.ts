@@ -1,11 +1,20 @@
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
 import type { ToWorker } from '../../protocol/messages.ts';
+import type { Order } from '../../protocol/orders.ts';
 import { unpackBoots } from './packedBoot.ts';
 import type { StoredBoot } from './storedBoots.ts';
 
 /** Recordings of an earlier release add `strictFrom`, which does not change the boot. */
 const keyOf = (config: ClusterConfig): string =>
   JSON.stringify({ ...config, strictFrom: undefined });
+
+/** Returns whether an order starts a new cluster, and so can use a stored boot. A replay boots itself. */
+export function takesBoot(order: Order): order is Extract<Order, { config: ClusterConfig }> {
+  if (!('config' in order)) return false;
+  return order.ask === 'start'
+    ? !order.input
+    : order.ask === 'startProfile' || order.ask === 'startTrial';
+}
 
 async function download({ file, integrity }: StoredBoot): Promise<readonly Uint8Array[]> {
   try {
@@ -47,12 +56,7 @@ export class BootDownloads {
     const { order } = message;
     const isFirst = !this.#hasCluster;
     this.#hasCluster = true;
-    if (
-      order.ask !== 'startProfile' &&
-      order.ask !== 'startTrial' &&
-      (order.ask !== 'start' || order.input)
-    )
-      return message;
+    if (!takesBoot(order)) return message;
     if (isFirst) this.request(order.config);
     const booted = await this.#requested.get(keyOf(order.config));
     return booted ? { ...message, order: { ...order, booted } } : message;

@@ -65,12 +65,16 @@ test('every part of the map says what it does, by mouse and by keys; a lost majo
   await page.evaluate(() => window.kubarium.pause());
   await openPlace(page, 'controlplane');
   const leader = page.locator('.member.leader:not(.bad)');
+  // The clock was paused at no fixed moment, so an election takes a different time in each run.
+  const advanceUntil = (shown: Locator) =>
+    expect
+      .poll(() => page.evaluate(() => window.kubarium.advance('4s')).then(() => shown.count()))
+      .toBe(1);
   for (const fault of ['stop', 'cut']) {
-    await page.evaluate(() => window.kubarium.advance('4s'));
+    await advanceUntil(leader);
     await byId(page, (await leader.getAttribute('data-id'))!.replace('member', fault)).click();
   }
-  await page.evaluate(() => window.kubarium.advance('4s'));
-  await expect(byId(page, 'region/quorum')).toContainText('can neither read nor write');
+  await advanceUntil(byId(page, 'region/quorum').filter({ hasText: 'can neither read nor write' }));
   expect((await (await axeFor(page, '.cplane')).analyze()).violations).toEqual([]);
 });
 

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { expect, test } from '@playwright/test';
-import { test as pageTest } from '../../fixtures/test.ts';
+import { expect, test as commandTest } from '@playwright/test';
+import { test } from '../../fixtures/test.ts';
 import { PROJECT, readManual } from '../../../../src/build/manual/readManual.ts';
 
 const PROGRAM = join(PROJECT, 'dist/node/kubarium.js');
@@ -53,7 +53,7 @@ function claim(matches: (block: Block) => boolean): readonly Block[] {
 
 /** Runs a script in the test's folder, which is inside the package, and returns its output. */
 function run([command, ...options]: readonly string[], input: string, exitCode = 0): string {
-  const cwd = test.info().outputDir;
+  const cwd = commandTest.info().outputDir;
   mkdirSync(cwd, { recursive: true });
   const { status, stdout, stderr } = spawnSync(command!, options, { cwd, input, encoding: 'utf8' });
   expect(status, `${input}\n${stdout}${stderr}`).toBe(exitCode);
@@ -81,7 +81,7 @@ const tagOf = (file: string) => (file.endsWith('.ko.md') ? ['@release'] : []);
 
 const inCluster = claim(({ language }) => language === 'sh' || language === 'yaml');
 for (const file of new Set(inCluster.map((block) => block.file))) {
-  test(`the commands and manifests of ${file} run in order`, { tag: tagOf(file) }, () => {
+  commandTest(`the commands and manifests of ${file} run in order`, { tag: tagOf(file) }, () => {
     const blocks = inCluster.filter((block) => block.file === file);
     if (file !== 'kubeadm.md') return runInCluster(blocks);
     blocks.forEach((block, at) => runInCluster([block], KUBEADM_SCENARIOS[at]));
@@ -90,10 +90,15 @@ for (const file of new Set(inCluster.map((block) => block.file))) {
 
 for (const { content } of claim((block) => /^(\$ )?kubarium /.test(block.content))) {
   const [firstLine = '', ...printed] = content.split('\n');
-  test(`the command line runs ${firstLine}`, () => {
-    test.skip(process.platform === 'win32', 'needs a POSIX shell');
-    cpSync(join(PROJECT, 'src/scenarios/templates'), test.info().outputDir, { recursive: true });
-    writeFileSync(test.info().outputPath('compose.yaml'), 'services: { web: { image: nginx } }');
+  commandTest(`the command line runs ${firstLine}`, () => {
+    commandTest.skip(process.platform === 'win32', 'needs a POSIX shell');
+    cpSync(join(PROJECT, 'src/scenarios/templates'), commandTest.info().outputDir, {
+      recursive: true,
+    });
+    writeFileSync(
+      commandTest.info().outputPath('compose.yaml'),
+      'services: { web: { image: nginx } }',
+    );
     const alias = `kubarium() { "${process.execPath}" "${PROGRAM}" "$@"; }\n`;
     if (!firstLine.startsWith('$')) return void run(['sh', '-e'], alias + content);
     const output = run(['sh'], alias + firstLine.slice(2), content.includes('FAIL') ? 1 : 0);
@@ -102,13 +107,13 @@ for (const { content } of claim((block) => /^(\$ )?kubarium /.test(block.content
 }
 
 for (const { content } of claim(({ name }) => name === 'library')) {
-  test('the example of the library runs', () => {
+  commandTest('the example of the library runs', () => {
     expect(run([process.execPath, '--input-type=module'], content)).toContain('Running');
   });
 }
 
 for (const { file, content } of claim(({ name }) => name === 'page')) {
-  pageTest(
+  test(
     `the script of ${file} runs in the browser console`,
     { tag: tagOf(file) },
     async ({ page }) => {
@@ -122,13 +127,13 @@ for (const { file, content } of claim(({ name }) => name === 'page')) {
 
 const [steps] = claim(({ content }) => content.startsWith('#template='));
 const [nodes] = claim(({ content }) => content.startsWith('name='));
-pageTest('the setup link runs on the described nodes', async ({ page }) => {
+test('the setup link runs on the described nodes', async ({ page }) => {
   await page.goto(`/?paused=1&nodes=${nodes!.content.trim()}${steps!.content.trim()}`);
   await expect(page.locator('[data-id="Node/big"]').first()).toBeVisible();
   await expect(page.locator('li[data-id^="Pod/default/web"]')).toHaveCount(5);
 });
 
-test('every block runs or is listed with a reason', () => {
+commandTest('every block runs or is listed with a reason', () => {
   expect(BLOCKS.filter((block) => !claimed.has(block))).toEqual([]);
   expect(NOT_RUN.filter((entry) => !ALL.some((block) => isListed(block, entry)))).toEqual([]);
 });

@@ -102,7 +102,7 @@ foreign(
   async ({ page, show }) => {
     for (const name of ['hugo', 'docusaurus', 'mdx']) {
       const html = readFileSync(
-        new URL(`../../../../recipes/${name}/built.html`, import.meta.url),
+        new URL(`../../../recipes/${name}/built.html`, import.meta.url),
         'utf8',
       );
       // The host's policy would report the generator's own inline styles.

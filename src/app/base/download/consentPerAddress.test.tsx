@@ -36,9 +36,10 @@ async function answer(file: string, choice: string): Promise<void> {
 it('a link, a course, its lesson and a block ask for each new address', async () => {
   const requested: string[] = [];
   /** Any other NAME.yaml is the ConfigMap NAME. */
-  const serve = (url: string): string => {
+  const serve = (url: string, options?: RequestInit): string => {
     const name = /(\w+)\.yaml$/.exec(url)![1]!;
-    requested.push(name);
+    const isPrivate = options?.credentials === 'omit' && options.referrerPolicy === 'no-referrer';
+    requested.push(isPrivate ? name : `${name}, with a cookie or a referrer`);
     return FILES[name] ?? `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\n`;
   };
   const open = (path: string, consent = localStorage.getItem(CONSENT)!) =>

@@ -51,7 +51,7 @@ export function LoadResults({ load, subject = '' }: Props) {
   const title = pod === '' ? t('got') : t('gotPod', { pod: pod.split('/')[1] });
   return (
     <section className="load-results" aria-label={title}>
-      <h3 className="subheading">{title}</h3>
+      <h2 className="subheading">{title}</h2>
       <ul>
         {currentFirst(load).map((r) => (
           <Result key={r.status} result={r} subject={subject} />

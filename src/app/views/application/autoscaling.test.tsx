@@ -68,8 +68,9 @@ it('the walkthrough of the autoscaler scales up, and down five minutes after the
 
   await openPlace('traffic');
   await click(button('Start load'));
-  await click(byText(/^Figures$/));
+  await expectCount(byRole('figure', 'Response time under load'), 1);
   await kubarium.pause();
+  await click(byText(/^Figures$/));
   await kubarium.advance('90s');
   await click(byRole('button', undefined, byRole('region', 'Load over time')));
   await expectId('time/subject').toHaveTextContent(/^php-apache$/);
