@@ -9,7 +9,12 @@ const keyOf = (config: ClusterConfig): string =>
   JSON.stringify({ ...config, strictFrom: undefined });
 
 /** Returns whether an order starts a new cluster, and so can use a stored boot. A replay boots itself. */
-export function takesBoot(order: Order): order is Extract<Order, { config: ClusterConfig }> {
+export function takesBoot(
+  order: Order,
+): order is Extract<
+  Order,
+  { config: ClusterConfig; ask: 'start' | 'startProfile' | 'startTrial' }
+> {
   if (!('config' in order)) return false;
   return order.ask === 'start'
     ? !order.input

@@ -30,5 +30,6 @@ it('a quota opens in place of its callout, moves no card, and shows how it refus
 
   await pressOn(tab, '{Enter}');
   await pressOn(button('Why?', rule), '{Enter}');
-  await expectCount(bySelector('.scene-cover[data-scene="gates"]'), 1);
+  const scene = bySelector('.scene-cover[data-scene="gates"]');
+  await expectOne(scene).toHaveTextContent('replicaset-controller');
 });
