@@ -49,7 +49,7 @@ function defineValues(target: object, values: Readonly<Record<string, unknown>>)
     Object.defineProperty(target, key, { value, configurable: true, writable: true });
 }
 
-/** Browsers do not report that nobody waited for a canceled animation. */
+/** Unlike browsers, Happy DOM reports a canceled animation as an unhandled rejection. */
 function animate(this: Element, frames: Keyframe[], options: KeyframeEffectOptions): Animation {
   const animation = new Animation(new KeyframeEffect(this, frames, options));
   animation.play();

@@ -1,7 +1,7 @@
 import type { ByRoleMatcher } from '@testing-library/dom';
 import { queryAllByRole } from '@testing-library/dom';
 
-/** Finds elements anew at each call, because React may replace them. */
+/** Searches the DOM again at each call, because React may replace them. */
 export type Query = () => HTMLElement[];
 
 /** A string matches any text that contains it. */
