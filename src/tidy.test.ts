@@ -401,6 +401,26 @@ describe('the house', () => {
     expect(writers.map((s) => s.path)).toEqual(['app/base/link/writeUrl.ts']);
   });
 
+  it('asks for a permission, and not for the situation, below the layer `page`', () => {
+    const reasons: Readonly<Record<string, string>> = {
+      'app/base/link/ScreenHistory.ts': 'Back closes what is open',
+      'app/base/stores/lectureMode.ts': 'has the flags',
+      'app/base/stores/lessonStore.ts': 'has the flags',
+      'app/base/stores/permissions.ts': 'the table itself',
+    };
+    const flags = [
+      /\b(useLessonOpen|useLectureMode|showsArticle|useInExam|useCausesHidden|setSituations)\b/,
+      /\buseReading\b[^;]*lectureMode\.ts/,
+      /handedIn\(\)\.isBlock|\bisBlock\b.*= handedIn\(/,
+      // The folder's name and the real cluster's status are data, but not whether there is one.
+      /\buse(Project|Real)(\.getState)?\(\) [!=]== (''|undefined)/,
+    ];
+    const readers = sources
+      .filter((s) => /^app\/(base|panels|views)\//.test(s.path))
+      .filter((s) => flags.some((flag) => flag.test(s.text)));
+    expect(readers.map((s) => s.path).sort()).toEqual(Object.keys(reasons));
+  });
+
   it('leaves Escape to the stack of open things', () => {
     // Everything else that Escape closes calls `useEscape` or `closeOnEscape`.
     const reasons: Readonly<Record<string, string>> = {

@@ -80,7 +80,7 @@ export const WITHOUT_CAUSES = {
     read().map((entry) => ({ ...entry, description: '', isDescribable: false })),
 
   // These have causes too, but the page keeps them or derives symptoms from them. It must check
-  // `useCausesHidden` where it draws them.
+  // the permission `seeCauses` where it draws them.
   application: whole,
   journey: whole,
   rows: whole,

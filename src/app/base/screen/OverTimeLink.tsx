@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { TimeSettings } from '../../../protocol/timeSettings.ts';
 import { Button } from '../kit/Button.tsx';
 import { useIsPinned } from '../kit/pinnable.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { useCan } from '../stores/permissions.ts';
 import { navigate } from './navigate.ts';
 
 interface Props extends Partial<Pick<TimeSettings, 'row' | 'lane'>> {
@@ -17,7 +17,7 @@ interface Props extends Partial<Pick<TimeSettings, 'row' | 'lane'>> {
 export function OverTimeLink({ subject, row = '', lane = '', children }: Props) {
   const { t } = useTranslation('frame');
   const isOnSlide = useIsPinned();
-  if (useCausesHidden() || isOnSlide) return children;
+  if (!useCan('seeCauses') || isOnSlide) return children;
   const settings = { row, lane, closeup: lane && 'none', table: false };
   return (
     <Button

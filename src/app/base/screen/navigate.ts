@@ -11,7 +11,7 @@ import { uniqueBeatNames } from '../stores/beatNames.ts';
 import { director } from '../stores/Director.ts';
 import { setInspectorTab } from '../stores/inspectorTab.ts';
 import { showLargeView } from '../stores/largeView.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { can } from '../stores/permissions.ts';
 import { beginTyping, openPanel } from '../stores/panelPlaces.ts';
 import { setBackEnd } from '../stores/raceStore.ts';
 import { showMatrix } from '../stores/reachStore.ts';
@@ -64,13 +64,13 @@ function nameParties({ view, target: service, client }: Screen): void {
 }
 
 function openTable({ why }: Screen): void {
-  if (why === '' || useCausesHidden.getState()) return closeWhy();
+  if (why === '' || !can('seeCauses')) return closeWhy();
   const key = parseKey(findKey(why) || why).fullName;
   openWhy({ key }, key);
 }
 
 function openScene({ scene, beat, moment, about }: Screen): void {
-  if (scene === '' || useCausesHidden.getState()) return director.scenes.close();
+  if (scene === '' || !can('seeCauses')) return director.scenes.close();
   director.scenes.reopen(
     () =>
       handedIn().recallScene(scene, {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../kit/Button.tsx';
 import { fetchClicked } from '../kit/fetchLate.ts';
-import { can } from '../stores/realStore.ts';
+import { can } from '../stores/permissions.ts';
 import { handedIn } from './handedIn.ts';
 
 interface Props {
@@ -18,7 +18,7 @@ interface Props {
 export function AddSlideButton({ className, onDone, children }: Props) {
   const { t } = useTranslation('frame');
   const [isBusy, setBusy] = useState(false);
-  if (!can('request') || handedIn().isBlock) return null;
+  if (!can('request') || !can('saveWork')) return null;
   const add = async (): Promise<void> => {
     setBusy(true);
     const addSlide = await fetchClicked(handedIn().loadAddSlide);

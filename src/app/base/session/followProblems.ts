@@ -1,8 +1,7 @@
 import { reportFailure } from '../stores/failureStore.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { can, onPermission } from '../stores/permissions.ts';
 import { endExamination, setProblems, useExamination } from '../stores/problemStore.ts';
 import { isSecret } from '../stores/puzzleStore.ts';
-import { can } from '../stores/realStore.ts';
 import { isCausedByRejection, onFewerRejections } from '../stores/rejections.ts';
 import { takePuzzle } from './followPuzzle.ts';
 import { repeatAsking } from './repeatAsking.ts';
@@ -15,14 +14,14 @@ const APART_MS = 500;
 async function examine() {
   const puzzle = can('change') ? await session.order({ ask: 'puzzle' }) : null;
   const before = useExamination.getState();
-  if (isSecret(puzzle) || useCausesHidden.getState()) return { puzzle, before };
+  if (isSecret(puzzle) || !can('seeCauses')) return { puzzle, before };
   const ask = before === 'requested' ? 'problems' : 'followedProblems';
   return { puzzle, before, found: await session.order({ ask }) };
 }
 
 function take({ puzzle, before, found }: Awaited<ReturnType<typeof examine>>): void {
   takePuzzle(puzzle).catch(reportFailure);
-  if (!found || useCausesHidden.getState() || useExamination.getState() !== before) return;
+  if (!found || !can('seeCauses') || useExamination.getState() !== before) return;
   endExamination(found === 'unexamined' ? found : found.filter((one) => !isCausedByRejection(one)));
 }
 
@@ -33,7 +32,7 @@ export function followProblems(): void {
     followsClock: true,
     waitsForApply: true,
   });
-  useCausesHidden.subscribe((isHidden) => isHidden && setProblems([]));
+  onPermission('seeCauses', () => can('seeCauses') || setProblems([]));
   onFewerRejections(refreshSoon);
   useExamination.subscribe((state) => state === 'requested' && refresh());
 }

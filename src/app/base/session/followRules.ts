@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { useIsPinned } from '../kit/pinnable.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
-import { can } from '../stores/realStore.ts';
+import { can, onPermission } from '../stores/permissions.ts';
 import { NO_RULES, type RuleFacts, setRuleFacts } from '../stores/ruleStore.ts';
 import { type Asking, repeatAsking } from './repeatAsking.ts';
 import { session } from './session.ts';
@@ -24,16 +23,16 @@ async function askRules(): Promise<RuleFacts> {
 /** Keeps `useRuleFacts` current, and empty while causes are hidden. Returns how to stop. */
 export function followRules(): () => void {
   let asking: Asking | undefined;
-  const follow = (isHidden: boolean): void => {
+  const follow = (isWanted = can('seeCauses')): void => {
     asking?.stop();
     setRuleFacts(NO_RULES);
-    if (!isHidden) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
+    if (isWanted) asking = repeatAsking(askRules, setRuleFacts, { restMs, followsClock: true });
   };
-  follow(useCausesHidden.getState());
-  const unsubscribe = useCausesHidden.subscribe(follow);
+  follow();
+  const unsubscribe = onPermission('seeCauses', follow);
   return () => {
     unsubscribe();
-    follow(true);
+    follow(false);
   };
 }
 

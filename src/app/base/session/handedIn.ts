@@ -35,7 +35,7 @@ interface HandedIn {
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
   readonly loadAddSlide: () => Promise<() => Promise<unknown>>;
-  /** A block has no tabs that lead back from another view. */
+  /** Only `page` reads this. The other layers ask for a permission. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;
   /** Opens the scene of a probe's Event. */

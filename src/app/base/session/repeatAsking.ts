@@ -2,7 +2,7 @@ import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { readCluster, useCluster } from '../stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../stores/failureStore.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { onPermission } from '../stores/permissions.ts';
 import { usePlayback } from '../stores/playback.ts';
 import { useTime } from '../stores/timeStore.ts';
 
@@ -112,7 +112,7 @@ export function repeatAsking<T>(
         useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && refresh()),
       ]
     : [];
-  subscriptions.push(useCausesHidden.subscribe(refresh));
+  subscriptions.push(onPermission('seeCauses', refresh));
 
   function stop(): void {
     state = 'stopped';

@@ -14,7 +14,7 @@ import { pageClock } from '../kit/pageClock.ts';
 import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { can } from '../stores/permissions.ts';
 import { setNoRoom, showOpening, showProgress, usePlayback } from '../stores/playback.ts';
 import { haltClock } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -206,7 +206,7 @@ class Session {
       noteCommand(given.command);
     }
     const begins = order.ask === 'start' || order.ask === 'arrive';
-    const hiding = useCausesHidden.getState() && { hidesCauses: true };
+    const hiding = !can('seeCauses') && { hidesCauses: true };
     const answer = this.#ask<Results[A]>((id) => {
       if (begins) this.#starting = id;
       const noted = given.ask === 'command' ? { ...given, reads: presentReads() } : given;

@@ -1,6 +1,6 @@
 import type { PodRow } from '../../../protocol/rows.ts';
 import { director } from '../stores/Director.ts';
-import { useCausesHidden } from '../stores/lessonStore.ts';
+import { can } from '../stores/permissions.ts';
 import { showView } from '../stores/viewStore.ts';
 import { handedIn } from './handedIn.ts';
 
@@ -9,8 +9,8 @@ import { handedIn } from './handedIn.ts';
  * else at its result. A block keeps its view, and the scene covers it.
  */
 export function showScheduling({ namespace, name, node }: PodRow): void {
-  if (useCausesHidden.getState()) return;
-  if (!handedIn().isBlock) showView('cluster');
+  if (!can('seeCauses')) return;
+  if (can('switchViews')) showView('cluster');
   director.scenes.open(
     () => handedIn().loadScheduling({ key: `${namespace}/${name}` }),
     node === '' ? -1 : 0,

@@ -1,7 +1,7 @@
 import type { CommonStep } from '../story/commonStep.ts';
 import { commonStepOf } from '../story/commonStep.ts';
 import type { Hop, Story } from '../story/Hop.ts';
-import { useLessonOpen } from './lessonStore.ts';
+import { can } from './permissions.ts';
 import { usePlayback } from './playback.ts';
 import { useReading } from './reading.ts';
 import type { Beat } from './Scene.ts';
@@ -14,7 +14,7 @@ type HopTest = (hop: Hop) => boolean;
 
 /** Returns whether a story may leave anything out. A lesson's text may refer to any step. */
 export function maySkip(): boolean {
-  const needsAll = useView.getState().presenting || useLessonOpen.getState();
+  const needsAll = useView.getState().presenting || can('guide');
   return !needsAll && usePlayback.getState().playing;
 }
 

@@ -2,7 +2,8 @@ import { create } from 'zustand';
 import type { ForkResult } from '../../../protocol/draft.ts';
 import { useApplication } from './applicationStore.ts';
 import { lastEdit, showEditor, useEditor } from './editorStore.ts';
-import { useCausesHidden, useLessonOpen, usePredicting, useProject } from './lessonStore.ts';
+import { useProject } from './lessonStore.ts';
+import { onPermission } from './permissions.ts';
 import { useView } from './viewStore.ts';
 
 /** A new object that lacks a required field. Its name in the key is '' if it has none yet. */
@@ -128,8 +129,8 @@ for (const store of [useView, useApplication])
 useEditor.subscribe(({ active }, was) => ownerOf(active) === ownerOf(was.active) || suspendDraft());
 
 // An edit in a lesson or a puzzle must not bring up a draft when that ends.
-for (const store of [useLessonOpen, useProject, usePredicting, useCausesHidden])
-  store.subscribe(endDraft);
+for (const permission of ['ownFiles', 'advise'] as const) onPermission(permission, endDraft);
+useProject.subscribe(endDraft);
 
 // The code of drafts loads only after the first edit, which must not be missed.
 lastEdit.subscribe(({ file }) => {

@@ -5,7 +5,7 @@ import { pageClock } from '../kit/pageClock.ts';
 import { storage } from '../kit/storage.ts';
 import NGINX from '../../../scenarios/firstPod.yaml?raw';
 import UBUNTU from '../../../scenarios/templates/ubuntu.yaml?raw';
-import { useLessonOpen } from './lessonStore.ts';
+import { can } from './permissions.ts';
 import type { Finding } from '../../../protocol/problems.ts';
 
 /** A manifest in the editor. */
@@ -200,7 +200,7 @@ export function forgetSavedFiles(): void {
 /** Writes the files to the browser's storage. */
 export function saveFiles(): void {
   // A lesson's files are no part of a new visit.
-  if (!savesFiles || useLessonOpen.getState() || useEditor.getState().aside) return;
+  if (!savesFiles || !can('ownFiles') || useEditor.getState().aside) return;
   const { files, active } = useEditor.getState();
   if (kept && files.reduce((n, f) => n + (f.content ?? f.text).length, 0) > SHARED_MAX) return;
   storage.write(FILES_KEY, JSON.stringify({ files, active }));

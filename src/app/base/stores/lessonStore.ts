@@ -57,28 +57,12 @@ export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
   useCausesHidden.setState(hiders.size > 0, true);
 }
 
-/** Whether the view Traffic is off. It is while causes are hidden, unless the task opens it. */
-export const useTrafficHidden = create<boolean>(() => false);
-
-/** Turns the view Traffic off or on. */
-export function hideTraffic(isHidden: boolean): void {
-  useTrafficHidden.setState(isHidden, true);
-}
-
 /** Whether the practice exam runs. */
 export const useInExam = create<boolean>(() => false);
 
 /** Records that the practice exam has begun or ended. */
 export function setInExam(inExam: boolean): void {
   useInExam.setState(inExam, true);
-}
-
-/** Whether the task has a question that the learner has not answered yet. */
-export const usePredicting = create<boolean>(() => false);
-
-/** Records whether a prediction is still open. */
-export function setPredicting(isOpen: boolean): void {
-  usePredicting.setState(isOpen, true);
 }
 
 /** The address at which a writing lesson's app has its page, such as `pod/web:9898`, or ''. */

@@ -1,5 +1,5 @@
 import { NARROW } from '../kit/useMedia.ts';
-import { useLessonOpen } from './lessonStore.ts';
+import { can } from './permissions.ts';
 import type { PanelId } from './panels.ts';
 import { PANELS } from './panels.ts';
 import { openRules, showTraffic } from './trafficTab.ts';
@@ -44,7 +44,7 @@ export function openPanel(id: PanelId): void {
 
 /** Begins the job Type. Blocks, lessons and narrow windows have no jobs. */
 export function beginTyping(): void {
-  if (!isBlock && !useLessonOpen.getState() && !window.matchMedia(NARROW).matches) setJob('type');
+  if (!isBlock && can('spreadOut') && !window.matchMedia(NARROW).matches) setJob('type');
 }
 
 /** Begins the job Compare, also in a narrow window. Returns false where the page has no room for it. */

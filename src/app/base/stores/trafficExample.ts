@@ -2,9 +2,7 @@ import { create } from 'zustand';
 import type { ClusterView } from './clusterStore.ts';
 import { allNodesRun, readCluster, useCluster } from './clusterStore.ts';
 import { isSystem } from './isSystem.ts';
-import { useLessonOpen } from './lessonStore.ts';
-import { usePuzzle } from './puzzleStore.ts';
-import { can } from './realStore.ts';
+import { can } from './permissions.ts';
 
 /** Whether the note shows that choosing a proxy mode has added the example. */
 export const useExampleNote = create(() => false);
@@ -27,10 +25,9 @@ export function showExampleNote(): void {
   });
 }
 
-/** Returns whether a choice of mode may add the example unasked. A lesson, a puzzle and a broken cluster are left as they are. */
+/** Returns whether a choice of mode may add the example unasked. A broken cluster is left as it is. */
 export function mayAddExample(): boolean {
-  const isStaged = useLessonOpen.getState() || usePuzzle.getState()?.state === 'open';
-  return !isStaged && can('change') && allNodesRun(readCluster());
+  return can('addExample') && allNodesRun(readCluster());
 }
 
 /** Returns whether the map's rows have no Service of the user's. A large cluster's rows are not complete. */

@@ -1,16 +1,13 @@
 import { useCallback } from 'react';
 import type { ErrorSource } from '../../../errors/KnownError.ts';
-import { useCausesHidden, useInExam } from './lessonStore.ts';
+import { useCan } from './permissions.ts';
 
-/**
- * Returns whether errors of a source get help. None does in the exam. While causes are hidden, help may
- * say what is wrong with a command or a file, but not with the cluster.
- */
+/** Returns whether errors of a source get help. Help with an error of the cluster tells its cause. */
 export function useHelpAllowed(): (source: ErrorSource) => boolean {
-  const isInExam = useInExam();
-  const areCausesHidden = useCausesHidden();
+  const repairs = useCan('repair');
+  const showsCauses = useCan('seeCauses');
   return useCallback(
-    (source) => !isInExam && !(areCausesHidden && (source === 'cluster' || source === 'api')),
-    [isInExam, areCausesHidden],
+    (source) => repairs && (showsCauses || (source !== 'cluster' && source !== 'api')),
+    [repairs, showsCauses],
   );
 }

@@ -7,7 +7,7 @@ import { caption } from '../story/caption.ts';
 import type { Hop } from '../story/Hop.ts';
 import { readingMs } from '../story/readingMs.ts';
 import { symptomOf } from '../story/symptomOf.ts';
-import { useCausesHidden } from './lessonStore.ts';
+import { can, useCan } from './permissions.ts';
 import { READING_SPEEDS, useReading } from './reading.ts';
 
 const exists = (key: string): key is TextKeys['story'] => hasText(`story:${key}`);
@@ -15,16 +15,16 @@ const exists = (key: string): key is TextKeys['story'] => hasText(`story:${key}`
 /** Returns the caption of a hop in the present language, with its signs for bold and code. */
 export function useSay(): (h: Hop, grouped?: boolean) => string {
   const { t } = useTranslation('story');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   return useCallback(
-    (h, grouped) => caption(hidden ? symptomOf(h) : h, { t, exists }, grouped),
-    [t, hidden],
+    (h, grouped) => caption(showsCauses ? h : symptomOf(h), { t, exists }, grouped),
+    [t, showsCauses],
   );
 }
 
 /** Returns the same caption outside of components. */
 export function hopSentence(h: Hop, grouped = false): string {
-  const shown = useCausesHidden.getState() ? symptomOf(h) : h;
+  const shown = can('seeCauses') ? h : symptomOf(h);
   return caption(shown, { t: i18next.getFixedT(null, 'story'), exists }, grouped);
 }
 

@@ -3,8 +3,8 @@ import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import { NETWORK_PATH } from '../../../engine/api/networkPath.ts';
 import { isChange } from '../../../protocol/isChange.ts';
 import { useContextOf } from './contextStore.ts';
-import { useLectureMode } from './lectureMode.ts';
-import { LESSON_PROFILE, useLessonOpen } from './lessonStore.ts';
+import { can } from './permissions.ts';
+import { LESSON_PROFILE } from './lessonStore.ts';
 
 /** What the user has made in a visit. What links, lessons and lectures do is no part of it. */
 export interface Work {
@@ -55,7 +55,7 @@ export function scripted<T>(step: () => T): T {
 
 /** Returns whether a change that is made now is the user's, and no script's. */
 export function isUsersChange(): boolean {
-  return scripts === 0 && useLectureMode.getState() !== 'script';
+  return scripts === 0 && can('recordWork');
 }
 
 /** Returns the names that list a profile's work, or undefined if the user has not changed it. */
@@ -79,7 +79,7 @@ export function noteOwnFiles(): void {
 
 /** Records that the user has written a file. In a lesson it belongs to the lesson's cluster. */
 export function noteFileWork(): void {
-  if (useLessonOpen.getState()) noteClusterWork(LESSON_PROFILE);
+  if (!can('ownFiles')) noteClusterWork(LESSON_PROFILE);
   else if (isUsersChange()) noteOwnFiles();
 }
 

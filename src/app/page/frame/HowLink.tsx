@@ -6,7 +6,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -80,11 +80,11 @@ export function SecondSceneLink() {
 export function HowLink({ hop }: { readonly hop: Hop | undefined }) {
   const hops = usePlayback((p) => p.story?.hops) ?? [];
   const isAtEnd = usePlayback((p) => p.lit >= hops.length);
-  const isHidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const isStory = useScene((s) => s.owner === 'story' || s.owner === 'lesson');
   const hasScene = useScene((s) => s.scene !== undefined);
   const event = useProblems(probeEvents);
-  if (isHidden || hasScene) return null;
+  if (!showsCauses || hasScene) return null;
   const source =
     isStory &&
     hop &&

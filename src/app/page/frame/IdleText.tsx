@@ -2,7 +2,8 @@ import { useTranslation } from 'react-i18next';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { allNodesRun, useCluster } from '../../base/stores/clusterStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
-import { useCausesHidden, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { isComposeFile } from '../../../kubectl/manifest/isManifest.ts';
 import { NowText } from './lateNowText.ts';
@@ -11,14 +12,14 @@ import { NowText } from './lateNowText.ts';
 export function IdleText() {
   const { t } = useTranslation('story');
   const lesson = useLessonOpen();
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const count = useCluster((s) => s.machines.length);
   const healthy = useCluster(
     (s) => !s.large && allNodesRun(s) && Object.values(s.nodes).every((n) => n.joined),
   );
   const isApplication = useView((s) => s.view === 'application');
   const converts = useEditor((s) => isComposeFile(activeFile(s)));
-  if (lesson) return <RichText text={t(hidden ? 'idle.hidden' : 'idle.lesson')} />;
+  if (lesson) return <RichText text={t(showsCauses ? 'idle.lesson' : 'idle.hidden')} />;
   if (converts) return <RichText text={t('idle.compose')} />;
   if (!healthy || (isApplication && count > 0)) return <NowText />;
   return <RichText text={count === 0 ? t('idle.starting') : t('idle', { count })} />;

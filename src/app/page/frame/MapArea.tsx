@@ -2,7 +2,7 @@ import { ArrowLeft } from 'lucide-react';
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Inspector } from '../../views/inspector/Inspector.tsx';
 import { WhyOverlay } from '../../views/inspector/why/WhyOverlay.tsx';

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 

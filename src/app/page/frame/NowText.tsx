@@ -9,7 +9,7 @@ import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { allNodesRun, readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
 import { useCalm } from '../../base/stores/useCalm.ts';
@@ -79,9 +79,9 @@ function ClusterText() {
 export function NowText() {
   const facts = useApplication((s) => s.facts);
   const healthy = useCluster(allNodesRun);
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const resting = useRestingCaption();
   if (useScene((s) => s.owner === 'panel')) return <ClusterText />;
   if (resting !== '' && healthy) return <RichText text={resting} />;
-  return facts && healthy && !hidden ? <StatusText facts={facts} /> : <ClusterText />;
+  return facts && healthy && showsCauses ? <StatusText facts={facts} /> : <ClusterText />;
 }

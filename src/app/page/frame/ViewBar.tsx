@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { setEndSlot, setPictureSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -28,7 +27,7 @@ interface Props {
 export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: Props) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const troubled = useProblems((all) => all.length > 0);
   return (
     <div className="view-bar">
@@ -46,12 +45,12 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: 
         }}
         label={(id) => t(`tab.${id}`)}
       />
-      <div className="view-bar-end" data-words={hidden ? undefined : view}>
+      <div className="view-bar-end" data-words={showsCauses ? view : undefined}>
         {hasSlots && <div className="picture-slot" ref={setPictureSlot} />}
         {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />
-        {hidden && <HiddenNote about="bar" />}
-        {!hidden && (troubled || view === 'application') && <LateProblemCount />}
+        {!showsCauses && <HiddenNote about="bar" />}
+        {showsCauses && (troubled || view === 'application') && <LateProblemCount />}
         {hasPicture && <SaveViewButton />}
         {hasPicture && view !== 'cluster' && <ViewManualLink />}
         <DetailsSwitch />

@@ -8,9 +8,11 @@ import { PanelBody } from './PanelBody.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { moveTo } from './moves/moveTo.ts';
 import { expectMove } from './moves/preload.ts';
+import { setSituations } from '../../base/stores/permissions.ts';
 
 /** Gives the lower layers what they need from those above. Called once. */
 export function handInParts(isBlock: boolean): void {
+  setSituations({ embed: isBlock });
   handIn({
     loadScheduling,
     recallScene: async (name, origin) =>

@@ -10,13 +10,8 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import {
-  hideCauses,
-  hideTraffic,
-  setInExam,
-  setPredicting,
-  setProject,
-} from '../../base/stores/lessonStore.ts';
+import { hideCauses, setInExam, setProject } from '../../base/stores/lessonStore.ts';
+import { setSituations } from '../../base/stores/permissions.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
@@ -136,8 +131,10 @@ usePlayer.subscribe((player) => {
   hideCauses('lesson', hidden);
   setProject(player.entry?.lesson.project ?? '');
   setInExam(player.exam !== undefined);
-  setPredicting(isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done');
-  hideTraffic(hidden && view !== 'traffic' && view !== 'race');
+  setSituations({
+    openQuestion: isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done',
+    hiddenTraffic: hidden && view !== 'traffic' && view !== 'race',
+  });
 });
 
 /** The lesson of a visit. It includes the lesson's text, to which the records belong. */

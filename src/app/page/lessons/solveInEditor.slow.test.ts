@@ -19,12 +19,14 @@ import {
   setText,
   useEditor,
 } from '../../base/stores/editorStore.ts';
+import { setSituations } from '../../base/stores/permissions.ts';
 import { isPlainManifest } from '../../panels/editor/change/findObject.ts';
 import { handIn } from '../../base/session/handedIn.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { solveInEditor } from './solveInEditor.ts';
 
 // An embed has no trash, so overwriting a file needs no database.
+setSituations({ embed: true });
 handIn({ isBlock: true } as Parameters<typeof handIn>[0]);
 
 class EditorWorld extends LessonWorld {

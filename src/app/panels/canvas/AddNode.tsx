@@ -6,7 +6,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { startAddingNode } from '../../base/stores/nodeEditorStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 
 const HEIGHT = 24;
 

@@ -8,7 +8,7 @@ import { Mark } from '../../base/kit/Mark.tsx';
 import { ModeMark } from '../../base/kit/ModeMark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { proxyModes } from '../../base/stores/proxyModes.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { isAgentDrawn } from './isAgentDrawn.ts';
 import { MapButton } from './MapButton.tsx';

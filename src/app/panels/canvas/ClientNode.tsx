@@ -1,7 +1,7 @@
 import { Eye, Globe, SquareTerminal } from 'lucide-react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { showBrowser } from '../../base/stores/browserRequested.ts';
 import { MapButton } from './MapButton.tsx';
 

@@ -8,7 +8,7 @@ import { kinOf } from '../../base/graph/kin.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
@@ -103,8 +103,8 @@ function useLines(
 ): { lines: readonly KinLine[]; drawn: readonly Drawn[] } {
   const selected = useLateSelection();
   const uid = useView((s) => s.hovered) || selected;
-  const hidden = useCausesHidden();
-  const isShown = (line: KinLine): boolean => !hidden || line.why === 'owns';
+  const showsCauses = useCan('seeCauses');
+  const isShown = (line: KinLine): boolean => showsCauses || line.why === 'owns';
   const keys = useCluster(
     useShallow((s) => kinOf(uid, s.objects, s.pods).filter(isShown).map(keyOf)),
   );

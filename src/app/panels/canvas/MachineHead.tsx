@@ -6,7 +6,7 @@ import type { Interior } from '../../base/graph/stations.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { nodeMark } from './nodeStatus.ts';
 import { Version } from './Version.tsx';

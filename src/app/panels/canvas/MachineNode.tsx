@@ -15,7 +15,7 @@ import { late } from '../../base/kit/late.tsx';
 import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { editNode, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { Agents } from './Agents.tsx';
@@ -106,7 +106,7 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t('booting');
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
   // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
-  const withheld = useCausesHidden() && { labels: [], taints: [] };
+  const withheld = !useCan('seeCauses') && { labels: [], taints: [] };
   // A countdown would tell a lesson's cause, or answer a slide's question.
   const wait = useIsPinned() || withheld ? undefined : node?.wait;
   const model = present && !place.aside ? { ...nodeModel(node), ...withheld } : undefined;

@@ -8,8 +8,7 @@ import { FITTING_H } from '../../base/graph/MachineInput.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { navigate } from '../../base/screen/navigate.ts';
-import { handedIn } from '../../base/session/handedIn.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import { userOf } from './localDisks.ts';
 import { MapButton } from './MapButton.tsx';
@@ -29,7 +28,7 @@ function diskOf(volume: ObjectRow, pods: readonly PodRow[]): DrawnDisk {
 
 /** Shows where a volume's data lives. Where that picture is not available, it selects the volume. */
 function openDisk(uid: string, name: string): void {
-  if (useCausesHidden.getState() || handedIn().isBlock) return select(uid);
+  if (!can('seeCauses') || !can('switchViews')) return select(uid);
   navigate({
     view: 'application',
     show: 'storage',

@@ -6,7 +6,7 @@ import { cellsForm, cellWidths } from '../../base/graph/cellWidths.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { usePodMarks } from './rules/podMarks.ts';
 import { podsOn, useOfPods, usePods } from './usePods.ts';
@@ -30,7 +30,7 @@ export function NodeRequests({ node, box, layout }: Props) {
   const explained = usePodMarks((s) => s.explained);
   const shown = refused.find((pod) => keyOfRow('Pod', pod) === explained) ?? refused[0];
   const isKnown = layout.apiOnly?.allPods ?? true;
-  const showsWaiting = !useCausesHidden() && isKnown;
+  const showsWaiting = useCan('seeCauses') && isKnown;
   return (
     <RequestCells
       node={node}

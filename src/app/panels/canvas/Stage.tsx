@@ -12,7 +12,7 @@ import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { useLogin } from '../../base/stores/login.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { useWhy } from '../../base/stores/whyStore.ts';
 import { AddNode } from './AddNode.tsx';

@@ -7,7 +7,7 @@ import { componentMark, withoutQuorum } from '../../base/graph/componentMark.ts'
 import { late } from '../../base/kit/late.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import { MapButton } from './MapButton.tsx';
 

@@ -3,11 +3,10 @@ import { parseKey } from '../../../protocol/keys.ts';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { confirmDrain, editNode, startAddingNode } from '../../base/stores/nodeEditorStore.ts';
 import { barePodsOn } from './usePods.ts';
 import { offeredModes } from '../../base/stores/proxyModes.ts';
-import { can } from '../../base/stores/realStore.ts';
 import { showLeg } from '../../base/stores/trafficTab.ts';
 import { select } from '../../base/stores/viewStore.ts';
 import {
@@ -33,7 +32,7 @@ const BREAKABLE =
 function breakEntries(machine: string, name: string, t: T): readonly MenuEntry[] {
   const [component] = BREAKABLE.exec(name) ?? [];
   const node = readCluster().nodes[machine];
-  if (!component || !node?.powered || !node.joined || useLessonOpen.getState()) return [];
+  if (!component || !node?.powered || !node.joined || !can('suggestActions')) return [];
   const open = async (): Promise<void> => {
     const code = await fetchClicked(() => import('../breaking/openBreaking.tsx'));
     await code?.openBreaking(machine, component);

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { isPlain } from '../../base/stores/motion.ts';
 import { traffic } from '../../base/stores/traffic.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -15,7 +15,7 @@ const SEEN = [
 ];
 
 function tick(root: HTMLElement, uid: string, success: boolean): void {
-  if (useCausesHidden.getState()) return;
+  if (!can('seeCauses')) return;
   if (success && (isPlain() || !useView.getState().details)) return;
   const item = root.querySelector(`.pod[data-uid="${CSS.escape(uid)}"]`);
   const pseudoElement = success ? '::after' : '::before';

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { parseKey } from '../../../protocol/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 
 const ThingMenu = late(async () => (await import('./ThingMenu.tsx')).ThingMenu);
 

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { parseKey } from '../../../protocol/keys.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { navigate } from '../../base/screen/navigate.ts';
-import { handedIn } from '../../base/session/handedIn.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
 import HINTS from './shellHints.en.json';
 import type { Entry, TerminalSession } from './TerminalSession.ts';
@@ -23,7 +23,7 @@ function hintedHost(entries: readonly Entry[]): string {
 export function ServiceLink({ session }: { session: TerminalSession }) {
   const { t } = useTranslation('terminal');
   const host = useSyncExternalStore(session.subscribe, () => hintedHost(session.entries));
-  const isOffered = host !== '' && !handedIn().isBlock;
+  const isOffered = host !== '' && can('switchViews');
   const { namespace } = session.shell.config;
   const { value: subject } = useAsked(
     isOffered ? { ask: 'serviceAt', host, namespace } : undefined,

@@ -10,8 +10,7 @@ import { session as connection } from '../../base/session/session.ts';
 import { sessionTransport } from '../../base/session/transport.ts';
 import { freeName, useEditor, writeFile } from '../../base/stores/editorStore.ts';
 import { setForwards } from '../../base/stores/forwardStore.ts';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { leaveReplay } from '../../base/stores/replay.ts';
 import type { UnsavedBuffer } from '../../base/stores/terminalFiles.ts';
@@ -46,8 +45,7 @@ const transport: Transport = { ...TYPED };
 
 const addresses = new TypedAddresses();
 
-const isTyped = (path: string): boolean =>
-  addresses.covers(path, useLessonOpen.getState() || useLectureMode.getState() !== 'off');
+const isTyped = (path: string): boolean => addresses.covers(path, !can('trustFiles'));
 
 function read(name: string) {
   const content = EDITOR_FILES.read(name);

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { readEvents } from '../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { recent } from '../../base/stores/recent.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -46,7 +46,7 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
   const events = useCalm(readEvents);
   const leading = useCalm(readLeaders);
   const own = keyOfSelection(useLateSelection());
-  const causesHidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const box = useRef<HTMLDivElement>(null);
   const since = readTime().now;
   useLayoutEffect(() => {
@@ -79,7 +79,7 @@ export const EventMarks = memo(function EventMarks({ track, hidden }: MarksProps
             className={`event ${e.type} ${e.about === own ? 'own' : ''}`}
             tabIndex={-1}
             style={{ left: x, top: track.laneY(lane) }}
-            title={`${e.reason} · ${e.about}${causesHidden ? '' : `\n${e.message}`}`}
+            title={`${e.reason} · ${e.about}${showsCauses ? `\n${e.message}` : ''}`}
             aria-label={`${e.reason}, ${e.about}`}
             onClick={() => selectWhenThere(e.about)}
           />

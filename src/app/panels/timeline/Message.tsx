@@ -7,7 +7,7 @@ import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { useAsked } from '../../base/session/useAsked.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import type { PacketHop } from './PacketHops.tsx';
@@ -62,7 +62,7 @@ interface Props {
 /** Renders an opened message: sender, receiver, time, cause, effects and payload. */
 export function Message({ message: m, row, sign, times = 1, kin, onClose }: Props) {
   const { t } = useTranslation('timeline');
-  const hidden = useCausesHidden() && m.kind === 'lost';
+  const hidden = !useCan('seeCauses') && m.kind === 'lost';
   return (
     <section className="message" aria-label={t('message')}>
       <div className="head flex-row">

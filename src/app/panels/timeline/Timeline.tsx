@@ -10,7 +10,7 @@ import { clockParts, duration } from '../../base/kit/clock.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
@@ -213,7 +213,7 @@ export function Timeline() {
   const shown = usePlayback((p) => p.shown);
   const lit = usePlayback((p) => p.lit);
   const selected = useLateSelection();
-  const lesson = useLessonOpen();
+  const invites = useCan('suggestActions');
   const [zoom, setZoom] = useState(1);
   const { ref, width, height } = useBox();
   const track = useTrack(width, height, ZOOMS[zoom]!);
@@ -262,7 +262,7 @@ export function Timeline() {
           </div>
           {track.spots.length === 0 && (
             <p className="empty" style={{ top: track.laneY('clients') }}>
-              {t(lesson ? 'empty.lesson' : 'empty')}
+              {t(invites ? 'empty' : 'empty.lesson')}
             </p>
           )}
         </div>

@@ -1,12 +1,11 @@
 import { type ComponentProps, type ComponentType, use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { can } from '../../base/stores/realStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { SceneCover } from '../../panels/canvas/SceneCover.tsx';
 import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
-import { useCausesHidden, useLessonOpen, useProject } from '../../base/stores/lessonStore.ts';
 import { ownNamespaces } from './applicationStatus.ts';
 import { showApplicationTab, useApplication } from '../../base/stores/applicationStore.ts';
 import { useDraft } from '../../base/stores/draftStore.ts';
@@ -69,9 +68,9 @@ const SUBVIEWS = Object.fromEntries(
 
 /** Returns what the view shows. */
 function useShows(): 'diagram' | SubviewName {
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   return useApplication(({ shows }) =>
-    hidden && !subviewTraits(shows).revealsNoCauses ? 'diagram' : shows,
+    showsCauses || subviewTraits(shows).revealsNoCauses ? shows : 'diagram',
   );
 }
 
@@ -160,9 +159,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const shows = useShows();
-  const hidden = useCausesHidden();
-  const inLesson = useLessonOpen();
-  const isWriting = useProject() !== '';
+  const showsCauses = useCan('seeCauses');
+  const spreadsOut = useCan('spreadOut');
+  const savesHeight = !useCan('growTall');
   const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
     // What the last action has deleted keeps its outline.
@@ -178,8 +177,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const body = hasDraft ? 'some' : isAwaited && content === 'nothing' ? 'unknown' : content;
   const isTab = ['diagram', 'time', 'matrix', 'access'].includes(shows);
   const tabs: Tab[] = ['diagram'];
-  if (!hidden && (content === 'some' || shows === 'time')) tabs.push('time');
-  if (!hidden && content === 'some' && can('seeInside')) tabs.push('matrix');
+  if (showsCauses && (content === 'some' || shows === 'time')) tabs.push('time');
+  if (showsCauses && content === 'some' && can('seeInside')) tabs.push('matrix');
   if ((!alone || shows === 'access') && can('seeInside')) tabs.push('access');
   const isAccess = shows === 'access';
   const hasTiers = useApplication(
@@ -189,9 +188,9 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const scrolls = width < SCROLLS_BELOW && !isWhole;
   const hasBrowser = shows === 'diagram' && can('request');
   const stacked = width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
-  const isShort = height < STRIP_FROM || inLesson;
+  const isShort = height < STRIP_FROM || !spreadsOut;
   const strip =
-    hidden || shows === 'time' || width === 0 || !can('seeInside')
+    !showsCauses || shows === 'time' || width === 0 || !can('seeInside')
       ? 'none'
       : scrolls
         ? 'button'
@@ -203,7 +202,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
       className={stacked ? 'application in-rows' : 'application'}
       data-alone={alone || undefined}
       data-whole={isWhole || undefined}
-      data-writing={isWriting || undefined}
+      data-writing={savesHeight || undefined}
       data-draft={isDraft || undefined}
       ref={setElement}
     >
@@ -214,7 +213,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           <InViewBar slot="picture">
             <DraftSwitch />
           </InViewBar>
-          {alone && !hidden && content === 'some' && <ProblemCount />}
+          {alone && showsCauses && content === 'some' && <ProblemCount />}
         </div>
         <div
           className="application-body fills"
@@ -226,7 +225,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           {!isAccess && body === 'some' && (
             <Body
               {...{ stacked, scrolls, alone, drafting }}
-              hasRollouts={!hidden && !isDraft}
+              hasRollouts={showsCauses && !isDraft}
               isLow={
                 scrolls ? isDraft || drafting?.is === 'hidden' : isWhole || height < BROWSER_FROM
               }

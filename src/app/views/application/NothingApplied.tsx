@@ -2,9 +2,8 @@ import { useTranslation } from 'react-i18next';
 import { Box, Line, Text } from '../../base/draw/shapes.tsx';
 import { middleOf, rectAt } from '../../base/kit/geometry.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { can } from '../../base/stores/realStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { runShop } from './runShop.ts';
 import { useReplaying } from '../../panels/share/useReplaying.ts';
 
@@ -38,7 +37,7 @@ function Sketch() {
 /** What the view shows before the user has applied anything, and during the first Apply. */
 export function NothingApplied() {
   const { t } = useTranslation('application');
-  const inLesson = useLessonOpen();
+  const invites = useCan('suggestActions');
   const idle = useReplaying() ? 'replaying' : can('change') ? 'empty' : 'none';
   const state = useApplying((s) => (s.pending ? 'applying' : idle));
   return (
@@ -46,7 +45,7 @@ export function NothingApplied() {
       <Sketch />
       <h2>{t(`${state}.title`)}</h2>
       <p className="prose">{t(`${state}.text`)}</p>
-      {!inLesson && state === 'empty' && (
+      {invites && state === 'empty' && (
         <Button
           look="primary"
           size="large"

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { ObjectRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { scale } from '../../base/session/actions.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 
 const SCALABLE = new Set(['Deployment', 'StatefulSet', 'ReplicaSet']);
 

@@ -7,7 +7,7 @@ import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { reportFailure, wasLeft } from '../../base/stores/failureStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { setFacts, useApplication } from '../../base/stores/applicationStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { subjectOf } from './diagram/changes/lastAction.ts';
 import { namespaceInKey } from './diagram/layout/keys.ts';
 import { keepUnchanged } from './keepUnchanged.ts';

@@ -1,7 +1,6 @@
 import type { SubviewName } from '../../../protocol/subviews.ts';
 import { navigate } from '../../base/screen/navigate.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { subviewTraits } from './subviewTraits.ts';
 
 /** Shows a subview about an object, from any view. The inspector closes to make room. */
@@ -11,5 +10,5 @@ export function openSubview(show: SubviewName, subject: string): void {
 
 /** Returns whether a subview that reveals causes is available. */
 export function useCanExplain(show?: SubviewName): boolean {
-  return !useCausesHidden() && (subviewTraits(show).explainsRealCluster || can('seeInside'));
+  return useCan('seeCauses') && (subviewTraits(show).explainsRealCluster || can('seeInside'));
 }

@@ -1,6 +1,6 @@
 import { PROGRAMS } from '../../../lessons/lecture/picture.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { FocusedMap } from './FocusedMap.tsx';
 import { MapPicture } from './MapPicture.tsx';
@@ -56,7 +56,7 @@ export function RunCluster(props: DrawingProps<ClusterFacts, ClusterFields>) {
   const { picture, facts: slide, remarks, box, size } = props;
   const { view, light } = picture;
   const cluster = useCluster();
-  const height = useCausesHidden() ? PHONE_HEIGHT.asked : PHONE_HEIGHT.usual;
+  const height = useCan('seeCauses') ? PHONE_HEIGHT.usual : PHONE_HEIGHT.asked;
   const room = size === 'phone' ? { ...box, height } : box;
   // What happens to a node can move the Pods of any workload.
   const isOfWorkloads =

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ComponentRow } from '../../../protocol/rows.ts';
 import { Button } from '../../base/kit/Button.tsx';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { showLeg } from '../../base/stores/trafficTab.ts';
 import { Facts } from '../../base/kit/Facts.tsx';
 import { SchedulerQueue } from './scheduler/SchedulerQueue.tsx';
@@ -10,17 +10,17 @@ import { SchedulerSettings } from './scheduler/SchedulerSettings.tsx';
 /** Renders a component's settings and its current figures. */
 export function ComponentSummary({ row }: { row: ComponentRow }) {
   const { t } = useTranslation('inspector');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const { raft } = row;
   return (
     <>
       {row.binary === 'kube-scheduler' && (
         <>
           <SchedulerSettings />
-          {!hidden && <SchedulerQueue />}
+          {showsCauses && <SchedulerQueue />}
         </>
       )}
-      {row.binary === 'kube-proxy' && !hidden && (
+      {row.binary === 'kube-proxy' && showsCauses && (
         <Button look="primary" data-id="button/open-traffic" onClick={() => showLeg('service')}>
           {t('canvas:menu.traffic')}
         </Button>

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { KubeEventRow } from '../../../protocol/rows.ts';
 import { Explanation } from '../../base/kit/Explanation.tsx';
 import { readEvents } from '../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { useCan } from '../../base/stores/permissions.ts';
 import { useCalm } from '../../base/stores/useCalm.ts';
 
 /** Reasons of Normal events that end a Pod. */
@@ -24,7 +24,7 @@ export function useEventsOf(key: string): readonly KubeEventRow[] {
 /** The cluster's own Events, verbatim. */
 export function EventsTab({ events }: { events: readonly KubeEventRow[] }) {
   const { t } = useTranslation('inspector');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   if (events.length === 0) return <p className="prose">{t('noEvents')}</p>;
   return (
     <ol className="event-list divided">
@@ -37,7 +37,7 @@ export function EventsTab({ events }: { events: readonly KubeEventRow[] }) {
             <time className="dim mono">{e.last.slice(11, 19)}</time>
           </p>
           <p className="mono">{e.message}</p>
-          {!hidden && (e.type === 'Warning' || EVICTIONS.has(e.reason)) && (
+          {showsCauses && (e.type === 'Warning' || EVICTIONS.has(e.reason)) && (
             <Explanation message={e.message} />
           )}
           <p className="dim">{e.source}</p>

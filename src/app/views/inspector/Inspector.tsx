@@ -4,7 +4,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import './inspector.css';

@@ -3,7 +3,7 @@ import { quantityValue } from '../../../engine/api/quantity.ts';
 import type { NodeRow } from '../../../protocol/rows.ts';
 import { formatMemory } from '../../base/kit/formatUsage.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { Facts } from '../../base/kit/Facts.tsx';
 import type { Loose } from './looseObject.ts';
 import { Chips } from './summary/Part.tsx';

@@ -5,8 +5,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { openSubview } from '../application/openSubview.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { Conditions } from './Conditions.tsx';
 import { Facts } from '../../base/kit/Facts.tsx';
 import { kindFacts } from './kindFacts.ts';
@@ -40,7 +39,7 @@ export function ObjectSummary({
   const labels = Object.entries(o?.metadata?.labels ?? {});
   // A Service's own summary lists its Pods.
   const isService = selected.key.startsWith('Service/');
-  if (useCausesHidden()) {
+  if (!useCan('seeCauses')) {
     return (
       <>
         <HiddenNote about="details" />

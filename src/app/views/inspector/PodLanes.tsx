@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { POD_LANES } from '../../../protocol/timeSettings.ts';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { PodTimeLink } from './PodTimeLink.tsx';
 import './scaling.css';
 

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { Explained } from '../../base/kit/Explained.tsx';
 import { Explanation } from '../../base/kit/Explanation.tsx';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { ImageName } from '../application/image/ImageName.tsx';
 import { ContainerImage } from './ContainerImage.tsx';

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { KubeEventRow, PodRow } from '../../../protocol/rows.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { fullName, objectRef } from '../../base/story/objectKey.ts';
 import { useEventsOf } from './EventsTab.tsx';
 import type { ContainerSpec, ContainerStatus } from './looseObject.ts';
@@ -35,7 +36,7 @@ interface Props {
 /** Names the probes that have killed a container or keep it from being ready, with their last failures. */
 export function ProbeNotes({ pod, spec, status }: Props) {
   const { t } = useTranslation('inspector');
-  const { ProbeLink, isBlock } = handedIn();
+  const { ProbeLink } = handedIn();
   const events = useEventsOf(keyOfRow('Pod', pod)).filter((e) => e.container === spec.name);
   const [killing, awaited] = [killingProbe(status, events), awaitedProbe(spec, status)];
   return [...new Set([killing, awaited])].map((type) => {
@@ -48,7 +49,7 @@ export function ProbeNotes({ pod, spec, status }: Props) {
       <Fragment key={type}>
         <p className="probe-note">{t(`probe.${says}`, { type })}</p>
         {failure && <p className="mono dim">{failure.message}</p>}
-        {failure && !isBlock && <ProbeLink event={fullName(objectRef(failure.key))} />}
+        {failure && can('switchViews') && <ProbeLink event={fullName(objectRef(failure.key))} />}
       </Fragment>
     );
   });

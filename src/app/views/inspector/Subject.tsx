@@ -6,11 +6,10 @@ import {
   setInspectorTab,
   useInspectorTab,
 } from '../../base/stores/inspectorTab.ts';
-import { useCausesHidden } from '../../base/stores/lessonStore.ts';
+import { can, useCan } from '../../base/stores/permissions.ts';
 import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { isAbout, useProblems } from '../../base/stores/problemStore.ts';
-import { can } from '../../base/stores/realStore.ts';
 import { ComponentSummary } from './ComponentSummary.tsx';
 import { EventsTab, useEventsOf } from './EventsTab.tsx';
 import { Heading } from './Heading.tsx';
@@ -66,7 +65,7 @@ function ObjectSubject({ selected }: { selected: Exclude<Selected, { type: 'comp
   const { t } = useTranslation('inspector');
   const asked = useAsked({ ask: 'object', key: selected.key }, selected.row);
   const events = useEventsOf(selected.key);
-  const hasWhy = !useCausesHidden() && selected.type === 'pod' && can('seeInside');
+  const hasWhy = useCan('seeCauses') && selected.type === 'pod' && can('seeInside');
   // Elsewhere the button Logs types its command into the terminal.
   const hasLogs = selected.type === 'pod' && !can('change');
   const tabs = INSPECTOR_TABS.filter(

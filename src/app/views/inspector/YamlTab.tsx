@@ -6,7 +6,7 @@ import { Button } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { openFile } from '../../base/stores/editorStore.ts';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
-import { can } from '../../base/stores/realStore.ts';
+import { can } from '../../base/stores/permissions.ts';
 
 /** The object's YAML, with buttons that copy it and open it in the editor. */
 export function YamlTab({ name, object }: { name: string; object: unknown }) {

@@ -5,7 +5,7 @@ import type { Condition } from '../../../../lessons/conditions.ts';
 import { listedConditions, saysFinding } from '../../../../lessons/conditions.ts';
 import { excerpt } from '../../../../lessons/findings.ts';
 import type { Lesson } from '../../../../lessons/Lesson.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import '../../../base/kit/progressBar.css';
@@ -57,7 +57,7 @@ function Tick({
 export function Conditions({ lesson, status }: Props) {
   const { t } = useTranslation('lessons');
   const task = lesson.tasks[status.index]!;
-  const listed = listedConditions(task.check, status.results ?? [], useCausesHidden());
+  const listed = listedConditions(task.check, status.results ?? [], !useCan('seeCauses'));
   const hasTried = status.hasActed === true || status.phase !== 'open';
   return (
     // Findings change too often to be read aloud.

@@ -9,7 +9,7 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
@@ -83,13 +83,13 @@ function Note({ entry: { lesson, course }, status }: Props) {
 function TaskResult({ status }: Pick<Props, 'status'>) {
   const attempt = currentAttempt();
   const isSolving = usePlayer((p) => p.solving);
-  if (useCausesHidden() || isSolving || !attempt) return null;
+  if (!useCan('seeCauses') || isSolving || !attempt) return null;
   return <ResultSwitch key={status.index} attempt={attempt} status={status} />;
 }
 
 function RevealButton({ index }: { index: number }) {
   const { t } = useTranslation('lessons');
-  if (!useCausesHidden()) return null;
+  if (useCan('seeCauses')) return null;
   return (
     <Button look="bare" icon={Eye} data-id="lesson/causes" onClick={() => revealCauses(index)}>
       {t('causes.show')}

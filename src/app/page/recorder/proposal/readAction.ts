@@ -7,7 +7,7 @@ import type { LastAction } from '../../../../protocol/lastAction.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
 import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
 import { writesSecret } from '../../../panels/share/secrets.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
@@ -184,7 +184,7 @@ export async function readAction(
     subject,
     isNew,
     ...context,
-    ...(!useCausesHidden.getState() && { effects }),
+    ...(can('seeCauses') && { effects }),
     written: write && write.at > since ? write.written : [],
     changes: sent.map(({ command }) => command),
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),

@@ -1,13 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useTrafficHidden } from '../../../base/stores/lessonStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can, useCan } from '../../../base/stores/permissions.ts';
 import { showLeg } from '../../../base/stores/trafficTab.ts';
 
 /** Leads from CoreDNS or the Pod network to its picture in the view Traffic. */
 export function LegLink({ leg }: { leg: 'name' | 'network' }) {
   const { t } = useTranslation('kinds');
-  if (useTrafficHidden() || !can('request')) return null;
+  if (!useCan('seeTraffic') || !can('request')) return null;
   return (
     <Button data-id={`button/open-${leg}`} onClick={() => showLeg(leg)}>
       {t(`open.${leg}`)}

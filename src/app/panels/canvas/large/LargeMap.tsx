@@ -10,7 +10,7 @@ import {
 } from '../../../base/stores/largeView.ts';
 import { isImeKey } from '../../../../search/isImeKey.ts';
 import { useWhy } from '../../../base/stores/whyStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { LookInside } from '../LookInside.tsx';
 import { ControlPlaneChips } from './ControlPlaneChips.tsx';
 import './large.css';

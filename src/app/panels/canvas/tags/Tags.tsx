@@ -7,7 +7,7 @@ import { bodyOf, stationOf } from '../../../base/graph/stations.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useLogin } from '../../../base/stores/login.ts';
 import { Version } from '../Version.tsx';
 import { SymptomText } from './SymptomText.tsx';
@@ -155,10 +155,9 @@ function NoControlPlane({ layout }: { layout: Layout }) {
 /** Renders symptoms, versions of the control plane, the progress of kubeadm and the terminal's login over the cards. */
 export function Tags({ layout }: { layout: Layout }) {
   const nodes = Object.values(useCluster((s) => s.nodes));
-  // In a lesson that asks for the cause, the kind of a failure would give it away.
-  const hidesSymptoms = [useCausesHidden(), useLessonOpen()].every(Boolean);
+  const showsSymptoms = useCan('seeSymptoms');
   const rows = Object.values(useCluster((s) => s.components)).filter(
-    (row) => !hidesSymptoms || !row.symptom,
+    (row) => showsSymptoms || !row.symptom,
   );
   const ailing = rows.filter((row) => row.symptom);
   const firstOn = (machine: string) => ailing.find((row) => row.machine === machine);

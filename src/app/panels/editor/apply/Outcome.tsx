@@ -20,7 +20,8 @@ import {
   useEditor,
 } from '../../../base/stores/editorStore.ts';
 import { useFirstScreen } from '../../../base/stores/firstScreen.ts';
-import { useCausesHidden, useLessonOpen, useProject } from '../../../base/stores/lessonStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { appliedWith } from '../files/projectFolder.ts';
@@ -182,13 +183,13 @@ export function Outcome() {
   // The first file has no notes before its Apply, so the first screen needs no YAML parser.
   const noted = useEditor((s) => activeFile(s).text !== FIRST_FILE.text) || verdicts.length > 0;
   const isDraft = useDraft(({ shows }) => shows === 'draft');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const troubled = useProblems((all) => all.length > 0);
   const isRejected = useEditor((s) =>
     rejectionsIn(s).some(({ file }) => file === activeFile(s).name),
   );
   // A lesson opens sooner without the checks, which its own files rarely need.
-  const isUntouched = [useLessonOpen(), useCaret(({ line }) => line === 0)].every(Boolean);
+  const isUntouched = [!useCan('ownFiles'), useCaret(({ line }) => line === 0)].every(Boolean);
   const hasEdited = lastEdit(({ file }) => file !== 0);
   const isChecked =
     project !== '' ||
@@ -197,7 +198,7 @@ export function Outcome() {
     isRejected ||
     verdicts.length > 0;
   // A difference could give a hidden cause away, and an error has said more already.
-  const compares = noted && !hidden && !pending && !isRejected;
+  const compares = noted && showsCauses && !pending && !isRejected;
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
   const result = (): ReactNode => {
     if (progress) return <ProgressText {...progress} />;
@@ -216,7 +217,7 @@ export function Outcome() {
           {compares && !isDraft && <DiffersNote key={active} />}
         </div>
         <div className="beside-apply" ref={setBesideApply}>
-          {noted && !hidden && !project && <CompareButton />}
+          {noted && showsCauses && !project && <CompareButton />}
         </div>
         <ApplyButton first={first} />
       </div>
@@ -227,7 +228,7 @@ export function Outcome() {
           {note && <CommandNote {...note} />}
           {!single && <Verdicts verdicts={verdicts} open={open} />}
         </div>
-        {hidden && <HiddenNote about="editor" />}
+        {!showsCauses && <HiddenNote about="editor" />}
         {isChecked && <Diagnostics />}
       </div>
     </>

@@ -3,11 +3,10 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { navigate } from '../../../base/screen/navigate.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { comparing } from '../../../base/stores/comparing.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplying } from '../apply/applying.ts';
 import { wantPicture } from '../apply/besideApply.ts';
@@ -38,7 +37,7 @@ export function CompareButton() {
     (sent[file.id] ?? file.text) !== file.text &&
     keys.some((key) => file.text.includes(parseKey(key).name));
   const isOffered =
-    (differs || isEdited) && (isInApplication || !handedIn().isBlock) && can('change');
+    (differs || isEdited) && (isInApplication || can('switchViews')) && can('change');
   if (pending || !(isOffered || isComparing) || !isPlainManifest(file)) return null;
   const compare = (): void => {
     wantPicture();

@@ -2,9 +2,8 @@ import { memo, useEffect, useState } from 'react';
 import { plainText } from '../../../../protocol/markup.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { isExample, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useInExam, usePredicting } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { LateDrafting } from '../draft/lateDraft.ts';
-import { useMayDraft } from '../draft/useMayDraft.ts';
 import { DescribeLink, StandIns } from '../images/StandIns.tsx';
 import { useImageNotes } from '../images/useImageNotes.ts';
 import { Matches } from '../matches/Matches.tsx';
@@ -20,8 +19,8 @@ import type { Help } from './listDiagnostics.ts';
 import { useDiagnostics } from './useDiagnostics.ts';
 
 function useHelp(): Help {
-  const isWithheld = [useCausesHidden(), usePredicting()].includes(true);
-  return useInExam() ? 'exam' : isWithheld ? 'form' : 'all';
+  const withRepairs = useCan('advise') ? 'all' : 'form';
+  return useCan('repair') ? withRepairs : 'bare';
 }
 
 /** Prefers a place where it is not part of a longer word. */
@@ -80,7 +79,7 @@ export const Diagnostics = memo(function Diagnostics() {
     return followText(pageClock, setChecked);
   }, []);
   const active = useEditor((state) => state.active);
-  const mayDraft = useMayDraft();
+  const mayDraft = useCan('draft');
   return (
     <>
       {checked?.file.id === active && <OfFile key={active} checked={checked} />}

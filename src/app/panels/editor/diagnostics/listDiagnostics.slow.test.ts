@@ -199,7 +199,7 @@ it('shows the problem at the caret, unless the file has a syntax error', () => {
 
 it('has only syntax and field names in a task that withholds help, and no repair in an exam', () => {
   expect(listMany('form').map(({ code }) => code)).toEqual(['align', 'slip']);
-  expect(listMany('exam')).toMatchObject(
+  expect(listMany('bare')).toMatchObject(
     [74, 55].map((line) => ({ line, code: 'misfit', repair: undefined })),
   );
 });

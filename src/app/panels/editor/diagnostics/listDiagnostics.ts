@@ -5,7 +5,7 @@ import type { Diagnostic } from './Diagnostic.ts';
 import { adviceDiagnostic, explains, rejectionDiagnostic } from './textDiagnostics.ts';
 
 /** How much may be said before Apply: everything, or only syntax and field names, with or without repairs. */
-export type Help = 'all' | 'form' | 'exam';
+export type Help = 'all' | 'form' | 'bare';
 
 interface AdvisedFile {
   readonly name: string;
@@ -57,7 +57,7 @@ export function listDiagnostics(
         for (const error of errors) explained.add(error);
         const error = errors.find(({ line }) => line === advice.line) ?? errors[0];
         return adviceDiagnostic(
-          help === 'exam' ? withoutRepair(advice) : advice,
+          help === 'bare' ? withoutRepair(advice) : advice,
           text,
           error,
           language,
@@ -76,7 +76,7 @@ export function listDiagnostics(
     .map((error) => ({
       ...rejectionDiagnostic(error, language),
       file: error.file === name ? undefined : error.file,
-      ...(help === 'exam' && { sentence: '', repair: undefined }),
+      ...(help === 'bare' && { sentence: '', repair: undefined }),
     }));
   const others = help === 'all' ? fromCluster : [];
   const troubled = new Set(

@@ -14,18 +14,18 @@ import { TEXT_MAX } from './fileDocuments.ts';
 import { followFiles } from './followFiles.ts';
 import { settleAfterPause } from './settleAfterPause.ts';
 import { useFindings, useRejectionNumbers } from './useFindings.ts';
-import { mayDraft, onMayDraft } from './useMayDraft.ts';
+import { can, onPermission } from '../../../base/stores/permissions.ts';
 
 let stopFiles: (() => void) | undefined;
 
 /** The marks on the diagram and the tabs must outlast the editor, which a phone's panels replace. */
 function followFilesIfAllowed(): void {
-  if (mayDraft()) return void (stopFiles ??= followFiles());
+  if (can('draft')) return void (stopFiles ??= followFiles());
   stopFiles?.();
   stopFiles = undefined;
 }
 
-onMayDraft(followFilesIfAllowed);
+onPermission('draft', followFilesIfAllowed);
 
 function BesideDiagram({ checked }: { checked: CheckedText }) {
   const follower = useRef<DraftFollower>(undefined);

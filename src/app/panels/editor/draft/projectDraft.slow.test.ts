@@ -17,12 +17,8 @@ import {
   writeFile,
 } from '../../../base/stores/editorStore.ts';
 import { setEarlierTexts, useLeftovers } from '../../../base/stores/leftoverStore.ts';
-import {
-  hideCauses,
-  setInExam,
-  setPredicting,
-  setProject,
-} from '../../../base/stores/lessonStore.ts';
+import { setProject } from '../../../base/stores/lessonStore.ts';
+import { setSituations } from '../../../base/stores/permissions.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
 import { showView } from '../../../base/stores/viewStore.ts';
 import { applyActive } from '../apply/applying.ts';
@@ -43,9 +39,8 @@ import { DraftFollower } from './DraftFollower.ts';
 import { draftSentence } from './draftSentence.ts';
 import { followFiles } from './followFiles.ts';
 import { storedNow } from './storedNow.ts';
-import { mayDraft } from './useMayDraft.ts';
 
-vi.mock('../../../base/session/handedIn.ts', () => ({ handedIn: () => ({ isBlock: true }) }));
+setSituations({ embed: true });
 // No draft may count as slow on a busy machine.
 vi.spyOn(performance, 'now').mockReturnValue(0);
 const clock = new HandClock();
@@ -199,15 +194,6 @@ describe("a writing lesson's folder", { timeout: 60_000 }, () => {
     setEarlierTexts([POD]);
     await settle();
     expect(useLeftovers.getState()).toEqual(['Pod/default/web']);
-  });
-
-  it('has no draft while that could give an answer away', () => {
-    for (const set of [setPredicting, setInExam, (is: boolean) => hideCauses('lesson', is)]) {
-      set(true);
-      expect(mayDraft()).toBe(false);
-      set(false);
-      expect(mayDraft()).toBe(true);
-    }
   });
 
   it('takes new, renamed and dropped files, and never runs out of them', () => {

@@ -6,7 +6,7 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import '../../../base/kit/fields.css';
 import { keyIn } from '../../../base/kit/keys.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { revealLine } from '../../../base/stores/editorStore.ts';
 import { FileCommands } from './FileCommands.tsx';
 import './fileList.css';
@@ -86,7 +86,7 @@ export function FileList({ onTemplates, onClose }: Props) {
             )}
           </div>
         </div>
-        {!handedIn().isBlock && (
+        {can('saveWork') && (
           <FileCommands onName={setNaming} onTemplates={onTemplates} onClose={onClose} />
         )}
       </div>

@@ -8,7 +8,7 @@ import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import {
   activateFile,
   activeFile,
@@ -128,7 +128,7 @@ export function FileTabs({ onAdd }: { onAdd: () => void }) {
       >
         {t(project ? 'menu.new' : 'templates')}
       </Button>
-      {(!handedIn().isBlock || count > end - start) && (
+      {(can('saveWork') || count > end - start) && (
         <Button
           look="bare"
           icon={Folder}

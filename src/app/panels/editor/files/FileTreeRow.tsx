@@ -11,7 +11,7 @@ import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
 import type { FileRow } from './fileRows.ts';
@@ -66,7 +66,7 @@ export function FileTreeRow({ row, isExpanded, hasCursor, onAction, ...rest }: P
               : depth === 0 && folderPrefix(path)}
         </small>
       </Button>
-      {!handedIn().isBlock &&
+      {can('saveWork') &&
         actions.map((action) => (
           <IconButton
             key={action}

@@ -8,7 +8,7 @@ import { tally } from '../apply/tally.ts';
 import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { showRejection } from '../../../base/stores/rejections.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { NEW_TABS_MAX } from '../opening/fileContents.ts';
 import { setFileListOpen } from './fileListOpen.ts';
 import { openTrash } from '../../../base/stores/visitStore.ts';
@@ -98,7 +98,7 @@ function OpenedNote({ count, canApply, replaced, undo }: Opened) {
         {count > 1 && <b>{t('opened', { count })} </b>}
         {replaced.length > 0 && t('replaced', { names: listed(replaced) })}
       </p>
-      {replaced.length > 0 && !handedIn().isBlock && (
+      {replaced.length > 0 && can('saveWork') && (
         <p>
           {t('replaced.kept')}{' '}
           <Button look="link" onClick={openTrash}>

@@ -1,6 +1,6 @@
 import { eraseFromTrash, keepInTrash } from '../../../base/documents/documents.ts';
 import type { RemovalReason, SavedDocument } from '../../../base/documents/SavedDocument.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useVisit } from '../../../base/stores/visitStore.ts';
 import { NAMES_MAX } from '../../../base/stores/workStore.ts';
 import { foldersAbove } from './fileRows.ts';
@@ -19,7 +19,7 @@ export function keepCopy(
   contents: readonly (readonly [name: string, content: string])[],
   reason: RemovalReason,
 ): SavedDocument | undefined {
-  if (contents.every(([, content]) => content === '') || handedIn().isBlock) return undefined;
+  if (contents.every(([, content]) => content === '') || !can('saveWork')) return undefined;
   const files = contents.map(([name, content]) => ({ name, content }));
   return keepInTrash({ kind: 'file', name: titleOf(files.map(({ name }) => name)), files }, reason);
 }

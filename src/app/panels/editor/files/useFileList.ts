@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { activateFileNamed, activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { fileNames, unusedName } from '../opening/fileContents.ts';
 import { covers, foldersAbove, foundRows, treeRows } from './fileRows.ts';
@@ -56,7 +56,7 @@ export function useFileList(onClose: () => void) {
     setCursor({ path, takesFocus: false });
     if (action === 'open') return open(path);
     // An embed has no trash, so its list only switches between files.
-    if (handedIn().isBlock) return;
+    if (!can('saveWork')) return;
     if (action === 'delete') remove(path);
     else if (action === 'rename') setNaming({ action, path });
     else setNaming({ action: 'newFile', path: unusedName(`${path}new.yaml`) });

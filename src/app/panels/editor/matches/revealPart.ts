@@ -6,7 +6,7 @@ import {
   lightLines,
   useEditor,
 } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';
 import { entriesBelow, entryAt, type YamlEntry } from '../writing/scanYaml.ts';
 import { partsOf } from './partsOf.ts';
@@ -29,7 +29,7 @@ function entryOfPart(root: YamlEntry, { is, text }: ObjectPart): YamlEntry {
 
 /** Puts the file with an object in front and lights the line of its part. The focus stays where it is. */
 export function revealPart(part: ObjectPart): void {
-  if (useCausesHidden.getState()) return;
+  if (!can('seeCauses')) return;
   const state = useEditor.getState();
   const { files, verdicts } = state;
   const { kind, name, namespace } = parseKey(part.key);

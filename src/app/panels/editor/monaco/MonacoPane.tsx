@@ -3,7 +3,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { endReveal, setText, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, usePredicting, useProject } from '../../../base/stores/lessonStore.ts';
+import { useProject } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { usePastedFiles } from '../../../base/stores/pastedFiles.ts';
 import { useTaskLine } from '../../../base/stores/taskLine.ts';
 import { isManifest, isManifestName, isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
@@ -251,8 +252,8 @@ function useWrapping(editor: React.RefObject<Instance | undefined>, { id }: Edit
 /** Says in an empty manifest how to begin. */
 function usePrompt(editor: React.RefObject<Instance | undefined>, isOffered: boolean): void {
   const { t } = useTranslation('hints');
-  const prompt = useProject() ? t('begin', { ns: 'editor' }) : t('suggestion.prompt');
-  const placeholder = !usePredicting() && isOffered ? prompt : '';
+  const prompt = useCan('suggestSkeletons') ? t('suggestion.prompt') : t('begin', { ns: 'editor' });
+  const placeholder = useCan('advise') && isOffered ? prompt : '';
   useEffect(() => {
     editor.current?.updateOptions({ placeholder });
   }, [editor, placeholder]);
@@ -337,7 +338,7 @@ export function MonacoPane({ file, from }: Props) {
     endReveal();
   }, [reveal]);
 
-  usePrompt(editor, !useCausesHidden() && file.text === '' && isManifest(file));
+  usePrompt(editor, file.text === '' && isManifest(file));
   useWrapping(editor, file);
   useLitLines(editor);
   useLitTaskLine(editor);

@@ -5,7 +5,7 @@ import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { activeFile, FIRST_FILES, isExample, useEditor } from '../../../base/stores/editorStore.ts';
 import { notePasted } from '../../../base/stores/pastedFiles.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { showRefused, useFilesNotes } from '../files/filesNotes.ts';
 import { awaitedNames, awaitedTexts } from './awaitedFiles.ts';
 
@@ -33,7 +33,7 @@ export function nameAfterPaste(pasted: string): void {
   const before = activeFile(useEditor.getState());
   // Earlier releases stored the examples without `autoName`.
   const isFirstFile = isExample(before) && FIRST_FILES.some(({ name }) => name === before.name);
-  if ((before.autoName !== before.name && !isFirstFile) || useLessonOpen.getState()) return;
+  if ((before.autoName !== before.name && !isFirstFile) || !can('ownFiles')) return;
   const rename = async (text: string): Promise<void> =>
     (await fetchClicked(() => import('./namePasted.ts')))?.namePasted(before, text);
   onInserted(before, (text) => {

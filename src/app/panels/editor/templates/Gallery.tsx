@@ -12,7 +12,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { Timer } from '../../../base/kit/Timer.ts';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { PRESETS } from '../../../../scenarios/scenarios.ts';
-import { useMayDraft } from '../draft/useMayDraft.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { awaitedTexts } from '../opening/awaitedFiles.ts';
 import { writeOwn } from './writeOwn.ts';
 
@@ -52,7 +52,7 @@ export function Gallery({ onClose }: { onClose: () => void }) {
       current = false;
     };
   }, [chosen]);
-  const mayDraft = useMayDraft();
+  const mayDraft = useCan('draft');
   const openEmpty = (): void => {
     // The dialog keeps the focus for as long as it is open.
     flushSync(onClose);

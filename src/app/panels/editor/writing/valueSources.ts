@@ -2,12 +2,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { session } from '../../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
-import {
-  useCausesHidden,
-  useInExam,
-  usePredicting,
-  useProject,
-} from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import type { ValueSources } from './completeManifest.ts';
 
@@ -35,8 +30,7 @@ const stored: ValueSources['stored'] = (kinds, namespace) =>
 
 /** Returns where completion finds values, unless a value could give away an answer. */
 export function valueSources(): ValueSources | undefined {
-  if (useCausesHidden.getState() || useInExam.getState() || usePredicting.getState())
-    return undefined;
-  const withholdsSkeletons = useProject.getState() !== '';
+  if (!can('suggestValues')) return undefined;
+  const withholdsSkeletons = !can('suggestSkeletons');
   return { texts, stored, withholdsSkeletons, namespace: namespaceOf(useContextOf.getState()) };
 }

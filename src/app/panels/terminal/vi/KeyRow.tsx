@@ -5,7 +5,7 @@ import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { EditedFile } from '../../../../terminal/EditedFile.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Switch } from '../../../base/kit/Switch.tsx';
-import { useInExam } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import type { ViEditor } from './ViEditor.ts';
 
 interface Props {
@@ -21,7 +21,7 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
   const { t } = useTranslation('vi');
   const hasVimKeys = useStore(editor.status, (s) => s.hasVimKeys);
   const isNormal = useStore(editor.status, (s) => s.mode === '');
-  const inExam = useInExam();
+  const namesKeys = useCan('repair');
   const thenType = (act: () => void) => (): void => {
     act();
     editor.view.focus();
@@ -34,7 +34,7 @@ export function KeyRow({ editor, file, ref, onSave, onVimKeys }: Props) {
   const { node, isReadOnClose } = file;
   return (
     <div className="vi-keys flex-wrap" ref={ref}>
-      {!(inExam && hasVimKeys) && (
+      {(namesKeys || !hasVimKeys) && (
         <div className={`vi-hints flex-row ${hasVimKeys ? 'with-vim' : ''}`}>
           {hasVimKeys &&
             (isNormal

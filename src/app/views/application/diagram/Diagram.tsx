@@ -27,7 +27,7 @@ import { matchesOf } from './matches.ts';
 import { type Spot, thingAt } from './moves.ts';
 import { click, elementAt, goBack, pressKey, spotOf } from './presses.ts';
 import { type Panel, useFrames } from './useFrames.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { type Subject, subjectIn } from './subjectIn.ts';
 import { useLiveChanges } from './changes/useLiveChanges.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
@@ -117,8 +117,8 @@ type Subjects = Record<'rule' | 'written' | 'subject', Subject | undefined>;
 
 /** Scrolls a phone to the open rule, or to what is being written. In a lesson it also follows each action. */
 function ScrolledIntoView({ rule, written, subject }: Subjects) {
-  const inLesson = useLessonOpen();
-  const shown = rule ?? written ?? (inLesson ? subject : undefined);
+  const guides = useCan('guide');
+  const shown = rule ?? written ?? (guides ? subject : undefined);
   if (!shown) return null;
   const { id, box } = shown;
   return (

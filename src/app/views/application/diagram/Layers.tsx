@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import type { Places } from '../Places.ts';
 import { RequestLayer } from '../request/RequestLayer.tsx';

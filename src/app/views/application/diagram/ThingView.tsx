@@ -15,7 +15,7 @@ import {
 import { type CSSProperties, memo } from 'react';
 import { rectStyle } from '../../../base/kit/geometry.ts';
 import type { AppWorkload } from '../../../../protocol/application.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { Replicas } from '../Replicas.tsx';
 import { lookOf, podLook } from '../../../base/draw/things.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';

@@ -2,7 +2,7 @@ import type { KeyboardEvent, MouseEvent } from 'react';
 import { flushSync } from 'react-dom';
 import { requestBrowser } from '../../../base/stores/browserRequested.ts';
 import { keyIn } from '../../../base/kit/keys.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
 import { select, useView } from '../../../base/stores/viewStore.ts';
 import { setUnfolded, showSubview } from '../../../base/stores/applicationStore.ts';

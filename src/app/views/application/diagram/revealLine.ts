@@ -1,7 +1,7 @@
 import { parseKey } from '../../../../protocol/keys.ts';
 import { fetchLate, reportUnloaded } from '../../../base/kit/fetchLate.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 
 /** Reveals the line of a value, or of the object with a key, if a file has it. */
 export function revealLine(of: ObjectPart | string): void {

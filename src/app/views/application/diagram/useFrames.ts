@@ -6,7 +6,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { activeVerdicts, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useLessonOpen, useProject } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { usePanes } from '../../../base/stores/paneStore.ts';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
@@ -98,13 +98,13 @@ function useSetting(now: NowState, draft: DraftState | undefined, kept: Kept, is
   const { calls } = facts;
   const { reserved, cells, headroom } = kept;
   const lagging = useHeld(calls, isHeld);
-  const hidden = useCausesHidden();
-  const reached = useApplication((s) => (hidden ? s.reached : undefined));
+  const showsCauses = useCan('seeCauses');
+  const reached = useApplication((s) => (showsCauses ? undefined : s.reached));
   const opened = useShownChoice(
     'card',
     useDiagram((s) => s.opened),
   );
-  const savesHeight = useProject() !== '';
+  const savesHeight = !useCan('growTall');
   const shelves = useDiagram((s) => s.shelves);
   return useMemo(
     () => ({
@@ -181,9 +181,9 @@ function useNamespaces(
 
 /** A lesson gives the room of the cluster's own folded Namespaces to its subject. */
 function useWithoutSystem(all: ReturnType<typeof useNamespaces>, open: ReadonlySet<string>) {
-  const inLesson = useLessonOpen();
+  const spreadsOut = useCan('spreadOut');
   const isBrief = usePanes(
-    (panes) => inLesson && panes.visible.length > 0 && !panes.hasAllControls,
+    (panes) => !spreadsOut && panes.visible.length > 0 && !panes.hasAllControls,
   );
   return useMemo(() => {
     const own = all.filter(({ ns }) => !ns.system || open.has(ns.name));

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useMemo, useReducer, useState } from 'react';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import type { GridPlace } from './layout/Drawing.ts';
 import { heightOf } from './layout/places.ts';
 import { Reserved } from './layout/Reserved.ts';
@@ -46,8 +46,8 @@ export function useKept(
   const { draft, is } = drafting ?? {};
   const [refits, refit] = useReducer((n: number) => n + 1, 0);
   // The diagram stays mounted, and has the same size, from one lesson's cluster to the next.
-  const inLesson = useLessonOpen();
-  const cluster = useCluster(({ epoch }) => inLesson && epoch);
+  const isOwn = useCan('ownCluster');
+  const cluster = useCluster(({ epoch }) => !isOwn && epoch);
   const id = [width, height, refits, cluster].join();
   const fresh = () => ({
     id,

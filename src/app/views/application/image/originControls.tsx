@@ -6,7 +6,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { Select } from '../../../base/kit/choices.tsx';
 import type { TextKey } from '../../../base/kit/translate.ts';
 import { showSubview } from '../../../base/stores/applicationStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { DescribeButton } from '../../../panels/describe/DescribeButton.tsx';
 import { draftOf } from '../../../panels/describe/draft.ts';
 import { useImageEntry } from '../../../panels/describe/useImageEntry.ts';

@@ -9,7 +9,7 @@ import { wholeSeconds } from '../../../base/kit/clock.ts';
 import { formatMemory } from '../../../base/kit/formatUsage.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { killContainer } from '../../../base/session/actions.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
 import { usePodCommands } from '../../../base/stores/usePodCommands.ts';
 import { DescribeButton } from '../../../panels/describe/DescribeButton.tsx';
@@ -167,7 +167,7 @@ function stateDetails(c: InsideContainer, t: Translate<'pod'>): string {
 /** A container: its state, sockets, probes and own files, and the buttons for its log and a shell. */
 export function ContainerBox({ pod, container: c }: Props) {
   const { t } = useTranslation('pod');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   return (
     <section
       {...lookOf('container', c.class, `inside-container flex-column ${c.class} ${c.role}`)}
@@ -214,7 +214,7 @@ export function ContainerBox({ pod, container: c }: Props) {
           </ul>
         )}
       </header>
-      <div className="inside-contents flex-column">{!hidden && <Contents container={c} />}</div>
+      <div className="inside-contents flex-column">{showsCauses && <Contents container={c} />}</div>
       <Buttons pod={pod} container={c} />
     </section>
   );

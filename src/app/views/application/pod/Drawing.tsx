@@ -4,7 +4,7 @@ import type { TextKeys } from '../../../base/kit/translate.ts';
 import type { InsideContainer, InsideVolume, PodInside } from '../../../../protocol/podInside.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import type { Workload } from '../../../base/stores/workloads.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { ContainerBox } from './ContainerBox.tsx';
@@ -154,9 +154,9 @@ interface Props {
 
 /** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
 export function Drawing({ pod, workload, size, columnWidth = COLUMN_W }: Props) {
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const facts = useApplication((s) => s.facts);
-  const plugs = hidden ? [] : plugsOf(facts, pod);
+  const plugs = showsCauses ? plugsOf(facts, pod) : [];
   const { volumes } = pod;
   const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;

@@ -10,7 +10,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
 import { useCalm } from '../../../base/stores/useCalm.ts';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
@@ -46,8 +46,8 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
 
 function useCaption(pod: Inside | undefined): string {
   const { t } = useTranslation('pod');
-  const hidden = useCausesHidden();
-  const sentence = pod && !hidden ? podSentence(pod) : undefined;
+  const showsCauses = useCan('seeCauses');
+  const sentence = pod && showsCauses ? podSentence(pod) : undefined;
   return sentence?.keys.map((key) => t(key, literals(sentence.params))).join(' ') ?? '';
 }
 
@@ -69,8 +69,8 @@ function Opened({ id }: { id: string }) {
   const [workload, setWorkload] = useState(id);
   if (pod && pod.workload !== workload) setWorkload(pod.workload);
   const [size, setRoom] = useRoom();
-  const hidden = useCausesHidden();
-  const inLesson = useLessonOpen();
+  const showsCauses = useCan('seeCauses');
+  const guides = useCan('guide');
   const caption = useCaption(pod);
   const owner = workload === id ? '' : nameInKey(workload);
   const guards = useWithoutSecondClick();
@@ -107,11 +107,11 @@ function Opened({ id }: { id: string }) {
           <div className="inside-gone empty-state" data-id="inside/gone">
             <h2 className="heading">{t('gone', { name: nameInKey(id) })}</h2>
             <p>{t('gone.text')}</p>
-            <Successor workload={workload} of={id} follows={inLesson} />
+            <Successor workload={workload} of={id} follows={guides} />
           </div>
         )}
       </div>
-      {pod && hidden && <HiddenNote about="details" />}
+      {pod && !showsCauses && <HiddenNote about="details" />}
     </SubviewFrame>
   );
 }

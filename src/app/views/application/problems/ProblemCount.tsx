@@ -1,6 +1,6 @@
 import { ChevronDown, Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';

@@ -5,7 +5,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding, ObjectField } from '../../../../protocol/problems.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { fileWith, namespaceFor } from '../../../panels/editor/change/findObject.ts';
 import { showField } from '../../../panels/editor/text/showField.ts';
 import { CopiedCommand } from './CopiedCommand.tsx';

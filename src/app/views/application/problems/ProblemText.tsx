@@ -7,7 +7,7 @@ import { late } from '../../../base/kit/late.tsx';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
 import { openSubview, useCanExplain } from '../openSubview.ts';
 import { pictureOf } from './pictureOf.ts';

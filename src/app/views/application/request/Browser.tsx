@@ -7,7 +7,7 @@ import { kindAndName } from '../../../../protocol/keys.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { LoadButton } from '../load/LoadButton.tsx';
 import { BrowserPage } from './BrowserPage.tsx';
@@ -84,7 +84,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
   const hasAddress = useRequest((s) => s.addresses.length > 0);
   const isOfObject = useRequest(namesObject);
   const past = useRequest(whyPast);
-  const inLesson = useLessonOpen();
+  const invites = useCan('suggestActions');
   if (waits) return <div className="browser-skeleton" />;
   if (past && visited && 'address' in visited) {
     const { answer, outcome } = resultOf(visited)!;
@@ -107,7 +107,7 @@ function Page({ visited, waits }: { visited: Visited | undefined; waits: boolean
   if (hasAddress) return <p className="dim">{t(isOfObject ? 'page.open' : 'page.start')}</p>;
   return (
     <p className="dim">
-      {t('page.nothing')} {!inLesson && t('page.add')}
+      {t('page.nothing')} {invites && t('page.add')}
     </p>
   );
 }

@@ -5,7 +5,7 @@ import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';
-import { useCausesHidden, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { can, onPermission } from '../../../base/stores/permissions.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import type { Beat, ViewScene } from '../../../base/stores/Scene.ts';
@@ -63,9 +63,9 @@ class JourneyPlayer {
     });
     useView.subscribe(({ pace }, was) => pace !== was.pace && this.#scene && this.#resume());
     useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && this.#forget());
-    useLessonOpen.subscribe(forgetAddress);
+    onPermission('ownCluster', forgetAddress);
     useContextOf.subscribe(({ profile }, was) => profile !== was.profile && forgetAddress());
-    useCausesHidden.subscribe(() => this.clear());
+    onPermission('seeCauses', () => this.clear());
   }
 
   /** Lets requests have the caption until the returned function is called. One that is under way goes on. */
@@ -112,7 +112,7 @@ class JourneyPlayer {
     const last = journey.stops.length - 1;
     this.#again = again;
     this.record(journey);
-    this.#draw(journey, useCausesHidden.getState() ? last : isUpdate ? Math.min(stop, last) : 0);
+    this.#draw(journey, !can('seeCauses') ? last : isUpdate ? Math.min(stop, last) : 0);
     if (!isUpdate || this.#scene) this.#narrate(journey);
   }
 
@@ -138,7 +138,7 @@ class JourneyPlayer {
     forgetRequests();
     forgetReached();
     // Each lesson has a new cluster under the same name.
-    if (useLessonOpen.getState()) forgetAddress();
+    if (!can('ownCluster')) forgetAddress();
   }
 
   /** Removes the trail after a change, since the request might now go another way. */
@@ -170,8 +170,7 @@ class JourneyPlayer {
   }
 
   #narrate(journey: Journey): void {
-    if (useCausesHidden.getState() || journey.stops.length === 0)
-      return this.#claim([symptomBeat(journey)]);
+    if (!can('seeCauses') || journey.stops.length === 0) return this.#claim([symptomBeat(journey)]);
     const isFault = (i: number): boolean =>
       !isOnPurpose(journey.stops[i]!, workloadOf(callerOf(journey, i)), useProblems.getState());
     this.#claim(stopBeats(journey, useView.getState().pace === 'story', isFault), journey);
@@ -218,9 +217,8 @@ class JourneyPlayer {
 
   #draw(journey: Journey | undefined, stop: number): void {
     drawJourney(journey, stop);
-    const isHidden = useCausesHidden.getState();
     const former = this.#needed;
-    this.#needed = isHidden ? [] : (journey?.stops.map((s) => s.at).filter(Boolean) ?? []);
+    this.#needed = can('seeCauses') ? (journey?.stops.map((s) => s.at).filter(Boolean) ?? []) : [];
     holdColumns(isUnderWay(useRequest.getState()));
     keepUnfolded(this.#needed, former);
   }

@@ -6,7 +6,7 @@ import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { lineThrough, type Point } from '../../../base/kit/geometry.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import type { Places } from '../Places.ts';
 import { Reveal } from '../Reveal.ts';
 import { LoserTags } from './LoserTags.tsx';
@@ -228,7 +228,7 @@ function Symptom({ journey, places }: Drawn) {
 /** Draws a request over the diagram. The caption and the list of stops say the same in words. */
 export function RequestLayer({ places }: { readonly places: Places }) {
   const journey = useRequest((s) => s.journey);
-  const Drawing = useCausesHidden() ? Symptom : Trail;
+  const Drawing = useCan('seeCauses') ? Trail : Symptom;
   if (!journey) return null;
   return (
     <div className="request-layer overlay" aria-hidden="true">

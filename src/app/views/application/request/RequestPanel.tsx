@@ -7,7 +7,7 @@ import { literals } from '../../../../protocol/markup.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { player } from './JourneyPlayer.ts';
 import { isUnderWay, useRequest } from './requestStore.ts';
 import { markOf } from './results.ts';
@@ -110,7 +110,7 @@ function Tried({ journey, isHidden }: { journey: Journey; isHidden: boolean }) {
 /** The stops of the request that is drawn, and the results of the last ones. */
 export function RequestPanel() {
   const { t } = useTranslation('request');
-  const isHidden = useCausesHidden();
+  const isHidden = !useCan('seeCauses');
   const journey = useRequest((s) => s.journey);
   const tried = useRequest((s) => s.tried);
   const isListed = useRequest((s) => s.tried.length > 0 && !isUnderWay(s));

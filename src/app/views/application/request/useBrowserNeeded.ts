@@ -1,6 +1,7 @@
 import type { Application } from '../../../../protocol/application.ts';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
-import { useLessonOpen, useProjectAddress } from '../../../base/stores/lessonStore.ts';
+import { useProjectAddress } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { isOpenToOutside } from '../diagram/layout/units.ts';
@@ -11,7 +12,7 @@ import { useRequest } from './requestStore.ts';
  * so it hides the browser until that has something to open or to show, or the user asks for it.
  */
 export function useBrowserNeeded(isLow: boolean, draft: Application | undefined): boolean {
-  const isInLesson = useLessonOpen();
+  const hasRoom = useCan('spreadOut') && !isLow;
   // The diagram also draws a wire from the browser to an entrance that has no address yet.
   const hasEntrance = useApplication(({ facts }) =>
     [facts, draft]
@@ -29,5 +30,5 @@ export function useBrowserNeeded(isLow: boolean, draft: Application | undefined)
   );
   // In a writing lesson, it must not push the draft down when the first entrance is typed.
   const isAwaited = useProjectAddress() !== '';
-  return useBrowserRequested() || !(isInLesson || isLow) || hasEntrance || isInUse || isAwaited;
+  return useBrowserRequested() || hasRoom || hasEntrance || isInUse || isAwaited;
 }

@@ -6,9 +6,8 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { setPaused } from '../../../base/session/actions.ts';
-import { useCausesHidden, useProject } from '../../../base/stores/lessonStore.ts';
+import { can, useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { select, useView } from '../../../base/stores/viewStore.ts';
 import { setOpenedRollout, useApplication } from '../../../base/stores/applicationStore.ts';
@@ -106,11 +105,11 @@ function Folded({ rollout }: { rollout: Rollout }) {
 export function RolloutList() {
   const all = useRollouts((s) => s.all);
   const opened = useApplication((s) => s.rollout);
-  const isWriting = useProject() !== '';
-  if (useCausesHidden()) return null;
+  const growsTall = useCan('growTall');
+  if (!useCan('seeCauses')) return null;
   return all
     .filter(({ key }) => key !== opened)
-    .filter(({ endedAt, image }) => !isWriting || endedAt === 0 || image)
+    .filter(({ endedAt, image }) => growsTall || endedAt === 0 || image)
     .sort((a, b) => Number(a.endedAt === 0) - Number(b.endedAt === 0))
     .slice(-LISTED_MAX)
     .map((rollout) => <Folded key={rollout.key} rollout={rollout} />);

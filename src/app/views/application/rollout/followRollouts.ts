@@ -4,12 +4,11 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import { fileToLight, lightFields } from '../../../panels/editor/text/showField.ts';
 import { session } from '../../../base/session/session.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { onSeconds } from '../../../base/stores/onSeconds.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
@@ -113,7 +112,7 @@ class Following {
     showRollouts(all);
     if (useApplication.getState().facts) this.#choosePicture(all);
     const { shows } = useApplication.getState();
-    const isSilent = useCausesHidden.getState() || subviewTraits(shows).explainsRollouts;
+    const isSilent = !can('seeCauses') || subviewTraits(shows).explainsRollouts;
     // The captions of a real cluster are its Events.
     if (can('seeInside')) this.#say(isSilent ? undefined : leadingRollout(useRollouts.getState()));
   }
@@ -132,7 +131,7 @@ class Following {
     const isPinned = isRolloutPinned && workloads()?.some((w) => w.key === key);
     if (isPinned) return;
     const isFree = !opened || opened.endedAt > 0;
-    if (begun && isFree && !useCausesHidden.getState()) setOpenedRollout(begun.key);
+    if (begun && isFree && can('seeCauses')) setOpenedRollout(begun.key);
     else if (!opened && key !== '') setOpenedRollout('');
   }
 

@@ -12,7 +12,7 @@ import { showSubview } from '../../../base/stores/applicationStore.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { ScrollCue } from '../ScrollCue.tsx';
 import { SubviewFrame } from '../SubviewFrame.tsx';
 import { type AccessActions, Actions } from './AccessActions.ts';

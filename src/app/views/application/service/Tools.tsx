@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CallerId, ServiceAccess } from '../../../../protocol/serviceAccess.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Select } from '../../../base/kit/choices.tsx';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { reportFailure } from '../../../base/stores/failureStore.ts';
 import { sendAndShowPackets } from '../request/sending.ts';
 import { Actions, SERVICE_TYPES } from './AccessActions.ts';
@@ -56,7 +56,7 @@ export function Tools({ access, pressed, onPort }: Props) {
           />
         </label>
       )}
-      {actions && request && !handedIn().isBlock && (
+      {actions && request && can('switchViews') && (
         <Button
           look="link"
           data-id="service/packets"

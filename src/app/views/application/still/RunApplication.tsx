@@ -7,7 +7,7 @@ import { type NeighborSlide, NeighborSlides } from '../../../base/picture/Neighb
 import type { DrawingProps } from '../../../base/picture/PictureEntry.ts';
 import { Pinned } from '../../../base/picture/Pinned.tsx';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { SpokenPods } from '../../../panels/canvas/SpokenPods.tsx';
 import { flowsOf, sharesOf } from '../load/flows.ts';
@@ -60,7 +60,7 @@ const stillOfSlide = ({ own, other }: NeighborSlide) =>
 export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFields>) {
   const { picture, facts, other, side, isAlone, isBefore, size } = props;
   const worded = useWorded();
-  const hidesCauses = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const neighbors = use(NeighborSlides);
   const { slides, index } = useMemo(() => {
     const own = neighbors?.findIndex((one) => one.own.facts === facts) ?? -1;
@@ -86,7 +86,7 @@ export function RunApplication(props: DrawingProps<ApplicationFacts, DiagramFiel
           </OrOwners>
         </Pinned>
       </div>
-      {facts.journey && !hidesCauses && (
+      {facts.journey && showsCauses && (
         <SpokenStops stops={facts.journey.stops.slice(0, picture.stop)} />
       )}
       <p className="sr">

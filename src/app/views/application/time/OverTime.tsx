@@ -9,7 +9,7 @@ import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { OutcomeText } from '../../comparison/OutcomeText.tsx';
 import { useCompareRequest } from './compare/useCompareRequest.ts';

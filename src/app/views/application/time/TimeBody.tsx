@@ -5,7 +5,7 @@ import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { setTimeSettings, useTimeSettings } from '../../../base/stores/timeSettings.ts';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';

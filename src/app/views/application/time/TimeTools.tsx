@@ -7,7 +7,7 @@ import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { stopLoad } from '../../../base/session/actions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
-import { can } from '../../../base/stores/realStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { ownWorkloads, RESTARTABLE, serviceOf } from './subjects.ts';
 import { TableSwitch } from './TableSwitch.tsx';
 

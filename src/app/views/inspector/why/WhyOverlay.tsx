@@ -1,5 +1,5 @@
 import type { WhySubject } from '../../../../protocol/answers.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
 import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
@@ -11,7 +11,6 @@ const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
 /** The open table, loaded with its first use; nothing while none is open. */
 export function WhyOverlay() {
   const subject = useWhy((s) => s.subject);
-  const hidden = useCausesHidden();
-  if (!subject || hidden) return null;
+  if (!useCan('seeCauses') || !subject) return null;
   return <WhyPanel subject={subject} onClose={closeWhy} />;
 }

@@ -1,6 +1,6 @@
 import type { SchedulingAnswer, SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US } from '../../../../protocol/scheduling.ts';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { binaryOf } from '../../../base/story/actors.ts';
@@ -66,7 +66,7 @@ export const loadScheduling = (question: SchedulingQuestion) => sourceOf(questio
 /** Opens the scheduling scene for a decision. Pods after a story's first are shown briefly. */
 const cue = (hop: Hop, story: Story) => {
   const key = podOf(hop);
-  if (key === '' || useCausesHidden.getState()) return undefined;
+  if (key === '' || !can('seeCauses')) return undefined;
   const { at, root } = hop;
   const placed = !isRefusal(hop);
   const { skipped } = usePlayback.getState();

@@ -1,8 +1,7 @@
 import type { SchedulingQuestion } from '../../../../protocol/scheduling.ts';
 import { BATCH_US, GROUPED_NODES_MIN } from '../../../../protocol/scheduling.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
-import { useLectureMode } from '../../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import type { Scene, SceneCue } from '../../../base/stores/Scene.ts';
 import { readTime } from '../../../base/stores/timeStore.ts';
 import { select } from '../../../base/stores/viewStore.ts';
@@ -21,9 +20,7 @@ export function scheduleScene(
   renew: SceneCue['load'],
   answer: NonNullable<Answers['scheduling']>,
 ): Scene {
-  // In a lesson or an exam a fix would solve the learner's task, and a lecture would lose its place.
-  const withFixes = !useLessonOpen.getState() && useLectureMode.getState() !== 'script';
-  const show = showOf(answer, { ...part, withFixes });
+  const show = showOf(answer, { ...part, withFixes: can('suggestFixes') });
   const { key } = question;
   const { uid } = answer.first;
   const openTable = (): void => {

@@ -5,7 +5,7 @@ import { PROXY_MODES, type ProxyMode } from '../../../../engine/api/ProxyMode.ts
 import { Button } from '../../../base/kit/Button.tsx';
 import { formatNumber } from '../../../base/kit/formatNumber.ts';
 import { MODE_LOOKS } from '../../../base/kit/modeLooks.ts';
-import { handedIn } from '../../../base/session/handedIn.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { setTrafficTab } from '../../../base/stores/trafficTab.ts';
 import { ServiceSlider } from '../services/ServiceSlider.tsx';
 import { useServices } from '../services/useServices.ts';
@@ -56,7 +56,7 @@ export function Race({ inView = false, faults, run }: Props) {
     if (!running) end();
   }, [running]);
   const verdict = useVerdict(all, services, running, faults);
-  const leadsOn = inView && !running && !faults && !handedIn().isBlock;
+  const leadsOn = inView && !running && !faults && can('switchViews');
   useCaption('race', inView ? verdict : undefined, start, leadsOn ? TO_LOAD : undefined);
   return (
     <div

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExplainedGroup } from '../../../../protocol/networkAnswers.ts';
 import type { PathRule, RequestPath } from '../../../../protocol/requestPath.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
-import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
@@ -114,7 +114,7 @@ export function KernelOf({ node: drawn, request, rule, onClose }: RulesProps) {
 /** Renders a node's kernel: the lines that a request met, all rules, its connections and its syncs. */
 export function Rules(props: RulesProps) {
   const { t } = useTranslation('kernel');
-  const hidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   return (
     <section
       className="node-rules flex-column"
@@ -122,7 +122,7 @@ export function Rules(props: RulesProps) {
       aria-label={t('name')}
       data-id="region/rules"
     >
-      {hidden ? <HiddenNote about="panel" /> : <KernelOf {...props} />}
+      {showsCauses ? <KernelOf {...props} /> : <HiddenNote about="panel" />}
     </section>
   );
 }

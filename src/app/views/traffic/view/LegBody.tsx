@@ -4,7 +4,7 @@ import { Button } from '../../../base/kit/Button.tsx';
 import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 import type { RequestLeg } from '../../../base/stores/trafficTab.ts';
 import { setLeg } from '../../../base/stores/trafficTab.ts';
@@ -26,15 +26,15 @@ function BeforeRequest({ leg }: { leg: 'name' | 'network' }) {
   const { parties, busy } = useTraffic();
   const missing = missingOf(parties);
   // A lesson's task says which request to send.
-  const isLesson = useLessonOpen();
-  if (missing && !isLesson) return <Offer missing={missing} leg={leg} />;
+  const leavesToTask = !useCan('suggestActions');
+  if (missing && !leavesToTask) return <Offer missing={missing} leg={leg} />;
   if (!parties || busy > 0) return <Loading />;
   return (
     <div className="leg-notice overlay empty-state">
       <p>
         <b>{t(`invite.${leg}`)}</b>
       </p>
-      {isLesson ? (
+      {leavesToTask ? (
         <p>{t('invite.text')}</p>
       ) : (
         <Button look="primary" size="large" onClick={start}>

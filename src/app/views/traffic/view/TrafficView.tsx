@@ -7,7 +7,7 @@ import { TabList } from '../../../base/kit/TabList.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
 import { InViewBar } from '../../../base/stores/InViewBar.tsx';
-import { useTrafficHidden } from '../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
 import {
   closeRules,
   openRules,
@@ -133,6 +133,5 @@ function Tabs({ only }: Props) {
 
 /** The view Traffic: a request's path through kube-proxy's rules, the race of the modes, or a load. */
 export function TrafficView(props: Props) {
-  const isHidden = useTrafficHidden();
-  return isHidden ? <HiddenNote about="panel" /> : <Tabs {...props} />;
+  return useCan('seeTraffic') ? <Tabs {...props} /> : <HiddenNote about="panel" />;
 }

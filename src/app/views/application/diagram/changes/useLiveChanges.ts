@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Application } from '../../../../../protocol/application.ts';
 import { useApplication } from '../../../../base/stores/applicationStore.ts';
-import { useCausesHidden } from '../../../../base/stores/lessonStore.ts';
+import { useCan } from '../../../../base/stores/permissions.ts';
 import type { Changes, ObjectChange } from '../layout/Changes.ts';
 import { changesSince, subjectOf } from './lastAction.ts';
 
@@ -17,9 +17,9 @@ export interface LiveChanges {
 
 /** Returns what the last action has changed. While causes are hidden there is nothing, as it may have set the fault. */
 export function useLiveChanges(facts: Application): LiveChanges {
-  const isHidden = useCausesHidden();
+  const showsCauses = useCan('seeCauses');
   const at = useApplication((s) => s.action?.effects.at ?? 0);
-  const action = useApplication((s) => (isHidden ? undefined : s.action));
+  const action = useApplication((s) => (showsCauses ? s.action : undefined));
   // As texts, they keep their identity while the facts change in other ways.
   const changed = useMemo(
     () => JSON.stringify(action ? [...changesSince(action, facts)] : []),

@@ -1,5 +1,5 @@
 import type { AppCall, AppService } from '../../../../../protocol/application.ts';
-import { can } from '../../../../base/stores/realStore.ts';
+import { can } from '../../../../base/stores/permissions.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import { ownValue, valueSpan } from './changeText.ts';
 import type { FieldChange } from './Changes.ts';

@@ -5,7 +5,7 @@ import { Button } from '../../../../base/kit/Button.tsx';
 import { Segmented } from '../../../../base/kit/choices.tsx';
 import { Loading } from '../../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../../base/kit/useEscape.ts';
-import { handedIn } from '../../../../base/session/handedIn.ts';
+import { can } from '../../../../base/stores/permissions.ts';
 import { beginComparing } from '../../../../base/stores/comparing.ts';
 import {
   activateFile,
@@ -112,7 +112,7 @@ export function CompareView({ request, onAction, onClose }: Props) {
             onChoose={onAction}
           />
           <div className="flex-row">
-            {!handedIn().isBlock && <SaveExperiment edit={edit} action={action} />}
+            {can('saveWork') && <SaveExperiment edit={edit} action={action} />}
             <TableSwitch />
           </div>
         </footer>

@@ -13,7 +13,7 @@ import { FILE_MAX } from '../../../../../lessons/readDocument.ts';
 import type { KubariumError } from '../../../../../protocol/Kubarium.ts';
 import type { SendOrder } from '../../../../../protocol/orders.ts';
 import { isImmutable } from '../../../../../errors/isImmutable.ts';
-import { useCausesHidden } from '../../../../base/stores/lessonStore.ts';
+import { can } from '../../../../base/stores/permissions.ts';
 import { isSecret } from '../../../../base/stores/puzzleStore.ts';
 import { replicasOf } from './actions.ts';
 import {
@@ -135,8 +135,7 @@ export async function readEdit(
 ): Promise<Edit | EditRefusal> {
   if (2 * file.text.length > FILE_MAX) return { refused: 'largeFile' };
   try {
-    if (useCausesHidden.getState() || isSecret(await order({ ask: 'puzzle' })))
-      return { refused: 'hidden' };
+    if (!can('seeCauses') || isSecret(await order({ ask: 'puzzle' }))) return { refused: 'hidden' };
     const snapshot = await order({ ask: 'snapshot' });
     const inventory = await order({ ask: 'inventory', kinds: READ_KINDS });
     const pods = inventory.objects.filter(({ kind }) => kind === 'Pod').length;

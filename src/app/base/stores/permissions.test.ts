@@ -1,0 +1,89 @@
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import type { Puzzle } from '../../../protocol/problems.ts';
+import { setLectureMode } from './lectureMode.ts';
+import { hideCauses, setInExam, setLessonOpen, setProject } from './lessonStore.ts';
+import type { Permission } from './permissions.ts';
+import { can, onPermission, setSituations } from './permissions.ts';
+import { setPuzzle } from './puzzleStore.ts';
+
+const SWITCHES = {
+  embed: (embed) => setSituations({ embed }),
+  lesson: setLessonOpen,
+  writing: (isOn) => setProject(isOn ? 'shop' : ''),
+  question: (openQuestion) => setSituations({ openQuestion }),
+  exam: setInExam,
+  puzzle: (isOn) => setPuzzle(isOn ? ({ state: 'open' } as Puzzle) : null),
+  hidden: (isOn) => hideCauses('lesson', isOn),
+  noTraffic: (hiddenTraffic) => setSituations({ hiddenTraffic }),
+  slides: (isOn) => isOn && setLectureMode('script'),
+  live: (isOn) => isOn && setLectureMode('live'),
+  real: (realCluster) => setSituations({ realCluster }),
+} satisfies Record<string, (isOn: boolean) => unknown>;
+
+type State = Partial<Record<keyof typeof SWITCHES, boolean>>;
+
+const NAMES = Object.keys(SWITCHES) as (keyof State)[];
+
+/** Each permission as a formula, which does not depend on the order of the table's rows. */
+const EXPECTED: Record<Permission, (is: State) => boolean | undefined> = {
+  change: (is) => !is.real,
+  request: (is) => !is.real,
+  seeInside: (is) => !is.real,
+  seeCauses: (is) => !is.hidden,
+  seeSymptoms: (is) => !(is.hidden && is.lesson),
+  seeTraffic: (is) => !is.noTraffic,
+  draft: (is) =>
+    (is.writing || !(is.lesson || is.embed)) &&
+    !(is.question || is.exam || is.hidden || is.slides || is.live || is.real),
+  advise: (is) => !is.hidden && !is.question,
+  repair: (is) => !is.exam,
+  suggestValues: (is) => !is.hidden && !is.question && !is.exam,
+  suggestSkeletons: (is) => !is.writing,
+  suggestActions: (is) => !is.lesson,
+  suggestFixes: (is) => !is.lesson && !is.slides,
+  addExample: (is) => !is.lesson && !is.puzzle && !is.real,
+  ownFiles: (is) => !is.lesson,
+  ownCluster: (is) => !is.lesson,
+  trustFiles: (is) => !is.lesson && !is.slides && !is.live,
+  recordWork: (is) => !is.slides,
+  saveWork: (is) => !is.embed,
+  switchViews: (is) => !is.embed,
+  spreadOut: (is) => !is.lesson,
+  growTall: (is) => !is.writing,
+  enlargeMap: (is) => is.live,
+  guide: (is) => is.lesson,
+};
+
+function enter(state: State): void {
+  setLectureMode('off');
+  for (const name of NAMES) SWITCHES[name](state[name] ?? false);
+}
+
+afterEach(() => enter({}));
+
+it('gives the expected permissions in every combination of situations', () => {
+  const wrong: string[] = [];
+  for (let bits = 0; bits < 2 ** NAMES.length; bits++) {
+    const names = NAMES.filter((_, i) => bits & (1 << i));
+    const state: State = Object.fromEntries(names.map((name) => [name, true]));
+    if (state.slides && state.live) continue;
+    enter(state);
+    for (const permission of Object.keys(EXPECTED) as Permission[])
+      if (can(permission) !== Boolean(EXPECTED[permission](state)))
+        wrong.push(`${permission} in ${names.join(', ')}`);
+  }
+  expect(wrong.slice(0, 5)).toEqual([]);
+});
+
+it('calls back only when the permission changes', () => {
+  const listener = vi.fn<() => void>();
+  onTestFinished(onPermission('suggestValues', listener));
+  setLessonOpen(true);
+  expect(listener).toHaveBeenCalledTimes(0);
+  hideCauses('lesson', true);
+  setInExam(true);
+  hideCauses('lesson', false);
+  expect(listener).toHaveBeenCalledTimes(1);
+  setInExam(false);
+  expect(listener).toHaveBeenCalledTimes(2);
+});

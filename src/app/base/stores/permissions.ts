@@ -1,0 +1,119 @@
+import { create } from 'zustand';
+import { useLectureMode } from './lectureMode.ts';
+import { useCausesHidden, useInExam, useLessonOpen, useProject } from './lessonStore.ts';
+import { usePuzzle } from './puzzleStore.ts';
+import { useReal } from './realStore.ts';
+
+/** What the page may do or show. The values are those of the user's own simulated cluster. */
+const USUAL = {
+  change: true, // Write objects, type commands, break and mend.
+  request: true, // Send requests and load to Pods.
+  seeInside: true, // What the API does not show: processes, packets, decisions and the past.
+  seeCauses: true, // Why something fails, and not only that it does.
+  seeSymptoms: true, // In which way a component of the cluster fails.
+  seeTraffic: true, // The Traffic view.
+
+  draft: true, // Draw what Apply would do.
+  advise: true, // Say more about a file than its syntax errors and unknown fields.
+  repair: true, // Explain errors, offer repairs, and name vi's keys.
+  suggestValues: true, // Complete values from the cluster and from other files.
+  suggestSkeletons: true, // Complete whole objects in an empty file.
+  suggestActions: true, // Invite the user to add something, or to break a component.
+  suggestFixes: true, // Offer the changes that would let a Pod be scheduled.
+  addExample: true, // Add the example of the Traffic view unasked.
+
+  ownFiles: true, // Treat the editor's files as the user's: store, rename and check them.
+  ownCluster: true, // Treat the cluster as the user's: it stays the same one, and they made its past.
+  trustFiles: true, // Take a URL in a file as one that the user has asked to download.
+  recordWork: true, // Count a change as the user's work.
+  saveWork: true, // Manage files, use the trash, and save slides and experiments.
+
+  switchViews: true, // Lead to another view. The user needs tabs to come back.
+  spreadOut: true, // Give room to what is not needed yet, such as the simulated browser.
+  growTall: true, // Use the height that the diagram would like.
+  enlargeMap: false, // Draw the map as large as it fits.
+  guide: false, // Tell every step of a story, and follow each action with the picture.
+};
+
+export type Permission = keyof typeof USUAL;
+
+/** What each situation changes. If several apply, a later row overrides an earlier one. */
+const SITUATIONS = {
+  embed: { draft: false, saveWork: false, switchViews: false },
+  lesson: {
+    draft: false,
+    suggestActions: false,
+    suggestFixes: false,
+    addExample: false,
+    ownFiles: false,
+    ownCluster: false,
+    trustFiles: false,
+    spreadOut: false,
+    guide: true,
+  },
+  writingLesson: { draft: true, suggestSkeletons: false, growTall: false },
+  openQuestion: { draft: false, advise: false, suggestValues: false },
+  exam: { draft: false, repair: false, suggestValues: false },
+  puzzle: { addExample: false },
+  hiddenCauses: { seeCauses: false, draft: false, advise: false, suggestValues: false },
+  hiddenCausesInLesson: { seeSymptoms: false },
+  hiddenTraffic: { seeTraffic: false },
+  slides: { draft: false, suggestFixes: false, trustFiles: false, recordWork: false },
+  liveDemo: { draft: false, trustFiles: false, enlargeMap: true },
+  realCluster: { change: false, request: false, seeInside: false, draft: false, addExample: false },
+} satisfies Record<string, Partial<typeof USUAL>>;
+
+type Situations = Partial<Record<keyof typeof SITUATIONS, boolean>>;
+
+const ROWS = Object.entries(SITUATIONS) as [keyof Situations, Partial<typeof USUAL>][];
+
+/** Returns the situations that follow from other stores. */
+const followed = (): Situations => ({
+  lesson: useLessonOpen.getState(),
+  slides: useLectureMode.getState() === 'script',
+  liveDemo: useLectureMode.getState() === 'live',
+  writingLesson: useProject.getState() !== '',
+  exam: useInExam.getState(),
+  puzzle: usePuzzle.getState()?.state === 'open',
+  realCluster: useReal.getState() !== undefined,
+});
+
+const useSituations = create(followed);
+
+/** Records that other situations begin or end. */
+export function setSituations(situations: Situations): void {
+  useSituations.setState(situations);
+}
+
+for (const store of [useLessonOpen, useLectureMode, useProject, useInExam, usePuzzle, useReal])
+  store.subscribe(() => setSituations(followed()));
+
+function allows(permission: Permission, situations: Situations, hiddenCauses: boolean): boolean {
+  const hiddenCausesInLesson = hiddenCauses && situations.lesson;
+  const all = { ...situations, hiddenCauses, hiddenCausesInLesson };
+  const [, row = USUAL] = ROWS.findLast(([name, row]) => all[name] && permission in row) ?? [];
+  return row[permission]!;
+}
+
+/** Returns whether the page has a permission now. Components need `useCan`, unless only embeds and real clusters lack it. */
+export function can(permission: Permission): boolean {
+  return allows(permission, useSituations.getState(), useCausesHidden.getState());
+}
+
+/** Returns the same to a component. A still picture decides for itself whether causes are hidden. */
+export function useCan(permission: Permission): boolean {
+  const hiddenCauses = useCausesHidden();
+  return useSituations((situations) => allows(permission, situations, hiddenCauses));
+}
+
+/** Calls back when a permission is given or taken away. Returns a function that unsubscribes. */
+export function onPermission(permission: Permission, listener: () => void): () => void {
+  let had = can(permission);
+  const check = (): void => {
+    if (had === can(permission)) return;
+    had = !had;
+    listener();
+  };
+  const stops = [useSituations.subscribe(check), useCausesHidden.subscribe(check)];
+  return () => stops.forEach((stop) => stop());
+}
