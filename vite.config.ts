@@ -27,6 +27,7 @@ import { searchPlugin } from './src/build/search/searchPlugin.ts';
 import { SharedCode } from './src/build/split/SharedCode.ts';
 import { splitWorkerPlugin } from './src/build/split/splitWorkerPlugin.ts';
 import { spreadPlugin } from './src/build/spreadPlugin.ts';
+import { textsPlugin } from './src/build/textsPlugin.ts';
 import { trimFlowPlugin } from './src/build/trimFlowPlugin.ts';
 import { unitTestProjects } from './src/build/unitTestProjects.ts';
 import { verbatimPlugin } from './src/build/verbatimPlugin.ts';
@@ -139,6 +140,7 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
           standalonePlugin(),
           newerApisPlugin(),
           importHelperPlugin(),
+          textsPlugin(),
           trimFlowPlugin(),
         ],
   ],

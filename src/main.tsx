@@ -27,6 +27,8 @@ import { openPage } from './app/page/frame/moves/openPage.ts';
 
 repairLocale();
 const settings = pageSettings();
+// Imports load their texts, so this comes before any of them.
+const texts = startI18n(settings.lang);
 document.documentElement.dataset['theme'] = settings.theme;
 handInParts(settings.embed !== '');
 if (settings.real === '') installAutomation(settings, isPlainVisit());
@@ -43,7 +45,6 @@ if (settings.lang === 'ko') document.fonts.load("1em 'Kubarium Sans'", '가').ca
 
 /** Errors before the first render are shown by the plain words of index.html. */
 async function render(): Promise<void> {
-  const texts = startI18n(settings.lang);
   const root = createRoot(document.getElementById('root')!);
   if (settings.real !== '') {
     // The real cluster of `kubarium view` needs no simulation, and no visit is stored.

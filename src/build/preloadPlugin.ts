@@ -3,6 +3,7 @@ import { FIRST_TEXTS } from '../app/base/i18n/firstTexts.ts';
 import { LANGUAGES } from '../app/base/i18n/languages.ts';
 import { chunkOf, isShared, withImports, builtLength } from './lateFilesPlugin.ts';
 import { compileStandalone } from './standalonePlugin.ts';
+import { textsOf } from './textsPlugin.ts';
 import { DESTINATIONS } from '../app/base/link/destinations.ts';
 import type { Destination } from '../app/base/link/destinations.ts';
 
@@ -27,11 +28,12 @@ function filesOf(sources: readonly string[], bundle: Rolldown.OutputBundle): rea
 
 /** Returns what `standalone/preloadLink.ts` requests for a destination. */
 function downloadsOf(destination: Destination, bundle: Rolldown.OutputBundle) {
-  const { url, sources, laterSources = [], texts, cluster, boot } = destination;
+  const { url, sources, laterSources = [], cluster, boot } = destination;
   const named = (pattern: RegExp) =>
     Object.keys(bundle)
       .filter((name) => pattern.test(name))
       .sort();
+  const texts = textsOf(filesOf(sources, bundle), bundle);
   const own = filesOf(texts.length > 0 ? [...sources, 'i18n/textFiles.ts'] : sources, bundle);
   const code = [...new Set([...own, ...filesOf(laterSources, bundle)])];
   const textsIn = (language: string) =>

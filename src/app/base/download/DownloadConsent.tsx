@@ -1,10 +1,7 @@
-import { withTexts } from '../i18n/withTexts.ts';
 import { late } from '../kit/late.tsx';
 import { useDownloadQuestion } from '../stores/downloadStore.ts';
 
-const DownloadDialog = late(
-  withTexts(['download'], async () => (await import('./DownloadDialog.tsx')).DownloadDialog),
-);
+const DownloadDialog = late(async () => (await import('./DownloadDialog.tsx')).DownloadDialog);
 
 /** Asks for the user's consent while a download waits for it. */
 export function DownloadConsent() {

@@ -4,7 +4,7 @@ import { computedKey, translate } from '../kit/translate.ts';
 import { DownloadError } from '../../../download/DownloadError.ts';
 import type { Downloads } from '../../../download/Downloads.ts';
 import { fetchFile } from '../../../download/fetchFile.ts';
-import { loadTexts } from '../i18n/loadTexts.ts';
+import { loadTexts } from '../kit/loadTexts.ts';
 import type { DownloadCause } from '../stores/downloadStore.ts';
 import { hasConsent, readConsent } from './consent.ts';
 

@@ -1,2 +1,2 @@
-/** Namespaces that the first picture needs. All others are loaded on first use. */
+/** Namespaces that the first picture needs. All others load with the code that uses them. */
 export const FIRST_TEXTS = ['faults', 'frame', 'canvas', 'editor', 'story'];

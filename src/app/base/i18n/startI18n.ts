@@ -7,7 +7,7 @@ import { josa } from '../../../protocol/josa.ts';
 import { printable } from '../../../protocol/printable.ts';
 import type { Language } from './languages.ts';
 import { koreanOrdinal } from './koreanOrdinal.ts';
-import { loadTexts } from './loadTexts.ts';
+import { loadTexts } from '../kit/loadTexts.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -50,6 +50,8 @@ export async function startI18n(lang: Language): Promise<void> {
   i18next.use(backend).use(initReactI18next);
   await i18next.init({
     lng: lang,
+    // An import that follows this call needs the language.
+    initAsync: false,
     fallbackLng: false,
     load: 'currentOnly',
     // i18next adds each namespace that it loads later to this array.
@@ -65,6 +67,9 @@ export async function startI18n(lang: Language): Promise<void> {
   i18next.services.formatter?.add('grouped', formatNumber);
   i18next.services.formatter?.add('nth', (n: string, to) => (to === 'ko' ? koreanOrdinal(n) : n));
   await loadTexts(lang, FIRST_TEXTS);
+  // The development server, the tests and the gallery run without `build/textsPlugin.ts`.
+  if (!import.meta.env['IMPORTS_LOAD_TEXTS'])
+    await loadTexts(lang, (await import('./textFiles.ts')).NAMESPACES);
   document.documentElement.lang = lang;
 }
 

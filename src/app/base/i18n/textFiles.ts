@@ -3,3 +3,7 @@ export const TEXT_FILES = import.meta.glob<Readonly<Record<string, string>>>(
   ['../../**/*.??.json', '!../../*/*/panel.*.json'],
   { import: 'default' },
 );
+
+export const NAMESPACES = Object.keys(TEXT_FILES).flatMap(
+  (path) => /(\w+)\.en\.json$/.exec(path)?.[1] ?? [],
+);

@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import { loadTexts } from './loadTexts.ts';
+import { loadTexts } from '../kit/loadTexts.ts';
 
 /**
  * Loads something together with the texts that it shows. Without this, they are loaded once it is drawn,

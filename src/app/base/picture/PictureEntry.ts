@@ -5,7 +5,6 @@ import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Answers, Ask } from '../../../protocol/questions.ts';
 import type { RequestPath } from '../../../protocol/requestPath.ts';
 import type { Size } from '../kit/geometry.ts';
-import type { TextNamespace } from '../kit/translate.ts';
 import type { ViewFacts, ViewFields } from './ViewProps.ts';
 import type { Screen } from '../screen/Screen.ts';
 import type { Story } from '../story/Hop.ts';
@@ -74,8 +73,6 @@ export interface DrawingProps<Facts, Fields = object> {
 
 /** The definition of a picture, for every place that shows it. Only its drawings may need a DOM. */
 export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object> {
-  /** The texts of its sentence and its drawing. */
-  readonly texts: readonly TextNamespace[];
   /** Returns the screen on which the live page shows it, and so its URL. */
   open(picture: Fields): Partial<Screen>;
   /** Returns its fields while the live page shows it. `now` is the moment that they are for, µs. */

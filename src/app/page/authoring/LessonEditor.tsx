@@ -14,7 +14,6 @@ import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import type { Problem } from '../../../lessons/readDocument.ts';
 import { isMarkdown, readLesson } from '../../../lessons/readLesson.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Dialog } from '../../base/kit/Dialog.tsx';
 import { download } from '../../base/kit/download.ts';
@@ -41,14 +40,9 @@ import { surveyLecture } from '../../../lessons/lecture/surveyLecture.ts';
 import { unusedFields } from './unusedFields.ts';
 import './lessonEditor.css';
 
-const SlidePreview = late(
-  withTexts(['lecture'], async () => (await import('./SlidePreview.tsx')).SlidePreview),
-);
+const SlidePreview = late(async () => (await import('./SlidePreview.tsx')).SlidePreview);
 const ExperimentPreview = late(
-  withTexts(
-    ['ownExperiments'],
-    async () => (await import('./ExperimentPreview.tsx')).ExperimentPreview,
-  ),
+  async () => (await import('./ExperimentPreview.tsx')).ExperimentPreview,
   Loading,
 );
 const SourcePane = late(async () => (await import('./SourcePane.tsx')).SourcePane, Loading);

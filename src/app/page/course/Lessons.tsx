@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { showNotice } from '../../base/documents/copyStore.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -24,31 +23,17 @@ import { useRootClass } from '../../base/kit/useRootClass.ts';
 import '../lessons/lessons.css';
 import './lessonsPage.css';
 
-const LessonEditor = late(
-  withTexts(
-    ['fileChoice', 'link', 'share', 'teach'],
-    async () => (await import('./teach/ItemEditor.tsx')).ItemEditor,
-  ),
-  Loading,
-);
+const LessonEditor = late(async () => (await import('./teach/ItemEditor.tsx')).ItemEditor, Loading);
 
-const TeachPage = late(
-  withTexts(['teach', 'class'], async () => (await import('./teach/TeachPage.tsx')).TeachPage),
-  Loading,
-);
+const TeachPage = late(async () => (await import('./teach/TeachPage.tsx')).TeachPage, Loading);
 
-const TestPage = late(
-  withTexts(['breaking'], async () => {
-    // An exam or a puzzle must not start while the user's cluster and lesson are still being restored.
-    const [code] = await Promise.all([import('./TestPage.tsx'), linkOpened]);
-    return code.TestPage;
-  }),
-  Loading,
-);
+const TestPage = late(async () => {
+  // An exam or a puzzle must not start while the user's cluster and lesson are still being restored.
+  const [code] = await Promise.all([import('./TestPage.tsx'), linkOpened]);
+  return code.TestPage;
+}, Loading);
 
-const VersionDialog = late(
-  withTexts(['copies'], async () => (await import('./VersionDialog.tsx')).VersionDialog),
-);
+const VersionDialog = late(async () => (await import('./VersionDialog.tsx')).VersionDialog);
 
 const ProgressPage = late(async () => (await import('./ProgressPage.tsx')).ProgressPage, Loading);
 

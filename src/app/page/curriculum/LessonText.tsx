@@ -17,7 +17,7 @@ interface Props {
 
 /** A text of a lesson in the page's language, or else in one that it has. */
 export function LessonText({ text = '', vars, language = '', AsCode = Code }: Props) {
-  const { i18n } = useTranslation('lessons');
+  const { i18n } = useTranslation('faults');
   const { lang, words } = versionIn(text, i18n.language, language);
   return (
     <span lang={lang || undefined}>

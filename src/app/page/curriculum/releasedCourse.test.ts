@@ -14,7 +14,7 @@ import { findClass } from '../lectures/class/findClass.ts';
 import { findLecture } from '../lectures/findLecture.ts';
 import { BUILT_IN_COURSE, BUILT_IN_ITEMS } from './builtInSyllabus.ts';
 
-vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
+vi.mock('../../base/kit/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 vi.mock('../lectures/class/courseLink.ts', () => ({ labLink: () => undefined }));
 vi.mock('./courses.ts', () => ({
   loadCourses: () => Promise.resolve(),

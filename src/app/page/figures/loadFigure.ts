@@ -1,5 +1,6 @@
+import i18next from 'i18next';
 import { type ComponentType, createElement } from 'react';
-import { withTexts } from '../../base/i18n/withTexts.ts';
+import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { EMBEDDED_SCENES } from '../../../protocol/sceneNames.ts';
 import type { SceneFigureName } from '../../base/link/blockPanels.ts';
 import { isEmbeddedScene } from '../../base/link/blockPanels.ts';
@@ -18,8 +19,9 @@ export async function loadFigure(embed: SceneFigureName): Promise<ComponentType>
   if (!isEmbeddedScene(embed)) return (await import('./ElectionFigure.tsx')).ElectionFigure;
   const name = EMBEDDED_SCENES[embed];
   const [{ SceneFigure }, { variants }] = await Promise.all([
-    withTexts([name], () => import('./SceneFigure.tsx'))(),
+    import('./SceneFigure.tsx'),
     loadExamples(name),
+    loadTexts(i18next.language, [name]),
   ]);
   return () => createElement(SceneFigure, { name, variants });
 }

@@ -24,73 +24,37 @@ import { SearchOverlay } from './search/SearchButton.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { setKeysOpen, useKeysOpen, useShortcuts } from './useShortcuts.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { closeNodeEditor, useNodeEditor } from '../../base/stores/nodeEditorStore.ts';
 import { usePage } from './moves/pageStore.ts';
 import { LectureView, ReaderPage } from './lecturePages.ts';
 
 const Present = late<{ machines: ExpectedMachines; onClose: () => void }>(
-  withTexts(['notes', 'keys', 'presenter'], async () => (await import('./Present.tsx')).Present),
+  async () => (await import('./Present.tsx')).Present,
 );
 
 function stopPresenting(): void {
   setPresenting(false);
 }
 
-const KeysDialog = late(
-  withTexts(['keys', 'presenter'], async () => (await import('./keys/KeysDialog.tsx')).KeysDialog),
-);
+const KeysDialog = late(async () => (await import('./keys/KeysDialog.tsx')).KeysDialog);
 
-const LiveNote = late(
-  withTexts(['live'], async () => (await import('../../panels/live/LiveNote.tsx')).LiveNote),
-);
-const OpeningNote = late(
-  withTexts(['opening'], async () => (await import('./opening/OpeningNote.tsx')).OpeningNote),
-);
-const ShareNote = late(
-  withTexts(['share'], async () => (await import('../../panels/share/ShareNote.tsx')).ShareNote),
-);
-const KeepNote = late(
-  withTexts(['keep'], async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote),
-);
-const ExampleNote = late(
-  withTexts(['trafficView'], async () => (await import('./ExampleNote.tsx')).ExampleNote),
-);
+const LiveNote = late(async () => (await import('../../panels/live/LiveNote.tsx')).LiveNote);
+const OpeningNote = late(async () => (await import('./opening/OpeningNote.tsx')).OpeningNote);
+const ShareNote = late(async () => (await import('../../panels/share/ShareNote.tsx')).ShareNote);
+const KeepNote = late(async () => (await import('../../panels/keep/KeepNote.tsx')).KeepNote);
+const ExampleNote = late(async () => (await import('./ExampleNote.tsx')).ExampleNote);
 const SavedWorkDialog = late(
-  withTexts(
-    ['keep', 'copies'],
-    async () => (await import('../../panels/keep/SavedWorkDialog.tsx')).SavedWorkDialog,
-  ),
+  async () => (await import('../../panels/keep/SavedWorkDialog.tsx')).SavedWorkDialog,
 );
 const Block = late(async () => (await import('./block/BlockOrFigure.tsx')).BlockOrFigure, Blank);
-const LinkNote = late(
-  withTexts(['link'], async () => (await import('../../base/link/LinkNote.tsx')).LinkNote),
-);
+const LinkNote = late(async () => (await import('../../base/link/LinkNote.tsx')).LinkNote);
 
 const NodeEditor = late(
-  withTexts(
-    ['nodeEditor'],
-    async () => (await import('../../panels/nodeEditor/NodeEditor.tsx')).NodeEditor,
-  ),
+  async () => (await import('../../panels/nodeEditor/NodeEditor.tsx')).NodeEditor,
 );
 
-const SlideStrip = late(
-  withTexts(
-    [
-      'recording',
-      'strip',
-      'evidence',
-      'keys',
-      'lecture',
-      'presenter',
-      'lessons',
-      'fileChoice',
-      'share',
-    ],
-    async () => (await import('../recorder/SlideStrip.tsx')).SlideStrip,
-  ),
-);
+const SlideStrip = late(async () => (await import('../recorder/SlideStrip.tsx')).SlideStrip);
 
 function EditedNode() {
   const { open } = useNodeEditor();

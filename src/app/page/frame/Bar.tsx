@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { setLiveSlot, useLectureMode } from '../../base/stores/lectureMode.ts';
@@ -24,9 +23,7 @@ import { Transport } from './Transport.tsx';
 import { useBegun } from './useBegun.ts';
 import { useLookingBack } from '../../panels/share/useReplaying.ts';
 
-const LiveBadge = late(
-  withTexts(['live'], async () => (await import('../../panels/live/LiveBadge.tsx')).LiveBadge),
-);
+const LiveBadge = late(async () => (await import('../../panels/live/LiveBadge.tsx')).LiveBadge);
 
 /** Names the cluster that is shown, or a lesson's chapter, and leads to the course. An exam has no way back. */
 function WhichCluster() {

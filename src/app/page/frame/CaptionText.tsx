@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { literals } from '../../../protocol/markup.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { ProblemNumber } from '../../base/kit/ProblemNumber.tsx';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -23,9 +22,7 @@ import { HopMark } from './HopMark.tsx';
 import { NowText } from './lateNowText.ts';
 import { useApplicationInSight } from './useApplicationInSight.ts';
 
-const UndoneText = late(
-  withTexts(['undone'], async () => (await import('./undone/UndoneText.tsx')).UndoneText),
-);
+const UndoneText = late(async () => (await import('./undone/UndoneText.tsx')).UndoneText);
 
 /** The view Application has a line on its state, which follows a story sooner, µs. */
 const APPLICATION_US = 4e6;

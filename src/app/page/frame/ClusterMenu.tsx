@@ -1,7 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import type { MenuEntry } from '../../base/kit/LazyMenu.tsx';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
@@ -11,16 +10,10 @@ import { useSavedWorkEntries } from './useSavedWorkEntries.ts';
 
 const DIALOGS = {
   newCluster: late(
-    withTexts(
-      ['newCluster'],
-      async () => (await import('./newCluster/NewClusterDialog.tsx')).NewClusterDialog,
-    ),
+    async () => (await import('./newCluster/NewClusterDialog.tsx')).NewClusterDialog,
   ),
   profiles: late(
-    withTexts(
-      ['profiles'],
-      async () => (await import('../../panels/profiles/ProfilesDialog.tsx')).ProfilesDialog,
-    ),
+    async () => (await import('../../panels/profiles/ProfilesDialog.tsx')).ProfilesDialog,
   ),
 };
 

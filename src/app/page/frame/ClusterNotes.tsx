@@ -1,21 +1,14 @@
 import { isOld } from '../../../engine/api/oldNumbers.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 import { usePuzzle } from '../../base/stores/puzzleStore.ts';
 
 const PuzzleNote = late(
-  withTexts(
-    ['breaking'],
-    async () => (await import('../../panels/breaking/PuzzleNote.tsx')).PuzzleNote,
-  ),
+  async () => (await import('../../panels/breaking/PuzzleNote.tsx')).PuzzleNote,
 );
 const KubeadmNote = late(
-  withTexts(
-    ['breaking'],
-    async () => (await import('../../panels/breaking/KubeadmNote.tsx')).KubeadmNote,
-  ),
+  async () => (await import('../../panels/breaking/KubeadmNote.tsx')).KubeadmNote,
 );
 
 /** Renders the note of a puzzle, or else outside of lessons that of a cluster for kubeadm. */

@@ -12,7 +12,6 @@ import { leavePresent } from './presenting.tsx';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { KEYS } from '../../base/kit/keys.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
@@ -49,9 +48,7 @@ import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
 
-const LectureOffer = late(
-  withTexts(['lecture'], async () => (await import('../lectures/LectureOffer.tsx')).LectureOffer),
-);
+const LectureOffer = late(async () => (await import('../lectures/LectureOffer.tsx')).LectureOffer);
 
 const RecordingToast = late(
   async () => (await import('../recorder/RecordingToast.tsx')).RecordingToast,

@@ -1,4 +1,3 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { handIn } from '../../base/session/handedIn.ts';
 import { loadScheduling } from '../../views/scenes/schedule/entry.ts';
 import { loadActions } from '../../views/traffic/view/loadActions.ts';
@@ -18,18 +17,12 @@ export function handInParts(isBlock: boolean): void {
         name,
         origin,
       ),
-    loadMapProblems: withTexts(
-      ['problems'],
-      async () => (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
-    ),
-    loadRemedyButton: withTexts(
-      ['problems'],
-      async () => (await import('../../views/application/problems/RemedyButton.tsx')).RemedyButton,
-    ),
-    loadChangedCells: withTexts(
-      ['reach'],
-      async () => (await import('../../views/application/matrix/ChangedCells.tsx')).ChangedCells,
-    ),
+    loadMapProblems: async () =>
+      (await import('../../views/application/problems/MapProblems.tsx')).MapProblems,
+    loadRemedyButton: async () =>
+      (await import('../../views/application/problems/RemedyButton.tsx')).RemedyButton,
+    loadChangedCells: async () =>
+      (await import('../../views/application/matrix/ChangedCells.tsx')).ChangedCells,
     loadOpenFiles: async () => (await import('../course/openFiles.ts')).openFiles,
     loadOpenShared: () => import('../../panels/share/openShared.ts'),
     moveTo,
@@ -39,10 +32,7 @@ export function handInParts(isBlock: boolean): void {
       (await loadActions())?.switchWithExample(machine, mode),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
-    loadAddSlide: withTexts(
-      ['recording'],
-      async () => (await import('../recorder/addSlide.ts')).addSlide,
-    ),
+    loadAddSlide: async () => (await import('../recorder/addSlide.ts')).addSlide,
     isBlock,
     PanelBody,
     ProbeLink,

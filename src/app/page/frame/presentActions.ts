@@ -1,6 +1,5 @@
 import type { ProxyMode } from '../../../engine/api/ProxyMode.ts';
 import { byMode } from '../../../engine/api/ProxyMode.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { activeFile, isRestored, useEditor } from '../../base/stores/editorStore.ts';
@@ -53,8 +52,7 @@ function showsTraffic(): boolean {
   return view === 'traffic' && !inPlace;
 }
 
-const loadLoadActions = () =>
-  fetchClicked(withTexts(['load'], () => import('../../views/traffic/load/loadActions.ts')));
+const loadLoadActions = () => fetchClicked(() => import('../../views/traffic/load/loadActions.ts'));
 
 function switchMode(mode: ProxyMode): void {
   if (!showsTraffic()) return;

@@ -4,7 +4,6 @@ import { useTranslation } from 'react-i18next';
 import type { LectureStep, StepOf } from '../../../lessons/lecture/Lecture.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -28,7 +27,7 @@ import './slideFigure.css';
 import './slideQuestion.css';
 
 const ExperimentPicture = late(
-  withTexts(['lessons'], async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture),
+  async () => (await import('./ExperimentPicture.tsx')).ExperimentPicture,
   Loading,
 );
 const PictureWithEvidence = late(

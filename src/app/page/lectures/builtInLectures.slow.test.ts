@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { lectureOutline, secondsOf, slideNumber } from '../../../lessons/lecture/outline.ts';
 import { stringsIn } from '../../../lessons/readLesson.ts';
@@ -31,8 +31,6 @@ type Slides = Record<string, readonly Slide[]>;
 
 const world = new LessonWorld();
 connectSession(world);
-
-vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 
 /** Runs a lecture and returns the slides of each step by its id. `runs` gets the run of each chapter. */
 async function rehearse(

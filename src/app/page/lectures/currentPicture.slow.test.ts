@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it } from 'vitest';
 import { readLecture } from '../../../lessons/lecture/readLecture.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
@@ -13,8 +13,6 @@ import { navigate } from '../../base/screen/navigate.ts';
 
 const world = new LessonWorld();
 connectSession(world);
-
-vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 
 afterEach(() => showClaim());
 

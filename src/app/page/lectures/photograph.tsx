@@ -1,7 +1,5 @@
-import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { plainSlides } from './plainSlides.ts';
 import { tellingSlide, withoutAnswer } from './tellingSlide.ts';
@@ -76,18 +74,12 @@ export function copyOf(element: Element): Element {
   return copy;
 }
 
-/** Loads the texts that a photograph needs. */
-export function loadSlideTexts(): Promise<void> {
-  return loadTexts(i18next.language, ['lecture', 'keys', 'presenter', 'canvas', 'tags']);
-}
-
 /** Draws a slide out of sight, from the cluster as it is now, and returns a copy of its elements. */
 export async function photograph(
   drawn: DrawnSlide,
   signal?: AbortSignal,
   onDrawn?: (slide: Element) => void,
 ): Promise<Element> {
-  await loadSlideTexts();
   const element = document.createElement('div');
   element.className = 'lecture-slide unseen';
   const { size = SLIDE } = drawn;

@@ -1,18 +1,12 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
 import { useLessonOpen } from '../../base/stores/lessonStore.ts';
 
 /** The current task. */
-export const TaskPane = late(
-  withTexts(['lessons', 'courseBar'], async () => (await import('./task/TaskPane.tsx')).TaskPane),
-  Blank,
-);
+export const TaskPane = late(async () => (await import('./task/TaskPane.tsx')).TaskPane, Blank);
 
 /** The open lesson's part of the top bar. */
-export const LessonBar = late(
-  withTexts(['courseBar'], async () => (await import('./task/LessonBar.tsx')).LessonBar),
-);
+export const LessonBar = late(async () => (await import('./task/LessonBar.tsx')).LessonBar);
 
 /** The task while a lesson is open, otherwise nothing. */
 export function LessonSlot() {

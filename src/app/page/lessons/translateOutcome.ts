@@ -1,11 +1,7 @@
 import i18next from 'i18next';
 import type { Outcome } from '../../../lessons/runCommand.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 
-const loadHints = withTexts(
-  ['shellHints'],
-  () => import('../../panels/terminal/inPageLanguage.ts'),
-);
+const loadHints = () => import('../../panels/terminal/inPageLanguage.ts');
 
 /** Puts the hints in a solution's output into the page's language, as if its commands had been typed. */
 export async function translateOutcome(outcome: Outcome): Promise<Outcome> {

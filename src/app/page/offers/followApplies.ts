@@ -1,14 +1,11 @@
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import type { CueOf } from '../../base/stores/Scene.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 
-const load = withTexts(['offers', 'application'], () =>
-  Promise.all([import('./guiding.ts'), import('./openApplication.ts')]),
-);
+const load = () => Promise.all([import('./guiding.ts'), import('./openApplication.ts')]);
 
 let cueOf: CueOf | undefined;
 

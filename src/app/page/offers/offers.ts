@@ -3,7 +3,6 @@ import type { PodRow } from '../../../protocol/rows.ts';
 import { killLine } from '../../panels/breaking/killLine.ts';
 import { applyActive } from '../../panels/editor/apply/applying.ts';
 import { noteCommand } from '../../panels/editor/apply/commandNote.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { openFile, showEditor } from '../../base/stores/editorStore.ts';
 import { showView } from '../../base/stores/viewStore.ts';
@@ -27,9 +26,7 @@ async function request({ namespace }: PodRow): Promise<boolean> {
   const [applied, traffic, sending] = await Promise.all([
     applyActive(),
     loadActions(),
-    fetchClicked(
-      withTexts(['request'], () => import('../../views/application/request/sending.ts')),
-    ),
+    fetchClicked(() => import('../../views/application/request/sending.ts')),
   ]);
   if (!applied || !traffic || !sending) return false;
   const client = await traffic.prepareClient(`${namespace}/nginx`);

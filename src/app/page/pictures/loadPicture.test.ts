@@ -5,11 +5,10 @@ import type { Picture } from '../../base/picture/PictureEntry.ts';
 import { loadPicture, useLoadedPicture } from './loadPicture.ts';
 
 vi.mock('react-i18next', () => ({ useTranslation: () => ({ i18n: { language: 'en' } }) }));
-vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: vi.fn() }));
 vi.mock('./pictureTable.ts', () => ({
   pictureName: () => 'scene:request',
   traitsOf: () => ({}),
-  loadEntry: async () => ({ texts: [], drawing: async () => () => null }),
+  loadEntry: async () => ({ drawing: async () => () => null }),
 }));
 
 it('keeps the component of a picture when a later slide loads it again', async () => {

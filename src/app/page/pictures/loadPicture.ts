@@ -1,15 +1,13 @@
 import i18next from 'i18next';
 import { useEffect, useReducer } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import { fetchLate, reportMissingPart, useRetries } from '../../base/kit/fetchLate.ts';
 import type { Picture, PictureFacts } from '../../base/picture/PictureEntry.ts';
 import { loadEntry, pictureName, traitsOf } from './pictureTable.ts';
 
-async function download(picture: Picture, language: string) {
+async function download(picture: Picture) {
   const entry = await loadEntry(picture);
-  const [Drawing] = await Promise.all([entry.drawing(), loadTexts(language, entry.texts)]);
-  return { entry, Drawing };
+  return { entry, Drawing: await entry.drawing() };
 }
 
 const loaded = new Map<string, Awaited<ReturnType<typeof download>>>();
@@ -18,7 +16,7 @@ const keyOf = (picture: Picture, language: string): string => `${pictureName(pic
 
 /** Loads a picture's code and texts. */
 export async function loadPicture(picture: Picture, language: string): Promise<void> {
-  const found = await fetchLate(() => download(picture, language));
+  const found = await fetchLate(() => download(picture));
   const key = keyOf(picture, language);
   // Each download can wrap the drawing in a new component, which would remount a picture that is shown.
   if (!loaded.has(key)) loaded.set(key, found);

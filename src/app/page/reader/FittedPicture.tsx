@@ -2,7 +2,6 @@ import { memo, useMemo } from 'react';
 import type { Lecture, LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import type { Size } from '../../base/kit/geometry.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
@@ -15,10 +14,7 @@ import { pictureWidth } from '../lectures/slideSize.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
 
 const ExperimentPicture = late(
-  withTexts(
-    ['lessons'],
-    async () => (await import('../lectures/ExperimentPicture.tsx')).ExperimentPicture,
-  ),
+  async () => (await import('../lectures/ExperimentPicture.tsx')).ExperimentPicture,
   Loading,
 );
 

@@ -4,7 +4,6 @@ import { asksForGuess } from '../../../lessons/lecture/outline.ts';
 import { splitHeadline } from '../../../lessons/lecture/prose.ts';
 import type { Text } from '../../../lessons/Lesson.ts';
 import { versionIn } from '../../base/i18n/versionIn.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { WholeNames } from '../../base/kit/RichText.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
@@ -19,10 +18,7 @@ import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
 
 const EvidenceCard = late(
-  withTexts(
-    ['lecture'],
-    async () => (await import('../lectures/evidence/EvidenceCard.tsx')).EvidenceCard,
-  ),
+  async () => (await import('../lectures/evidence/EvidenceCard.tsx')).EvidenceCard,
 );
 
 /** The characters in a line of output. A narrower column scrolls it. */

@@ -4,7 +4,6 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
@@ -15,10 +14,7 @@ import type { Passage } from './passages.ts';
 import { figureOf, picturedBy } from './passages.ts';
 import { openLiveCluster, openSlides } from './readerActions.ts';
 
-const LivePicture = late(
-  withTexts(['lecture'], async () => (await import('./LivePicture.tsx')).LivePicture),
-  Blank,
-);
+const LivePicture = late(async () => (await import('./LivePicture.tsx')).LivePicture, Blank);
 
 /** How long Replay shows the previous picture, ms. */
 const REWOUND_MS = 700;

@@ -1,6 +1,4 @@
-import i18next from 'i18next';
 import type { Root } from 'react-dom/client';
-import { loadTexts } from '../../base/i18n/loadTexts.ts';
 import '../../base/kit/hangul.css';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { followProblems } from '../../base/session/followProblems.ts';
@@ -29,7 +27,6 @@ export async function startReal(root: Root, token: string): Promise<void> {
   const connection = new LiveConnection(token);
   connection.start();
   followProblems();
-  await loadTexts(i18next.language, ['real']);
   root.render(
     <Guard what="page">
       <RealPage onNamespace={(namespace) => connection.chooseNamespace(namespace)} />

@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -11,10 +10,7 @@ import { showNotice } from './useRecording.ts';
 
 const RetakeBar = late(async () => (await import('./RetakeBar.tsx')).RetakeBar);
 const SlideLinkDialog = late(
-  withTexts(
-    ['fileChoice', 'share'],
-    async () => (await import('./sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
-  ),
+  async () => (await import('./sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
 );
 
 /** The open lecture, with what the recorder adds while its cluster is live. */

@@ -1,5 +1,5 @@
 import i18next from 'i18next';
-import { loadTexts } from '../../base/i18n/loadTexts.ts';
+import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { inLanguage } from '../../base/kit/translate.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { slideText } from './lectureSource.ts';

@@ -7,7 +7,7 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
-import { loadSlideTexts, photograph } from '../lectures/photograph.tsx';
+import { photograph } from '../lectures/photograph.tsx';
 import { isDrawn } from '../lectures/pictures/isDrawn.ts';
 import { sceneSlides } from '../lectures/sceneSlides.ts';
 import type { Slide } from '../lectures/Slide.ts';
@@ -56,7 +56,6 @@ async function photographPage({ at, picture }: Shown, signal: AbortSignal): Prom
   await Promise.all([
     readSlide(slides[0]!, { step, parts }, { ...view, order }),
     loadDrawing(step),
-    loadSlideTexts(),
   ]);
   const facts = factsOf(slides[0]!);
   if (facts instanceof Error) throw facts;

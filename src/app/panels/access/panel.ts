@@ -1,3 +1,1 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
-
-export const load = withTexts(['access'], async () => (await import('./Access.tsx')).Access);
+export const load = async () => (await import('./Access.tsx')).Access;

@@ -1,8 +1,7 @@
 import { createRoot } from 'react-dom/client';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 
-const load = withTexts(['breaking'], () => import('./BreakDialog.tsx'));
+const load = () => import('./BreakDialog.tsx');
 
 /** Opens the faults of a machine, with those of one component in front. */
 export async function openBreaking(machine: string, component: string): Promise<void> {

@@ -6,7 +6,6 @@ import type { Rect } from '../../base/kit/geometry.ts';
 import { isUnfinished, newestOfMixed } from '../../base/graph/joining.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { isShelved } from '../../base/graph/shelf.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -29,13 +28,11 @@ import { WireLayer } from './WireLayer.tsx';
 const FateLayer = late(async () => (await import('./FateLayer.tsx')).FateLayer);
 const Fittings = late(async () => (await import('./NodeFittings.tsx')).NodeFittings);
 const KinLines = late(async () => (await import('./KinLines.tsx')).KinLines);
-const LiveMarks = late(
-  withTexts(['ruleMarks', 'change'], async () => (await import('./rules/LiveMarks.tsx')).LiveMarks),
-);
+const LiveMarks = late(async () => (await import('./rules/LiveMarks.tsx')).LiveMarks);
 const Messages = late(async () => (await import('./Messages.tsx')).Messages);
 const Shelf = late(async () => (await import('./Shelf.tsx')).Shelf);
 const TileMarks = late(async () => (await import('./tiles/TileMarks.tsx')).TileMarks);
-const Tags = late(withTexts(['tags'], async () => (await import('./tags/Tags.tsx')).Tags));
+const Tags = late(async () => (await import('./tags/Tags.tsx')).Tags);
 
 const NODE_TYPES = { machine: MachineNode, client: ClientNode };
 /** In the narrow form, lit routes pass under kubectl. */

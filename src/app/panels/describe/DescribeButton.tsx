@@ -2,13 +2,10 @@ import { SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ImageEntry } from '../../../protocol/imageAnswers.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 
-const Form = late(
-  withTexts(['describe'], async () => (await import('./DescribeDialog.tsx')).DescribeDialog),
-);
+const Form = late(async () => (await import('./DescribeDialog.tsx')).DescribeDialog);
 
 interface Props {
   readonly entry: ImageEntry | undefined;

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { hasOwnKeys, keyIn } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
@@ -23,18 +22,10 @@ import { SaveRow } from './files/SaveRow.tsx';
 import { saveActive } from './files/saving.ts';
 import { Text } from './text/Text.tsx';
 
-const Gallery = late(
-  withTexts(['templates'], async () => (await import('./templates/Gallery.tsx')).Gallery),
-);
-const FilesNotes = late(
-  withTexts(['files'], async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles),
-);
-const NewFile = late(
-  withTexts(['files'], async () => (await import('./files/NewFile.tsx')).NewFile),
-);
-const OutsideNote = late(
-  withTexts(['files'], async () => (await import('./files/OutsideNote.tsx')).OutsideNote),
-);
+const Gallery = late(async () => (await import('./templates/Gallery.tsx')).Gallery);
+const FilesNotes = late(async () => (await import('./files/NotesOnFiles.tsx')).NotesOnFiles);
+const NewFile = late(async () => (await import('./files/NewFile.tsx')).NewFile);
+const OutsideNote = late(async () => (await import('./files/OutsideNote.tsx')).OutsideNote);
 
 /** Applies on Ctrl+Enter wherever the focus is, before Monaco or the terminal can take the key. */
 function applyOnKey(e: KeyboardEvent): void {

@@ -1,3 +1,1 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
-
-export const load = withTexts(['sequence'], async () => (await import('./Sequence.tsx')).Sequence);
+export const load = async () => (await import('./Sequence.tsx')).Sequence;

@@ -1,16 +1,10 @@
 import { Link } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 
 /** The dialog, loaded with its first use. */
-export const ShareDialog = late(
-  withTexts(
-    ['link', 'share', 'fileChoice'],
-    async () => (await import('./ShareDialog.tsx')).ShareDialog,
-  ),
-);
+export const ShareDialog = late(async () => (await import('./ShareDialog.tsx')).ShareDialog);
 
 interface Props {
   /** Shows the word beside the icon. */

@@ -1,5 +1,4 @@
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { mayTakeFocus } from './mayTakeFocus.ts';
 
@@ -21,10 +20,7 @@ function Loading() {
 }
 
 /** The editor in the terminal's place, which loads with its first use. */
-export const LateVi = late(
-  withTexts(['vi'], async () => (await import('./vi/Vi.tsx')).Vi),
-  Loading,
-);
+export const LateVi = late(async () => (await import('./vi/Vi.tsx')).Vi, Loading);
 
 /** Begins to load the editor while a command that will open it is still being typed. */
 export function prefetchViFor(line: string): void {

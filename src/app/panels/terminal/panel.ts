@@ -1,10 +1,9 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { fetchLate } from '../../base/kit/fetchLate.ts';
 import { holdEarlyKeys } from './earlyKeys.ts';
 
-export const load = withTexts(['terminal', 'shellHints'], async () => {
+export const load = async () => {
   holdEarlyKeys();
   // The screen would otherwise be requested only after the shell has arrived. Its first use reports a failure.
   fetchLate(() => import('./ScreenTerminal.tsx')).catch(() => undefined);
   return (await import('./Terminal.tsx')).Terminal;
-});
+};

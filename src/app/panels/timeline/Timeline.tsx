@@ -5,7 +5,6 @@ import { plainText } from '../../../protocol/markup.ts';
 import { Line, Text } from '../../base/draw/shapes.tsx';
 import { lineThrough } from '../../base/kit/geometry.ts';
 import { Button, IconButton } from '../../base/kit/Button.tsx';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
@@ -26,12 +25,8 @@ import type { Spot, Track } from './useTrack.ts';
 import { useBox, useTrack } from './useTrack.ts';
 import { late } from '../../base/kit/late.tsx';
 
-const HopMessage = late(
-  withTexts(['packetHops'], async () => (await import('./HopMessage.tsx')).HopMessage),
-);
-const RowMessage = late(
-  withTexts(['packetHops'], async () => (await import('./RowMessage.tsx')).RowMessage),
-);
+const HopMessage = late(async () => (await import('./HopMessage.tsx')).HopMessage);
+const RowMessage = late(async () => (await import('./RowMessage.tsx')).RowMessage);
 
 /** The opened message: one of the map, or the lit hop's. */
 function Opened() {

@@ -1,3 +1,1 @@
-import { withTexts } from '../../base/i18n/withTexts.ts';
-
-export const load = withTexts(['timeline'], async () => (await import('./Timeline.tsx')).Timeline);
+export const load = async () => (await import('./Timeline.tsx')).Timeline;

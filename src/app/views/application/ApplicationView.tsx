@@ -30,7 +30,6 @@ import { useOpenedRollout } from './rollout/rolloutStore.ts';
 import { useFollowedRules } from '../../base/session/followRules.ts';
 import { useRuleRoom } from './rules/useLiveRules.ts';
 import { Strip, StripButton } from './strip/Strip.tsx';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
 import type { PictureEntry } from '../../base/picture/PictureEntry.ts';
@@ -60,7 +59,7 @@ const DEFINITIONS = import.meta.glob<PictureEntry<unknown, object>>('./*/definit
 
 async function loadSubview(name: SubviewName) {
   const entry = await DEFINITIONS[`./${name}/definition.ts`]!();
-  return withTexts(entry.texts, entry.live!)();
+  return entry.live!();
 }
 
 const SUBVIEWS = Object.fromEntries(

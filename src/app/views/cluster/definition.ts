@@ -12,7 +12,6 @@ import type { PodChanges } from '../objects/PodChanges.ts';
 
 /** The map, the objects and the profiles. */
 export const entry: PictureEntry<ClusterFacts, ClusterFields, KnownPods | undefined, PodChanges> = {
-  texts: ['runPicture', 'lecture', 'canvas', 'tags', 'ruleMarks', 'change'],
   open({ view, select = '', namespace = '', details, system = false }) {
     if (view === 'objects') return { view: 'application', select, unfold: namespace };
     return { view: 'cluster', select, namespace, system, ...(details && { details }) };

@@ -20,7 +20,6 @@ function values({ view }: ControlPlaneFacts) {
 
 /** The members of etcd, and whether they have a majority. */
 export const entry: PictureEntry<ControlPlaneFacts, ViewFields, ControlPlaneState> = {
-  texts: ['controlplane'],
   ...shownAt({ panel: 'controlplane' }),
   begin: readState,
   async read({ order, keep, before }) {

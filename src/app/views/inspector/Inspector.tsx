@@ -9,7 +9,6 @@ import { useLateSelection } from '../../base/stores/useLateSelection.ts';
 import { select, useView } from '../../base/stores/viewStore.ts';
 import './inspector.css';
 import { useSelected } from './useSelected.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 
 function Loading() {
@@ -17,18 +16,10 @@ function Loading() {
   return <p className="inspector-pad dim">{t('loading')}</p>;
 }
 
-const load = withTexts(
-  ['inspector', 'kinds', 'images', 'usage'],
-  async () => (await import('./Subject.tsx')).Subject,
-);
+const load = async () => (await import('./Subject.tsx')).Subject;
 const Subject = late(load, Loading);
 
-const Overview = late(
-  withTexts(
-    ['overview', 'experiments'],
-    async () => (await import('./overview/Overview.tsx')).Overview,
-  ),
-);
+const Overview = late(async () => (await import('./overview/Overview.tsx')).Overview);
 
 /** A selection that is gone needs its own Close, because the inspector may cover the editor or the map. */
 function Empty({ isGone }: { isGone: boolean }) {

@@ -7,7 +7,6 @@ import {
   useInspectorTab,
 } from '../../base/stores/inspectorTab.ts';
 import { useCausesHidden } from '../../base/stores/lessonStore.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { late } from '../../base/kit/late.tsx';
 import { isAbout, useProblems } from '../../base/stores/problemStore.ts';
 import { can } from '../../base/stores/realStore.ts';
@@ -26,10 +25,7 @@ import type { Loose } from './looseObject.ts';
 import { ObjectLink } from './summary/ObjectLink.tsx';
 
 const Problems = late(
-  withTexts(
-    ['problems'],
-    async () => (await import('../application/problems/ObjectProblems.tsx')).ObjectProblems,
-  ),
+  async () => (await import('../application/problems/ObjectProblems.tsx')).ObjectProblems,
 );
 
 function ProblemsOf({ id }: { id: string }) {

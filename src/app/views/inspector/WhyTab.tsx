@@ -4,11 +4,10 @@ import { openWhy, useWhy } from '../../base/stores/whyStore.ts';
 import { useAsked } from '../../base/session/useAsked.ts';
 import { Refusals } from './Refusals.tsx';
 import { WatchButton } from './WatchButton.tsx';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 
-const WhySide = late(withTexts(['why'], async () => (await import('./why/WhySide.tsx')).WhySide));
+const WhySide = late(async () => (await import('./why/WhySide.tsx')).WhySide);
 
 /** Explains a Pod's placement. While the full table is open, renders its side pane. */
 export function WhyTab({ pod, object }: { pod: PodRow; object: unknown }) {

@@ -1,11 +1,9 @@
 import { createElement, type FunctionComponent } from 'react';
 import { literals } from '../../../protocol/markup.ts';
-import type { TextNamespace } from '../../base/kit/translate.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { beatNames, uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import type { Beat, Scene } from '../../base/stores/Scene.ts';
 import type { RequestLeg } from '../../base/stores/trafficTab.ts';
-import { withTexts } from '../../base/i18n/withTexts.ts';
 import type {
   PictureEntry,
   PictureFacts,
@@ -19,7 +17,6 @@ import type { SceneDefinition, SceneEntry } from './SceneEntry.ts';
 
 interface SceneReader<Facts>
   extends SceneEntry, Partial<Pick<PictureEntry<Facts, SceneFields>, 'open' | 'current'>> {
-  readonly texts: readonly TextNamespace[];
   /** Its leg in the view Traffic, if that is not Service. */
   readonly leg?: RequestLeg;
   /** Replaces `readScene`. Resolves to undefined if nothing has happened that the scene shows. */
@@ -57,9 +54,8 @@ export function defineScene<Facts>(
   const read = reader.read ?? ((source) => readScene(reader as SceneEntry<Facts>, source));
   return {
     ...reader,
-    texts: ['runScene', ...reader.texts],
     async code(name) {
-      const Drawing = await withTexts(reader.texts, reader.drawing)();
+      const Drawing = await reader.drawing();
       return (facts: Facts): Scene => ({
         kind: view === 'traffic' ? 'path' : name,
         beats: reader.beats(facts),

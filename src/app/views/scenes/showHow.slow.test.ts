@@ -29,7 +29,6 @@ const ENTRIES = import.meta.glob<SceneEntry>('./*/entry.ts', { import: 'entry', 
 const world = new LessonWorld();
 connectSession(world);
 
-vi.mock('../../base/i18n/loadTexts.ts', () => ({ loadTexts: () => Promise.resolve() }));
 vi.setConfig({ testTimeout: 120_000 });
 
 const SEEDS = sweep([1, 2, 3, 4, 5, 6, 7, 8], [1, 4]);

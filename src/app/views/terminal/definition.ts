@@ -12,7 +12,6 @@ const lastLineOf = (output: string): string =>
 
 /** The action's commands and their output. */
 export const entry: PictureEntry<string, TerminalFields> = {
-  texts: ['runPicture'],
   ...shownAt({ panel: 'terminal' }),
   read: async ({ output }) => output.trimEnd(),
   values: (output) => ({ lastLine: lastLineOf(output) }),

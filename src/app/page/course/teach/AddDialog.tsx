@@ -24,14 +24,10 @@ import { Problems } from '../../curriculum/Problems.tsx';
 import { allItems } from '../../lectures/class/courseLink.ts';
 import { editCourse } from './editCourse.ts';
 import { ownItemsIn, putOwnItems, withUnusedId, writeItem } from './ownItems.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 
 const RecordButton = late(
-  withTexts(
-    ['recording'],
-    async () => (await import('../../authoring/RecordButton.tsx')).RecordButton,
-  ),
+  async () => (await import('../../authoring/RecordButton.tsx')).RecordButton,
 );
 
 const EXAMPLES = { lecture: LECTURE, experiment: EXPERIMENT, lesson: LESSON };

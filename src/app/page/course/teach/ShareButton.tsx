@@ -2,16 +2,10 @@ import { Link } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 
-const ShareCourse = late(
-  withTexts(
-    ['recording', 'fileChoice', 'link', 'share'],
-    async () => (await import('./ShareCourse.tsx')).ShareCourse,
-  ),
-);
+const ShareCourse = late(async () => (await import('./ShareCourse.tsx')).ShareCourse);
 
 /** Shares a course, or with a `chapter` a link that opens there. */
 export function ShareButton(props: { course: Syllabus; chapter?: CourseChapter }) {

@@ -2,7 +2,6 @@ import { useMemo } from 'react';
 import { createPortal } from 'react-dom';
 import { resolveCourse } from '../../../../lessons/course/resolveCourse.ts';
 import type { CourseChapter, Syllabus } from '../../../../lessons/course/Syllabus.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { linkOpened } from '../../../base/link/linkStore.ts';
@@ -20,14 +19,11 @@ import '../../../base/kit/fields.css';
 import './teach.css';
 
 const ClassPage = late(async () => (await import('../class/ClassPage.tsx')).ClassPage, Loading);
-const MaterialPage = late(
-  withTexts(['lecture', 'recording', 'ownExperiments'], async () => {
-    // A lecture must not start while the user's cluster is still being restored.
-    const [code] = await Promise.all([import('./MaterialPage.tsx'), linkOpened]);
-    return code.MaterialPage;
-  }),
-  Loading,
-);
+const MaterialPage = late(async () => {
+  // A lecture must not start while the user's cluster is still being restored.
+  const [code] = await Promise.all([import('./MaterialPage.tsx'), linkOpened]);
+  return code.MaterialPage;
+}, Loading);
 
 /** Returns the titles and prerequisites of all chapters, including the unticked ones. */
 function allChapters({ id }: Syllabus): readonly CourseChapter[] {

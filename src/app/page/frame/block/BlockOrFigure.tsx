@@ -1,5 +1,4 @@
 import { type ComponentProps, createElement, useMemo } from 'react';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { figureOf, isExperimentFigure } from '../../../base/link/blockPanels.ts';
 import { loadFigure } from '../../figures/loadFigure.ts';
@@ -10,7 +9,7 @@ export function BlockOrFigure(props: ComponentProps<typeof Block>) {
   const name = figureOf(props.embed);
   const figure = useMemo(() => {
     if (!name || isExperimentFigure(name)) return undefined;
-    return createElement(late(withTexts(['figures'], () => loadFigure(name))));
+    return createElement(late(() => loadFigure(name)));
   }, [name]);
   return figure ?? <Block {...props} />;
 }

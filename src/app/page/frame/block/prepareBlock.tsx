@@ -11,7 +11,7 @@ import { Guard } from '../../../base/kit/Guard.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { LateNotice } from '../../../base/kit/LateNotice.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import { loadTexts } from '../../../base/kit/loadTexts.ts';
 import {
   encodeParameters,
   queryParameters,
@@ -86,7 +86,10 @@ async function adaptTexts(lang: string, panels: readonly BlockPanel[]): Promise<
     ['timeline', 'empty', 'noStory'],
     ['sequence', 'empty', 'noStory'],
   ] as const;
-  await loadTexts(lang, ['block', ...replaced.map(([namespace]) => namespace)]);
+  await loadTexts(
+    lang,
+    replaced.map(([namespace]) => namespace),
+  );
   for (const [namespace, key, own] of replaced) {
     i18next.addResourceBundle(lang, namespace, { [key]: translate(own, { ns: 'block' }) });
   }
@@ -166,7 +169,6 @@ export async function prepareBlock(
     // The browser loads no page for another fragment, which can contain another experiment.
     window.addEventListener('hashchange', () => window.location.reload());
     if (query.get('start') === 'click') sendHeight(POSTER_HEIGHT);
-    await loadTexts(lang, ['block']);
     await showPoster(root, query);
     onExperimentStarted();
     root.render(

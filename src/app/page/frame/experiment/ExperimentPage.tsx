@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCopies } from '../../../base/documents/copyStore.ts';
 import { DownloadConsent } from '../../../base/download/DownloadConsent.tsx';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { isForField, keyIn } from '../../../base/kit/keys.ts';
@@ -28,10 +27,7 @@ import './experimentPage.css';
 const STAGE = { width: 1440, height: 810 };
 
 const Share = late(
-  withTexts(
-    ['link', 'share', 'fileChoice'],
-    async () => (await import('../../recorder/sharing/ExperimentShare.tsx')).ExperimentShare,
-  ),
+  async () => (await import('../../recorder/sharing/ExperimentShare.tsx')).ExperimentShare,
 );
 
 async function goOn(run: FinishedRun): Promise<void> {

@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import listed from 'virtual:experiment-list';
 import type { ExperimentEntry } from '../../../base/experimentFiles/ExperimentEntry.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Fault } from '../../../base/kit/Fault.tsx';
 import { fetchLate } from '../../../base/kit/fetchLate.ts';
 import { late } from '../../../base/kit/late.tsx';
@@ -15,10 +14,7 @@ import { writeChoices } from './writeChoices.ts';
 import { downloadExperiment } from './downloadExperiment.ts';
 import type { LoadedExperiment } from './downloadExperiment.ts';
 
-const Unopened = late(
-  withTexts(['experiment', 'lessons'], async () => (await import('./Unopened.tsx')).Unopened),
-  Loading,
-);
+const Unopened = late(async () => (await import('./Unopened.tsx')).Unopened, Loading);
 
 interface Props extends Omit<ExperimentProps, 'experiment' | 'choices'> {
   /** Takes the place of the experiment that the URL names. */

@@ -1,11 +1,7 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 
 /** Loads the code and texts that an experiment needs as an item of a course. */
-export const loadInCourse = withTexts(
-  ['courseBar'],
-  async () => (await import('./inCourse.tsx')).inCourse,
-);
+export const loadInCourse = async () => (await import('./inCourse.tsx')).inCourse;
 
 export const CourseBar = late(async () => (await loadInCourse()).CourseBar);
 export const NextWhenDone = late(async () => (await loadInCourse()).NextWhenDone);

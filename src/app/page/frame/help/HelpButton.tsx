@@ -1,13 +1,10 @@
 import { CircleHelp } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { IconButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 
-const HelpDialog = late(
-  withTexts(['help', 'download'], async () => (await import('./HelpDialog.tsx')).HelpDialog),
-);
+const HelpDialog = late(async () => (await import('./HelpDialog.tsx')).HelpDialog);
 
 /** Opens the help. */
 export function HelpButton() {

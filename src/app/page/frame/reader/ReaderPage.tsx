@@ -1,7 +1,6 @@
 import { ArrowLeft, Link, Menu, Presentation, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
@@ -22,10 +21,7 @@ import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import './readerPage.css';
 
 const LinkDialog = late(
-  withTexts(
-    ['lecture', 'fileChoice', 'share'],
-    async () => (await import('../../recorder/sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
-  ),
+  async () => (await import('../../recorder/sharing/SlideLinkDialog.tsx')).SlideLinkDialog,
 );
 
 function Tools() {

@@ -1,15 +1,12 @@
 import { Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { IconButton } from '../../../base/kit/Button.tsx';
 import { keyName } from '../../../base/kit/keyName.ts';
 import { KEYS } from '../../../base/kit/keys.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { setSearchOpen, useSearch } from './searchStore.ts';
 
-const SearchDialog = late(
-  withTexts(['search'], async () => (await import('./SearchDialog.tsx')).SearchDialog),
-);
+const SearchDialog = late(async () => (await import('./SearchDialog.tsx')).SearchDialog);
 
 /** Opens the search. */
 export function SearchButton() {

@@ -11,7 +11,7 @@ import type { NamedLecture } from '../NamedLecture.ts';
 import { readClassName } from './className.ts';
 import { labLink } from './courseLink.ts';
 import { numberedSteps } from './numberedSteps.ts';
-import { loadTexts } from '../../../base/i18n/loadTexts.ts';
+import { loadTexts } from '../../../base/kit/loadTexts.ts';
 import { inLanguage, translate } from '../../../base/kit/translate.ts';
 
 /** The presenter may change the language, so the lecture has both. */

@@ -1,17 +1,12 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { late } from '../../../base/kit/late.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
 
 // Only writing lessons download these.
 
-export const Example = late(
-  withTexts(['project'], async () => (await import('./Example.tsx')).Example),
-);
+export const Example = late(async () => (await import('./Example.tsx')).Example);
 
-export const ProjectStart = late(
-  withTexts(['project'], async () => (await import('./ProjectStart.tsx')).ProjectStart),
-);
+export const ProjectStart = late(async () => (await import('./ProjectStart.tsx')).ProjectStart);
 
 export const SolutionFiles = late(async () => (await import('./SolutionFiles.tsx')).SolutionFiles);
 
@@ -23,7 +18,5 @@ export async function prepareProject(entry: Entry | undefined): Promise<void> {
 
 /** Downloads the learner's files. */
 export async function downloadFiles(entry: Entry): Promise<void> {
-  (
-    await fetchClicked(withTexts(['project'], () => import('./downloadProjects.ts')))
-  )?.downloadProjects(entry);
+  (await fetchClicked(() => import('./downloadProjects.ts')))?.downloadProjects(entry);
 }

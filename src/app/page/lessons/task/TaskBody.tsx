@@ -5,7 +5,6 @@ import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
 import { wayOn } from '../../../../lessons/wayOn.ts';
 import { literals } from '../../../../protocol/markup.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
@@ -28,12 +27,7 @@ import { Solution } from './Solution.tsx';
 import { TaskCode } from './TaskCode.tsx';
 
 const HandIn = late(async () => (await import('./HandIn.tsx')).HandIn);
-const ResultSwitch = late(
-  withTexts(
-    ['taskResult', 'beforeAfter'],
-    async () => (await import('../result/ResultSwitch.tsx')).ResultSwitch,
-  ),
-);
+const ResultSwitch = late(async () => (await import('../result/ResultSwitch.tsx')).ResultSwitch);
 
 interface Props {
   readonly entry: Entry;

@@ -1,7 +1,6 @@
 import { Camera, ChevronLeft, ChevronRight, Play } from 'lucide-react';
 import { memo, type MouseEvent, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { Segmented } from '../../../base/kit/choices.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
@@ -27,7 +26,7 @@ import { TextField } from './TextField.tsx';
 import './slideDialog.css';
 
 const ExperimentFields = late(
-  withTexts(['experiment'], async () => (await import('./ExperimentFields.tsx')).ExperimentFields),
+  async () => (await import('./ExperimentFields.tsx')).ExperimentFields,
 );
 
 /** Its lists grow with the run, so typing must not render it. */

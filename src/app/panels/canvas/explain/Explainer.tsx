@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'react';
 import type { Layout } from '../../../base/graph/layout.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useScene } from '../../../base/stores/sceneStore.ts';
 
-const Callout = late(withTexts(['kinds'], async () => (await import('./Callout.tsx')).Callout));
+const Callout = late(async () => (await import('./Callout.tsx')).Callout);
 
 /** Returns whether the inspector opens for a part, with its sentence. */
 function isInspected(button: HTMLElement): boolean {

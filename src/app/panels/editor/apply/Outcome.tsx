@@ -4,7 +4,6 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { parseKey } from '../../../../protocol/keys.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import type { TextKey } from '../../../base/kit/translate.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
@@ -35,19 +34,9 @@ import { StandingClock } from './StandingClock.tsx';
 import { tally } from './tally.ts';
 import { Verdicts } from './Verdicts.tsx';
 
-const Diagnostics = late(
-  withTexts(
-    ['diagnostics', 'images'],
-    async () => (await import('../diagnostics/Diagnostics.tsx')).Diagnostics,
-  ),
-);
+const Diagnostics = late(async () => (await import('../diagnostics/Diagnostics.tsx')).Diagnostics);
 const DiffersNote = late(async () => (await import('../change/DiffersNote.tsx')).DiffersNote);
-const CompareButton = late(
-  withTexts(
-    ['compareButton'],
-    async () => (await import('../change/CompareButton.tsx')).CompareButton,
-  ),
-);
+const CompareButton = late(async () => (await import('../change/CompareButton.tsx')).CompareButton);
 
 /** The id of an empty element after Apply, for buttons that follow it in the Tab order. */
 export const AFTER_APPLY = 'after-apply';

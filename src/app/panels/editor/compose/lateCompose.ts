@@ -1,10 +1,5 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 
-export const LateConvertRow = late(
-  withTexts(['compose'], async () => (await import('./ConvertRow.tsx')).ConvertRow),
-);
+export const LateConvertRow = late(async () => (await import('./ConvertRow.tsx')).ConvertRow);
 
-export const LateCompare = late(
-  withTexts(['compose'], async () => (await import('./Compare.tsx')).Compare),
-);
+export const LateCompare = late(async () => (await import('./Compare.tsx')).Compare);

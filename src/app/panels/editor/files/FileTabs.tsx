@@ -4,7 +4,6 @@ import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { baseName } from '../../../../engine/shell/paths.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { useSize } from '../../../base/kit/useSize.ts';
@@ -27,7 +26,7 @@ import { noteClosed } from './filesNotes.ts';
 import { isInProject } from './projectFolder.ts';
 import { visibleTabs } from './visibleTabs.ts';
 
-const FileList = late(withTexts(['files'], async () => (await import('./FileList.tsx')).FileList));
+const FileList = late(async () => (await import('./FileList.tsx')).FileList);
 
 /** Until the row is measured, it has room for the two examples, px. */
 const USUAL_WIDTH = 200;

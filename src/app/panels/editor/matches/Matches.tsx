@@ -1,10 +1,7 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { useCaretEditor } from './caretEditor.ts';
 
-const MatchRow = late(
-  withTexts(['matches'], async () => (await import('./MatchRow.tsx')).MatchRow),
-);
+const MatchRow = late(async () => (await import('./MatchRow.tsx')).MatchRow);
 
 /** Marks what must match the value at the caret. Its code loads once the user has placed the caret. */
 export function Matches() {

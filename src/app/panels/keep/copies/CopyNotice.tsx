@@ -1,10 +1,7 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { useCopies } from '../../../base/documents/copyStore.ts';
 
-const CopyQuestion = late(
-  withTexts(['copies'], async () => (await import('./CopyQuestion.tsx')).CopyQuestion),
-);
+const CopyQuestion = late(async () => (await import('./CopyQuestion.tsx')).CopyQuestion);
 
 /** Loads the question about documents with the same id when there is one to ask. */
 export function CopyNotice() {

@@ -13,7 +13,6 @@ const countSubjects = ({ grants }: AccessFacts): number =>
 
 /** What RBAC allows. */
 export const entry: PictureEntry<AccessFacts, AccessFields> = {
-  texts: ['runPicture', 'access'],
   ...shownAt({ view: 'application', show: 'access' }, { subject: 'subject', access: 'access' }),
   read: readAccess,
   values: (facts) => ({

@@ -4,7 +4,6 @@ import { causeOf, placedPods } from './causeOf.ts';
 import { originCaption } from './sentences.ts';
 import { absentSentence } from '../../../base/picture/absentSentence.ts';
 import type { PictureEntry } from '../../../base/picture/PictureEntry.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { readApplication } from '../readApplication.ts';
 import { translateIn } from '../../../base/picture/translateIn.ts';
 import { shownAt } from '../../../base/picture/shownAt.ts';
@@ -12,7 +11,6 @@ import type { ImageFields } from './traits.ts';
 
 /** Where a workload's image comes from. */
 export const entry: PictureEntry<ImageOrigin | undefined, ImageFields> = {
-  texts: ['runPicture', 'origin'],
   ...shownAt({ view: 'application', show: 'image' }, { subject: 'subject' }),
   async read({ order, picture }) {
     const { key, container } = splitSubject(picture.subject ?? '');
@@ -30,8 +28,5 @@ export const entry: PictureEntry<ImageOrigin | undefined, ImageFields> = {
   sentence: (origin, { subject }) =>
     origin ? originCaption(origin, translateIn('origin')) : absentSentence(subject),
   drawing: async () => (await import('./RunImage.tsx')).RunImage,
-  live: withTexts(
-    ['describe', 'inspector'],
-    async () => (await import('./OriginView.tsx')).OriginView,
-  ),
+  live: async () => (await import('./OriginView.tsx')).OriginView,
 };

@@ -28,7 +28,6 @@ const PLACE = shownAt(
 
 /** The connections that NetworkPolicies allow. */
 export const entry: PictureEntry<MatrixFacts, MatrixFields> = {
-  texts: ['runPicture', 'reach'],
   open: PLACE.open,
   current: ({ subject, cell }) => ({
     namespace: subject,

@@ -40,7 +40,6 @@ const PLACE = shownAt(
 
 /** Inside a Pod, with what the action did to its files. */
 export const entry: PictureEntry<PodInside | undefined, PodFields, Earlier, Ended> = {
-  texts: ['runPicture', 'pod', 'images'],
   open: PLACE.open,
   current: ({ subject }) => ({ show: undefined, inside: subject }),
   async begin(source) {

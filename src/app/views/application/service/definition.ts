@@ -11,7 +11,6 @@ import type { ServiceFields } from './traits.ts';
 
 /** Who can reach a Service. */
 export const entry: PictureEntry<ServiceAccess | undefined, ServiceFields> = {
-  texts: ['runPicture', 'serviceAccess', 'request', 'problems'],
   open: ({ subject = '' }) => ({ view: 'application', show: 'service', subject }),
   current({ subject }) {
     const forwards = useForwards

@@ -34,18 +34,6 @@ function soughtKeys(): string[] | undefined {
 
 /** The application's diagram with its problems, and the route of the newest request. */
 export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, DiagramAction> = {
-  texts: [
-    'runPicture',
-    'application',
-    'images',
-    'diagram',
-    'change',
-    'ruleMarks',
-    'problems',
-    'request',
-    'appLoad',
-    'rollout',
-  ],
   marksChanges: true,
   open: DIAGRAM.open,
   current(screen) {

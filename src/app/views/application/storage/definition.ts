@@ -35,7 +35,6 @@ export const entry: PictureEntry<
   StorageAnswer | undefined,
   Ended
 > = {
-  texts: ['runPicture', 'storage'],
   ...shownAt({ view: 'application', show: 'storage' }, { subject: 'subject' }),
   begin: readSubject,
   end: async ({ before }) => ({ earlierStorage: before }),

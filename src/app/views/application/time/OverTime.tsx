@@ -4,7 +4,6 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { TimeAction } from '../../../../protocol/overTime.ts';
 import type { TimeOutcome } from '../../../../protocol/timeNotes.ts';
 import { useWorded } from '../../../base/i18n/useWorded.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
@@ -25,10 +24,7 @@ import '../../../base/kit/progressBar.css';
 import './overTime.css';
 
 const CompareView = late(
-  withTexts(
-    ['compareEdit', 'comparison', 'fileChoice'],
-    async () => (await import('./compare/CompareView.tsx')).CompareView,
-  ),
+  async () => (await import('./compare/CompareView.tsx')).CompareView,
   Loading,
 );
 

@@ -1,7 +1,6 @@
 import { Play, RotateCw, Square } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { stopLoad } from '../../../base/session/actions.ts';
@@ -11,7 +10,7 @@ import { can } from '../../../base/stores/realStore.ts';
 import { ownWorkloads, RESTARTABLE, serviceOf } from './subjects.ts';
 import { TableSwitch } from './TableSwitch.tsx';
 
-const loadActions = withTexts(['trafficView'], () => import('./timeActions.ts'));
+const loadActions = () => import('./timeActions.ts');
 
 function Actions({ subject }: { subject: string }) {
   const { t } = useTranslation('overTime');

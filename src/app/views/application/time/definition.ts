@@ -10,7 +10,6 @@ import type { TimeFields } from './traits.ts';
 
 /** What happened to the Pods of a workload or a node. An experiment records it during the run instead, and draws both runs on one axis. */
 export const entry: PictureEntry<TimeFacts, TimeFields> = {
-  texts: ['overTime', 'timePicture'],
   ...shownAt(
     { view: 'application', show: 'time' },
     {

@@ -17,7 +17,6 @@ function values(runs: readonly LossRun[]) {
 
 /** How many machines etcd can lose. The values are those of the last row. */
 export const entry: PictureEntry<readonly LossRun[], MembersFields, undefined, Ended> = {
-  texts: ['lecture', 'runScene'],
   ...shownAt({ view: 'cluster' }),
   end: async ({ picture, order }) => ({ losses: await readLosses(picture.members, order) }),
   read: async ({ action }) => action.losses!,

@@ -1,7 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { AppGauge } from '../../../../protocol/application.ts';
 import type { ShelfSummary, WorkloadSummary } from '../../../../protocol/kindSummary.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 import { useAsked } from '../../../base/session/useAsked.ts';
 import { readNow } from '../../../base/stores/timeStore.ts';
@@ -14,9 +13,7 @@ import { Chips, Part } from './Part.tsx';
 import { ServiceSummary } from './ServiceSummary.tsx';
 import './summary.css';
 
-const GatewaySummary = late(
-  withTexts(['gateway'], async () => (await import('./GatewaySummary.tsx')).GatewaySummary),
-);
+const GatewaySummary = late(async () => (await import('./GatewaySummary.tsx')).GatewaySummary);
 
 function Shelf({ keys, users }: ShelfSummary) {
   const { t } = useTranslation('inspector');

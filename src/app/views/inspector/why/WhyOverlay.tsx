@@ -1,11 +1,10 @@
 import type { WhySubject } from '../../../../protocol/answers.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { closeWhy, useWhy } from '../../../base/stores/whyStore.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { late } from '../../../base/kit/late.tsx';
 
 const WhyPanel = late<{ subject: WhySubject; onClose: () => void }>(
-  withTexts(['why'], async () => (await import('./WhyPanel.tsx')).WhyPanel),
+  async () => (await import('./WhyPanel.tsx')).WhyPanel,
 );
 
 /** The open table, loaded with its first use; nothing while none is open. */

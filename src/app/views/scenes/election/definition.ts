@@ -7,7 +7,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The election in etcd that the action causes. */
 export const entry = defineScene({
   ...hops,
-  texts: ['election'],
   beats: (facts: Election) => electionBeats(facts).map((beat) => electionWords(facts, beat)),
   drawing: async () => (await import('./ElectionScene.tsx')).ElectionScene,
 });

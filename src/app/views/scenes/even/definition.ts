@@ -4,7 +4,6 @@ import { defineScene } from '../sceneDefinition.ts';
 
 /** An odd and an even number of etcd members that lose the same machines. */
 export const entry = defineScene({
-  texts: ['even'],
   find: () => evenSource,
   beats: evenBeats,
   drawing: async () => (await import('./EvenScene.tsx')).EvenScene,

@@ -7,7 +7,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The action's request in the API server. */
 export const entry = defineScene({
   ...hops,
-  texts: ['sketch', 'gates'],
   beats: (facts: Passage) => sketchWords('gates', gatesBeats(facts)),
   values: ({ code }) => ({ code }),
   drawing: async () => (await import('./GatesScene.tsx')).GatesScene,

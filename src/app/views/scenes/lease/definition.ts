@@ -6,7 +6,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The takeover of a Lease that the action causes. Its last caption names the result of the other Lease. */
 export const entry = defineScene({
   ...hops,
-  texts: ['lease'],
   beats: ([first, other]: readonly Takeover[]) =>
     leaseBeats(first!).map((beat) => leaseWords(first!, beat, other)),
   drawing: async () => (await import('./LeaseScene.tsx')).LeaseScene,

@@ -7,7 +7,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The newest failures of a probe. */
 export const entry = defineScene({
   ...hops,
-  texts: ['sketch', 'probe'],
   beats: (facts: Probing) => sketchWords('probe', probeBeats(facts)),
   drawing: async () => (await import('./ProbeScene.tsx')).ProbeScene,
 });

@@ -7,7 +7,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The controller that creates or replaces Pods after the action. */
 export const entry = defineScene({
   ...hops,
-  texts: ['sketch', 'reconcile'],
   beats: (facts: Reconciliation) => sketchWords('reconcile', reconcileBeats(facts)),
   drawing: async () => (await import('./ReconcileScene.tsx')).ReconcileScene,
 });

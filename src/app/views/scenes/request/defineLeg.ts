@@ -27,7 +27,6 @@ export function defineLeg(
   return defineScene({
     view: 'traffic',
     leg,
-    texts: ['path', 'legs'],
     current: currentLeg,
     find: () =>
       sceneSource(codeOf(leg === 'name' ? 'lookup' : leg), (order) => readLeg(order, leg)),

@@ -8,7 +8,6 @@ import { currentLeg } from './defineLeg.ts';
 /** The path of the action's first request that a Pod failed, or else of its last one. A run counts all. */
 export const entry = defineScene({
   view: 'traffic',
-  texts: ['path'],
   current: currentLeg,
   find: ({ story }) =>
     story &&

@@ -9,7 +9,6 @@ import { codeOf, sceneSource } from '../SceneEntry.ts';
 export const entry = defineScene<RolloutFacts>({
   view: 'application',
   find: ({ select }) => sceneSource(codeOf('rollout'), (order) => readRollout(order, select)),
-  texts: ['rollout'],
   open: ({ select = '' }) => ({ rollout: select }),
   current: ({ rollout }) => ({ beat: 'last', select: rollout }),
   async read({ order, picture, beganAt, now, history }) {

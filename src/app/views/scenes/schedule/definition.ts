@@ -7,7 +7,6 @@ import { entry as hops } from './entry.ts';
 /** The scheduler's decision about the selected Pod, or else about the action's first. */
 export const entry = defineScene({
   ...hops,
-  texts: ['schedule', 'ruleMarks'],
   async read(source) {
     const { order, picture } = source;
     const select = picture.select && (await readApplication(order, picture.select)).key;

@@ -10,11 +10,10 @@ import { isSystem } from '../../../base/stores/isSystem.ts';
 import type { SceneEntry, SceneSource } from '../SceneEntry.ts';
 import { sceneSource } from '../SceneEntry.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import type { StoryPart } from './Show.ts';
 
 /** The scene can also play on the map, and offers fixes there. */
-const loadCode = withTexts(['schedule', 'ruleMarks'], () => import('./scheduleScene.tsx'));
+const loadCode = () => import('./scheduleScene.tsx');
 
 /** The hops from a decision to the kubelet, which the Pod's flight shows. */
 const FLIGHT = new Set(['work.Decided', 'request.binding', 'watch.kubelet']);

@@ -7,7 +7,6 @@ import { defineScene } from '../sceneDefinition.ts';
 /** The action's write to etcd. */
 export const entry = defineScene({
   ...hops,
-  texts: ['sketch', 'write'],
   beats: (facts: Replication) => sketchWords('write', writeBeats(facts)),
   drawing: async () => (await import('./WriteScene.tsx')).WriteScene,
 });

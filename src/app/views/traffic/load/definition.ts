@@ -20,7 +20,6 @@ function values(facts: LoadFacts | undefined) {
 
 /** The response times of a Pod's load on a Service. */
 export const entry: PictureEntry<LoadFacts | undefined, LoadFields> = {
-  texts: ['load', 'loadResults', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('load', picture),
   current: (screen) => ({ ...currentParties(screen), client: screen.client }),
   async read(source) {

@@ -6,7 +6,6 @@ import type { PathFields } from './traits.ts';
 
 /** The rules that lead from a client to a Service's Pods. */
 export const entry: PictureEntry<PathProps | undefined, PathFields> = {
-  texts: ['path', 'runScene'],
   open: (picture) => openTraffic('path', picture),
   current: (screen) => ({ ...currentParties(screen), services: screen.services }),
   async read(source) {

@@ -23,7 +23,6 @@ function values({ setting, count }: SettingFacts, { backend }: RaceFields): Pict
 
 /** A new connection in each mode of kube-proxy. The values are those of the cluster's mode. */
 export const entry: PictureEntry<SettingFacts, RaceFields> = {
-  texts: ['race', 'trafficView', 'runScene'],
   open: (picture) => openTraffic('race', picture),
   current: ({ target, client, services, backend }) => ({
     select: target && `Service/${target}`,

@@ -7,7 +7,6 @@ import type { RequestsFields } from './traits.ts';
 
 /** The action's requests in a row: their results, or the Pods that responded. */
 export const entry: PictureEntry<readonly RequestPath[], RequestsFields> = {
-  texts: ['lecture', 'runScene'],
   open: (picture) => openTraffic('path', picture),
   read: async (source) => source.action.requests ?? readRequests(source),
   values: requestValues,

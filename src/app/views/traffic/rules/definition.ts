@@ -15,7 +15,6 @@ function nodeIn({ select = '', choices }: RulesFields): string {
 
 /** The rules of the selected node, or those of the selected Service on its client's node. */
 export const entry: PictureEntry<RulesFacts, RulesFields> = {
-  texts: ['rules', 'kernel', 'frame', 'runScene'],
   open: (picture) => ({ ...openTraffic('path', picture), rules: true, node: nodeIn(picture) }),
   current(screen) {
     const { request, setting } = useTraffic.getState();

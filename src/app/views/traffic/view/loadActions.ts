@@ -1,6 +1,4 @@
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 
 /** Loads the actions of the view Traffic for code outside of it. Resolves to undefined on failure. */
-export const loadActions = () =>
-  fetchClicked(withTexts(['trafficView', 'path', 'legs'], () => import('./actions.ts')));
+export const loadActions = () => fetchClicked(() => import('./actions.ts'));
