@@ -7,9 +7,8 @@ export interface Destination {
   readonly url: RegExp;
   /** The parameters that describe its item, and that the next item does not inherit. The first names it. */
   readonly parameters: readonly string[];
-  /** The files below `app/page` and the texts with which it begins. */
+  /** The files below `app/page` with which it begins. */
   readonly sources: readonly string[];
-  readonly texts: readonly string[];
   /** The files that its picture needs after those. */
   readonly laterSources?: readonly string[];
   /** Whether the page's cluster starts before it appears, after its text, or not for it. */
@@ -38,7 +37,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     parameters: ['experiment', 'case', 'values', 'predict'],
     sources: ['frame/moves/destinations/experiment.tsx'],
     laterSources: ['experimentFiles/loadLinkedExperiment.ts', 'experiments/ExperimentView.tsx'],
-    texts: [],
     cluster: 'never',
     keeps: [],
     drawn: '.experiment[aria-busy=false], .experiment-missing',
@@ -48,7 +46,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     url: /^(?=.*[?&#;]lecture=).*[?&#;]read=1(?:[&#]|$)/,
     parameters: ['lecture', 'step', 'read'],
     sources: ['frame/moves/destinations/article.ts', 'frame/reader/ReaderPage.tsx'],
-    texts: ['reader', 'guess', 'courseBar'],
     cluster: 'later',
     boot: 'lesson',
     keeps: [],
@@ -59,7 +56,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     url: /[?&#;]lecture=/,
     parameters: ['lecture', 'step'],
     sources: ['frame/moves/destinations/slides.ts', 'recorder/RecordableLectureView.tsx'],
-    texts: ['lecture', 'notes', 'keys', 'presenter', 'lessons'],
     cluster: 'first',
     boot: 'default',
     keeps: [],
@@ -74,7 +70,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
       'frame/lesson/LessonRoom.tsx',
       'lessons/task/TaskPane.tsx',
     ],
-    texts: ['lessons', 'courseBar'],
     cluster: 'first',
     boot: 'lesson',
     keeps: ['frame', 'lesson'],
@@ -85,7 +80,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     url: /[?&#;](?:panel=lessons|course=)/,
     parameters: [],
     sources: ['frame/moves/destinations/course.ts', 'course/Lessons.tsx'],
-    texts: ['lessons', 'coursePage'],
     cluster: 'later',
     keeps: ['frame', 'lesson'],
     drawn: '.lessons',
@@ -95,7 +89,6 @@ export const DESTINATIONS: Readonly<Record<DestinationName, Destination>> = {
     url: /^/,
     parameters: [],
     sources: [],
-    texts: [],
     cluster: 'first',
     keeps: ['frame'],
     drawn: 'main',

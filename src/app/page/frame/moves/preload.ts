@@ -7,7 +7,6 @@ import { whenIdle } from '../../../base/kit/whenIdle.ts';
 import { session } from '../../../base/session/session.ts';
 import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
 import type { DestinationName } from '../../../base/link/destinations.ts';
-import { withTexts } from '../../../base/i18n/withTexts.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
 import { useLectureMode } from '../../../base/stores/lectureMode.ts';
@@ -48,9 +47,8 @@ export interface Prepared extends Item {
 /** Downloads the item of a URL. Rejects if that fails. */
 export async function prepareItem(url: URL, isFirst: boolean): Promise<Prepared> {
   const held = new AbortController();
-  const name = destinationOf(url);
-  const load = async () => (await CODE[name]()).prepare?.({ url, isFirst, signal: held.signal });
-  return { ...(await withTexts(DESTINATIONS[name].texts, load)()), held };
+  const code = await CODE[destinationOf(url)]();
+  return { ...(await code.prepare?.({ url, isFirst, signal: held.signal })), held };
 }
 
 let expected: { readonly href: string; readonly item: Promise<Prepared | undefined> } | undefined;

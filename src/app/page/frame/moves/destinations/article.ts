@@ -1,4 +1,3 @@
-import { withTexts } from '../../../../base/i18n/withTexts.ts';
 import { fetchClicked, fetchLate, useRetries } from '../../../../base/kit/fetchLate.ts';
 import { session } from '../../../../base/session/session.ts';
 import { setLectureMode } from '../../../../base/stores/lectureMode.ts';
@@ -7,7 +6,7 @@ import { findLecture } from '../../../lectures/findLecture.ts';
 import { ReaderPage } from '../../lecturePages.ts';
 import type { Item, Preparation } from '../Item.ts';
 
-const loadPlayer = withTexts(['lessons'], () => import('../../../lectures/openLectureLink.ts'));
+const loadPlayer = () => import('../../../lectures/openLectureLink.ts');
 
 /** Prepares a lecture as an article. Its text needs neither the player nor the cluster. */
 export async function prepare({ url, isFirst, signal }: Preparation): Promise<Item> {
