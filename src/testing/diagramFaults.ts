@@ -57,8 +57,7 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
     findings: [],
     reached: undefined,
     slots: (w) => w.pods.map((pod) => pod.key),
-    opened: '',
-    shelves: [],
+
     earlier: [],
     later: [],
     reserved: new Reserved(),

@@ -35,6 +35,7 @@ export const KEYS = {
     send: ['s'],
     logs: ['l'],
     problem: ['n'],
+    focus: ['z'],
   },
   tabs: {
     before: ['ArrowLeft'],

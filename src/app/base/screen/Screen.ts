@@ -45,6 +45,8 @@ export interface Screen extends TimeSettings {
   readonly subject: string;
   /** A Namespace that is unfolded in the diagram. */
   readonly unfold: string;
+  /** The object that the diagram of a large application shows in detail. */
+  readonly focus: string;
   /** The workload whose rollout is drawn in place of the diagram. */
   readonly rollout: string;
   /** The open cell of the matrix. */

@@ -53,12 +53,13 @@ function frameFields() {
 }
 
 function applicationFields() {
-  const { shows, subject, awaitedPod, rollout, unfolded } = useApplication.getState();
+  const { shows, subject, awaitedPod, rollout, unfolded, focus } = useApplication.getState();
   const matrix = useReach.getState();
   return {
     show: awaitedPod ? 'pod' : shows,
     subject: shows === 'matrix' ? matrix.namespace : awaitedPod || subject,
     unfold: Object.keys(unfolded).findLast((name) => unfolded[name]) ?? '',
+    focus,
     rollout,
     cell: matrix.cell ?? '',
     access: useAccessForm.getState(),

@@ -3,6 +3,7 @@ import { handedIn } from '../session/handedIn.ts';
 import { setAccessForm } from '../stores/accessForm.ts';
 import {
   awaitPod,
+  setFocus,
   setOpenedRollout,
   setUnfolded,
   showSubview,
@@ -98,6 +99,7 @@ const SETTERS: Readonly<Record<Exclude<keyof Screen, 'view'>, (screen: Screen) =
   since: ({ since }) => setTimeSettings({ since }),
   table: ({ table }) => setTimeSettings({ table }),
   unfold: ({ unfold }) => unfold && setUnfolded(unfold, true),
+  focus: ({ focus }) => setFocus(focus),
   rollout: ({ rollout }) => setOpenedRollout(rollout, { isPinned: true }),
   access: ({ access }) => setAccessForm(access),
   rules: ({ rules }) => (rules ? openRules() : closeRules()),

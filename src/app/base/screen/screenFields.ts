@@ -80,6 +80,7 @@ export const FIELDS: { readonly [Name in keyof Screen]: Field<Screen[Name]> } = 
   show: { ...oneOf(['diagram', ...SUBVIEW_NAMES]), isShown: inApplication, isPlace: true },
   subject: { ...TEXT, isShown: inApplication, isPlace: true },
   unfold: { ...TEXT, isShown: showing('diagram') },
+  focus: { ...TEXT, isShown: showing('diagram'), isPlace: true },
   rollout: {
     ...matching(
       /^(?:Deployment|StatefulSet|DaemonSet)\/[^/]+\/[^/]+$/,
@@ -151,6 +152,7 @@ export const NO_OBJECTS = pickFields(FIRST_SCREEN, [
   'show',
   'subject',
   'unfold',
+  'focus',
   'rollout',
   'cell',
   'target',

@@ -24,6 +24,8 @@ interface ApplicationState {
   readonly rollout: string;
   /** The user opened that picture, so it stays after its rollout has ended. */
   readonly isRolloutPinned: boolean;
+  /** The key of the object that a large application shows in detail, or ''. */
+  readonly focus: string;
   /** Namespaces that the user has opened or folded. */
   readonly unfolded: Readonly<Record<string, boolean>>;
   /** A request is being drawn, so no column may move. */
@@ -42,6 +44,7 @@ export const useApplication = createPinnable<ApplicationState>(() => ({
   awaitedPod: '',
   rollout: '',
   isRolloutPinned: false,
+  focus: '',
   unfolded: {},
   holding: false,
   needed: [],
@@ -77,6 +80,11 @@ export function awaitPod(awaitedPod: string): void {
 /** Draws the rollout of a workload in place of the diagram; '' for none. */
 export function setOpenedRollout(rollout: string, { isPinned = false } = {}): void {
   useApplication.setState({ rollout, isRolloutPinned: isPinned });
+}
+
+/** Shows one object of a large application in detail; '' for all of it. */
+export function setFocus(focus: string): void {
+  useApplication.setState({ focus });
 }
 
 /** Opens or folds a Namespace. */

@@ -5,7 +5,6 @@ import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { useDiagram } from '../../views/application/diagram/diagramStore.ts';
 import { faultsOf } from '../../views/traffic/race/faults.ts';
 import { shownKept, useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { shownChoices } from '../../base/screen/shownChoices.ts';
@@ -14,7 +13,7 @@ import { traitsOf } from '../pictures/pictureTable.ts';
 /** A slide keeps one expanded Namespace, and folds the rest as the diagram does by itself. */
 function hasOwnFolding(): boolean {
   const choices = Object.values(useApplication.getState().unfolded);
-  return choices.length > 1 || choices.includes(false) || useDiagram.getState().shelves.length > 0;
+  return choices.length > 1 || choices.includes(false);
 }
 
 function hasRaceFaults(): boolean {

@@ -6,7 +6,7 @@ import { DraftSwitch } from '../../panels/editor/draft/DraftSwitch.tsx';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { useSize } from '../../base/kit/useSize.ts';
 import { TabList } from '../../base/kit/TabList.tsx';
-import { ownNamespaces } from './applicationStatus.ts';
+import { isLarge, ownNamespaces } from './applicationStatus.ts';
 import { showApplicationTab, useApplication } from '../../base/stores/applicationStore.ts';
 import { useDraft } from '../../base/stores/draftStore.ts';
 import { Diagram } from './diagram/Diagram.tsx';
@@ -37,7 +37,10 @@ import { openTimeTab } from './time/openTimeTab.ts';
 import { useDraftCode } from './draft/useDraftCode.ts';
 import { useDrafting } from './draft/useDrafting.ts';
 import { subviewTraits } from './subviewTraits.ts';
+import { useWindowRoom } from './diagram/useWindowRoom.ts';
+import { pxProperties } from '../../base/kit/pxProperties.ts';
 import './application.css';
+import './bar.css';
 
 type Tab = 'diagram' | 'time' | 'matrix' | 'access';
 
@@ -112,28 +115,38 @@ function Body({
   hasRollouts,
   isLow,
   ...props
-}: ComponentProps<typeof Diagram> & { hasRollouts: boolean; isLow: boolean }) {
+}: Omit<ComponentProps<typeof Diagram>, 'slot'> & { hasRollouts: boolean; isLow: boolean }) {
   const opened = useOpenedRollout();
   const rollout = hasRollouts ? opened : undefined;
   const shows = useShows();
   const subject = useApplication((s) => s.subject);
+  const [slot, setSlot] = useState<HTMLElement | null>(null);
+  // While causes are hidden, a request has only a result, which needs a list.
+  const hasStopsInBar = useCan('seeCauses') && props.hasBar;
   if (shows !== 'diagram') {
     const Shown = SUBVIEWS[shows];
     return <Shown subject={subject} />;
   }
   return (
     <>
+      {props.hasBar && <div className="application-back" ref={setSlot} />}
       <div className="application-side flex-column">
-        {can('request') && <Browser isLow={isLow} drafting={props.drafting} />}
+        {can('request') && <Browser isLow={isLow} isBar={props.hasBar} drafting={props.drafting} />}
+        {props.hasBar && (
+          <div className="application-tools">
+            {hasStopsInBar && <RequestPanel />}
+            {!rollout && <Find />}
+          </div>
+        )}
         <div className="application-stack flex-column">
           {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}
-          {!rollout && <Find />}
-          <RequestPanel />
+          {!rollout && !props.hasBar && <Find />}
+          {!hasStopsInBar && <RequestPanel />}
           <RolloutList />
           <LoadPanel />
         </div>
       </div>
-      {rollout ? <RolloutPanel rollout={rollout} /> : <Diagram {...props} />}
+      {rollout ? <RolloutPanel rollout={rollout} /> : <Diagram {...props} slot={slot} />}
     </>
   );
 }
@@ -184,9 +197,15 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     ({ facts }) => !!facts && ownNamespaces(facts).some((ns) => ns.workloads.length >= COLUMNS_MAX),
   );
   const isWhole = !use(PicturePlace).scrolls;
-  const scrolls = width < SCROLLS_BELOW && !isWhole;
+  const room = useWindowRoom({ width, height });
+  const scrolls = room.width < SCROLLS_BELOW && !isWhole;
+  const isMany = useApplication(({ facts }) => isLarge(facts)) || isLarge(drafting?.draft.facts);
+  const hasBar = isMany && shows === 'diagram' && room.width >= SCROLLS_BELOW;
+  const [head, setHead] = useState<HTMLElement | null>(null);
+  const headWidth = useSize(head).width;
   const hasBrowser = shows === 'diagram' && can('request');
-  const stacked = width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
+  const stacked =
+    !hasBar && (width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM));
   const isShort = height < STRIP_FROM || !spreadsOut;
   const strip =
     !showsCauses || shows === 'time' || width === 0 || !can('seeInside')
@@ -199,6 +218,8 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   return (
     <div
       className={stacked ? 'application in-rows' : 'application'}
+      style={pxProperties({ 'head-width': headWidth })}
+      data-bar={hasBar || undefined}
       data-alone={alone || undefined}
       data-whole={isWhole || undefined}
       data-writing={savesHeight || undefined}
@@ -206,7 +227,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
       ref={setElement}
     >
       <div className="application-page flex-column">
-        <div className="application-head flex-row">
+        <div className="application-head flex-row" ref={setHead}>
           <InViewBar slot="start">{isTab && <Tabs tabs={tabs} />}</InViewBar>
           <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
           <InViewBar slot="picture">
@@ -223,7 +244,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
           {!isAccess && body === 'nothing' && <NothingApplied />}
           {!isAccess && body === 'some' && (
             <Body
-              {...{ stacked, scrolls, alone, drafting }}
+              {...{ stacked, scrolls, alone, hasBar, drafting }}
               hasRollouts={showsCauses && !isDraft}
               isLow={
                 scrolls ? isDraft || drafting?.is === 'hidden' : isWhole || height < BROWSER_FROM

@@ -8,6 +8,9 @@ export function gateKey(workload: string, direction: 'ingress' | 'egress'): stri
   return `${direction}:${workload}`;
 }
 
+/** Returns the key of a gate's workload; any other key stays. */
+export const withoutGate = (key: string): string => key.replace(/^(?:in|e)gress:/, '');
+
 /** Returns the key of the slot that a workload's refused Pods share. */
 export const refusedKey = (workload: string): string => `${workload}#refused`;
 
@@ -17,7 +20,7 @@ export interface Places {
   readonly height: number;
   /**
    * Returns the box of an object, a Pod, a gate or the browser. What is not drawn by itself has the
-   * box of what contains it: a small card, or a folded Namespace.
+   * box of what contains it: a card of the overview, or a frame's name.
    */
   box(key: string): Rect | undefined;
   /** Returns whether an open frame leaves an object out. */

@@ -5,6 +5,14 @@ export function ownNamespaces(facts: Application): readonly AppNamespace[] {
   return facts.namespaces.filter((n) => !n.system);
 }
 
+/** Above this number of workloads, an application is never drawn in detail as a whole. */
+export const WORKLOADS_MAX = 6;
+
+export function isLarge(facts: Application | undefined): boolean {
+  const own = facts ? ownNamespaces(facts) : [];
+  return own.reduce((sum, { totals }) => sum + totals.workloads, 0) > WORKLOADS_MAX;
+}
+
 /** A Job or a CronJob. Its Pods are meant to finish, so they do not count as desired or ready. */
 export type Batch = Pick<AppWorkload, 'name' | 'wanted' | 'ready' | 'schedule' | 'job'>;
 

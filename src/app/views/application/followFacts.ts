@@ -49,10 +49,10 @@ function write(
 
 /** Returns the Namespaces whose content the page needs even where the worker would fold them. */
 function openNamespaces(): readonly string[] {
-  const { unfolded, needed, subject, awaitedPod, action } = useApplication.getState();
+  const { unfolded, needed, subject, focus, awaitedPod, action } = useApplication.getState();
   const changed = action && !readCluster().large ? subjectOf(action.effects) : [];
   const troubled = useProblems.getState().map((p) => p.at);
-  const keys = [...needed, subject, awaitedPod, ...changed, ...troubled];
+  const keys = [...needed, subject, focus, awaitedPod, ...changed, ...troubled];
   const opened = Object.keys(unfolded).filter((name) => unfolded[name]);
   return [...new Set([...opened, ...keys.flatMap((key) => namespaceInKey(key) || [])])].sort();
 }

@@ -1,91 +1,36 @@
-import { memo, useCallback, useEffect, useMemo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
-import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
-import { reveal } from '../../../base/kit/reveal.ts';
+import { useTypeScale } from '../../../base/kit/typeScale.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useSize } from '../../../base/kit/useSize.ts';
-import { useEscape } from '../../../base/kit/useEscape.ts';
-import { useView } from '../../../base/stores/viewStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
-import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
-import { withTagsOn } from '../rules/anchors.ts';
-import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
-import { useLiveRules, useRuleRoom } from '../rules/useLiveRules.ts';
-import { useOpenRule } from '../rules/useOpenRule.ts';
-import { awaitsCall, useRequest } from '../request/requestStore.ts';
-import { SelectionInView, useBesideInspector } from './besideInspector.ts';
-import { endSeeking, shrinkCard, useDiagram } from './diagramStore.ts';
-import { FittedView } from './FittedView.tsx';
-import { LiveFrame } from './LiveFrame.tsx';
-import { Layers } from './Layers.tsx';
-import { namespaceInKey } from './layout/keys.ts';
-import { type Placed, placesOf } from './layout/places.ts';
-import { ROOMS } from './layout/text.ts';
-import { matchesOf } from './matches.ts';
-import { type Spot, thingAt } from './moves.ts';
-import { click, elementAt, goBack, pressKey, spotOf } from './presses.ts';
-import { type Panel, useFrames } from './useFrames.ts';
-import { useCan } from '../../../base/stores/permissions.ts';
-import { type Subject, subjectIn } from './subjectIn.ts';
-import { useLiveChanges } from './changes/useLiveChanges.ts';
-import { useMatches } from '../../../base/stores/matchStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
-import { useDraftCode } from '../draft/useDraftCode.ts';
-import type { Drafting, NowState } from './states.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { FocusFrame, withoutRow } from '../focus/FocusFrame.tsx';
+import { useFocus } from '../focus/useFocus.ts';
+import { LiveOverview } from '../overview/LiveOverview.tsx';
+import { Planner } from '../overview/Planner.ts';
+import { awaitsCall, useRequest } from '../request/requestStore.ts';
+import { useLiveRules, useRuleRoom } from '../rules/useLiveRules.ts';
+import { useLiveChanges } from './changes/useLiveChanges.ts';
+import { Details } from './Details.tsx';
+import { useDiagram } from './diagramStore.ts';
+import { LEGIBLE, type Scales } from './layout/scales.ts';
+import { ROOMS } from './layout/text.ts';
+import type { Panel, States } from './states.ts';
+import { useForm } from './useForm.ts';
+import { useShown } from './useShown.ts';
+import { useTaskNamespace } from './useTaskNamespace.ts';
+import { useWindowRoom } from './useWindowRoom.ts';
+import { ZOOM_MAX } from '../../../base/graph/focus.ts';
+import { namespaceKey } from './layout/keys.ts';
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
-/** Gives the focus to the sought thing once it is drawn, or to what contains it. */
-function useSought(root: HTMLElement | null, frames: readonly Placed[]): void {
-  const sought = useDiagram((s) => s.sought);
-  useEffect(() => {
-    const sheet = frames.find((f) => f.sheet.ns.name === namespaceInKey(sought))?.sheet;
-    if (!root || !sheet || sheet.form === 'folded') return;
-    const box = sheet.boxes.get(sought);
-    const thing = sheet.things.find((t) => t.key === sought || t.box === box) ?? sheet.things[0]!;
-    elementAt(root, { frame: sheet.ns.name, id: thing.id })?.focus();
-    endSeeking();
-  }, [root, frames, sought]);
-}
-
-/** Gives the focus back to a thing after the drawing has moved into or out of its camera, which replaces every element. */
-function useKeptFocus(root: HTMLElement | null, focused: Spot | undefined): void {
-  useEffect(() => {
-    if (root && focused && root.ownerDocument.activeElement === root.ownerDocument.body)
-      elementAt(root, focused)?.focus();
-  }, [root, focused]);
-}
-
-/** Leaves an opened card when a request begins that passes things outside of it. */
-function useRoomForRequests(frames: readonly Placed[]): void {
-  useEffect(() => {
-    const isLeftOut = (key: string): boolean => {
-      const sheet = frames.find((f) => f.sheet.ns.name === namespaceInKey(key))?.sheet;
-      if (sheet?.things[0]?.action?.do !== 'close' || key.startsWith('NetworkPolicy/'))
-        return false;
-      return !sheet.boxes.has(key) && !sheet.things.some((thing) => thing.key === key);
-    };
-    return useApplication.subscribe(({ needed }, was) => {
-      const added = needed.filter((key) => !was.needed.includes(key));
-      if (added.some(isLeftOut)) shrinkCard();
-    });
-  }, [frames]);
-}
-
-/** Returns the lower edge of a drawing with what is docked below it, and the function that takes those boxes. */
-function useBottom(height: number) {
-  const [end, setEnd] = useState(0);
-  const take = useCallback(
-    (boxes: readonly Rect[]) => setEnd(Math.max(0, ...boxes.map(({ y, h }) => y + h))),
-    [],
-  );
-  return [Math.max(height, end), take] as const;
-}
-
-const same = (next: Spot | undefined) => (old: Spot | undefined) =>
-  old?.id === next?.id && old?.frame === next?.frame ? old : next;
+/** How much larger than the type around it a small application is drawn. */
+const GROWTH = { page: 1.4, alone: 2 };
 
 /** Returns the facts without the time of each call's last connection, which under load always changes. */
 function useSteadyFacts(): Application | undefined {
@@ -105,136 +50,45 @@ function useShownFacts(): Application | undefined {
   return useMemo(() => namespaces && calls && { namespaces, calls }, [namespaces, calls]);
 }
 
-/** The editor and the picture take turns in having the phone's height. */
-function keepRevealed(mark: HTMLElement): () => void {
-  const observer = new ResizeObserver(() => reveal(mark));
-  observer.observe(mark.closest('.application-page') ?? mark);
-  reveal(mark);
-  return () => observer.disconnect();
-}
-
-type Subjects = Record<'rule' | 'written' | 'subject', Subject | undefined>;
-
-/** Scrolls a phone to the open rule, or to what is being written. In a lesson it also follows each action. */
-function ScrolledIntoView({ rule, written, subject }: Subjects) {
-  const guides = useCan('guide');
-  const shown = rule ?? written ?? (guides ? subject : undefined);
-  if (!shown) return null;
-  const { id, box } = shown;
-  return (
-    <span key={`${id} ${box.y}`} ref={keepRevealed} className="dg-subject" style={rectStyle(box)} />
+function useScales(alone: boolean): Scales {
+  const usual = useTypeScale();
+  const least = LEGIBLE[useView((s) => s.presenting) ? 'presented' : 'page'];
+  return useMemo(
+    () => ({ least, usual, most: Math.min(ZOOM_MAX, usual * GROWTH[alone ? 'alone' : 'page']) }),
+    [least, usual, alone],
   );
 }
 
-/** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */
-function useWritten(draft: Drafting['draft'] | undefined): string {
-  return useMatches(({ object }) => {
-    const problem = draft?.findings.find((one) => one.object === object);
-    return problem?.at ?? (draft?.subject.includes(object) ? object : '');
-  });
+interface DrawingProps extends Pick<States, 'drafting'> {
+  readonly panel: Panel;
+  /** The place beside the address bar for the way back from a focus. */
+  readonly slot: HTMLElement | null;
 }
 
-type DrawingProps = Panel & { readonly drafting: Drafting | undefined };
-
-const Drawing = memo(function Drawing({
-  now,
-  drafting,
-  ...panel
-}: DrawingProps & { now: NowState }) {
-  const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
-  const { facts, rules } = draft ?? now;
-  const code = useDraftCode(draft !== undefined);
-  const { t } = useTranslation('diagram');
-  const [root, setRoot] = useState<HTMLElement | null>(null);
-  const [hovered, setHovered] = useState<Spot>();
-  const [current, setCurrent] = useState<Spot>();
-  const [hasFocus, setHasFocus] = useState(false);
-  const selected = useView((s) => s.selected);
-  const query = useDiagram((s) => s.query.trim());
-  const found = useMemo(() => matchesOf(facts, query), [facts, query]);
-  const isNarrowed = useBesideInspector(panel);
-  const [wasFull, setWasFull] = useState(false);
-  // Small cards could hide the selected thing.
-  const staysFull = isNarrowed && wasFull;
-  const { frames, room, subject, makeWay, ...fitting } = useFrames(
-    { now, drafting },
-    { ...panel, staysFull },
-    hovered?.id,
-    found,
+/** Draws a focus, the overview, or all of a small application in detail. */
+const Drawing = memo(function Drawing({ now, drafting, panel, slot }: DrawingProps & States) {
+  const states = useMemo(() => ({ now, drafting }), [now, drafting]);
+  const [planner] = useState(() => new Planner());
+  const shown = useShown(states);
+  const named = useTaskNamespace();
+  const form = useForm(
+    shown,
+    panel,
+    now.ruleRoom.framed.length > 0 || (named !== '' && !shown.graph.homeOf(namespaceKey(named))),
   );
-  const leftovers = useLeftovers();
-  const places = useMemo(() => withTagsOn(placesOf(frames), leftovers), [frames, leftovers]);
-  const [rule, onOpened] = useOpenRule(makeWay);
-  const [bottom, onPlaced] = useBottom(places.height);
-  const isEnlarged = useDiagram((s) => s.opened !== '');
-  const isFull = !isEnlarged && frames.every(({ sheet }) => sheet.form !== 'small');
-  if (!isNarrowed && isFull !== wasFull) setWasFull(isFull);
-  const scrolls = panel.height === Infinity;
-  const isOnPhone = scrolls && !panel.alone;
-  const written = subjectIn(frames, [useWritten(draft)]);
-  const drawnSubject = written ?? subjectIn(frames, subject);
-  const problem = subjectIn(frames, [draft?.findings[0]?.at ?? '']);
-  useEscape(hasFocus && (selected !== '' || isEnlarged) && goBack, 'view');
-  useSought(root, frames);
-  useKeptFocus(root, hasFocus ? current : undefined);
-  useRoomForRequests(frames);
-  const attention = {
-    hovered: thingAt(frames, hovered),
-    focused: hasFocus ? thingAt(frames, current) : undefined,
-    current: thingAt(frames, current) ?? frames[0]?.sheet.things[0],
-    selected,
-    found: query === '' ? undefined : found,
-  };
-  const content = (
-    <div className="dg-content" style={{ width: places.width, height: bottom }}>
-      <div
-        ref={setRoot}
-        role="tree"
-        tabIndex={-1}
-        aria-label={t('name')}
-        onClick={(e) => click(e, frames)}
-        onKeyDown={(e) => pressKey(e, frames)}
-        onPointerOver={(e) =>
-          setHovered(same(e.pointerType === 'touch' ? undefined : spotOf(e.target)))
-        }
-        onPointerLeave={() => setHovered(undefined)}
-        onFocus={(e) => {
-          setCurrent(same(spotOf(e.target)));
-          setHasFocus(true);
-        }}
-        onBlur={(e) => setHasFocus(e.currentTarget.contains(e.relatedTarget))}
-      >
-        {frames.map((frame) => (
-          <LiveFrame key={frame.sheet.ns.name} frame={frame} attention={attention} />
-        ))}
-      </div>
-      <Layers frames={frames} places={places} />
-      <RulesAndCallouts
-        {...{ frames, places, onPlaced, onOpened }}
-        facts={rules}
-        height={scrolls ? 0 : room.height}
-        isDraft={draft !== undefined}
-      />
-      {draft && code && <code.DraftNumbers {...{ draft, places }} />}
-      {isOnPhone && (
-        <ScrolledIntoView rule={rule} written={problem ?? written} subject={drawnSubject} />
-      )}
-      {(isNarrowed || (isOnPhone && !rule && selected !== '')) && root && (
-        <SelectionInView root={root} />
-      )}
-    </div>
-  );
-  if (scrolls) return content;
-  const height = Math.max(bottom, room.height);
-  return (
-    <FittedView
-      {...{ width: places.width, height, panel, isNarrowed, rule }}
-      {...fitting}
-      subject={drawnSubject}
-    >
-      {content}
-    </FittedView>
-  );
+  const focus = useFocus(states, shown, form !== 'whole');
+  if (focus)
+    return (
+      <FocusFrame {...{ shown, focus, slot }}>
+        <Details
+          key={focus.stack?.id ?? focus.key}
+          {...{ states, shown, focus }}
+          panel={withoutRow(panel)}
+        />
+      </FocusFrame>
+    );
+  if (form === 'overview') return <LiveOverview {...{ states, shown, panel, planner }} />;
+  return <Details {...{ states, shown, panel, focus }} />;
 });
 
 /** Follows the running cluster. Behind a shown draft, the drawing keeps the moment at which that draft came. */
@@ -253,15 +107,22 @@ function Followed({ facts, ...props }: DrawingProps & { facts: Application }) {
   return <Drawing now={drafting?.is === 'shown' ? held.now : now} {...props} />;
 }
 
-type Props = Pick<DrawingProps, 'stacked' | 'alone' | 'drafting'> & { readonly scrolls: boolean };
+type Props = Omit<DrawingProps, 'panel'> &
+  Pick<Panel, 'stacked' | 'alone' | 'hasBar'> & { readonly scrolls: boolean };
 
 /** The application as one would sketch it, fitted to its panel. On a phone it is part of a scrolling page. */
-export function Diagram({ stacked, alone, scrolls, drafting }: Props) {
+export function Diagram({ stacked, alone, hasBar, scrolls, drafting, slot }: Props) {
   const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
-  const { width, height } = useSize(element);
+  const { width, height: measured } = useSize(element);
+  const height = scrolls ? Infinity : measured;
+  const room = useWindowRoom({ width, height, stacked }, `${useDiagram((s) => s.refits)}`);
+  const scales = useScales(alone);
   const facts = useShownFacts();
-  const panel = { width, height: scrolls ? Infinity : height, stacked, alone };
+  const panel = useMemo(
+    () => ({ width, height, stacked, room, scales, alone, hasBar }),
+    [width, height, stacked, room, scales, alone, hasBar],
+  );
   return (
     <div
       className="dg"
@@ -269,6 +130,7 @@ export function Diagram({ stacked, alone, scrolls, drafting }: Props) {
       data-id="diagram"
       data-width={width}
       data-stacked={stacked || undefined}
+      data-camera={!scrolls || undefined}
       ref={setElement}
     >
       {drafting?.is === 'shown' && drafting.draft.isEmpty ? (
@@ -276,7 +138,7 @@ export function Diagram({ stacked, alone, scrolls, drafting }: Props) {
           {t('draft.empty')}
         </p>
       ) : (
-        facts && width > 0 && panel.height > 0 && <Followed {...{ facts, drafting }} {...panel} />
+        facts && width > 0 && height > 0 && <Followed {...{ facts, drafting, panel, slot }} />
       )}
     </div>
   );

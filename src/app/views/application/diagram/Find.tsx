@@ -3,19 +3,16 @@ import { useTranslation } from 'react-i18next';
 import { isImeKey } from '../../../../search/isImeKey.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { findInDiagram, useDiagram } from './diagramStore.ts';
-import { WORKLOADS_MAX } from './layout/frames.ts';
 import { matchesOf } from './matches.ts';
 import { goTo } from './presses.ts';
+import { isLarge } from '../applicationStatus.ts';
 
 /** Finds things by name or label, once there are too many to see at full size. */
 export function Find() {
   const { t } = useTranslation('diagram');
   const query = useDiagram((s) => s.query);
   const count = useApplication((s) => (s.facts ? matchesOf(s.facts, query).length : 0));
-  const areMany = useApplication(({ facts }) => {
-    const own = facts?.namespaces.filter((ns) => !ns.system) ?? [];
-    return own.reduce((n, ns) => n + ns.totals.workloads, 0) > WORKLOADS_MAX;
-  });
+  const areMany = useApplication(({ facts }) => isLarge(facts));
   if (!areMany && query === '') return null;
   const goToFirst = (): void => {
     const [first] = matchesOf(useApplication.getState().facts!, query);

@@ -1,46 +1,35 @@
 import { ViewportPortal } from '@xyflow/react';
-import {
-  type FocusEvent,
-  type ReactNode,
-  use,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useRef,
-} from 'react';
-import { PicturePlace } from '../../../base/draw/useFit.ts';
-import { rectStyle, type Size } from '../../../base/kit/geometry.ts';
+import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react';
+import { clamp, rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
 import { type Camera, useCamera } from '../../../panels/canvas/useCamera.ts';
 import { Reveal } from '../Reveal.ts';
-import { LEGIBLE } from './layout/scales.ts';
+import { refit } from './diagramStore.ts';
 import { type Subject, withParents, withRule } from './subjectIn.ts';
-import type { Panel } from './useFrames.ts';
 
 interface Props extends Size {
-  readonly panel: Panel;
-  /** The inspector has taken a part of the panel. */
-  readonly isNarrowed: boolean;
+  /** The x at which the drawing begins. */
+  readonly left?: number;
+  readonly panel: Size;
+  /** The limits of the zoom. What does not fit at the least is reached by dragging. */
+  readonly least: number;
+  readonly most: number;
   readonly subject: Subject | undefined;
   /** The open rule, which is always in view. */
-  readonly rule: Subject | undefined;
-  readonly canGrow: boolean;
-  readonly refit: () => void;
+  readonly rule?: Subject | undefined;
+  /** A new layout would be larger. */
+  readonly canGrow?: boolean;
   readonly children: ReactNode;
 }
 
-/** A subject that takes more than this share of the panel's height only has to begin in view. */
-const SUBJECT_SHARE_MAX = 0.7;
+/** A subject that is higher than the panel only has to begin in view. */
 const SUBJECT_START = 120;
-/** Where pictures are shown whole, the drawing shrinks to this scale. */
-const WHOLE_LEAST = 0.6;
 
-/** Returns what must be in view of a subject. A drawing that does not fit has the scale `LEGIBLE`. */
-function startOf(subject: Subject, { height }: Size): Subject {
+/** Returns what must be in view of a subject, in a panel of a height. */
+function startOf(subject: Subject, height: number): Subject {
   const { id, box } = subject;
-  if (box.h > SUBJECT_SHARE_MAX * height) return { id, box: { ...box, h: SUBJECT_START } };
-  return withParents(subject, height / LEGIBLE);
+  return box.h > height ? { id, box: { ...box, h: SUBJECT_START } } : withParents(subject, height);
 }
 
 /** Pans to a new subject, and back to it whenever the camera has fitted the drawing by itself. */
@@ -56,26 +45,34 @@ function SubjectInView({ subject: { id, box }, camera }: { subject: Subject; cam
     const frame = requestAnimationFrame(show);
     return () => cancelAnimationFrame(frame);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- `fit` changes with the drawing's size
-  }, [id, camera.fit]);
+  }, [id, camera.fit, camera.moved]);
   return <span ref={anchor} className="dg-subject" style={rectStyle(box)} />;
 }
 
 /** Shows a drawing of a size through the camera of the map. */
-export function FittedView({ width, height, panel, isNarrowed, children, ...layout }: Props) {
-  const { rule, canGrow, refit } = layout;
-  const subject = withRule(layout.subject && startOf(layout.subject, panel), rule, panel.height);
-  const picture = useMemo(() => ({ width, height }), [width, height]);
-  const zoom = Math.min(panel.width / width, panel.height / height);
-  // A drawing that is too high to stay legible is dragged, except in a presentation or a wide block.
-  const isDragged = !panel.alone || panel.stacked;
-  const least = use(PicturePlace).scrolls ? LEGIBLE : WHOLE_LEAST;
-  const leastZoom = isDragged ? Math.min(least, panel.width / width) : undefined;
-  const camera = useCamera(picture, { leastZoom, forget: refit });
+export function FittedView({ width, height, panel, least, most, children, ...layout }: Props) {
+  const { rule, canGrow, left = 0 } = layout;
+  const whole = Math.min(panel.width / width, panel.height / height);
+  const zoom = clamp(whole, least, most);
+  const room = panel.height / zoom;
+  const subject = withRule(layout.subject && startOf(layout.subject, room), rule, room);
+  // The margins of a small drawing keep the camera from enlarging it further.
+  const [outerWidth, outerHeight] = [Math.max(width, panel.width / zoom), Math.max(height, room)];
+  const picture = useMemo(
+    () => ({ width: outerWidth, height: outerHeight }),
+    [outerWidth, outerHeight],
+  );
+  const camera = useCamera(picture, { leastZoom: least });
   const { setBox, reveal } = camera;
-  const fit = useEffectEvent(() => camera.moved && camera.fit());
+  const widthBefore = useRef(panel.width);
+  const fitIfWider = useEffectEvent(() => {
+    if (camera.moved && panel.width > widthBefore.current) camera.fit();
+    widthBefore.current = panel.width;
+  });
   useEffect(() => {
-    if (!isNarrowed) fit();
-  }, [isNarrowed]);
+    fitIfWider();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a panel beside the drawing has opened or closed
+  }, [panel.width]);
   const revealFocus = ({ target, currentTarget }: FocusEvent): void => {
     // React also reports the focus of a menu, which is in a portal and does not move with the camera.
     if (!currentTarget.contains(target)) return;
@@ -85,17 +82,37 @@ export function FittedView({ width, height, panel, isNarrowed, children, ...layo
     target.closest('.react-flow')?.scrollTo(0, 0);
     reveal(target);
   };
+  const fitAfresh = (): void => {
+    refit();
+    camera.fit();
+  };
+  const margins = {
+    left: Math.round((outerWidth - width) / 2),
+    top: Math.round((outerHeight - height) / 2),
+  };
   return (
     <>
       <div className="stage" ref={setBox} onFocus={revealFocus}>
         <CameraView camera={camera}>
           <ViewportPortal>
-            <Reveal value={reveal}>{children}</Reveal>
-            {subject && <SubjectInView subject={subject} camera={camera} />}
+            <div className="dg-placed" style={margins}>
+              <Reveal value={reveal}>{children}</Reveal>
+              {subject && (
+                <SubjectInView
+                  subject={{
+                    id: `${subject.id} ${panel.width} ${panel.height}`,
+                    box: { ...subject.box, x: subject.box.x - left },
+                  }}
+                  camera={camera}
+                />
+              )}
+            </div>
           </ViewportPortal>
         </CameraView>
       </div>
-      {(camera.moved || zoom < least || canGrow) && <CameraTools camera={camera} />}
+      {(camera.moved || whole < least - 0.005 || canGrow) && (
+        <CameraTools camera={{ ...camera, fit: fitAfresh }} />
+      )}
     </>
   );
 }

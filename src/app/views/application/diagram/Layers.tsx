@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import type { Places } from '../Places.ts';
@@ -10,14 +9,15 @@ import { bridgesOf, leadOf, type Placed } from './layout/places.ts';
 interface Props {
   readonly frames: readonly Placed[];
   readonly places: Places;
+  /** The browser's wire reaches beyond the drawing, to the browser beside it. */
+  readonly hasLead?: boolean;
 }
 
 /** The browser's wire begins this far left of the drawing, so that it reaches a centred one, px. */
 const LEAD_IN = 600;
 
 /** The browser's wire up to each frame that it enters, and the wires between frames. */
-function Leads({ frames, places }: Props) {
-  const isPinned = useIsPinned();
+function Leads({ frames, places, hasLead }: Props) {
   const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
   return (
     <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
@@ -27,7 +27,7 @@ function Leads({ frames, places }: Props) {
         const isNew = !works && wires.some((w) => w.id.startsWith('browser>') && w.tone === 'blue');
         const lead = leadOf(frames, frame);
         const start =
-          setting.stacked || isPinned
+          setting.stacked || !hasLead
             ? []
             : lead.slice(0, 1).map(([, y]) => [-LEAD_IN, y] as const);
         const wire = {
@@ -49,11 +49,11 @@ function Leads({ frames, places }: Props) {
 }
 
 /** What lies above the frames, in the live diagram and in a still one. */
-export function Layers({ frames, places }: Props) {
+export function Layers({ frames, places, hasLead = false }: Props) {
   const hasTraffic = !frames[0]?.sheet.setting.draft;
   return (
     <>
-      <Leads frames={frames} places={places} />
+      <Leads {...{ frames, places, hasLead }} />
       {hasTraffic && <LoadLayer places={places} />}
       {hasTraffic && can('request') && <RequestLayer places={places} />}
     </>

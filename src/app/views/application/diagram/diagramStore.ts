@@ -1,43 +1,36 @@
 import { createPinnable } from '../../../base/kit/pinnable.ts';
 
 interface DiagramState {
-  /** The key of the small card that is shown at full size, or ''. */
-  readonly opened: string;
-  /** The Namespaces whose shelf is shown below their small cards. */
-  readonly shelves: readonly string[];
   /** The name or label that the user looks for. */
   readonly query: string;
-  /** The key of the thing that should take the focus once it is drawn, or ''. */
+  /** The key of the thing that should take the keyboard's focus once it is drawn, or ''. */
   readonly sought: string;
+  /** The application is too large to be drawn in detail as a whole. */
+  readonly canFocus: boolean;
+  /** How often the user has pressed Fit, which forgets the layout. */
+  readonly refits: number;
 }
 
 export const useDiagram = createPinnable<DiagramState>(() => ({
-  opened: '',
-  shelves: [],
   query: '',
   sought: '',
+  canFocus: false,
+  refits: 0,
 }));
 
-/** Shows a small card at full size, and gives it the focus. */
-export function enlargeCard(key: string): void {
-  useDiagram.setState({ opened: key, sought: key });
+/** Names the thing that takes the keyboard's focus once it is drawn; '' when it has. */
+export function seek(sought: string): void {
+  useDiagram.setState({ sought });
 }
 
-/** Makes the enlarged card small again. The thing `sought` takes the focus. */
-export function shrinkCard(sought = useDiagram.getState().sought): void {
-  useDiagram.setState({ opened: '', sought });
+/** Records whether a part of the drawn application can get a focus. */
+export function allowFocus(canFocus: boolean): void {
+  useDiagram.setState({ canFocus });
 }
 
-/** Records that the sought thing has the focus. */
-export function endSeeking(): void {
-  useDiagram.setState({ sought: '' });
-}
-
-/** Shows or hides the shelf of a Namespace. */
-export function toggleShelf(name: string): void {
-  useDiagram.setState(({ shelves }) => ({
-    shelves: shelves.includes(name) ? shelves.filter((n) => n !== name) : [...shelves, name],
-  }));
+/** Lays the diagram out afresh. */
+export function refit(): void {
+  useDiagram.setState(({ refits }) => ({ refits: refits + 1 }));
 }
 
 /** Sets the name or label that the user looks for. */

@@ -4,35 +4,54 @@ import { requestBrowser } from '../../../base/stores/browserRequested.ts';
 import { keyIn } from '../../../base/kit/keys.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { typeInTerminal } from '../../../base/stores/terminalLines.ts';
-import { select, useView } from '../../../base/stores/viewStore.ts';
+import { select } from '../../../base/stores/viewStore.ts';
 import { setUnfolded, showSubview } from '../../../base/stores/applicationStore.ts';
 import { nextProblem } from '../problems/currentProblem.ts';
-import { enlargeCard, shrinkCard, toggleShelf, useDiagram } from './diagramStore.ts';
+import { closeFocus, openFocus } from '../focus/openFocus.ts';
+import { RELEASE_LABEL } from '../overview/folded.ts';
+import type { Card } from '../overview/Graph.ts';
+import { findInDiagram, seek } from './diagramStore.ts';
 import type { Action, Thing } from './layout/Drawing.ts';
-import { namespaceInKey } from './layout/keys.ts';
+import { namespaceInKey, namespaceKey } from './layout/keys.ts';
 import type { Placed } from './layout/places.ts';
 import { isTroubled } from './layout/tiles.ts';
-import { move, type Spot, thingAt } from './moves.ts';
+import { CARDS, type Spot, thingAt, walk, type Walked } from './moves.ts';
 import { selectWhenThere } from '../../../base/stores/selectWhenThere.ts';
 import { partAt } from './partAttributes.ts';
 import { revealLine } from './revealLine.ts';
 import type { ObjectPart } from '../../../base/stores/matchStore.ts';
+import type { AppWorkload } from '../../../../protocol/application.ts';
+import { shownDraft, useDraft } from '../../../base/stores/draftStore.ts';
 
-/** Opens the Namespace of a key, and gives the focus to what is drawn for it. */
+/** Shows an object, in a focus if the application is large, and gives it the keyboard's focus. */
 export function goTo(key: string): void {
   setUnfolded(namespaceInKey(key), true);
-  shrinkCard(key);
+  seek(key);
+  if (!key.startsWith('Namespace/')) openFocus(key);
+}
+
+function fold(name: string): void {
+  closeFocus();
+  setUnfolded(name, false);
+  seek(namespaceKey(name));
 }
 
 const ACTIONS: Readonly<Record<Action['do'], (target: string) => void>> = {
   pod: (key) => (can('seeInside') ? showSubview('pod', key) : selectWhenThere(key)),
-  open: enlargeCard,
-  close: () => shrinkCard(useDiagram.getState().opened),
-  fold: (name) => setUnfolded(name, false),
-  unfold: (name) => setUnfolded(name, true),
+  fold,
   go: goTo,
-  shelf: toggleShelf,
 };
+
+/** Opens a card of the overview. Find reaches what a folded one holds. Without a card, the key is that of a region. */
+function pressCard(key: string, card: Card | undefined): void {
+  if (card?.key !== key) return fold(namespaceInKey(key));
+  if (card.form === 'namespace') return goTo(key);
+  if (card.form === 'release') return findInDiagram(RELEASE_LABEL + card.name);
+  if (card.form === 'rest')
+    return document.querySelector<HTMLElement>('[data-id="diagram/find"]')?.focus();
+  revealLine(key);
+  openFocus(key);
+}
 
 /** Does what a click or Enter does: the thing's own action, or else it is selected. The editor goes to its line. */
 function press({ action, uid, key, within, condition, level }: Thing, part?: ObjectPart): void {
@@ -40,12 +59,6 @@ function press({ action, uid, key, within, condition, level }: Thing, part?: Obj
   if (written && level !== 1) revealLine(written);
   if (action) ACTIONS[action.do](action.target);
   else if (uid) select(uid);
-}
-
-/** Does what Escape does: clears the selection, or else makes the enlarged card small again. */
-export function goBack(): void {
-  if (useView.getState().selected) select('');
-  else ACTIONS.close('');
 }
 
 /** Returns the thing that an event's target lies in. */
@@ -56,16 +69,12 @@ export function spotOf(target: EventTarget): Spot | undefined {
 }
 
 export function elementAt(root: Element, { frame, id }: Spot): HTMLElement | null {
-  return root.querySelector(
-    `[data-frame="${CSS.escape(frame)}"] > [data-thing="${CSS.escape(id)}"]`,
-  );
+  return root.querySelector(`[data-frame="${CSS.escape(frame)}"] [data-thing="${CSS.escape(id)}"]`);
 }
 
 /** Shows the logs of a Pod, or of a workload's Pod: a troubled one if there is one. */
-function showLogs(frames: readonly Placed[], { key }: Thing): void {
-  const pods = frames
-    .flatMap((f) => f.sheet.ns.workloads)
-    .flatMap((w) => w.pods.filter((pod) => w.key === key || pod.key === key));
+function showLogs(workloads: readonly AppWorkload[], key: string | undefined): void {
+  const pods = workloads.flatMap((w) => w.pods.filter((pod) => w.key === key || pod.key === key));
   const pod = pods.find(isTroubled) ?? pods[0];
   if (pod && !can('change')) selectWhenThere(pod.key);
   else if (pod) typeInTerminal(`kubectl logs -n ${namespaceInKey(pod.key)} ${pod.name}`);
@@ -80,36 +89,48 @@ function send(root: Element, frames: readonly Placed[], thing: Thing): void {
   const button = root.querySelector<HTMLElement>(
     `[data-thing="${CSS.escape(id ?? '')}"] .dg-send button`,
   );
-  if (button) button.click();
-  else if (thing.action?.do === 'open') press(thing);
+  button?.click();
 }
 
-/** Handles a click on a thing or on one of its values. */
-export function click(e: MouseEvent, frames: readonly Placed[]): void {
+/** Handles a click on a card, a thing or one of its values. */
+export function click(e: MouseEvent, { frames, graph }: Walked): void {
   const target = e.target as Element;
   if (target.closest('button, fieldset')) return;
-  const [thing, part] = [thingAt(frames, spotOf(target)), partAt(target)];
-  if (thing) press(thing, part);
+  const spot = spotOf(target);
+  const [thing, part] = [thingAt(frames, spot), partAt(target)];
+  if (spot?.frame === CARDS) pressCard(spot.id, graph.homeOf(spot.id)?.card);
+  else if (thing) press(thing, part);
   else if (part) revealLine(part);
 }
 
-/** Handles a key that was pressed on a thing. */
-export function pressKey(e: KeyboardEvent<HTMLElement>, frames: readonly Placed[]): void {
+/** Handles a key that was pressed on a card or a thing. */
+export function pressKey(e: KeyboardEvent<HTMLElement>, walked: Walked): void {
+  const { frames, graph } = walked;
   const meant = keyIn('application', e);
-  const spot = (e.target as Element).matches('[data-thing]') ? spotOf(e.target) : undefined;
+  const target = e.target as HTMLElement;
+  const spot = target.matches('[data-thing]') ? spotOf(target) : undefined;
+  if (!meant || !spot) return;
   const thing = thingAt(frames, spot);
-  if (!meant || !spot || !thing) return;
-  if (thing.draft && (meant === 'logs' || meant === 'problem')) return;
+  const isDraft = shownDraft(useDraft.getState()) !== undefined;
+  if (isDraft && (meant === 'logs' || meant === 'problem')) return;
   const root = e.currentTarget;
-  if (meant === 'open') press(thing);
-  else if (meant === 'logs') showLogs(frames, thing);
+  const card = graph.homeOf(spot.id)?.card;
+  const workloads = thing
+    ? frames.flatMap(({ sheet }) => sheet.ns.workloads)
+    : card?.workload
+      ? [card.workload]
+      : [];
+  if (meant === 'send' && thing) send(root, frames, thing);
+  else if (meant === 'open' && thing) press(thing);
+  // A card has its button for sending in its focus.
+  else if (meant === 'open' || meant === 'send') pressCard(spot.id, card);
+  else if (meant === 'logs') showLogs(workloads, thing?.key ?? spot.id);
   else if (meant === 'problem') nextProblem();
-  else if (meant === 'send') send(root, frames, thing);
   else if (meant === 'address') {
     flushSync(requestBrowser);
     document.querySelector<HTMLElement>('[data-id="browser/address"]')?.focus();
   } else if (meant === 'left' || meant === 'right' || meant === 'up' || meant === 'down') {
-    elementAt(root, move(frames, spot, meant))?.focus();
+    elementAt(root, walk(walked, spot, meant))?.focus();
   } else return;
   e.preventDefault();
 }

@@ -1,13 +1,11 @@
 import type { Application, AppNamespace } from '../../../../protocol/application.ts';
-import type { Size } from '../../../base/kit/geometry.ts';
 import type { Setting } from './layout/Drawing.ts';
 import { drawFrame } from './layout/frames.ts';
 import type { Sheet } from './layout/Sheet.ts';
-import { sheetsByRoom } from './layout/Sheets.ts';
 import { namespacesAmong, unitedCalls } from './layout/united.ts';
 import type { Drafting } from './states.ts';
 
-type Common = Omit<Setting, 'slots' | keyof Size>;
+type Common = Omit<Setting, 'slots'>;
 
 /** Returns the cluster's setting with places for the objects of a draft. */
 export function withRoomFor(setting: Common, { facts, ruleRoom }: Drafting['draft']): Common {
@@ -21,11 +19,7 @@ export function withRoomFor(setting: Common, { facts, ruleRoom }: Drafting['draf
 }
 
 /** Returns a function that draws a Namespace of the cluster or of its draft, with the room that both need. `now` is from `withRoomFor`. */
-export function sharedSheets(
-  facts: Application,
-  now: Omit<Setting, keyof Size>,
-  { draft, is }: Drafting,
-) {
+export function sharedSheets(facts: Application, now: Setting, { draft, is }: Drafting) {
   const applied: typeof now = {
     ...now,
     earlier: [...now.earlier, facts],
@@ -43,15 +37,13 @@ export function sharedSheets(
   ];
   const shown =
     is === 'shown' ? drafted : is === 'applying' ? { ...now, awaited: draft.part.created } : now;
-  const sheetsIn = sheetsByRoom(shown);
-  return (ns: AppNamespace, isOpen: boolean, room: Size): Sheet => {
+  return (ns: AppNamespace): Sheet => {
     const sketch = (state: (typeof states)[number]) =>
       drawFrame(namespacesAmong(state.facts, [], [ns.name])[0]!, {
         ...state.setting,
-        ...room,
         isSketch: true,
       });
-    if (isOpen) now.reserved.settle(() => states.map(sketch));
-    return sheetsIn(room).of(ns, isOpen, shown.slots);
+    now.reserved.settle(() => states.map(sketch));
+    return drawFrame(ns, shown);
   };
 }

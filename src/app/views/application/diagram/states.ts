@@ -3,6 +3,8 @@ import type { Draft } from '../../../base/stores/draftStore.ts';
 import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import type { LiveChanges } from './changes/useLiveChanges.ts';
 import type { DraftPart, RuleRoom, Setting } from './layout/Drawing.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
+import type { Scales } from './layout/scales.ts';
 
 /** What the live diagram draws. */
 interface State extends Pick<Setting, 'findings'>, Pick<LiveChanges, 'changes' | 'subject'> {
@@ -31,4 +33,21 @@ export interface DraftState extends State, Pick<Draft, 'renamed'>, Pick<Setting,
 export interface Drafting {
   readonly draft: DraftState;
   readonly is: 'shown' | 'hidden' | 'applying' | 'applied';
+}
+
+/** The cluster, and the draft that shares its layout. */
+export interface States {
+  readonly now: NowState;
+  readonly drafting: Drafting | undefined;
+}
+
+/** The diagram's panel. In a scrolling page its height is infinite. */
+export interface Panel extends Size, Pick<Setting, 'stacked'> {
+  /** What the window leaves it without the inspector and the dock. Only this decides the layout. */
+  readonly room: Size & Pick<Setting, 'stacked'>;
+  readonly scales: Scales;
+  /** It is a presentation or a block. */
+  readonly alone: boolean;
+  /** The browser is only an address bar above it. */
+  readonly hasBar: boolean;
 }

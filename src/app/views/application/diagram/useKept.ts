@@ -1,12 +1,20 @@
-import { useCallback, useEffect, useMemo, useReducer, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Size } from '../../../base/kit/geometry.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import type { GridPlace } from './layout/Drawing.ts';
-import { heightOf } from './layout/places.ts';
+import { useDiagram } from './diagramStore.ts';
+import { heightOf, type Placed } from './layout/places.ts';
 import { Reserved } from './layout/Reserved.ts';
-import { LEGIBLE, type Scaled } from './layout/scales.ts';
 import type { Drafting, DraftState } from './states.ts';
+
+/** Frames, and the room that they were laid out in. */
+export interface Scaled {
+  readonly frames: readonly Placed[];
+  readonly room: Size;
+  /** How much larger than the room its panel is. */
+  readonly scale: number;
+}
 
 /** What the live diagram keeps of its layout, so that an action moves only what it changes. */
 export interface Kept {
@@ -30,13 +38,13 @@ export function cellsOf({ frames }: Pick<Scaled, 'frames'>, renamed: DraftState[
   return cells;
 }
 
-/** Returns whether a layout that should save height has had to shrink. */
+/** Returns whether a layout that should save height is higher than its room. */
 function isTooHigh(layout: Scaled | undefined): boolean {
   if (!layout?.frames[0]?.sheet.setting.savesHeight) return false;
-  return layout.scale < LEGIBLE || heightOf(layout.frames) > layout.room.height;
+  return heightOf(layout.frames) > layout.room.height;
 }
 
-/** Returns what is kept through a draft, and through the action that began `at`. `refit` forgets it, and so does a new size. `hasSurplus`: a card has more slots than replicas. */
+/** Returns what is kept through a draft, and through the action that began `at`. Fit forgets it, and so does a new size. `hasSurplus`: a card has more slots than replicas. */
 export function useKept(
   { width, height }: Size,
   at: number,
@@ -44,7 +52,7 @@ export function useKept(
   hasSurplus: boolean,
 ) {
   const { draft, is } = drafting ?? {};
-  const [refits, refit] = useReducer((n: number) => n + 1, 0);
+  const refits = useDiagram((s) => s.refits);
   // The diagram stays mounted, and has the same size, from one lesson's cluster to the next.
   const isOwn = useCan('ownCluster');
   const cluster = useCluster(({ epoch }) => !isOwn && epoch);
@@ -83,7 +91,7 @@ export function useKept(
       return suffices ? old : { ...old, headroom: new Map(old.headroom).set(namespace, px) };
     });
   }, []);
-  return { kept, refit, makeWay };
+  return { kept, makeWay };
 }
 
 /** Records the layout that the next action keeps. */

@@ -23,7 +23,7 @@ function boxAround(strands: readonly Strand[], { width, height }: Places): Rect 
   const points = strands.flatMap((s) => s.points);
   const range = (axis: 0 | 1, most: number): readonly [number, number] => {
     const cells = points.map((p) => p[axis] / GRID_PX);
-    const from = Math.max(0, Math.floor(Math.min(...cells) - 0.5) * GRID_PX);
+    const from = Math.floor(Math.min(...cells) - 0.5) * GRID_PX;
     return [from, Math.min(most, Math.ceil(Math.max(...cells) + 0.5) * GRID_PX) - from];
   };
   const [[x, w], [y, h]] = [range(0, width), range(1, height)];

@@ -1,6 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
 import { distance, type Point } from '../../../base/kit/geometry.ts';
-import { upToNearest } from '../../../base/kit/polyline.ts';
+import { segmentsOf, upToNearest } from '../../../base/kit/polyline.ts';
 import type { Places } from '../Places.ts';
 import { BROWSER, gateKey } from '../Places.ts';
 import type { Branch, Flow } from './flows.ts';
@@ -148,7 +148,8 @@ class Weaver {
         const share = lane.calls / total;
         const shift = left - (px * share) / 2;
         left -= px * share;
-        const way = withoutJogs(lane.points);
+        const isCurved = segmentsOf(lane.points).some(({ w, h }) => w > 0 && h > 0);
+        const way = isCurved ? lane.points : withoutJogs(lane.points);
         const whole = shifted(way, shift, isOut ? way.length - 2 : 0);
         const gate = this.#gate(lane, isOut ? 'ingress' : 'egress');
         const points = gate ? upToNearest(whole, gate) : whole;

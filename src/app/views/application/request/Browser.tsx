@@ -1,10 +1,10 @@
-import { ArrowRight, Globe } from 'lucide-react';
-import { useEffect, useId, useMemo } from 'react';
+import { ArrowRight, ChevronDown, Globe } from 'lucide-react';
+import { useEffect, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { kindAndName } from '../../../../protocol/keys.ts';
-import { Button } from '../../../base/kit/Button.tsx';
+import { Button, IconButton } from '../../../base/kit/Button.tsx';
 import { duration } from '../../../base/kit/clock.ts';
 import { Mark } from '../../../base/kit/Mark.tsx';
 import { useCan } from '../../../base/stores/permissions.ts';
@@ -140,8 +140,15 @@ function Status({ visited, waits }: { visited: Visited | undefined; waits: boole
   );
 }
 
+interface Props {
+  readonly isLow: boolean;
+  /** It is only an address bar, whose page opens on request. */
+  readonly isBar: boolean;
+  readonly drafting: Drafting | undefined;
+}
+
 /** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
-export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Drafting | undefined }) {
+export function Browser({ isLow, isBar, drafting }: Props) {
   const { t } = useTranslation('request');
   const cover = useRequest((s) => s.cover);
   const address = useRequest(addressIn);
@@ -156,6 +163,7 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
   const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
   // It stays mounted while hidden, because it also follows the requests of Pods.
   const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
+  const [isOpen, setOpen] = useState(false);
   useAddresses();
   useEffect(() => {
     return player.attach();
@@ -170,6 +178,9 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
       hidden={!isNeeded}
       data-forwarded={isOfObject || undefined}
       data-unused={isUnused || undefined}
+      data-open={
+        isOpen || (visited && 'problem' in visited && address.includes(visited.host)) || undefined
+      }
       aria-label={t('browser.name')}
       onClickCapture={showNow}
       onInputCapture={showNow}
@@ -197,6 +208,16 @@ export function Browser({ isLow, drafting }: { isLow: boolean; drafting: Draftin
         <p data-id="browser/status">
           {cover ? <cover.Status /> : <Status visited={visited} waits={waits} />}
         </p>
+        {isBar && (visited ?? cover) && (
+          <IconButton
+            icon={ChevronDown}
+            size="small"
+            label={t('page.show')}
+            data-id="browser/page"
+            aria-expanded={isOpen}
+            onClick={() => setOpen(!isOpen)}
+          />
+        )}
         <LoadButton address={address} />
       </footer>
       {drafting?.is === 'shown' && <p className="browser-draft prose">{t('page.draft')}</p>}

@@ -13,6 +13,7 @@ import { isUnderWay, useRequest } from './requestStore.ts';
 import { markOf } from './results.ts';
 import { titleOf } from './stopBeats.ts';
 import { useEnding } from './useEnding.ts';
+import { openFocus } from '../focus/openFocus.ts';
 import './request.css';
 
 /** Returns what a request is listed as: the browser's path, or the address that a Pod called. */
@@ -61,7 +62,10 @@ function Stops({ journey }: { journey: Journey }) {
               look="row"
               data-id={`stop/${i + 1}`}
               aria-current={i === current ? 'step' : undefined}
-              onClick={() => player.goTo(i)}
+              onClick={() => {
+                player.goTo(i);
+                openFocus(stop.at);
+              }}
             >
               <i className={`centring request-number ${stop.last && i <= current ? ending : ''}`}>
                 {i + 1}

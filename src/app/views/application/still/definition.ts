@@ -24,11 +24,11 @@ const DIAGRAM = shownAt(
   { namespace: 'unfold', select: 'select' },
 );
 
-/** Returns the card that is enlarged in the diagram, or else what Find has found. */
+/** Returns the subject of the diagram's focus, or else what Find has found. */
 function soughtKeys(): string[] | undefined {
-  const { opened, query } = useDiagram.getState();
-  const { facts } = useApplication.getState();
-  const keys = opened ? [opened] : facts && matchesOf(facts, query);
+  const { canFocus, query } = useDiagram.getState();
+  const { facts, focus } = useApplication.getState();
+  const keys = canFocus && focus ? [focus] : facts && matchesOf(facts, query);
   return keys?.length ? keys : undefined;
 }
 

@@ -4,7 +4,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 
 /** Returns the keys of what is drawn as a part of a workload, or attached to it. */
-function partsOf({ pods, uses, gauge, ingress, egress }: AppWorkload): string[] {
+export function partsOf({ pods, uses, gauge, ingress, egress }: AppWorkload): string[] {
   const policies = [ingress, egress].flatMap((gate) => gate?.policies ?? []);
   return [
     ...[...pods, ...policies, ...(gauge ? [gauge] : [])].map(({ key }) => key),
@@ -46,7 +46,7 @@ function isSharedIngress([first, ...rest]: readonly string[]): boolean {
 }
 
 /** Returns the key of the workload after which an object is named that is gone or not drawn, such as a ReplicaSet. */
-function ownerByName({ namespaces }: Application, key: string): string | undefined {
+export function ownerByName({ namespaces }: Application, key: string): string | undefined {
   const { namespace, name } = parseKey(key);
   return namespaces
     .find((one) => one.name === namespace)

@@ -32,7 +32,7 @@ export type Icon =
 
 /** What a press on a thing does. The target is a key, or the name of a Namespace. */
 export interface Action {
-  readonly do: 'pod' | 'open' | 'close' | 'fold' | 'unfold' | 'shelf' | 'go';
+  readonly do: 'pod' | 'fold' | 'go';
   readonly target: string;
 }
 
@@ -218,10 +218,10 @@ export interface Setting {
   readonly reached: ReadonlySet<string> | undefined;
   /** Returns the keys of a workload's Pods by slot, with '' for a gap. */
   readonly slots: (workload: AppWorkload) => readonly string[];
-  /** The key of the small card that is shown at full size, or ''. */
-  readonly opened: string;
-  /** The Namespaces whose shelf is shown below their small cards. */
-  readonly shelves: readonly string[];
+  /** In a still picture, the key of the small card that is shown at full size. */
+  readonly opened?: string;
+  /** In a still picture, the Namespaces whose shelf is shown below their small cards. */
+  readonly shelves?: readonly string[];
   /** The states before and after this one that share its layout. */
   readonly earlier: readonly Application[];
   readonly later: readonly Application[];

@@ -101,8 +101,14 @@ export function frameOf(facts: AppNamespace, setting: Setting): Frame {
   const grouped = unitsOf(united, setting.reached ? [] : routed);
   const local = withSmall(setting.leavesRoom ? withWaitingService(grouped) : grouped, setting);
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
-  const foreign = foreignUnits(facts.name, local, calls);
-  const units = withBackends(facts.name, [...local, ...foreign], gateways?.backends ?? []);
+  // The live diagram has a wire or a card for what is in another Namespace.
+  const foreign = setting.isSlide ? foreignUnits(facts.name, local, calls) : [];
+  const hasBackends = setting.isSlide ?? !setting.brevity?.endsAt;
+  const units = withBackends(
+    facts.name,
+    [...local, ...foreign],
+    (hasBackends && gateways?.backends) || [],
+  );
   const entered = new Set(
     units.filter(
       (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),

@@ -18,10 +18,11 @@ import { BESIDE_NAME, drawSmall } from './smallFrame.ts';
 import { shownCalls } from './spoken.ts';
 import { span, widthOf } from './text.ts';
 import { unitKeys, neighboursOf, routedIn, standIns, type Unit } from './units.ts';
+import { WORKLOADS_MAX } from '../../applicationStatus.ts';
 
-/** Above these numbers the cards are small. */
+/** The most cards side by side at full size. */
 export const COLUMNS_MAX = 3;
-export const WORKLOADS_MAX = 6;
+
 /** Widths of a column without its gutter: the least, that beside an entrance, the usual and the most. */
 const FULL = { least: 190, beside: 224, usual: 250, most: 370, gutter: GUTTER };
 const SMALL = { least: 104, usual: 128, most: 220, gutter: 38 };
@@ -324,7 +325,7 @@ function small(frame: Frame): Sheet {
 function opened(frame: Frame): Sheet | undefined {
   const { setting } = frame;
   const unit = frame.units.find(
-    (u) => u.standIns.length === 0 && unitKeys(u).includes(setting.opened),
+    (u) => u.standIns.length === 0 && unitKeys(u).includes(setting.opened ?? ''),
   );
   const entrance = frame.ns.entrances.find((e) => e.key === setting.opened);
   if (!unit && !entrance) return undefined;

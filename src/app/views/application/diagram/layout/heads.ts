@@ -47,7 +47,7 @@ export function drawName(sheet: Sheet, isOpened: boolean): void {
     shape: 'namespace',
     icon: 'fold',
     look: isOpened ? 'back' : '',
-    action: { do: isOpened ? 'close' : 'fold', target: ns.name },
+    action: { do: 'fold', target: ns.name },
     label: `Namespace ${ns.name}, ${isOpened ? t('showAll') : totalsOf(ns, setting)}`,
     level: 1,
     column: 0,
@@ -78,7 +78,7 @@ export function drawFolded(ns: AppNamespace, setting: Setting): Sheet {
     shape: 'folded',
     icon: 'fold',
     mark: ns.totals.ready === ns.totals.pods ? 'ready' : 'notready',
-    action: { do: 'unfold', target: ns.name },
+
     label: `Namespace ${ns.name}, ${totals.text}`,
     level: 1,
     column: 0,

@@ -5,7 +5,7 @@ import { diagramFaults, drawAll, ROOMS } from '../../../../../testing/diagramFau
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
 import { BROWSER } from '../../Places.ts';
-import { openByThemselves } from '../folding.ts';
+import { openByThemselves } from '../../still/layout/openByThemselves.ts';
 import { matchesOf } from '../matches.ts';
 import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';

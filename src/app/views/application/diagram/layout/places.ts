@@ -7,14 +7,13 @@ import {
   type Rect,
 } from '../../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../../base/kit/polyline.ts';
-import { BROWSER, type Places } from '../../Places.ts';
+import { BROWSER, type Places, withoutGate } from '../../Places.ts';
 import type { Sign, Wire } from './Drawing.ts';
 import { namespaceInKey } from './keys.ts';
 import { fromPod } from './links.ts';
 import { between, findWire, joined, straighten } from './router.ts';
-import type { Sheet } from './Sheet.ts';
-
-const GATE = /^(?:in|e)gress:/;
+import { type Routed, type Sheet, SMALL_H } from './Sheet.ts';
+import { shownCalls } from './spoken.ts';
 
 /** A frame with its place in the diagram. */
 export interface Placed {
@@ -68,14 +67,15 @@ export function leadOf(frames: readonly Placed[], frame: Placed): Point[] {
 
 function boxIn({ sheet, top }: Placed, key: string): Rect {
   const own = sheet.boxes.get(key) ?? sheet.things.find((thing) => thing.key === key)?.box;
-  const workload = GATE.test(key) && sheet.things.find((t) => t.key === key.replace(GATE, ''))?.box;
+  const workload =
+    withoutGate(key) !== key && sheet.things.find((t) => t.key === withoutGate(key))?.box;
   if (!own && objectOfRow(key) !== key) return boxIn({ sheet, top }, objectOfRow(key));
   const box = own ?? (workload || sheet.things[0]!.box);
   return { ...box, y: box.y + top };
 }
 
 function ownerIn({ ns }: Sheet, key: string): string {
-  const bare = key.replace(GATE, '');
+  const bare = withoutGate(key);
   return ns.workloads.find((w) => w.pods.some((pod) => pod.key === bare))?.key ?? bare;
 }
 
@@ -118,6 +118,38 @@ function wayOut(frame: Placed, key: string): Point[] {
     joined(port, findWire({ from: key, to: '', ...between(port, margin) }, sheet), margin),
     top,
   );
+}
+
+/** Returns the way from a thing to a line at the left or the right of the frames. That of a route begins at its rule for `service`. */
+export function wayToSide(
+  frames: readonly Placed[],
+  key: string,
+  x: number,
+  service: string,
+): Point[] {
+  const isLeaving = x > (frames[0]?.sheet.left ?? 0);
+  const ruleIn = ({ sheet }: Placed) =>
+    sheet.routed.find(({ to, start }) => isLeaving && start && to === service)?.start;
+  const frame =
+    frames.find(ruleIn) ?? frames.find(({ sheet }) => sheet.ns.name === namespaceInKey(key));
+  if (!frame) return [];
+  const { sheet, top } = frame;
+  const owner = ownerIn(sheet, key);
+  const own = isLeaving ? sheet.outs.get(owner) : (sheet.ins.get(key) ?? sheet.podIns.get(key));
+  const port = ruleIn(frame) ?? own;
+  if (!port) {
+    const box = boxIn(frame, key);
+    const y = box.y + Math.min(box.h, SMALL_H) / 2;
+    return [
+      [isLeaving ? box.x + box.w : box.x, y],
+      [x, y],
+    ];
+  }
+  const side = { stub: [[x, port.stub.at(-1)![1]] as Point], lanes: [x] };
+  const way = joined(port, findWire({ from: key, to: '', ...between(port, side) }, sheet), side);
+  const { pods = [], bus = 0 } = sheet.callers.get(owner) ?? {};
+  const edge = isLeaving && pods.find(([pod]) => pod === key)?.[1];
+  return shifted(edge ? fromPod(edge, bus, way) : way, top);
 }
 
 /** Returns the way out of a frame. That of a rule follows its wire to the stand-in of its Service. */
@@ -170,12 +202,30 @@ function inkOf({ wires, signs }: Sheet): Rect[] {
   return [...segments, ...signs.map(({ at }) => rectAround(at, 24))];
 }
 
-/** Returns the wires from listeners to the routes of other frames, and the signs at their ends. */
+/** Returns the calls between two frames of the live diagram. A still one has stand-ins for their ends. */
+function callsAcross(frames: readonly Placed[]): Routed[] {
+  const { setting } = frames[0]?.sheet ?? {};
+  const has = (ports: 'ins' | 'outs', key: string): boolean =>
+    frames.some(({ sheet }) => sheet[ports].has(key));
+  return (setting && !setting.isSlide ? shownCalls(setting) : [])
+    .filter(({ from, service }) => has('outs', from) && has('ins', service))
+    .map(({ from, service, first, dropped }) => ({
+      from,
+      to: service,
+      look: first > 0 ? 'solid' : 'dotted',
+      isCut: dropped !== undefined,
+    }));
+}
+
+/** Returns the wires between frames, from listeners to routes and of calls, and the signs at their ends. */
 export function bridgesOf(frames: readonly Placed[], places: Places) {
   const wires: Wire[] = [];
   const signs: Sign[] = [];
-  for (const { from, to, look, tone, isCut } of frames.flatMap((f) => f.sheet.routed)) {
-    const isBridge = from.startsWith('Gateway/') && namespaceInKey(from) !== namespaceInKey(to);
+  const attached = frames
+    .flatMap(({ sheet }) => sheet.routed)
+    .filter(({ from }) => from.startsWith('Gateway/'));
+  for (const { from, to, look, tone, isCut } of [...attached, ...callsAcross(frames)]) {
+    const isBridge = namespaceInKey(from) !== namespaceInKey(to);
     const points = isBridge ? places.way(from, to) : undefined;
     if (!points) continue;
     const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];

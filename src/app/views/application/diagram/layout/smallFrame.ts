@@ -79,7 +79,6 @@ function drawSmallCard(
     shape: 'small',
     look: w.ingress || w.egress ? 'fenced' : '',
     tone: toneOf(sheet.findingsAt(w.key)),
-    action: { do: 'open', target: w.key },
     column: column.index,
     box,
     text,
@@ -106,12 +105,10 @@ function drawDisc(
 ) {
   const box = { x: column.x - DISC / 2, y: on.y - DISC / 2, w: DISC, h: DISC };
   const [[first] = []] = on.cards;
-  const action = { do: 'open', target: s.key } as const;
   sheet.put({
     ...serviceThing(sheet, s),
     shape: 'disc',
     box,
-    action,
     column: column.index,
     within: first?.key,
   });
@@ -138,8 +135,7 @@ function drawLone(sheet: Sheet, o: AppService | AppEntrance, column: Column, y: 
   const kind = isEntrance ? 'Ingress' : o.uid ? 'Service' : sheet.absenceOf('Service');
   const text = wrap([[span(o.name, 'label')], [span(kind, 'dim')]], column.w - BESIDE_NAME - 2);
   const box = { x: column.x, y, w: column.w, h: Math.max(SMALL_H, text.h + 14) };
-  const action = { do: 'open', target: o.key } as const;
-  sheet.put({ ...thing, look: `${thing.look} little`, box, text, action, column: column.index });
+  sheet.put({ ...thing, look: `${thing.look} little`, box, text, column: column.index });
   sheet.ins.set(o.key, leftPort(column, box.x, y + SMALL_H / 2));
   sheet.outs.set(o.key, rightPort(column, box.x + box.w, y + SMALL_H / 2));
   return y + box.h;
@@ -169,7 +165,7 @@ function drawUnit(sheet: Sheet, unit: Unit, column: Column, top: number): number
 
 /** Draws the count of the shelf's items, and below it the items if they are shown. */
 function drawCount(sheet: Sheet, top: number): number {
-  const { t, shelves } = sheet.setting;
+  const { t, shelves = [] } = sheet.setting;
   const items = shelfItems(sheet, sheet.ns.workloads, true);
   if (items.length === 0) return top;
   const existing = sheet.ns.shelf.filter(({ key }) => items.some((item) => item.key === key));
@@ -190,9 +186,8 @@ function drawCount(sheet: Sheet, top: number): number {
   const width = Math.min(sheet.width, sheet.setting.width) - x - FRAME_PADDING;
   const text = wrap([[span(`${counts.join(' · ')}  `, 'dim'), span(verb, 'link')]], width);
   const box = { x: x + width - text.w, y: top + 18, w: text.w, h: text.h + 8 };
-  const action = { do: 'shelf', target: sheet.ns.name } as const;
   const label = `${counts.join(', ')}, ${verb}`;
-  sheet.put({ id: `${sheet.ns.name}#shelf`, shape: 'note', box, text, action, label, column: 0 });
+  sheet.put({ id: `${sheet.ns.name}#shelf`, shape: 'note', box, text, label, column: 0 });
   sheet.blocks.push(box);
   const across = Math.max(1, Math.floor((width + ITEM.gap) / ITEM.pitch));
   const pitch = Math.floor((width + ITEM.gap) / across);

@@ -30,7 +30,7 @@ export function dropNote(calls: readonly AppCall[], { t }: Setting): string {
 }
 
 /** Returns `2 of 3 ready`, or what takes its place for a kind. */
-export function countOf(w: AppWorkload, { t, draft }: Setting): string {
+export function countOf(w: AppWorkload, { t, draft }: Pick<Setting, 't' | 'draft'>): string {
   if (w.kind === 'CronJob') return '';
   if (
     draft &&

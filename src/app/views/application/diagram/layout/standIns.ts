@@ -25,7 +25,7 @@ export function drawStandIn(sheet: Sheet, key: string, column: Column, y: number
     shape: 'item',
     look: isMissing ? 'stand-in outline' : 'stand-in',
     ...(kind === 'Service' ? { icon: 'service' } : { chip: chip(namespace, name) }),
-    action: { do: isForeign ? 'go' : 'open', target: key },
+    action: { do: 'go', target: key },
     label: isForeign ? `${kind} ${name}, ${notes.join(', ')}` : `${kind} ${name}`,
     column: column.index,
     box,

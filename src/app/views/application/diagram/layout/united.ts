@@ -81,6 +81,31 @@ export function unitedCalls(...states: readonly (readonly AppCall[])[]): AppCall
   );
 }
 
+function bothApis(a: AppGatewayApi, b: AppGatewayApi): AppGatewayApi {
+  return {
+    gateways: merged([...a.gateways, ...b.gateways], keyOf, newer),
+    routes: merged([...a.routes, ...b.routes], keyOf, newer),
+    grants: merged([...a.grants, ...b.grants], keyOf, newer),
+  };
+}
+
+/** Returns an application with the objects and calls of all states. */
+export function unitedApplication(states: readonly Application[]): Application {
+  if (states.length === 1) return states[0]!;
+  const both = (a: AppNamespace, b: AppNamespace): AppNamespace => {
+    const apis = [a, b].flatMap(({ gatewayApi }) => gatewayApi ?? []);
+    return { ...unitedNamespace([a, b]), ...(apis[0] && { gatewayApi: apis.reduce(bothApis) }) };
+  };
+  return {
+    namespaces: merged(
+      states.flatMap(({ namespaces }) => namespaces),
+      ({ name }) => name,
+      both,
+    ),
+    calls: unitedCalls(...states.map(({ calls }) => calls)),
+  };
+}
+
 /** Returns the Namespaces of a state, and an empty one for each that only other states have or that is `framed`. */
 export function namespacesAmong(
   own: Application,

@@ -1,7 +1,7 @@
 import type { Application } from '../../../../../protocol/application.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { withGonePods, workloadsOf } from '../../diagram/changes/withGonePods.ts';
-import { openByThemselves } from '../../diagram/folding.ts';
+import { openByThemselves } from './openByThemselves.ts';
 import type { Setting } from '../../diagram/layout/Drawing.ts';
 import { drawFrame } from '../../diagram/layout/frames.ts';
 import { drawFolded } from '../../diagram/layout/heads.ts';

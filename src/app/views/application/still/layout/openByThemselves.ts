@@ -1,6 +1,6 @@
-import type { AppNamespace } from '../../../../protocol/application.ts';
-import { WORKLOADS_MAX } from './layout/frames.ts';
-import { namespaceInKey } from './layout/keys.ts';
+import type { AppNamespace } from '../../../../../protocol/application.ts';
+import { WORKLOADS_MAX } from '../../applicationStatus.ts';
+import { namespaceInKey } from '../../diagram/layout/keys.ts';
 
 /**
  * Returns the Namespaces that are open unless the user folds them: those of `keys`, and all of the user's

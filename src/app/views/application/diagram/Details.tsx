@@ -1,0 +1,165 @@
+import { useCallback, useMemo, useState } from 'react';
+import type { Rect } from '../../../base/kit/geometry.ts';
+import { useLeftovers } from '../../../base/stores/leftoverStore.ts';
+import { useMatches } from '../../../base/stores/matchStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
+import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { useDraftCode } from '../draft/useDraftCode.ts';
+import { endsOf, type Focus } from '../focus/Focus.ts';
+import { NeighborCards } from '../focus/NeighborCards.tsx';
+import { neighborsOf, sidesWidth } from '../focus/neighborsOf.ts';
+import { surround } from '../focus/surround.ts';
+import { withTagsOn } from '../rules/anchors.ts';
+import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
+import { useOpenRule } from '../rules/useOpenRule.ts';
+import { FittedView } from './FittedView.tsx';
+import { Layers } from './Layers.tsx';
+import { namespaceInKey } from './layout/keys.ts';
+import type { Placed } from './layout/places.ts';
+import { LiveFrame } from './LiveFrame.tsx';
+import { CARDS, type Spot, thingAt } from './moves.ts';
+import { ScrolledIntoView } from './ScrolledIntoView.tsx';
+import type { DraftState, Panel, States } from './states.ts';
+import { subjectIn } from './subjectIn.ts';
+import { useFrames } from './useFrames.ts';
+import { useNarrowed } from './useNarrowed.ts';
+import type { Shown } from './useShown.ts';
+import { useAttention, useTree } from './useTree.ts';
+
+/** Returns the lower edge of a drawing with what is docked below it, and the function that takes those boxes. */
+function useBottom(height: number) {
+  const [end, setEnd] = useState(0);
+  const take = useCallback(
+    (boxes: readonly Rect[]) => setEnd(Math.max(0, ...boxes.map(({ y, h }) => y + h))),
+    [],
+  );
+  return [Math.max(height, end), take] as const;
+}
+
+/** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */
+function useWritten(draft: DraftState | undefined): string {
+  return useMatches(({ object }) => {
+    const problem = draft?.findings.find((one) => one.object === object);
+    return problem?.at ?? (draft?.subject.includes(object) ? object : '');
+  });
+}
+
+/** Returns where an object is drawn, or else the first thing of its frame. */
+function spotIn(frames: readonly Placed[], key: string): Spot | undefined {
+  const sheet = frames.find((frame) => frame.sheet.ns.name === namespaceInKey(key))?.sheet;
+  const things = sheet?.things.filter(({ label }) => label) ?? [];
+  const thing = things.find((one) => one.key === key) ?? things[1] ?? things[0];
+  return thing && { frame: sheet!.ns.name, id: thing.id };
+}
+
+interface Props {
+  readonly states: States;
+  readonly shown: Shown;
+  readonly panel: Panel;
+  /** Without one, all open Namespaces are drawn. */
+  readonly focus: Focus | undefined;
+}
+
+/** Workloads in detail, with cards for their neighbors or for the folded Namespaces. */
+export function Details({ shown, panel, focus, ...props }: Props) {
+  const { graph, found } = shown;
+  const states = useNarrowed(props.states, shown, focus);
+  const draft = states.drafting?.is === 'shown' ? states.drafting.draft : undefined;
+  const { rules, findings, ruleRoom } = draft ?? states.now;
+  const code = useDraftCode(draft !== undefined);
+  const attention = useAttention();
+  const selected = useView((s) => s.selected);
+  const width = panel.room.height === Infinity ? 0 : panel.room.width / panel.scales.least;
+  const neighbors = useMemo(() => neighborsOf(shown, focus, width), [shown, focus, width]);
+  const part = focus && { beside: sidesWidth(neighbors), endsAt: endsOf(focus, graph) };
+  const { frames, room, scale, subject, makeWay, canGrow } = useFrames(
+    states,
+    shown,
+    { panel, part },
+    attention.hovered?.id,
+  );
+  const hasFrames = !focus || frames.length > 1 || ruleRoom.framed.length > 0 || !focus.stack;
+  const hasCallouts = findings.some(({ at }) => focus?.kept.has(at));
+  const around = useMemo(
+    () =>
+      surround(frames, neighbors, {
+        graph,
+        focus,
+        hasFrames,
+        width: hasCallouts ? panel.room.width / scale : 0,
+      }),
+    [frames, neighbors, graph, focus, hasFrames, hasCallouts, panel.room.width, scale],
+  );
+  const leftovers = useLeftovers();
+  const places = useMemo(() => withTagsOn(around.own, leftovers), [around, leftovers]);
+  const [rule, onOpened] = useOpenRule(makeWay);
+  const [bottom, onPlaced] = useBottom(around.places.height);
+  const walked = { frames, cards: around.cards, links: [], graph };
+  const tree = useTree(walked, attention, (key) => spotIn(frames, key));
+  const scrolls = panel.height === Infinity;
+  const written = subjectIn(frames, [useWritten(draft)]);
+  const acted = subjectIn(frames, subject);
+  const chosen = subjectIn(frames, [keyOfSelection(selected)]);
+  const guides = useCan('guide');
+  const scrolled =
+    rule ??
+    chosen ??
+    subjectIn(frames, [draft?.findings[0]?.at ?? '']) ??
+    written ??
+    (guides || focus ? acted : undefined);
+  const card = around.cards.find(
+    ({ key }) => attention.current?.frame === CARDS && key === attention.current.id,
+  )?.key;
+  const first = focus ? thingAt(frames, spotIn(frames, focus.key)) : frames[0]?.sheet.things[0];
+  const looks = {
+    hovered: thingAt(frames, attention.hovered),
+    focused: thingAt(frames, attention.focused),
+    current: card ? undefined : (thingAt(frames, attention.current) ?? first),
+    selected,
+    found: focus ? undefined : found,
+  };
+  const hasLead = !panel.hasBar && (!part || (panel.room.stacked && part.beside === 0));
+  const content = (
+    <div
+      className="dg-content"
+      style={{ width: places.width, height: bottom, left: -around.left }}
+      data-frameless={!hasFrames || undefined}
+    >
+      <div {...tree}>
+        {frames.map((frame) => (
+          <LiveFrame key={frame.sheet.ns.name} frame={frame} attention={looks} />
+        ))}
+        <NeighborCards
+          around={around}
+          current={card}
+          hasGlobe={!hasLead && frames.some(({ sheet }) => sheet.door)}
+        />
+      </div>
+      <Layers {...{ frames, hasLead }} places={around.places} />
+      <RulesAndCallouts
+        {...{ frames, places, onPlaced, onOpened }}
+        facts={rules}
+        height={scrolls ? 0 : room.height}
+        isDraft={draft !== undefined}
+      />
+      {draft && code && <code.DraftNumbers {...{ draft, places }} />}
+      {scrolls && !panel.alone && scrolled && <ScrolledIntoView subject={scrolled} />}
+    </div>
+  );
+  if (scrolls) return content;
+  const inView = chosen ?? written ?? acted ?? (focus && subjectIn(frames, [...focus.kept]));
+  return (
+    <FittedView
+      {...{ panel, rule, canGrow }}
+      left={around.left}
+      width={places.width - around.left}
+      height={focus && !hasCallouts ? bottom : Math.max(bottom, room.height)}
+      least={panel.scales.least}
+      most={focus ? scale : panel.scales.most}
+      subject={inView}
+    >
+      {content}
+    </FittedView>
+  );
+}

@@ -1,0 +1,29 @@
+import { use, useState } from 'react';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import type { Size } from '../../../base/kit/geometry.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+
+/**
+ * Returns a measured size as it was before the inspector or the dock took a part of it. It follows the window,
+ * and starts afresh with another `reason`. A lesson's panes count as its window.
+ */
+export function useWindowRoom<Room extends Size>(measured: Room, reason = ''): Room {
+  const hasDock = use(PicturePlace).scrolls;
+  const isNarrowed = useView(
+    ({ selected, dockOpen, presenting }) =>
+      !presenting && (selected !== '' || (hasDock && dockOpen)),
+  );
+  const size = `${measured.width} ${measured.height}`;
+  const windowSize = `${window.innerWidth} ${window.innerHeight}`;
+  const [kept, keep] = useState({ size, windowSize, reason, room: measured });
+  if (kept.size === size && kept.reason === reason) return kept.room;
+  // An element is measured a frame after its panel has opened or closed.
+  const isSameWindow = kept.windowSize === windowSize && kept.reason === reason;
+  const isComparable =
+    kept.room.width > 0 &&
+    kept.room.height > 0 &&
+    Number.isFinite(kept.room.height) === Number.isFinite(measured.height);
+  const room = isNarrowed && isSameWindow && isComparable ? kept.room : measured;
+  keep({ size, windowSize, reason, room });
+  return room;
+}

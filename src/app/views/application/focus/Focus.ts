@@ -1,0 +1,79 @@
+import type { Application } from '../../../../protocol/application.ts';
+import type { Brevity } from '../diagram/layout/Drawing.ts';
+import { namespaceInKey } from '../diagram/layout/keys.ts';
+import type { Graph, Home, Stack } from '../overview/Graph.ts';
+import { narrowedApplication, ownerByName } from '../still/focusedApplication.ts';
+
+/** The part of an application that is drawn in detail. */
+export interface Focus {
+  /** The key of its card, or of an object that has none, such as an unused ConfigMap. */
+  readonly key: string;
+  readonly stack: Stack | undefined;
+  /** The keys of all that is drawn in detail. */
+  readonly kept: ReadonlySet<string>;
+}
+
+/** An application with its graph. */
+interface Mapped {
+  readonly all: Application;
+  readonly graph: Graph;
+}
+
+/** Returns the card whose focus shows an object. A name without a Service is shown with what calls it. */
+export function homeFor({ all, graph }: Mapped, key: string): Home | undefined {
+  const isOwned = /^(?:Pod|ReplicaSet|Job|EndpointSlice)\//.test(key);
+  const home =
+    graph.homeOf(key) ?? (isOwned ? graph.homeOf(ownerByName(all, key) ?? '') : undefined);
+  if (home?.card.form !== 'missing') return home;
+  return graph.homeOf(graph.links.find(({ to }) => to === home.stack.id)?.from ?? '');
+}
+
+interface Choices {
+  /** While causes are hidden, the whole shelf is drawn, because it must not tell what a workload uses. */
+  readonly hidesUses?: boolean;
+  /** The Namespaces that have rules. Their frames can show what these have refused. */
+  readonly framed?: readonly string[];
+}
+
+/** Returns the focus that shows an object, if there is one. */
+export function focusOf(
+  mapped: Mapped,
+  key: string,
+  { hidesUses, framed = [] }: Choices = {},
+): Focus | undefined {
+  const home = homeFor(mapped, key);
+  const name = namespaceInKey(key);
+  const { shelf = [], gatewayApi } = mapped.all.namespaces.find((ns) => ns.name === name) ?? {};
+  if (!home) {
+    const isDrawn =
+      framed.includes(name) ||
+      [...shelf, ...(gatewayApi?.grants ?? [])].some((item) => item.key === key);
+    return isDrawn ? { key, stack: undefined, kept: new Set([key]) } : undefined;
+  }
+  const { card, stack } = home;
+  if (card.totals) return undefined;
+  const kept = new Set([
+    ...stack.services,
+    ...stack.cards.flatMap((one) => [one.key, ...one.parts]),
+    ...(hidesUses ? shelf.map((item) => item.key) : []),
+  ]);
+  return { key: card.key, stack, kept };
+}
+
+/** Returns a state with only the subject of a focus, and with the calls that enter and leave it. */
+export function withinFocus(state: Application, { kept, stack }: Focus): Application {
+  const hasGrants = !stack || stack.cards[0]!.form === 'entrance';
+  return {
+    namespaces: narrowedApplication(state, kept).namespaces.map(({ gatewayApi, ...ns }) =>
+      hasGrants && gatewayApi ? { ...ns, gatewayApi } : ns,
+    ),
+    calls: state.calls.filter(({ from, service }) => kept.has(from) || kept.has(service)),
+  };
+}
+
+/** Returns where the details end if cards stand for what lies behind the subject. */
+export function endsOf({ stack }: Focus, { links }: Graph): Brevity['endsAt'] {
+  const { form, key } = stack?.cards[0] ?? {};
+  if (form === 'entrance') return 'entrances';
+  return form === 'service' && links.some(({ from }) => from === key) ? 'services' : undefined;
+}

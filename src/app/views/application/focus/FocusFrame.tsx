@@ -1,0 +1,99 @@
+import { ArrowLeft } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import { Button } from '../../../base/kit/Button.tsx';
+import { pxProperties } from '../../../base/kit/pxProperties.ts';
+import { useEscape } from '../../../base/kit/useEscape.ts';
+import { useView, select } from '../../../base/stores/viewStore.ts';
+import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
+import type { Panel } from '../diagram/states.ts';
+import type { Shown } from '../diagram/useShown.ts';
+import type { Focus } from './Focus.ts';
+import { linksAround } from './neighborsOf.ts';
+import { leaveFocus } from './openFocus.ts';
+import './focus.css';
+
+/** The height of the row with the way back, and that of the line about the rest if the way back is elsewhere, px. */
+const ROW_H = { back: 36, rest: 22 };
+/** So many of the workloads that are not shown are named. */
+const NAMES_MAX = 4;
+
+/** Returns what a focus leaves of its panel for the drawing. */
+export function withoutRow(panel: Panel): Panel {
+  const taken = ROW_H[panel.hasBar ? 'rest' : 'back'] * panel.scales.usual;
+  return {
+    ...panel,
+    height: panel.height - taken,
+    room: { ...panel.room, height: panel.room.height - taken },
+  };
+}
+
+interface Props {
+  readonly shown: Shown;
+  readonly focus: Focus;
+  /** The place beside the address bar for the way back. */
+  readonly slot: HTMLElement | null;
+  readonly children: ReactNode;
+}
+
+function Rest({ shown, focus }: Pick<Props, 'shown' | 'focus'>) {
+  const { t } = useTranslation('diagram');
+  const { graph, state } = shown;
+  const { callers, called } = linksAround(shown, focus);
+  const isDrawn = (key = ''): boolean =>
+    focus.kept.has(key) || callers.shown.has(key) || called.shown.has(key);
+  const rest = graph.cards.filter(
+    ({ key, form }) => (form === 'workload' || form === 'namespace') && !isDrawn(key),
+  );
+  const names = rest.slice(0, NAMES_MAX).map(({ name }) => name);
+  if (rest.length > NAMES_MAX) names.push(`+${rest.length - NAMES_MAX}`);
+  const count = state.findings.filter(
+    ({ at, component }) => !component && !isDrawn(at) && !isDrawn(graph.homeOf(at)?.card.key),
+  ).length;
+  const note = names.length > 0 ? t('notShown', { names: names.join(', ') }) : '';
+  return (
+    <p className="focus-rest" data-id="focus/rest">
+      <span className="cut" title={note}>
+        {note}
+      </span>
+      {count > 0 && <b>{t('otherProblems', { count })}</b>}
+    </p>
+  );
+}
+
+/** Surrounds a focus with the way back, and with a line about what it leaves out. */
+export function FocusFrame({ shown, focus, slot, children }: Props) {
+  const { t } = useTranslation('diagram');
+  const presenting = useView((s) => s.presenting);
+  const isInspected = useView((s) => s.selected !== '') && !presenting;
+  useEscape(isInspected ? () => select('') : leaveFocus, presenting ? 'presentation' : 'view');
+  const count = shown.all.namespaces.reduce(
+    (sum, ns) => sum + (!ns.system || shown.open.has(ns.name) ? ns.totals.workloads : 0),
+    0,
+  );
+  const back = (
+    <div className="focus-back" data-no-picture>
+      <Button icon={ArrowLeft} data-id="focus/back" aria-keyshortcuts="Escape" onClick={leaveFocus}>
+        {t('all', { count })}
+        <kbd aria-hidden>Esc</kbd>
+      </Button>
+      <span className="cut" translate="no">
+        {namespaceInKey(focus.key)} / <b>{nameInKey(focus.key)}</b>
+      </span>
+    </div>
+  );
+  return (
+    <div
+      className="focus"
+      style={pxProperties({ row: ROW_H[slot ? 'rest' : 'back'] })}
+      data-has-slot={slot ? '' : undefined}
+    >
+      <div className="focus-row">
+        {slot ? createPortal(back, slot) : back}
+        <Rest {...{ shown, focus }} />
+      </div>
+      <div className="focus-drawing">{children}</div>
+    </div>
+  );
+}

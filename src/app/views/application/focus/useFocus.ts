@@ -1,0 +1,153 @@
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import type { Effects } from '../../../../protocol/effects.ts';
+import { keyIn, meantFor } from '../../../base/kit/keys.ts';
+import { useShownChoice } from '../../../base/screen/shownChoices.ts';
+import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useMatches } from '../../../base/stores/matchStore.ts';
+import { useCan } from '../../../base/stores/permissions.ts';
+import { problemKey } from '../../../base/stores/problemStore.ts';
+import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
+import { allowFocus } from '../diagram/diagramStore.ts';
+import type { States } from '../diagram/states.ts';
+import type { Shown } from '../diagram/useShown.ts';
+import { useCurrentProblem } from '../problems/currentProblem.ts';
+import { useRequest } from '../request/requestStore.ts';
+import { type Focus, focusOf, homeFor } from './Focus.ts';
+import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
+
+/** Calls back when a value has changed, and for the first one if `isDue`. */
+function useOnChange(value: unknown, act: () => void, isDue = false): void {
+  const last = useRef(isDue ? undefined : value);
+  const onChange = useEffectEvent(act);
+  useEffect(() => {
+    if (last.current !== value) onChange();
+    last.current = value;
+  }, [value]);
+}
+
+/** Returns the keys of what the user's own requests have changed, or were refused. A deleted workload has nothing to show. */
+function changedBy({ created, written, deleted, rulings, isPending }: Effects): string[] {
+  const touched = [
+    ...created,
+    ...written,
+    ...deleted.filter(({ key, workload }) => key !== workload),
+  ];
+  const refused = rulings.flatMap(({ outcome, subject, code }) =>
+    outcome === 'refused' && code ? subject : [],
+  );
+  return isPending
+    ? []
+    : [...touched.filter(({ isDirect }) => isDirect), ...refused].map(({ workload }) => workload);
+}
+
+/** Opens and moves the focus with what the user selects, goes to, changes and edits. */
+function useFollowing(
+  { now, drafting }: States,
+  shown: Shown,
+  focus: Focus | undefined,
+  find: (key: string) => Focus | undefined,
+) {
+  /** Returns the different subjects of some objects. A folded Namespace must open before its card is known. */
+  const subjectsOf = (keys: readonly string[]): string[] => {
+    const all = keys.flatMap((key) =>
+      homeFor(shown, key)?.card.totals ? key : (find(key)?.stack?.id ?? find(key)?.key ?? []),
+    );
+    return [...new Set(all)];
+  };
+  const follow = (key: string): void => {
+    if (!focus?.kept.has(key)) openFocus(subjectsOf([key])[0] ?? '');
+  };
+  const selected = keyOfSelection(useView((s) => s.selected));
+  useOnChange(`${subjectsOf([selected])[0]} ${selected}`, () => follow(selected), !focus);
+
+  const visit = useCurrentProblem();
+  const visited = visit.isUnasked
+    ? undefined
+    : now.findings.find((one) => problemKey(one) === visit.key);
+  useOnChange(visit, () => follow(visited?.at ?? ''), true);
+
+  const caret = useMatches((s) => s.object);
+  useOnChange(caret, () => focus && follow(caret));
+
+  const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
+  const edited = draft ? subjectsOf([...draft.changes.objects.keys()].slice(0, TOUCHED_MAX)) : [];
+  useOnChange(edited.join(), () => edited.length === 1 && follow(edited[0]!));
+
+  // While causes are hidden, the last action may be the one that has set the fault.
+  const showsCauses = useCan('seeCauses');
+  const effects = useApplication((s) => (showsCauses ? s.action?.effects : undefined));
+  const [before] = useState(effects?.at);
+  const touched = effects && effects.at !== before ? changedBy(effects) : [];
+  const changed = subjectsOf(touched.slice(0, TOUCHED_MAX));
+  useOnChange(`${effects?.at} ${Math.min(2, changed.length)}`, () => {
+    if (changed.length > 1) closeFocus();
+    else if (touched[0])
+      follow(changed.length === touched.length ? touched[0] : (changed[0] ?? ''));
+  });
+}
+
+/** So many objects tell whether a change is about one workload. */
+const TOUCHED_MAX = 40;
+
+/** Leaves the focus for a request that passes more than its subject and their neighbors. */
+function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): void {
+  const journey = useRequest((s) => s.journey);
+  useOnChange(journey?.root, () => {
+    if (!focus || !journey || state.reached) return;
+    const own = focus.stack?.id;
+    const near = graph.links.flatMap(({ from, to }) => {
+      const ends = [graph.homeOf(from)?.stack.id, to];
+      return ends.includes(own) ? ends : [];
+    });
+    const passed = journey.stops.flatMap(({ at }) => graph.homeOf(at)?.stack.id ?? []);
+    if (!passed.includes(own ?? '') || passed.some((id) => id !== own && !near.includes(id)))
+      closeFocus();
+  });
+}
+
+/** In Present, a key opens the focus on what the caption is about, and closes it. */
+function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined): void {
+  const presenting = useView((s) => s.presenting);
+  const toggle = useEffectEvent((event: KeyboardEvent) => {
+    if (keyIn('application', event) !== 'focus' || meantFor(event)) return;
+    if (focus) return leaveFocus();
+    const { journey, stop } = useRequest.getState();
+    const reached = state.reached
+      ? undefined
+      : journey?.stops.slice(0, stop + 1).findLast(({ at }) => at)?.at;
+    const problem = now.findings.find(
+      (one) => problemKey(one) === useCurrentProblem.getState().key,
+    );
+    const card = document.activeElement?.closest<HTMLElement>('.ov-card')?.dataset['id'];
+    openFocus(reached ?? problem?.at ?? card ?? now.findings[0]?.at ?? now.subject[0] ?? '');
+  });
+  useEffect(() => {
+    if (!presenting) return undefined;
+    const listener = (event: KeyboardEvent): void => toggle(event);
+    window.addEventListener('keydown', listener);
+    return () => window.removeEventListener('keydown', listener);
+  }, [presenting]);
+}
+
+/** Returns the open focus. It keeps its identity while its objects stay. */
+export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus | undefined {
+  const key = useApplication((s) => s.focus);
+  const { framed } = (states.drafting?.draft ?? states.now).ruleRoom;
+  const hidesUses = shown.state.reached !== undefined;
+  const find = (of: string): Focus | undefined =>
+    canFocus && of !== '' ? focusOf(shown, of, { hidesUses, framed }) : undefined;
+  const found = find(key);
+  const text = found && JSON.stringify([found.key, found.stack?.id, ...found.kept]);
+  // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text has all that matters of it
+  const focus = useMemo(() => found, [text]);
+  useEffect(() => {
+    allowFocus(canFocus);
+    return () => allowFocus(false);
+  }, [canFocus]);
+  useShownChoice('card', focus?.key ?? '');
+  useFollowing(states, shown, focus, find);
+  useRoomForRequests(shown, focus);
+  useFocusKey(states, shown, focus);
+  return focus;
+}

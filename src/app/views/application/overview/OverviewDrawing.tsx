@@ -1,0 +1,182 @@
+import type { CSSProperties } from 'react';
+import { rectStyle } from '../../../base/kit/geometry.ts';
+import type { Setting } from '../diagram/layout/Drawing.ts';
+import { namespaceKey } from '../diagram/layout/keys.ts';
+import { CallLines, type DrawnLine } from './CallLines.tsx';
+import { type CardAttention, CardView } from './CardView.tsx';
+import type { Face, Faces } from './faces.ts';
+import type { Graph } from './Graph.ts';
+import { hubsOf, smallWidth } from './labels.ts';
+import type { Plan } from './layout/Plan.ts';
+import { callersNote, hasLine } from './layout/Shape.ts';
+import { lineOf } from './lines.ts';
+import { scaledPoints, scaledRect } from './overviewPlaces.ts';
+
+/** The browser's wire begins this far above the drawing, so that it reaches a centered one, px. */
+const LEAD_IN = 600;
+
+/** One state of a graph with its plan. */
+export interface Overview {
+  readonly graph: Graph;
+  readonly plan: Plan;
+  readonly faces: Faces;
+  readonly t: Setting['t'];
+}
+
+interface Props {
+  readonly overview: Overview;
+  readonly attention: CardAttention;
+}
+
+/** Returns the faces that a state has, region by region and column by column. */
+export function facesInOrder({ graph, plan, faces, t }: Overview, hasLines = true) {
+  const hubs = hubsOf(graph.links);
+  const callers = (id: string) =>
+    hasLines && hubs.has(id) ? faces.links.filter(({ to }) => to === id).length : 0;
+  const names = plan.regions.length > 0 ? plan.regions.map(({ name }) => name) : [undefined];
+  const stacks = [...plan.stacks.keys()].map((id) => graph.homeOf(id)!.stack);
+  return names.map((name) => ({
+    name,
+    own: stacks
+      .filter(({ region }) => name === undefined || region === name)
+      .flatMap(({ cards }) =>
+        cards.flatMap(({ key }): Face | [] => faces.of(key, callersNote(callers(key), t)) ?? []),
+      ),
+  }));
+}
+
+/** The name of a region. A press folds its Namespace. */
+function RegionName({
+  name,
+  hasKind,
+  attention,
+  ...place
+}: {
+  name: string;
+  hasKind: boolean;
+  attention: CardAttention;
+  style?: CSSProperties;
+}) {
+  const key = namespaceKey(name);
+  return (
+    <div className="ov-region-name"
+      role="treeitem"
+      tabIndex={key === attention.current ? 0 : -1}
+      aria-label={`Namespace ${name}`}
+      aria-level={1}
+      aria-selected={false}
+      aria-expanded
+      data-thing={key}
+      data-id={key}
+      translate="no"
+      {...place}
+    >
+      {hasKind && 'Namespace '}
+      <b>{name}</b></div>
+  );
+}
+
+function linesOf(
+  { graph, plan, faces }: Overview,
+  { chosen = [] }: CardAttention,
+  drawn: readonly Face[],
+  size: number,
+) {
+  const hubs = hubsOf(graph.links);
+  const near = new Set(chosen.flatMap((key) => (key && graph.homeOf(key)?.stack.id) || []));
+  const drafted = new Set(
+    drawn.flatMap(({ card, change }) => (change === 'drafted' ? card.key : [])),
+  );
+  return faces.links
+    .filter((link) => hasLine(link, hubs) || near.has(link.to))
+    .map((link): DrawnLine => {
+      const { pieces, isTurned } = lineOf(plan, graph, link);
+      return {
+        ...link,
+        isTurned,
+        pieces: pieces.map((piece) => scaledPoints(piece, size)),
+        isNear: near.has(link.to) || chosen.includes(link.from),
+        isDrafted: drafted.has(link.from) || drafted.has(link.to),
+      };
+    });
+}
+
+/** The cards and calls of an overview, with names of `size` px. Its host gives it a tree. `isBelowBrowser`: the wire leads up to an address bar. */
+export function OverviewDrawing({
+  overview,
+  attention,
+  size,
+  isBelowBrowser,
+}: Props & { readonly size: number; readonly isBelowBrowser?: boolean }) {
+  const { plan, graph } = overview;
+  const groups = facesInOrder(overview);
+  const lines = linesOf(
+    overview,
+    attention,
+    groups.flatMap(({ own }) => own),
+    size,
+  );
+  const [origin] = plan.origin ? scaledPoints([plan.origin], size) : [];
+  return (
+    <>
+      {plan.regions.map(({ name, box }) => (
+        <div
+          key={name}
+          className="ov-region"
+          style={{ ...rectStyle(scaledRect(box, size)), fontSize: size }}
+        />
+      ))}
+      {origin && isBelowBrowser && (
+        <svg className="dg-ink ov-lines" style={{ fontSize: size }} aria-hidden="true">
+          <g data-look="solid">
+            <path className="ov-line" d={`M${origin.join()}v${-LEAD_IN}`} />
+          </g>
+        </svg>
+      )}
+      <CallLines
+        {...{ lines, size }}
+        globe={origin && !isBelowBrowser ? [origin[0], size / 2] : undefined}
+      />
+      {groups.flatMap(({ name, own }, i) => {
+        const label = plan.regions[i]?.label;
+        return [
+          name && label && (
+            <RegionName
+              key={name}
+              {...{ name, attention }}
+              hasKind={smallWidth(`Namespace ${name}`) <= label.w}
+              style={
+                { ...rectStyle(scaledRect(label, size)), '--name': `${size}px` } as CSSProperties
+              }
+            />
+          ),
+          ...own.map((face) => {
+            const { key } = face.card;
+            const box = scaledRect(plan.cards.get(key)!, size);
+            const discY = (plan.stacks.get(graph.homeOf(key)!.stack.id)!.h * size) / 2;
+            return (
+              <CardView
+                key={key}
+                {...{ face, attention }}
+                place={{ box, size, discY }}
+                level={name ? 2 : 1}
+              />
+            );
+          }),
+        ];
+      })}
+    </>
+  );
+}
+
+/** The same cards as a list, for a phone. Calls are text, and a request has numbered stops. */
+export function OverviewList({ overview, attention }: Props) {
+  return facesInOrder(overview, false).map(({ name, own }) => (
+    <div key={name ?? ''} className="ov-rows" data-region={name === undefined ? undefined : ''}>
+      {name && <RegionName {...{ name, attention }} hasKind />}
+      {own.map((face) => (
+        <CardView key={face.card.key} {...{ face, attention }} level={name ? 2 : 1} />
+      ))}
+    </div>
+  ));
+}
