@@ -27,6 +27,7 @@ type Bench = (id: string) => void | Promise<void>;
 /** Loads late, so that the terminal is not on the heap of the other measurements. */
 const gatewayRoutes: Bench = async (id) => (await import('./gatewayRoutes.ts')).gatewayRoutes(id);
 const overTime: Bench = async (id) => (await import('./overTime.ts')).overTimeCost(id);
+const overview: Bench = async (id) => (await import('./overview.ts')).overviewCost(id);
 
 const BENCHES: readonly (readonly [string, Bench])[] = [
   ...BRING_UPS.map((id) => [id, bringUp] as const),
@@ -47,6 +48,7 @@ const BENCHES: readonly (readonly [string, Bench])[] = [
   ...STEADY.slice(3).map((id) => [id, steady] as const),
   ['gateway-routes', gatewayRoutes],
   ['over-time', overTime],
+  ['overview', overview],
 ];
 
 /** Loads late, so that its libraries are not on the heap of the other measurements. */

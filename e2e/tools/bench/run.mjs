@@ -31,6 +31,7 @@ const SHORT = [
   'stream',
   'race',
   'policy-page',
+  'application-page',
   'time-frame',
   'time-return',
   'thumbnail',

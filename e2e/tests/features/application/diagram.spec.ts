@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chainedWorkloads } from '../../../../src/testing/chainedWorkloads.ts';
+import { axeFor } from '../../fixtures/axeFor.ts';
 
 const SHOP = readFileSync(
   new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
@@ -65,15 +67,66 @@ test('the diagram is walked by keys, scales a workload, and cuts no text', async
   await page.keyboard.press('Escape');
   await expect(page.locator('[data-id="diagram"]')).not.toHaveAttribute('data-stacked');
   await expect(item(page, /^Deployment web/)).toBeFocused();
+});
 
-  await page.setViewportSize({ width: 1160, height: 600 });
-  await expect(page.locator('[data-frame="bookshop"]')).toHaveAttribute('data-form', 'small');
-  await item(page, /^Deployment web/).press('Enter');
-  await expect(item(page, /^Pod web/)).toHaveCount(3);
-  await expect.poll(() => cutLines(page)).toEqual([]);
-  await page.keyboard.press('Escape');
-  await expect(item(page, /^Pod web/)).toHaveCount(0);
-  await expect(item(page, /^Deployment web/)).toBeFocused();
+/** Returns the size of each name on screen, and whether it lies wholly in the diagram. */
+const namesOnScreen = (page: Page) =>
+  page.locator('.ov-name, .dg-title, .dg-name').evaluateAll((names) =>
+    names.flatMap((name) => {
+      const [own, room] = [
+        name.getBoundingClientRect(),
+        name.closest('.dg')!.getBoundingClientRect(),
+      ];
+      const size =
+        (parseFloat(getComputedStyle(name).fontSize) * own.height) /
+        (name as HTMLElement).offsetHeight;
+      const isWhole =
+        own.left >= room.left &&
+        own.right <= room.right &&
+        own.top >= room.top &&
+        own.bottom <= room.bottom;
+      return own.height > 0
+        ? { size, isWhole: isWhole && name.scrollWidth <= Math.ceil(own.width) }
+        : [];
+    }),
+  );
+
+test('a large application is whole and legible, and a panel moves only the camera', async ({
+  page,
+}) => {
+  const expectNames = async (count: number, least: number): Promise<void> => {
+    const legible = async () =>
+      (await namesOnScreen(page)).filter(({ size, isWhole }) => isWhole && size >= least);
+    await expect.poll(legible).toHaveLength(count);
+  };
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?lang=en&view=application&details=0&paused=1&focus=Deployment/default/a3');
+  await page.waitForFunction(() => window.kubarium);
+  await page.evaluate(
+    async (text) => {
+      await window.kubarium.ready;
+      await window.kubarium.apply(text);
+      await window.kubarium.advance('20s');
+    },
+    chainedWorkloads(12)
+      .map(({ body }) => JSON.stringify(body))
+      .join('\n---\n'),
+  );
+  await item(page, /^Service a3/).click();
+  const card = item(page, /^Deployment a3/);
+  const place = await card.getAttribute('style');
+  await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('a3');
+  await expect(item(page, /^Service a3/)).toBeInViewport({ ratio: 0.99 });
+  await expect(card).toHaveAttribute('style', place!);
+  await page.getByRole('button', { name: 'All 12 workloads' }).click();
+  await expectNames(12, 12);
+  const axe = await axeFor(page, '.application-body');
+  expect((await axe.analyze()).violations).toEqual([]);
+  await page.locator('[data-id="button/present"]').click();
+  await expect(page.locator('.present .ov-card')).toHaveCount(12);
+  await expectNames(12, 16);
+  await item(page, /^a5, Deployment/).click();
+  await expectNames(2, 16);
 });
 
 test('three pasted tiers are drawn in full at 1366 × 768, and are dragged and fitted like the map @release', async ({

@@ -175,10 +175,12 @@ export function isForField(e: TargetedPress): boolean {
   return edits(isMacKey ? `Ctrl+${e.key}` : written(e), e.target);
 }
 
-/** Returns whether a press belongs to its target: a field, a menu, a dialog, or a button that the keyboard has reached. */
+/** Returns whether a press belongs to its target: a field, a menu, a dialog, or a button or a diagram that the keyboard has reached. */
 export function meantFor(e: TargetedPress): boolean {
   const on = e.target as Element | null;
   if (isForField(e) || on?.closest?.(POPUPS)) return true;
+  if (/^(Arrow|Enter)/.test(e.key) && !isFocusByPointer() && on?.closest?.('.dg [role=tree]'))
+    return true;
   const presses = (e.key === ' ' || e.key === 'Enter') && !isFocusByPointer();
   return presses && on?.closest?.('button, summary') != null;
 }

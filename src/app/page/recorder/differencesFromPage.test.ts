@@ -45,6 +45,7 @@ const AUDIT: Readonly<Record<Audited, readonly Case[]>> = {
   show: SUBVIEW_NAMES.map((show) => ({ ...APPLICATION, show, subject: POD })),
   subject: [{ ...APPLICATION, show: 'service', subject: 'Service/shop/web:admin:81' }],
   unfold: [{ ...APPLICATION, unfold: 'shop' }],
+  focus: [{ ...APPLICATION, focus: 'Deployment/shop/web' }],
   rollout: [{ ...APPLICATION, rollout: 'Deployment/shop/web' }],
   cell: [{ ...APPLICATION, show: 'matrix', cell: { from: 'outside', to: POD } }],
   access: [

@@ -123,7 +123,12 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const content = (
     <div
       className="dg-content"
-      style={{ width: places.width, height: bottom, left: -around.left }}
+      style={{
+        width: places.width,
+        height: bottom,
+        left: -around.left,
+        top: scrolls ? 0 : -around.top,
+      }}
       data-frameless={!hasFrames || undefined}
     >
       <div {...tree}>
@@ -152,9 +157,9 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   return (
     <FittedView
       {...{ panel, rule, canGrow }}
-      left={around.left}
+      origin={[around.left, around.top]}
       width={places.width - around.left}
-      height={focus && !hasCallouts ? bottom : Math.max(bottom, room.height)}
+      height={(focus && !hasCallouts ? bottom : Math.max(bottom, room.height)) - around.top}
       least={panel.scales.least}
       most={focus ? scale : panel.scales.most}
       subject={inView}

@@ -26,6 +26,7 @@ import { useTaskNamespace } from './useTaskNamespace.ts';
 import { useWindowRoom } from './useWindowRoom.ts';
 import { ZOOM_MAX } from '../../../base/graph/focus.ts';
 import { namespaceKey } from './layout/keys.ts';
+import { useGlide } from '../focus/useGlide.ts';
 
 const ROOM_PROPERTIES = pxProperties(ROOMS);
 
@@ -119,6 +120,7 @@ export function Diagram({ stacked, alone, hasBar, scrolls, drafting, slot }: Pro
   const room = useWindowRoom({ width, height, stacked }, `${useDiagram((s) => s.refits)}`);
   const scales = useScales(alone);
   const facts = useShownFacts();
+  useGlide(element);
   const panel = useMemo(
     () => ({ width, height, stacked, room, scales, alone, hasBar }),
     [width, height, stacked, room, scales, alone, hasBar],

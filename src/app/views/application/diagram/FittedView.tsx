@@ -1,6 +1,6 @@
 import { ViewportPortal } from '@xyflow/react';
 import { type FocusEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef } from 'react';
-import { clamp, rectStyle, type Size } from '../../../base/kit/geometry.ts';
+import { clamp, type Point, rectStyle, type Size } from '../../../base/kit/geometry.ts';
 import { CameraTools } from '../../../panels/canvas/CameraTools.tsx';
 import { CameraView } from '../../../panels/canvas/CameraView.tsx';
 import { type Camera, useCamera } from '../../../panels/canvas/useCamera.ts';
@@ -9,8 +9,8 @@ import { refit } from './diagramStore.ts';
 import { type Subject, withParents, withRule } from './subjectIn.ts';
 
 interface Props extends Size {
-  /** The x at which the drawing begins. */
-  readonly left?: number;
+  /** The point of the drawing at which its visible part begins. */
+  readonly origin?: Point;
   readonly panel: Size;
   /** The limits of the zoom. What does not fit at the least is reached by dragging. */
   readonly least: number;
@@ -51,7 +51,7 @@ function SubjectInView({ subject: { id, box }, camera }: { subject: Subject; cam
 
 /** Shows a drawing of a size through the camera of the map. */
 export function FittedView({ width, height, panel, least, most, children, ...layout }: Props) {
-  const { rule, canGrow, left = 0 } = layout;
+  const { rule, canGrow, origin: [left, top] = [0, 0] } = layout;
   const whole = Math.min(panel.width / width, panel.height / height);
   const zoom = clamp(whole, least, most);
   const room = panel.height / zoom;
@@ -101,7 +101,7 @@ export function FittedView({ width, height, panel, least, most, children, ...lay
                 <SubjectInView
                   subject={{
                     id: `${subject.id} ${panel.width} ${panel.height}`,
-                    box: { ...subject.box, x: subject.box.x - left },
+                    box: { ...subject.box, x: subject.box.x - left, y: subject.box.y - top },
                   }}
                   camera={camera}
                 />

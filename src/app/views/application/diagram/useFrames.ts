@@ -20,6 +20,7 @@ import { useTaskNamespace } from './useTaskNamespace.ts';
 import { sharedSheets, withRoomFor } from './sharedSheets.ts';
 import type { NowState, Panel, States } from './states.ts';
 import type { Shown } from './useShown.ts';
+import { TOP_FREE } from '../focus/surround.ts';
 
 /** The most that the subject of a focus takes of a wide room. */
 const SUBJECT_MAX = 640;
@@ -161,16 +162,18 @@ export function useFrames(
   const fitting = fittingScale(states, ground);
   const scale = Math.min(fitting, kept.scale);
   const each = roomOfFrames(panel.room, scale, all.length);
+  const isPart = part !== undefined && each.height < Infinity;
   const isBetween = part !== undefined && part.beside > 0;
   const width = isBetween ? clamp(each.width - part.beside, SINGLE_BELOW, SUBJECT_MAX) : each.width;
-  const { height } = each;
+  const height = each.height + (part && now.ruleRoom.framed.length === 0 ? TOP_FREE : 0);
   const stacked = panel.room.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
   const setting = useMemo(() => {
     const brevity = endsAt && { small: new Set<string>(), endsAt };
-    const whole = { ...own, width, height, stacked, brevity, ...(chip && { chip }) };
+    const savesHeight = own.savesHeight || isPart;
+    const whole = { ...own, width, height, stacked, brevity, savesHeight, ...(chip && { chip }) };
     return draft ? withRoomFor(whole, draft) : whole;
-  }, [own, width, height, stacked, endsAt, draft, chip]);
+  }, [own, width, height, stacked, endsAt, isPart, draft, chip]);
   const sheets = useMemo(() => new Sheets(setting), [setting]);
   const roomHeight = Math.floor(panel.room.height / scale);
   const layout = useMemo(() => {

@@ -53,11 +53,11 @@ function draw(
       .find((w) => w.key === key)
       ?.pods.map((pod) => pod.key) ?? [];
   const sheetOf = (is: 'shown' | 'hidden' | 'applying', state: Application) =>
-    sharedSheets(before, { ...setting, slots }, { draft, is })(
-      namespacesAmong(state, [], [ns.name])[0]!,
-      true,
-      { width: usual.width, height: usual.height },
-    );
+    sharedSheets(
+      before,
+      { ...setting, slots },
+      { draft, is },
+    )(namespacesAmong(state, [], [ns.name])[0]!);
   return {
     draft: sheetOf('shown', draft.facts),
     now: sheetOf('hidden', before),

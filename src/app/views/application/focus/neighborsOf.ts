@@ -122,9 +122,9 @@ export function neighborsOf(drawn: Drawn, focus: Focus | undefined, width: numbe
       labelsW: Math.max(0, ...labels),
     };
   };
-  // The note above a Service also names its callers' variable, so their labels go first.
+  // The note above a Service names the variable of its first caller, so those labels go first.
   for (const [left, right] of [
-    [true, true],
+    [links.callers.shown.size > 1, true],
     [false, true],
     [false, false],
   ] as const) {

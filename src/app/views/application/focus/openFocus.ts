@@ -1,10 +1,14 @@
 import { setFocus, useApplication } from '../../../base/stores/applicationStore.ts';
-import { select } from '../../../base/stores/viewStore.ts';
+import { select, useView } from '../../../base/stores/viewStore.ts';
 import { seek, useDiagram } from '../diagram/diagramStore.ts';
 import { leaveProblem } from '../problems/currentProblem.ts';
+import { isFocusByPointer } from '../../../base/kit/followFocus.ts';
 
-/** The element that has the keyboard's focus is about to be replaced. */
-const isInDrawing = (): boolean => document.activeElement?.closest('.dg, .focus-back') != null;
+/** Returns whether the keyboard's focus must follow into the next drawing. After a click in Present, the keys stay the clicker's. */
+function isInDrawing(): boolean {
+  const isClicked = useView.getState().presenting && isFocusByPointer();
+  return !isClicked && document.activeElement?.closest('.dg, .focus-back') != null;
+}
 
 /** Shows an object in detail, unless the whole application is drawn that way. */
 export function openFocus(key: string): void {

@@ -16,6 +16,8 @@ const GAP = { side: 20, below: 10 };
 /** The x at which the lines of callers reach the frames. */
 const EDGE_X = 10;
 const LABEL_H = 16;
+/** What a frame has above its content for its border and its name. */
+export const TOP_FREE = 30;
 
 export interface PlacedCard {
   readonly key: string;
@@ -28,6 +30,8 @@ export interface PlacedCard {
 export interface Surroundings {
   /** The x at which the drawing begins. It is negative if there are callers. */
   readonly left: number;
+  /** The y at which it begins. Frames without their borders have free room above. */
+  readonly top: number;
   readonly cards: readonly PlacedCard[];
   readonly lines: readonly DrawnLine[];
   readonly labels: readonly {
@@ -89,7 +93,10 @@ class Surrounder {
       ({ link }, i) => this.#inside(side, ends[i]!, link!.call.to).at(-1)?.[1] ?? 0,
     );
     const height = shown.reduce((sum, { face }) => sum + face.h * NAME_PX + GAP.side, -GAP.side);
-    let y = Math.max(GAP.below, (Math.min(...levels) + Math.max(...levels) - height) / 2);
+    let y = Math.max(
+      TOP_FREE + GAP.below,
+      (Math.min(...levels) + Math.max(...levels) - height) / 2,
+    );
     for (const [i, { face, link, label, isMutual }] of shown.entries()) {
       const card = { key: face.card.key, face, side, box: rectAt(x, y, cardsW, face.h * NAME_PX) };
       const pieces = this.piecesOf(card, ends[i]!, link!.call.to);
@@ -153,10 +160,19 @@ export function surround(
     width: Math.max(right, choices.width + left, ...boxes.map(({ x, w }) => x + w + GAP.below)),
     height: Math.max(inner.height, ...boxes.map(({ y, h }) => y + h + GAP.below)),
   };
+  const content = frames.flatMap(({ sheet }) =>
+    sheet.things.flatMap(({ box, level }) => (level === 1 ? [] : box)),
+  );
+  const isEntered = frames.some(({ sheet }) => sheet.door);
+  const isCropped = !hasFrames && !isEntered && frames[0]?.top === 0;
+  const top = isCropped
+    ? Math.max(0, Math.min(TOP_FREE, ...[...content, ...boxes].map(({ y }) => y - GAP.below)))
+    : 0;
   const isInside = (key: string): boolean =>
-    key === BROWSER ||
-    (inner.box(key) !== undefined &&
-      (!focus || focus.kept.has(objectOfRow(withoutGate(key))) || !inner.omits(key)));
+    key === BROWSER
+      ? isEntered || !focus
+      : inner.box(key) !== undefined &&
+        (!focus || focus.kept.has(objectOfRow(withoutGate(key))) || !inner.omits(key));
   const cardOf = (key: string): PlacedCard | undefined => {
     const stack = isInside(key) ? undefined : graph.homeOf(key)?.stack;
     return stack && cards.find((card) => graph.homeOf(card.key)!.stack === stack);
@@ -184,5 +200,5 @@ export function surround(
       return (card.side === 'callers') === (card === caller) ? points : points.toReversed();
     },
   };
-  return { left, cards, lines, labels, places, own };
+  return { left, top, cards, lines, labels, places, own };
 }

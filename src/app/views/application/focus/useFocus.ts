@@ -16,6 +16,9 @@ import { useRequest } from '../request/requestStore.ts';
 import { type Focus, focusOf, homeFor } from './Focus.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
+/** So many objects tell whether a change is about one workload. */
+const TOUCHED_MAX = 40;
+
 /** Calls back when a value has changed, and for the first one if `isDue`. */
 function useOnChange(value: unknown, act: () => void, isDue = false): void {
   const last = useRef(isDue ? undefined : value);
@@ -81,14 +84,11 @@ function useFollowing(
   const touched = effects && effects.at !== before ? changedBy(effects) : [];
   const changed = subjectsOf(touched.slice(0, TOUCHED_MAX));
   useOnChange(`${effects?.at} ${Math.min(2, changed.length)}`, () => {
-    if (changed.length > 1) closeFocus();
-    else if (touched[0])
-      follow(changed.length === touched.length ? touched[0] : (changed[0] ?? ''));
+    // A first Apply marks no changes. It may be that of a link, which names its focus.
+    if (changed.length > 1 && now.changes.objects.size > 0) closeFocus();
+    if (changed.length === 1 && !touched.every((key) => focus?.kept.has(key))) follow(changed[0]!);
   });
 }
-
-/** So many objects tell whether a change is about one workload. */
-const TOUCHED_MAX = 40;
 
 /** Leaves the focus for a request that passes more than its subject and their neighbors. */
 function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): void {

@@ -26,9 +26,10 @@ import { folded } from './folded.ts';
 import type { Graph } from './Graph.ts';
 import { NAME_MAX, nameSizeIn, STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
-import { facesInOrder, type Overview, OverviewDrawing, OverviewList } from './OverviewDrawing.tsx';
+import { OverviewDrawing, OverviewList } from './OverviewDrawing.tsx';
 import { overviewPlaces } from './overviewPlaces.ts';
 import type { Planner } from './Planner.ts';
+import { facesInOrder, type Overview } from './Overview.ts';
 
 /** The least size of a name outside of Present, px. */
 const NAME_LEAST = 12;

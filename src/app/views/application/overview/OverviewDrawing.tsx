@@ -1,48 +1,21 @@
 import type { CSSProperties } from 'react';
 import { rectStyle } from '../../../base/kit/geometry.ts';
-import type { Setting } from '../diagram/layout/Drawing.ts';
 import { namespaceKey } from '../diagram/layout/keys.ts';
 import { CallLines, type DrawnLine } from './CallLines.tsx';
 import { type CardAttention, CardView } from './CardView.tsx';
-import type { Face, Faces } from './faces.ts';
-import type { Graph } from './Graph.ts';
+import type { Face } from './faces.ts';
 import { hubsOf, smallWidth } from './labels.ts';
-import type { Plan } from './layout/Plan.ts';
-import { callersNote, hasLine } from './layout/Shape.ts';
+import { hasLine } from './layout/Shape.ts';
 import { lineOf } from './lines.ts';
 import { scaledPoints, scaledRect } from './overviewPlaces.ts';
+import { facesInOrder, type Overview } from './Overview.ts';
 
 /** The browser's wire begins this far above the drawing, so that it reaches a centered one, px. */
 const LEAD_IN = 600;
 
-/** One state of a graph with its plan. */
-export interface Overview {
-  readonly graph: Graph;
-  readonly plan: Plan;
-  readonly faces: Faces;
-  readonly t: Setting['t'];
-}
-
 interface Props {
   readonly overview: Overview;
   readonly attention: CardAttention;
-}
-
-/** Returns the faces that a state has, region by region and column by column. */
-export function facesInOrder({ graph, plan, faces, t }: Overview, hasLines = true) {
-  const hubs = hubsOf(graph.links);
-  const callers = (id: string) =>
-    hasLines && hubs.has(id) ? faces.links.filter(({ to }) => to === id).length : 0;
-  const names = plan.regions.length > 0 ? plan.regions.map(({ name }) => name) : [undefined];
-  const stacks = [...plan.stacks.keys()].map((id) => graph.homeOf(id)!.stack);
-  return names.map((name) => ({
-    name,
-    own: stacks
-      .filter(({ region }) => name === undefined || region === name)
-      .flatMap(({ cards }) =>
-        cards.flatMap(({ key }): Face | [] => faces.of(key, callersNote(callers(key), t)) ?? []),
-      ),
-  }));
 }
 
 /** The name of a region. A press folds its Namespace. */
@@ -59,7 +32,8 @@ function RegionName({
 }) {
   const key = namespaceKey(name);
   return (
-    <div className="ov-region-name"
+    <div
+      className="ov-region-name"
       role="treeitem"
       tabIndex={key === attention.current ? 0 : -1}
       aria-label={`Namespace ${name}`}
@@ -72,7 +46,8 @@ function RegionName({
       {...place}
     >
       {hasKind && 'Namespace '}
-      <b>{name}</b></div>
+      <b>{name}</b>
+    </div>
   );
 }
 
@@ -88,7 +63,7 @@ function linesOf(
     drawn.flatMap(({ card, change }) => (change === 'drafted' ? card.key : [])),
   );
   return faces.links
-    .filter((link) => hasLine(link, hubs) || near.has(link.to))
+    .filter((link) => hasLine(link, hubs) || near.has(hubs.has(link.to) ? link.to : link.from))
     .map((link): DrawnLine => {
       const { pieces, isTurned } = lineOf(plan, graph, link);
       return {

@@ -13,6 +13,7 @@ import { callsOf } from './callsOf.ts';
 import type { Card, Graph, Home, Link } from './Graph.ts';
 import { type Label, labelOf, smallWidth, STATUS_W } from './labels.ts';
 import { reasonOf } from './reasonOf.ts';
+import { symptomsOf } from '../diagram/layout/symptoms.ts';
 
 /** The width of a Pod's mark with its gap, em. */
 export const MARK_W = 0.79;
@@ -80,7 +81,13 @@ export class Faces {
     this.#graph = graph;
     this.#state = state;
     this.links = graph.linksOf(callsOf(state.facts, state.reached));
-    for (const { workloads, services, entrances, gatewayApi: api } of state.facts.namespaces) {
+    for (const ns of state.facts.namespaces) {
+      const {
+        workloads,
+        services,
+        entrances,
+        gatewayApi: api,
+      } = state.reached ? symptomsOf(ns, state.reached) : ns;
       for (const workload of workloads) this.#workloads.set(workload.key, workload);
       for (const service of services) this.#services.set(service.key, service);
       for (const { key } of [

@@ -25,22 +25,25 @@ const DIAGRAM = shownAt(
 );
 
 /** Returns the subject of the diagram's focus, or else what Find has found. */
-function soughtKeys(): string[] | undefined {
-  const { canFocus, query } = useDiagram.getState();
-  const { facts, focus } = useApplication.getState();
-  const keys = canFocus && focus ? [focus] : facts && matchesOf(facts, query);
+function soughtKeys(focus: string): string[] | undefined {
+  const { query } = useDiagram.getState();
+  const { facts } = useApplication.getState();
+  const keys = focus ? [focus] : facts && matchesOf(facts, query);
   return keys?.length ? keys : undefined;
 }
 
 /** The application's diagram with its problems, and the route of the newest request. */
 export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, DiagramAction> = {
   marksChanges: true,
-  open: DIAGRAM.open,
+  open: (picture) => ({
+    ...DIAGRAM.open(picture),
+    focus: picture.focus?.length === 1 ? picture.focus[0]! : '',
+  }),
   current(screen) {
     const { journey, stop } = useRequest.getState();
     return {
       ...DIAGRAM.current(screen),
-      focus: soughtKeys(),
+      focus: soughtKeys(screen.focus),
       stop: journey?.stops[stop] && stop + 1,
     };
   },

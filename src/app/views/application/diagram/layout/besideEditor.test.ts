@@ -6,7 +6,7 @@ import { named, shop, workload } from '../../../../../testing/shopApplication.ts
 import type { ObjectChange } from './Changes.ts';
 import type { Setting, Thing } from './Drawing.ts';
 import { heightOf, stack } from './places.ts';
-import { largestScaled } from './scales.ts';
+import { LEGIBLE, roomOfFrames } from './scales.ts';
 
 /** The diagram's panel in a writing lesson at 1366 × 641. */
 const PANEL = { width: 578, height: 411 };
@@ -35,8 +35,10 @@ function shopWith(claim: AppShelfItem): Application {
 }
 
 function draw(facts: Application, chosen: Partial<Setting> = {}) {
-  const { frames, scale } = largestScaled(PANEL, { usual: 1, most: 1, isWhole: true }, (room) =>
-    stack(drawAll(facts, { ...room, stacked: true, savesHeight: true, ...chosen })),
+  const scale = LEGIBLE.page;
+  const room = roomOfFrames(PANEL, scale, 1);
+  const frames = stack(
+    drawAll(facts, { ...room, stacked: true, savesHeight: true, staysFull: true, ...chosen }),
   );
   const { sheet } = frames[0]!;
   const thing = (key: string): Thing => sheet.things.find(({ id }) => id === key)!;

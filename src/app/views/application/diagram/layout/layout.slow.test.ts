@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AppCall, Application } from '../../../../../protocol/application.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
-import { diagramFaults, drawAll, ROOMS } from '../../../../../testing/diagramFaults.ts';
+import { diagramFaults, drawAll, ROOMS, wordingIn } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
 import { BROWSER } from '../../Places.ts';
@@ -11,11 +11,12 @@ import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';
 import { placesOf, stack } from './places.ts';
 import { segmentsOf } from '../../../../base/kit/polyline.ts';
-import { largestScaled, LEGIBLE } from './scales.ts';
+import { LEGIBLE, roomOfFrames, scaleFor } from './scales.ts';
 import type { Sheet } from './Sheet.ts';
 import { Sheets } from './Sheets.ts';
 import { Slots } from './Slots.ts';
 import { span, wrap } from './text.ts';
+import { fitsWhole, withoutPods } from '../fitsWhole.ts';
 
 const call = (from: string, to: string, first = 1): AppCall => ({
   from: `Deployment/shop/${from}`,
@@ -278,8 +279,10 @@ describe('forms', () => {
 
 describe('in its panel', () => {
   const scaled = (facts: Application, width: number, height: number, usual = 1) => {
-    const draw = (room: Partial<Setting>) => stack(drawAll(facts, room));
-    const { frames, room } = largestScaled({ width, height }, { usual, most: 2 }, draw);
+    const { namespaces } = facts;
+    const scale = scaleFor(namespaces, { width, height }, { least: LEGIBLE.page, usual, most: 2 });
+    const room = roomOfFrames({ width, height }, scale, namespaces.length);
+    const frames = stack(drawAll(facts, { ...room, staysFull: true }));
     const sheets = frames.map((frame) => frame.sheet);
     expect(sheets.flatMap(diagramFaults)).toEqual([]);
     const drawn = placesOf(frames);
@@ -294,8 +297,8 @@ describe('in its panel', () => {
   };
 
   it.each([
-    [487, 690, LEGIBLE],
-    [656, 530, LEGIBLE],
+    [487, 690, LEGIBLE.page],
+    [656, 530, LEGIBLE.page],
     [742, 575, 1],
     [1280, 860, 1.3],
   ])(
@@ -327,17 +330,13 @@ describe('in its panel', () => {
     }
   });
 
-  it('larger type gives way before the cards become small', () => {
-    const five = shop([...THREE, workload('mail'), workload('cache')], CHAIN);
-    expect(draw(five, { width: 1175 / 1.6, height: 700 / 1.6 }).form).toBe('small');
-    expect(scaled(five, 1175, 700, 1.6).boxes('card')).toHaveLength(5);
-  });
-
-  it('small cards grow into the room that they leave', () => {
-    const more = ['mail', 'cache', 'queue', 'search'].map((name) => workload(name));
-    const { zoom, boxes } = scaled(shop([...THREE, ...more], CHAIN), 1175, 610);
-    expect(boxes('small')).toHaveLength(7);
-    expect(zoom).toBeGreaterThan(1.3);
+  it('five workloads fit whole only in a large one', () => {
+    const five = withoutPods(shop([...THREE, workload('mail'), workload('cache')], CHAIN));
+    const scales = { least: LEGIBLE.page, usual: 1, most: 1.4 };
+    const look = { ...wordingIn('en'), reached: undefined };
+    const fits = (width: number, height: number) =>
+      fitsWhole(five, { width, height, stacked: false }, scales, look);
+    expect([fits(1175, 800), fits(742, 440)]).toEqual([true, false]);
   });
 
   it('two Namespaces share the height', () => {
@@ -427,12 +426,12 @@ it('the arrow keys follow wires and walk columns', () => {
 it('lays a Namespace out again only when it or its slots have changed', () => {
   const [{ ns, setting }] = drawAll(shop([workload('web')], [])) as [Sheet];
   const sheets = new Sheets(setting);
-  const first = sheets.of(ns, true, setting.slots);
+  const first = sheets.of(ns, setting.slots);
   const other = { ...ns, name: 'other' };
-  expect(sheets.of(other, false, setting.slots).form).toBe('folded');
-  expect(sheets.of(other, true, setting.slots).form).toBe('full');
-  expect(sheets.of(ns, true, (w) => setting.slots(w))).toBe(first);
-  expect(sheets.of(ns, true, (w) => ['', ...setting.slots(w)])).not.toBe(first);
+
+  expect(sheets.of(other, setting.slots).form).toBe('full');
+  expect(sheets.of(ns, (w) => setting.slots(w))).toBe(first);
+  expect(sheets.of(ns, (w) => ['', ...setting.slots(w)])).not.toBe(first);
 });
 
 describe('a slide', () => {

@@ -21,6 +21,9 @@ export interface Placed {
   readonly top: number;
 }
 
+/** How far above its lower edge a line leaves an Ingress sideways. */
+const BELOW_NOTE = 10;
+
 /** The room below an open frame. */
 export const FRAME_GAP = 6;
 
@@ -137,9 +140,11 @@ export function wayToSide(
   const owner = ownerIn(sheet, key);
   const own = isLeaving ? sheet.outs.get(owner) : (sheet.ins.get(key) ?? sheet.podIns.get(key));
   const port = ruleIn(frame) ?? own;
-  if (!port) {
+  const isEntrance = isLeaving && key.startsWith('Ingress/');
+  if (!port || isEntrance) {
     const box = boxIn(frame, key);
-    const y = box.y + Math.min(box.h, SMALL_H) / 2;
+    // The note about an Ingress's controller is beside its upper part.
+    const y = box.y + (isEntrance ? box.h - BELOW_NOTE : Math.min(box.h, SMALL_H) / 2);
     return [
       [isLeaving ? box.x + box.w : box.x, y],
       [x, y],

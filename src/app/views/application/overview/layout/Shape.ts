@@ -32,9 +32,9 @@ export interface Shape {
 
 export const regionNameWidth = (name: string): number => textWidth(name, SMALL);
 
-/** Returns whether a link always has a line. */
-export function hasLine({ from, to }: Link, hubs: ReadonlyMap<string, number>): boolean {
-  return from === BROWSER || !hubs.has(to);
+/** Returns whether a link always has a line. Of a hub's own calls, only the observed ones do. */
+export function hasLine({ from, to, isSolid }: Link, hubs: ReadonlyMap<string, number>): boolean {
+  return from === BROWSER || (!hubs.has(to) && (isSolid || !hubs.has(from)));
 }
 
 /** Returns what the first card of a stack says in place of the lines of its callers, or ''. */

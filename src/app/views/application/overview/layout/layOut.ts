@@ -22,6 +22,8 @@ export const NAME_MAX = 24;
 const STRETCH = { gutters: 1.6, height: 1.45 };
 /** What a lane, a column and panning cost, in px of a name. */
 const COST = { lane: 0.22, column: 0.25, illegible: 100 };
+/** What it is worth that the calls to another Namespace run level, and not down across its neighbors. */
+const RIGHT_WORTH = 2.5;
 /** An earlier plan is kept if it has this share of the stacks, unless a fresh one has names that are this much larger. */
 const KEPT = { share: 2 / 3, gain: 1.3 };
 
@@ -40,7 +42,12 @@ function bestGrid(grids: readonly Grid[], room: Room): Grid {
     const worth =
       Math.min(size, NAME_MAX + (size - NAME_MAX) / 8) -
       (size < room.leastName ? COST.illegible : 0);
-    return worth - COST.lane * grid.laneCount - COST.column * grid.columns.length;
+    return (
+      worth -
+      COST.lane * grid.laneCount -
+      COST.column * grid.columns.length +
+      (grid.right[0] ? RIGHT_WORTH : 0)
+    );
   });
   return grids[scores.indexOf(Math.max(...scores))]!;
 }

@@ -1,0 +1,130 @@
+import { expect, it } from 'vitest';
+import type { Application } from '../../../../protocol/application.ts';
+import { diagramFaults, drawAll, wordingIn } from '../../../../testing/diagramFaults.ts';
+import { layeredApplication } from '../../../../testing/layeredApplication.ts';
+import { randomApplication } from '../../../../testing/randomApplication.ts';
+import { shop, workload } from '../../../../testing/shopApplication.ts';
+import { sweep } from '../../../../testing/sweep.ts';
+import { overlaps } from '../../../base/kit/geometry.ts';
+import { segmentsOf } from '../../../base/kit/polyline.ts';
+import { NO_CHANGES } from '../diagram/layout/Changes.ts';
+import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
+import { Faces } from '../overview/faces.ts';
+import { graphOf } from '../overview/graphOf.ts';
+import { endsOf, focusOf, withinFocus } from './Focus.ts';
+import { neighborsOf } from './neighborsOf.ts';
+import { surround } from './surround.ts';
+
+function draw(all: Application, key: string, width = 1400) {
+  const graph = graphOf([all]);
+  const state = {
+    ...wordingIn('en'),
+    facts: all,
+    findings: [],
+    changes: NO_CHANGES,
+    reached: undefined,
+  };
+  const focus = focusOf({ all, graph }, key)!;
+  const endsAt = endsOf(focus, graph);
+  const brevity = endsAt && { small: new Set<string>(), endsAt };
+  const frames = stack(
+    drawAll(withinFocus(all, focus), { width: 520, height: 420, staysFull: true, brevity }),
+  );
+  const neighbors = neighborsOf({ graph, state, faces: new Faces(graph, state) }, focus, width);
+  return {
+    focus,
+    frames,
+    ...surround(frames, neighbors, { graph, focus, hasFrames: false, width: 0 }),
+  };
+}
+
+const names = 'a b c d e f g'.split(' ');
+const call = (from: string, to: string) => ({
+  from: `Deployment/shop/${from}`,
+  service: `Service/shop/${to}`,
+  namedIn: 'URL',
+  first: 0,
+  last: 0,
+});
+const SHOP = shop(
+  ['web', ...names].map((name) => workload(name)),
+  [...names.map((name) => call('web', name)), call('a', 'web')],
+);
+
+it('a Pod, its Service and its ReplicaSet have the focus of their workload', () => {
+  for (const key of ['Pod/shop/b-a', 'Service/shop/b', 'ReplicaSet/shop/b-7d9c'])
+    expect(draw(SHOP, key).focus.key).toBe('Deployment/shop/b');
+});
+
+it('shows five neighbors a side, each once, and counts the others', () => {
+  const { cards, labels, lines } = draw(SHOP, 'Deployment/shop/web');
+  expect(cards.map(({ side, face }) => `${side} ${face.card.name}`)).toEqual([
+    'callers shop',
+    ...names.slice(0, 5).map((name) => `called ${name}`),
+  ]);
+  expect(labels.at(-1)!.text).toBe('+2 more');
+  expect(lines.map(({ isMutual }) => isMutual).indexOf(true)).toBe(1);
+});
+
+it('gives up its labels in a narrow room, and then puts its neighbors below', () => {
+  const at = (width: number) => draw(SHOP, 'Deployment/shop/b', width);
+  expect([at(900).left < 0, at(400).left, at(400).cards]).toMatchObject([
+    true,
+    0,
+    [{ side: 'below', face: { note: 'calls it' } }],
+  ]);
+  const labelled = (width: number) =>
+    draw(SHOP, 'Deployment/shop/web', width).labels.some(({ isCode }) => isCode);
+  expect([labelled(900), labelled(790)]).toEqual([true, false]);
+});
+
+it('of an Ingress has its routes, and cards for their Services', () => {
+  const { frames, cards } = draw(SHOP, 'Ingress/shop/shop');
+  expect(frames[0]!.sheet.things.flatMap(({ key }) => key ?? [])).toEqual([
+    'Namespace/shop',
+    'Ingress/shop/shop',
+  ]);
+  expect(cards.map(({ key }) => key)).toEqual(['Deployment/shop/web']);
+});
+
+it('draws nothing twice, and has no overlap or line through a card', () => {
+  for (const seed of sweep([1, 2, 3, 4, 5, 6, 7, 8], [1, 2])) {
+    const facts =
+      seed % 2
+        ? randomApplication(seed, [6, 5])
+        : layeredApplication(seed, 12, { namespaces: 3, isTangled: true });
+    for (const { key } of facts.namespaces.flatMap((ns) => [...ns.workloads, ...ns.entrances])) {
+      const { frames, cards, lines, labels } = draw(facts, key);
+      const things = frames.flatMap(({ sheet }) =>
+        sheet.things.filter(({ level, within }) => level !== 1 && !within),
+      );
+      const boxes = [...things, ...cards, ...labels].map(({ box }) => box);
+      const parts = lines.flatMap(({ pieces }) => pieces.flatMap(segmentsOf));
+      const faults = [
+        ...frames.flatMap(({ sheet }) => diagramFaults(sheet)),
+        ...things.filter(
+          (thing) => thing.id.includes('standIn') || cards.some((card) => card.key === thing.key),
+        ),
+        ...cards.filter(({ box }) => boxes.some((other) => other !== box && overlaps(box, other))),
+        ...boxes.filter((box) => parts.some((part) => overlaps(part, box, -4))),
+      ];
+      expect([seed, key, ...faults]).toEqual([seed, key]);
+    }
+  }
+});
+
+it('a call between two Namespaces of a small application is one wire, without stand-ins', () => {
+  const other = JSON.parse(
+    JSON.stringify(shop([workload('db')], []).namespaces[0]).replaceAll('shop', 'data'),
+  ) as Application['namespaces'][0];
+  const across = { ...call('web', ''), service: 'Service/data/db' };
+  const frames = stack(
+    drawAll({ namespaces: [...shop([workload('web')], []).namespaces, other], calls: [across] }),
+  );
+  expect(
+    frames.flatMap(({ sheet }) => sheet.things.filter(({ id }) => id.includes('standIn'))),
+  ).toEqual([]);
+  expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toEqual([
+    `${across.from}>${across.service}`,
+  ]);
+});

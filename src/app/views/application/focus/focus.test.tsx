@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { chainedWorkloads } from '../../../../testing/chainedWorkloads.ts';
+import { clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
+import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
+import { openPage } from '../../../../testing/page/openPage.ts';
+import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
+
+const key = (name: string): string => `Deployment/default/${name}`;
+const expectFocus = (name: string) =>
+  expect
+    .poll(() => new URLSearchParams(location.search).get('focus'))
+    .toBe(name ? key(name) : null);
+
+it('the focus has a link, and follows what the user chooses or changes, but not what they read', async () => {
+  const { kubarium } = await openPage(`/?lang=en&seed=1&details=0&view=application&paused=1`);
+  const run = async (line: string): Promise<void> => {
+    await kubarium.kubectl(line);
+    await kubarium.advance('10s');
+  };
+  await kubarium.apply(
+    chainedWorkloads(7)
+      .map(({ body }) => JSON.stringify(body))
+      .join('\n---\n'),
+  );
+  await kubarium.advance('20s');
+  await expectCount(byRole('treeitem', /^a\d, Deployment in default, 1 of 1 ready/), 7);
+
+  await pressOn(byId(key('a2')), '{Enter}');
+  await expectCount(byRole('treeitem', /^Pod a2-/), 1);
+  await expectFocus('a2');
+  await expectId('focus/rest').toHaveTextContent('Not shown: a0, a1, a3, a4, +2');
+  await expectId(key('a2')).toHaveFocus();
+  await currentUser().keyboard('{Escape}');
+  await expectCount(bySelector('.ov-card'), 7);
+  await expectId(key('a2')).toHaveFocus();
+  await expectFocus('');
+
+  await run('scale deployment/a4 --replicas=2');
+  await expectCount(byRole('treeitem', /^Pod a4-/), 2);
+  await run('describe deployment a1');
+  await expectFocus('a4');
+  await run('scale deployment/a4 deployment/a5 --replicas=3');
+  await expectFocus('');
+
+  await run('set selector service a6 app=wrong');
+  await expectCount(bySelector('.problem-callout'), 1);
+  await expectId('focus/back').toHaveTextContent('All 7 workloads');
+  await clickId('focus/back');
+  await expectId(key('a6')).toHaveTextContent('no match');
+
+  await clickId('button/present');
+  await expectCount(bySelector('.present .ov-card'), 7);
+  await currentUser().keyboard('z');
+  await expectCount(byRole('treeitem', /^Service a6/), 1);
+  await currentUser().keyboard('{Escape}');
+  await expectCount(bySelector('.present .ov-card'), 7);
+});

@@ -1,0 +1,31 @@
+import type { Setting } from '../diagram/layout/Drawing.ts';
+import type { Face, Faces } from './faces.ts';
+import type { Graph } from './Graph.ts';
+import { hubsOf } from './labels.ts';
+import type { Plan } from './layout/Plan.ts';
+import { callersNote } from './layout/Shape.ts';
+
+/** One state of a graph with its plan. */
+export interface Overview {
+  readonly graph: Graph;
+  readonly plan: Plan;
+  readonly faces: Faces;
+  readonly t: Setting['t'];
+}
+
+/** Returns the faces that a state has, region by region and column by column. */
+export function facesInOrder({ graph, plan, faces, t }: Overview, hasLines = true) {
+  const hubs = hubsOf(graph.links);
+  const callers = (id: string) =>
+    hasLines && hubs.has(id) ? faces.links.filter(({ to }) => to === id).length : 0;
+  const names = plan.regions.length > 0 ? plan.regions.map(({ name }) => name) : [undefined];
+  const stacks = [...plan.stacks.keys()].map((id) => graph.homeOf(id)!.stack);
+  return names.map((name) => ({
+    name,
+    own: stacks
+      .filter(({ region }) => name === undefined || region === name)
+      .flatMap(({ cards }) =>
+        cards.flatMap(({ key }): Face | [] => faces.of(key, callersNote(callers(key), t)) ?? []),
+      ),
+  }));
+}
