@@ -22,7 +22,7 @@ import { handInParts } from './app/page/frame/handInParts.ts';
 import { installAutomation } from './app/page/frame/installAutomation.ts';
 import { startScreen } from './app/page/frame/startScreen.ts';
 import { ignoreSavedFiles } from './app/base/stores/editorStore.ts';
-import { pageSettings, isPlainVisit } from './app/page/frame/moves/enterItem.ts';
+import { pageSettings, isPlainVisit } from './app/page/frame/moves/firstItem.ts';
 import { openPage } from './app/page/frame/moves/openPage.ts';
 
 repairLocale();

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { use, useLayoutEffect, useMemo, useState } from 'react';
+import { useAwaitedContent } from '../kit/drawn.ts';
 import type { Size } from '../kit/geometry.ts';
 import { pxProperties } from '../kit/pxProperties.ts';
 import type { Fit, Layout } from './fitPicture.ts';
@@ -93,7 +94,7 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
     >
       <div style={{ width: width * scale, height: height && height * scale }}>
         <div
-          ref={setContent}
+          ref={useAwaitedContent(setContent)}
           className="picture-frame-content"
           data-fills={layout.fills}
           data-flows={!height || undefined}
@@ -115,13 +116,14 @@ function Fitted<L extends FramedLayout>(props: Props<L> & { box: Size }) {
 /** Draws a picture in the first of its layouts that is legible in a box, scaled to fit. */
 export function PictureFrame<L extends FramedLayout>({ box, ...props }: Props<L>) {
   const [measured, setParent] = useRoom();
+  const parent = useAwaitedContent(setParent);
   const shade = use(PicturePlace).dropsUnlit ? 'shades-more' : '';
   const size = box ?? measured;
   const frame = size.width > 0 && size.height > 0 && <Fitted {...props} box={size} />;
   return box ? (
     frame
   ) : (
-    <div className={`picture-frame-parent overlay ${shade}`} ref={setParent}>
+    <div className={`picture-frame-parent overlay ${shade}`} ref={parent}>
       {frame}
     </div>
   );

@@ -1,5 +1,6 @@
 import { Dialog as Radix } from 'radix-ui';
 import type { ComponentProps, ReactNode } from 'react';
+import { obstacle } from './drawn.ts';
 import { returnFocus } from './followFocus.ts';
 import { useCloseOnBack } from './useCloseOnBack.ts';
 import './dialog.css';
@@ -17,7 +18,7 @@ export function Dialog({ title, about, onClose, className = '', children, ...res
   return (
     <Radix.Root open onOpenChange={() => onClose()}>
       <Radix.Portal>
-        <Radix.Overlay className="dialog-overlay" />
+        <Radix.Overlay ref={obstacle} className="dialog-overlay" />
         <Radix.Content className={`dialog ${className}`} onCloseAutoFocus={returnFocus} {...rest}>
           <Radix.Title>{title}</Radix.Title>
           {about && <Radix.Description className="prose">{about}</Radix.Description>}

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { obstacle } from './drawn.ts';
 import { Button } from './Button.tsx';
 import { CopyButton } from './CopyButton.tsx';
 import { LateError } from './fetchLate.ts';
@@ -44,7 +45,7 @@ export function Fault({ what, error, onAgain, onClose }: Props) {
   const words = what === 'strip' ? 'panel' : what;
   const needsReload = error instanceof LateError && error.isRepeated;
   return (
-    <section role="alert" className={`flex-column fault of-${what}`}>
+    <section ref={obstacle} role="alert" className={`flex-column fault of-${what}`}>
       <h2 className="heading">{t(`${words}.title`)}</h2>
       <p className="prose">{t(needsReload ? 'late.reload' : `${words}.text`)}</p>
       <div className="fault-do flex-wrap">

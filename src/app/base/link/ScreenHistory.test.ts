@@ -26,11 +26,12 @@ class FakeWindow extends EventTarget {
     };
   }
 
-  async go(steps: number): Promise<void> {
+  async go(steps: number, hasUAVisualTransition = false): Promise<void> {
     const { hash } = this.location;
     this.at += steps;
     const events = hash === this.location.hash ? ['popstate'] : ['popstate', 'hashchange'];
-    for (const type of events) this.dispatchEvent(new Event(type));
+    for (const type of events)
+      this.dispatchEvent(Object.assign(new Event(type), { hasUAVisualTransition }));
   }
 }
 
@@ -49,10 +50,12 @@ async function openPage(addsEntries = true) {
   const [window, clock] = [new FakeWindow(), new HandClock()];
   vi.stubGlobal('window', window);
   code.pageClock.inject(clock);
+  const hidePage = vi.fn(async () => undefined);
   new code.ScreenHistory({
     addsEntries,
     openEntry: () => Promise.resolve(),
     returnToArticle: () => Promise.resolve(),
+    hidePage,
     closeLecture: async () => undefined,
   }).start();
   const change = async (screen: Partial<Screen>) => code.navigate(screen);
@@ -60,7 +63,7 @@ async function openPage(addsEntries = true) {
     window.dispatchEvent(new Event('click'));
     return change(screen);
   };
-  return { ...code, window, clock, change, click };
+  return { ...code, window, clock, change, click, hidePage };
 }
 
 let page: Awaited<ReturnType<typeof openPage>>;
@@ -212,4 +215,15 @@ it('adds an entry for a click that a slow device takes seconds to handle', async
   vi.spyOn(page.clock, 'now').mockReturnValue(page.clock.now() + 5000);
   await handled;
   expect(page.window.entries).toHaveLength(2);
+});
+
+it('hides the old item only if the browser has swiped it away', async () => {
+  await page.click({ view: 'traffic' });
+  await page.window.go(-1, true);
+  page.pushUrl(new URL('http://host/?lesson=raft'), { screen: '' });
+  await page.window.go(-1);
+  expect(page.hidePage).not.toHaveBeenCalled();
+  await page.window.go(1);
+  await page.window.go(-1, true);
+  expect(page.hidePage).toHaveBeenCalledOnce();
 });

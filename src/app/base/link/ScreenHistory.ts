@@ -7,13 +7,13 @@ import { decodeScreen, encodeScreen } from '../screen/screenCodec.ts';
 import { FIRST_SCREEN, isSamePlace, pickFields, shownFields } from '../screen/screenFields.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
-import { showsArticle, useLectureMode, useReading } from '../stores/lectureMode.ts';
+import { readOpenItem, useOpenItem } from '../item/itemStore.ts';
+import { isExamOpen, isMoving, showsArticle, showsLecture } from '../item/OpenItem.ts';
 import { isComparing, stopComparing } from '../stores/panelPlaces.ts';
 import { withScreen } from './screenUrl.ts';
 import { pushUrl, replaceUrl, writtenUrl } from './writeUrl.ts';
-import { useMoves } from '../stores/moveStore.ts';
-import { itemOf, destinationOf } from './destinations.ts';
-import { useInExam } from '../stores/lessonStore.ts';
+import { classifyUrl } from './destinations.ts';
+import { useReturnTo } from './returnTo.ts';
 import { queryParameters } from './address.ts';
 
 /** A change of place counts as the user's for this long after a click or a key, ms. */
@@ -28,15 +28,13 @@ interface Options {
   readonly fields?: readonly (keyof Screen)[] | undefined;
   /** Opens the item of the entry that Back or Forward has reached. */
   readonly openEntry: () => Promise<void>;
+  /** Hides the page until the next one is drawn. The browser has already swiped it away. */
+  readonly hidePage: () => Promise<void>;
   /** Closes the slides of a lecture, which cover every screen. */
   readonly closeLecture: () => Promise<unknown>;
   /** Closes what a reader has opened from an article. */
   readonly returnToArticle: () => Promise<unknown>;
 }
-
-const showsSlides = (): boolean => useLectureMode.getState() === 'script';
-
-const isReading = (): boolean => useReading.getState() !== 'off';
 
 const serialize = (screen: Partial<Screen>): string =>
   String(new URLSearchParams(encodeScreen(screen)));
@@ -51,14 +49,17 @@ function screenOfEntry(): Screen | undefined {
 /** An exam is neither left nor begun again by Back. */
 function isEntryOfOtherItem(): boolean {
   const { location } = window;
-  if (useInExam.getState() || queryParameters(location.search).has('exam')) return false;
-  return useMoves.getState().isMoving || itemOf(location) !== itemOf(new URL(writtenUrl()));
+  if (isExamOpen(readOpenItem()) || queryParameters(location.search).has('exam')) return false;
+  return (
+    isMoving(readOpenItem()) ||
+    classifyUrl(location).name !== classifyUrl(new URL(writtenUrl())).name
+  );
 }
 
 /** An experiment has none of the frame's screens. */
-const hasScreen = (): boolean => destinationOf(window.location) !== 'experiment';
+const hasScreen = (): boolean => readOpenItem().item !== 'experiment';
 
-const stateOf = (screen: string) => ({ screen, returnTo: useMoves.getState().returnTo });
+const stateOf = (screen: string) => ({ screen, returnTo: useReturnTo.getState() });
 
 /**
  * Keeps the URL and the browser's history in step with the screen. One click or key adds at most one
@@ -85,7 +86,10 @@ export class ScreenHistory {
     this.#options = options;
     this.#recorded = this.#read();
     this.#markEntry();
-    window.addEventListener('popstate', () => void this.#onPopState().catch(reportFailure));
+    window.addEventListener(
+      'popstate',
+      (event) => void this.#onPopState(event).catch(reportFailure),
+    );
     window.addEventListener('hashchange', (event) => {
       // An earlier fragment may name a lesson, a run or steps, which must not open again.
       if (this.#hasTraversed && screenOfEntry()) event.stopImmediatePropagation();
@@ -98,9 +102,8 @@ export class ScreenHistory {
     for (const type of ['click', 'keydown', 'change'])
       window.addEventListener(type, (event) => this.#onInput(event), true);
     watchScreen(() => this.#recordSoon());
-    useLectureMode.subscribe(() => this.#recordSoon());
-    useReading.subscribe(() => this.#recordSoon());
-    useMoves.subscribe(() => {
+    useOpenItem.subscribe((open, was) => {
+      if (isMoving(open) === isMoving(was)) return this.#recordSoon();
       // A move has added its own entry.
       this.#hasInput = false;
       this.#record(true);
@@ -117,7 +120,7 @@ export class ScreenHistory {
   #read(): Partial<Screen> {
     const screen = currentScreen();
     if (this.#options.fields) return pickFields(screen, this.#options.fields);
-    if (showsSlides()) return { ...FIRST_SCREEN, details: screen.details };
+    if (showsLecture(readOpenItem())) return { ...FIRST_SCREEN, details: screen.details };
     // The scenes of a story come and go by themselves.
     const scene = director.scenes.hop === 0 ? screen.scene : '';
     return { ...FIRST_SCREEN, ...shownFields({ ...screen, scene }) };
@@ -139,23 +142,25 @@ export class ScreenHistory {
 
   #hasUserMoved(screen: Partial<Screen>): boolean {
     if (!this.#hasInput) return false;
+    const open = readOpenItem();
     // All that is opened from an article shares one entry.
-    if (isReading()) return this.#hadArticle && !showsArticle();
+    if (open.isRead) return this.#hadArticle && !showsArticle(open);
     // A lesson, scene or comparison that the user has asked for can take long to load.
     if (this.#recorded.panel === 'lessons' && screen.panel !== 'lessons') return true;
     if (screen.scene && !this.#recorded.scene) return true;
     if (isComparing() && !this.#wasComparing) return true;
-    const hasMoved = !isSamePlace(screen, this.#recorded) || showsSlides() !== this.#hadSlides;
+    const hasMoved = !isSamePlace(screen, this.#recorded) || showsLecture(open) !== this.#hadSlides;
     return hasMoved && this.#recentInput.running;
   }
 
   #record(hasMoved = false): void {
-    if (useMoves.getState().isMoving || !hasScreen()) return;
+    const open = readOpenItem();
+    if (isMoving(open) || !hasScreen()) return;
     const screen = this.#read();
     const text = serialize(screen);
     const hasSameCover =
-      showsArticle() === this.#hadArticle &&
-      showsSlides() === this.#hadSlides &&
+      showsArticle(open) === this.#hadArticle &&
+      showsLecture(open) === this.#hadSlides &&
       isComparing() === this.#wasComparing;
     if (text === serialize(this.#recorded) && hasSameCover && !hasMoved) return;
     // The URL may name a selection that the cluster does not have yet.
@@ -168,30 +173,36 @@ export class ScreenHistory {
     if (
       !(isNew ? pushUrl : replaceUrl)(url, {
         ...stateOf(text),
-        ...(isReading() && { isReading: true }),
+        ...(open.isRead && { isReading: true }),
       })
     )
       return this.#retry.set(() => this.#record(), RETRY_MS);
     if (isNew) this.#hasInput = false;
     this.#recorded = screen;
-    this.#hadSlides = showsSlides();
-    this.#hadArticle = showsArticle();
+    this.#hadSlides = showsLecture(open);
+    this.#hadArticle = showsArticle(open);
     this.#wasComparing = isComparing();
   }
 
-  async #onPopState(): Promise<void> {
+  async #onPopState({ hasUAVisualTransition }: PopStateEvent): Promise<void> {
     const screen = screenOfEntry();
     this.#hasTraversed = screen !== undefined;
     this.#hasInput = false;
     if (!screen) return;
-    if (isEntryOfOtherItem()) return this.#options.openEntry();
+    const open = readOpenItem();
+    const isOtherItem = isEntryOfOtherItem();
+    const leadsToArticle = open.isRead && !showsArticle(open);
+    // If this fails, so does the download for the change, which explains why.
+    if (hasUAVisualTransition && (isOtherItem || leadsToArticle))
+      this.#options.hidePage().catch(() => undefined);
+    if (isOtherItem) return this.#options.openEntry();
     // The entry may be older than the open cluster. It takes that cluster's URL, so that a reload keeps it.
     replaceUrl(writtenUrl());
     if (!hasScreen()) return;
-    if (isReading() && !showsArticle()) return void (await this.#options.returnToArticle());
+    if (leadsToArticle) return void (await this.#options.returnToArticle());
     // A button has led back to the article, which therefore has several entries.
-    if (isReading() && 'isReading' in window.history.state) return window.history.back();
-    if (showsSlides()) await this.#options.closeLecture();
+    if (open.isRead && 'isReading' in window.history.state) return window.history.back();
+    if (showsLecture(open)) await this.#options.closeLecture();
     stopComparing();
     // Details is a preference, not a place.
     revisit({ ...shownFields(screen), details: currentScreen().details });

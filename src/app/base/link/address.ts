@@ -33,11 +33,6 @@ export function fragmentParameters(hash: string): URLSearchParams {
   return queryParameters(hasParameters(hash) ? hash.slice(1) : '');
 }
 
-/** Returns whether a URL names an experiment or contains one. */
-export function namesExperiment({ search, hash }: Address): boolean {
-  return queryParameters(search).has('experiment') || fragmentParameters(hash).has('experiment');
-}
-
 /** Returns the steps of the query, then those of the fragment, without validating them. */
 export function linkSteps({ search, hash }: Address): readonly LinkStep[] {
   return [...queryParameters(search), ...fragmentParameters(hash)].flatMap(([key, value]) =>

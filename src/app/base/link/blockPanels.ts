@@ -1,7 +1,8 @@
 import { EMBEDDED_SCENES } from '../../../protocol/sceneNames.ts';
 import { PANELS } from '../stores/panels.ts';
 import type { Address } from './address.ts';
-import { namesExperiment, queryParameters } from './address.ts';
+import { queryParameters } from './address.ts';
+import { classifyUrl } from './destinations.ts';
 
 /** What `embed=` can name. */
 export const BLOCK_PANELS = [
@@ -60,7 +61,7 @@ export function figureOf(embed: string): FigureName | undefined {
 /** Returns whether a URL is that of an embedded experiment. */
 export function embedsExperiment(address: Address): boolean {
   const embed = queryParameters(address.search).get('embed');
-  if (!embed) return embed === '' && namesExperiment(address);
+  if (!embed) return embed === '' && classifyUrl(address).kind === 'experiment';
   return isExperimentFigure(figureOf(embed)) || embedNames(embed).includes('experiment');
 }
 

@@ -1,7 +1,8 @@
 import { Timer } from '../kit/Timer.ts';
 import { pageClock } from '../kit/pageClock.ts';
 import { isFastPace, recordPicture } from '../stores/motion.ts';
-import { useMoves } from '../stores/moveStore.ts';
+import { readOpenItem } from '../item/itemStore.ts';
+import { isMoving } from '../item/OpenItem.ts';
 import { rowListeners } from '../stores/rowListeners.ts';
 import { readTime } from '../stores/timeStore.ts';
 import { useView } from '../stores/viewStore.ts';
@@ -93,7 +94,7 @@ export class Pictures {
     if (!document.hidden) recordPicture(took);
     const rest = Math.min(took - SCREEN_MS, REST_MS);
     // Between two items there is no input to leave time for.
-    if (rest > SCREEN_MS && !document.hidden && !useMoves.getState().isMoving) {
+    if (rest > SCREEN_MS && !document.hidden && !isMoving(readOpenItem())) {
       this.#restedAt = pageClock.now() + rest;
       this.#rest.set(() => this.#rested(), rest);
     } else this.#next();

@@ -8,7 +8,7 @@ import type { Layout } from '../graph/layout.ts';
 import type { PanelId } from '../stores/panels.ts';
 import type { Scene } from '../stores/Scene.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
-import type { Way } from '../stores/moveStore.ts';
+import type { Way } from '../item/OpenItem.ts';
 
 /** What code needs from folders that it must not import. Each `load` fetches its code at the first call. */
 interface HandedIn {

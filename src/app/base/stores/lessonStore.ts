@@ -4,15 +4,6 @@ import { createPinnable } from '../kit/pinnable.ts';
 /** The minikube profile in which lessons run, beside the visitor's own clusters. */
 export const LESSON_PROFILE = 'lesson-lab';
 
-/** Whether a lesson is open. All other state of lessons loads with their first use. */
-export const useLessonOpen = create<boolean>(() => false);
-
-/** Shows or removes the lesson screen. */
-export function setLessonOpen(open: boolean): void {
-  useLessonOpen.setState(open, true);
-  if (!open) setNamedNamespace('');
-}
-
 /** The folder of the open writing lesson, such as `shop`, or ''. */
 export const useProject = create<string>(() => '');
 
@@ -55,14 +46,6 @@ export function hideCauses(by: 'lesson' | 'puzzle', isHidden: boolean): void {
   if (isHidden) hiders.add(by);
   else hiders.delete(by);
   useCausesHidden.setState(hiders.size > 0, true);
-}
-
-/** Whether the practice exam runs. */
-export const useInExam = create<boolean>(() => false);
-
-/** Records that the practice exam has begun or ended. */
-export function setInExam(inExam: boolean): void {
-  useInExam.setState(inExam, true);
 }
 
 /** The address at which a writing lesson's app has its page, such as `pod/web:9898`, or ''. */

@@ -4,7 +4,7 @@ import { podWith, specWith, workloadWith } from '../../../testing/SchedulingLab.
 import { session } from '../session/session.ts';
 import { readCluster } from './clusterStore.ts';
 import { director } from './Director.ts';
-import { setLessonOpen } from './lessonStore.ts';
+import { useOpenItem } from '../item/itemStore.ts';
 import { replayStory } from './replay.ts';
 import { useView } from './viewStore.ts';
 
@@ -97,7 +97,7 @@ describe('after the first story', () => {
 
   it.each([
     ['a presentation', (presenting: boolean) => useView.setState({ presenting })],
-    ['a lesson', setLessonOpen],
+    ['a lesson', (isOn: boolean) => useOpenItem.setState({ item: isOn ? 'lesson' : 'playground' })],
   ])('%s tells everything', async (_, setOpen) => {
     setOpen(true);
     lecturer.apply(pod());

@@ -1,22 +1,21 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Puzzle } from '../../../protocol/problems.ts';
-import { setLectureMode } from './lectureMode.ts';
-import { hideCauses, setInExam, setLessonOpen, setProject } from './lessonStore.ts';
+import { hideCauses, setProject } from './lessonStore.ts';
 import type { Permission } from './permissions.ts';
 import { can, onPermission, setSituations } from './permissions.ts';
 import { setPuzzle } from './puzzleStore.ts';
 
 const SWITCHES = {
   embed: (embed) => setSituations({ embed }),
-  lesson: setLessonOpen,
   writing: (isOn) => setProject(isOn ? 'shop' : ''),
-  question: (openQuestion) => setSituations({ openQuestion }),
-  exam: setInExam,
   puzzle: (isOn) => setPuzzle(isOn ? ({ state: 'open' } as Puzzle) : null),
+  lesson: (lesson) => setSituations({ lesson }),
+  question: (openQuestion) => setSituations({ openQuestion }),
+  exam: (exam) => setSituations({ exam }),
   hidden: (isOn) => hideCauses('lesson', isOn),
   noTraffic: (hiddenTraffic) => setSituations({ hiddenTraffic }),
-  slides: (isOn) => isOn && setLectureMode('script'),
-  live: (isOn) => isOn && setLectureMode('live'),
+  slides: (slides) => setSituations({ slides }),
+  live: (liveDemo) => setSituations({ liveDemo }),
   real: (realCluster) => setSituations({ realCluster }),
 } satisfies Record<string, (isOn: boolean) => unknown>;
 
@@ -55,7 +54,6 @@ const EXPECTED: Record<Permission, (is: State) => boolean | undefined> = {
 };
 
 function enter(state: State): void {
-  setLectureMode('off');
   for (const name of NAMES) SWITCHES[name](state[name] ?? false);
 }
 
@@ -78,12 +76,12 @@ it('gives the expected permissions in every combination of situations', () => {
 it('calls back only when the permission changes', () => {
   const listener = vi.fn<() => void>();
   onTestFinished(onPermission('suggestValues', listener));
-  setLessonOpen(true);
+  SWITCHES.lesson(true);
   expect(listener).toHaveBeenCalledTimes(0);
   hideCauses('lesson', true);
-  setInExam(true);
+  SWITCHES.exam(true);
   hideCauses('lesson', false);
   expect(listener).toHaveBeenCalledTimes(1);
-  setInExam(false);
+  SWITCHES.exam(false);
   expect(listener).toHaveBeenCalledTimes(2);
 });

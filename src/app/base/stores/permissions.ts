@@ -1,6 +1,7 @@
 import { create } from 'zustand';
-import { useLectureMode } from './lectureMode.ts';
-import { useCausesHidden, useInExam, useLessonOpen, useProject } from './lessonStore.ts';
+import { readOpenItem, useOpenItem } from '../item/itemStore.ts';
+import { isExamOpen, isLessonOpen, showsLecture } from '../item/OpenItem.ts';
+import { useCausesHidden, useProject } from './lessonStore.ts';
 import { usePuzzle } from './puzzleStore.ts';
 import { useReal } from './realStore.ts';
 
@@ -69,11 +70,11 @@ const ROWS = Object.entries(SITUATIONS) as [keyof Situations, Partial<typeof USU
 
 /** Returns the situations that follow from other stores. */
 const followed = (): Situations => ({
-  lesson: useLessonOpen.getState(),
-  slides: useLectureMode.getState() === 'script',
-  liveDemo: useLectureMode.getState() === 'live',
+  lesson: isLessonOpen(readOpenItem()),
+  slides: showsLecture(readOpenItem()),
+  liveDemo: readOpenItem().isLive,
   writingLesson: useProject.getState() !== '',
-  exam: useInExam.getState(),
+  exam: isExamOpen(readOpenItem()),
   puzzle: usePuzzle.getState()?.state === 'open',
   realCluster: useReal.getState() !== undefined,
 });
@@ -85,7 +86,7 @@ export function setSituations(situations: Situations): void {
   useSituations.setState(situations);
 }
 
-for (const store of [useLessonOpen, useLectureMode, useProject, useInExam, usePuzzle, useReal])
+for (const store of [useOpenItem, useProject, usePuzzle, useReal])
   store.subscribe(() => setSituations(followed()));
 
 function allows(permission: Permission, situations: Situations, hiddenCauses: boolean): boolean {

@@ -1,7 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
+import { useOpenItem } from '../item/itemStore.ts';
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
-import { setLectureMode } from './lectureMode.ts';
-import { setLessonOpen } from './lessonStore.ts';
 import {
   beginScript,
   forgetWorkIn,
@@ -16,8 +15,7 @@ import {
 
 afterEach(() => {
   setWork(NO_WORK);
-  setLessonOpen(false);
-  setLectureMode('off');
+  useOpenItem.setState(useOpenItem.getInitialState());
 });
 
 const request = (method: string, path: string, more = {}): ClusterCommand => ({
@@ -58,16 +56,16 @@ it('counts nothing while a script runs or a lecture shows slides', () => {
   endFirst();
   noteFileWork();
   endSecond();
-  setLectureMode('script');
+  useOpenItem.setState({ item: 'slides' });
   noteClusterWork('lecture-lab');
   expect(useWork.getState()).toEqual(NO_WORK);
-  setLectureMode('live');
+  useOpenItem.setState({ isLive: true });
   noteFileWork();
   expect(useWork.getState().files).toBe(true);
 });
 
 it("counts a lesson's files with its cluster, and forgets both together", () => {
-  setLessonOpen(true);
+  useOpenItem.setState({ item: 'lesson' });
   noteFileWork();
   expect(useWork.getState()).toMatchObject({ files: false, clusters: { 'lesson-lab': [] } });
   forgetWorkIn('lesson-lab');

@@ -7,8 +7,8 @@ import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readOpenItem, useOpenItem } from '../../base/item/itemStore.ts';
+import { isLectureOpen, isLessonOpen } from '../../base/item/OpenItem.ts';
 import { photographDraft } from '../lectures/lecturePlayer.ts';
 import type { Photo } from '../lectures/photograph.tsx';
 import type { SlowCommand } from '../lectures/Rehearsal.ts';
@@ -99,8 +99,10 @@ function Slides({ lecture, step: atCaret }: Props) {
 /** The slides of the step that is being written. Their run ends a lesson and clears the terminals, so it may wait for a press. */
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
-  const [isOn, setOn] = useState(() => !useLessonOpen.getState() && !hasCommands(readCluster()));
-  if (useLectureMode() !== 'off') return null;
+  const [isOn, setOn] = useState(
+    () => !isLessonOpen(readOpenItem()) && !hasCommands(readCluster()),
+  );
+  if (useOpenItem(isLectureOpen)) return null;
   if (isOn) return <Slides {...props} />;
   return (
     <p className="slide-preview dim flex-row">

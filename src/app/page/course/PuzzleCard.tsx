@@ -6,7 +6,8 @@ import { isAside } from '../../base/graph/joining.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { isSecret, usePuzzle } from '../../base/stores/puzzleStore.ts';
 import { showView } from '../../base/stores/viewStore.ts';
@@ -14,7 +15,7 @@ import { breakIt, faultsOn, oneOf } from '../../panels/breaking/breakIt.ts';
 
 /** Returns the key of the text that says why no puzzle can begin, if so. */
 function useObstacle(hasMachine: boolean): TextKeys['lessons'] | TextKey | undefined {
-  const inLesson = useLessonOpen();
+  const inLesson = useOpenItem(isLessonOpen);
   const isOpen = usePuzzle(isSecret);
   const isBroken = useProblems((all) => all.some((p) => p.component));
   if (inLesson) return 'puzzle.inLesson';

@@ -4,7 +4,8 @@ import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type { DocumentKinds, Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isLectureOpen } from '../../base/item/OpenItem.ts';
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress } from '../curriculum/courseProgress.ts';
@@ -75,7 +76,7 @@ function moveCourse(from: string, to: string): () => void {
 }
 
 function followLecture(from: string, to: string): void {
-  if (useLectureMode.getState() === 'off') return;
+  if (!isLectureOpen(readOpenItem())) return;
   void fetchClicked(() => import('../lectures/followLecture.ts')).then((code) =>
     code?.followLecture(from, to),
   );

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { useWaiting } from '../../base/kit/drawn.ts';
 import type { Variant } from '../../../lessons/experiment/variantOf.ts';
 import type { TimeNote } from '../../../protocol/timeNotes.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
@@ -146,6 +147,7 @@ export function ExperimentView(props: ExperimentProps) {
   const form = useForm(layout);
   const isNarrow = form === 'phone' || (width || Infinity) < WIDE_PICTURE_MIN;
   const medium: Medium = isNarrow ? 'phone' : form === 'slide' ? 'slide' : 'laptop';
+  useWaiting(isBusy && layout === 'page');
   useAfterInView(root, choices, isBusy);
   useResultInView(root, running.isRevealed);
   const question = hasQuestion && <Question {...props} choices={choices} />;

@@ -14,7 +14,8 @@ import { ShareDialog } from '../../panels/share/ShareButton.tsx';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
 import { DownloadConsent } from '../../base/download/DownloadConsent.tsx';
-import { useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { hidesFrame, isLectureOpen, showsArticle, showsLecture } from '../../base/item/OpenItem.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
@@ -87,7 +88,7 @@ function Frame({ machines, embed }: { machines: ExpectedMachines; embed: string 
   const narrow = useMedia(NARROW);
   const presenting = useView((s) => s.presenting);
   // A block must be there when its lesson or course asks for a panel.
-  if (usePage((page) => page.isAwaited) && embed === '') return <Loading />;
+  if (useOpenItem(hidesFrame) && embed === '') return <Loading />;
   if (presenting) {
     return <Present machines={machines} onClose={stopPresenting} />;
   }
@@ -106,18 +107,19 @@ function WithCluster({ settings }: { settings: Settings }) {
   const shared = useShare((s) => s.state.is !== 'none');
   const hasNewExample = useExampleNote();
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
-  const lecture = useLectureMode();
-  const isArticle = useReading() === 'article' && lecture === 'script';
+  const inLecture = useOpenItem(isLectureOpen);
+  const isCovered = useOpenItem(showsLecture);
+  const isArticle = useOpenItem(showsArticle);
   const isWorking = useView((s) => !s.presenting && s.inPlace !== 'lessons');
-  const hasAudience = useView((s) => s.presenting) || lecture !== 'off';
-  const hasStrip = useStripOpen() && !embed && isWorking && lecture === 'off';
+  const hasAudience = useView((s) => s.presenting) || inLecture;
+  const hasStrip = useStripOpen() && !embed && isWorking && !inLecture;
   useShortcuts(embed === '');
   return (
     <>
       <Sprite />
       <Guard what="page">
-        {lecture !== 'script' && <Frame machines={machines} embed={embed} />}
-        {isArticle ? <ReaderPage /> : lecture !== 'off' && <LectureView />}
+        {!isCovered && <Frame machines={machines} embed={embed} />}
+        {isArticle ? <ReaderPage /> : inLecture && <LectureView />}
         {hasStrip && <SlideStrip />}
       </Guard>
       {settings.live === '' ? kept && !hasAudience && isWorking && <KeepNote /> : <LiveNote />}

@@ -1,15 +1,13 @@
 import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
-import { useContextOf } from '../../base/stores/contextStore.ts';
-import { LESSON_PROFILE, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
 import { returnToMap } from '../../base/stores/viewStore.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
 import { siblingUrl } from '../../base/link/experimentUrl.ts';
 
 async function returnHome(): Promise<void> {
-  if (useLessonOpen.getState() || useContextOf.getState().profile === LESSON_PROFILE)
-    await handedIn().moveTo(siblingUrl({}));
+  if (readOpenItem().lesson !== 'none') await handedIn().moveTo(siblingUrl({}));
   else returnToMap();
 }
 

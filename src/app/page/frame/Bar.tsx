@@ -2,8 +2,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { late } from '../../base/kit/late.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
-import { setLiveSlot, useLectureMode } from '../../base/stores/lectureMode.ts';
-import { setBarSlot, useInExam, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setLiveSlot } from '../../base/stores/lectureStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isExamOpen, isLessonOpen, isLiveUse } from '../../base/item/OpenItem.ts';
+import { setBarSlot } from '../../base/stores/lessonStore.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LessonBar } from '../lessons/LessonSlot.tsx';
@@ -30,8 +32,8 @@ function WhichCluster() {
   const past = useLookingBack();
   const live = useLive((s) => s.connection !== 'off');
   const isChoosing = useView((s) => s.inPlace === 'lessons');
-  const inLesson = useLessonOpen();
-  const back = !useInExam() && <BackToMyCluster />;
+  const inLesson = useOpenItem(isLessonOpen);
+  const back = !useOpenItem(isExamOpen) && <BackToMyCluster />;
   const namespace = useContextOf(namespaceOf);
   const withLessons = (first: ReactNode) => (
     <>
@@ -80,7 +82,7 @@ export function Bar() {
   );
   const isChoosing = useView((s) => s.inPlace === 'lessons');
   const begun = useBegun();
-  const inLecture = useLectureMode() === 'live';
+  const inLecture = useOpenItem(isLiveUse);
   return (
     <header className="bar">
       {hasApply && <SkipToApply />}

@@ -1,7 +1,8 @@
 import { isOld } from '../../../engine/api/oldNumbers.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { usePuzzle } from '../../base/stores/puzzleStore.ts';
 
 const PuzzleNote = late(
@@ -14,7 +15,7 @@ const KubeadmNote = late(
 /** Renders the note of a puzzle, or else outside of lessons that of a cluster for kubeadm. */
 export function ClusterNotes() {
   const puzzle = usePuzzle();
-  const inLesson = useLessonOpen();
+  const inLesson = useOpenItem(isLessonOpen);
   const isForKubeadm = useCluster((s) =>
     Object.values(s.nodes).some((n) => n.prepared || n.kubeadm || isOld(n.version)),
   );

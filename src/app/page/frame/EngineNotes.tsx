@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { obstacle } from '../../base/kit/drawn.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { ErrorDetails } from '../../base/kit/Fault.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
@@ -19,7 +20,7 @@ function CrashNote() {
   const crash = useCluster((s) => s.crash);
   if (crash === '') return null;
   return (
-    <div role="alert" className="crash surface">
+    <div ref={obstacle} role="alert" className="crash surface">
       <p>{t('crash')}</p>
       <ErrorDetails text={crash} />
       <Button look="primary" onClick={() => void recover()}>
@@ -33,7 +34,7 @@ function SilentNote({ settings }: { readonly settings: Settings }) {
   const { t } = useTranslation('frame');
   const isKept = useVisit((s) => s.resume !== undefined);
   return (
-    <div role="alert" className="crash survived surface" data-id="notice/silent">
+    <div ref={obstacle} role="alert" className="crash survived surface" data-id="notice/silent">
       <p>
         <b>{t('silent')}</b> {t(isKept ? 'silent.kept' : 'silent.unkept')}
       </p>
@@ -54,7 +55,7 @@ function ErrorNote({ kind, error, onClose }: ErrorNoteProps) {
   const { t } = useTranslation('faults');
   if (error === '') return null;
   return (
-    <output className="crash survived surface" data-id={`notice/${kind}`}>
+    <output ref={obstacle} className="crash survived surface" data-id={`notice/${kind}`}>
       <p>{t(kind)}</p>
       <ErrorDetails text={error} />
       <Button onClick={onClose}>{t('close')}</Button>

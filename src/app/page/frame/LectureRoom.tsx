@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { useRootClass } from '../../base/kit/useRootClass.ts';
-import { useLeftSlide } from '../../base/stores/lectureMode.ts';
+import { useLeftSlide } from '../../base/stores/lectureStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { ControlPlaneFolded } from '../../panels/canvas/useLayout.ts';
 import { Editor } from '../../panels/editor/Editor.tsx';

@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { can } from '../../base/stores/permissions.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -10,7 +11,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 export function ModesLink() {
   const { t } = useTranslation('frame');
   const isOnMap = useView(({ view, inPlace }) => view === 'cluster' && !inPlace);
-  if (useLessonOpen() || !isOnMap || !can('request') || handedIn().isBlock) return null;
+  if (useOpenItem(isLessonOpen) || !isOnMap || !can('request') || handedIn().isBlock) return null;
   return (
     <Button
       look="link"

@@ -22,7 +22,8 @@ import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLectureOpen } from '../../base/item/OpenItem.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -173,7 +174,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
     void whilePreparing(begin);
   }, []);
   const hasBeat = useScene((s) => s.scene !== undefined);
-  const isAlone = useLectureMode() === 'off' && window.top === window;
+  const isAlone = !useOpenItem(isLectureOpen) && window.top === window;
   const isUnbegun = hop === undefined && !hasBeat && isAlone;
   const hasScene = useScene((s) => s.scene?.Large !== undefined);
   return (

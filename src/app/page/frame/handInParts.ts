@@ -5,6 +5,8 @@ import { startCourse } from '../curriculum/bar/startCourse.ts';
 import { ProbeLink } from './HowLink.tsx';
 import { PanelBody } from './PanelBody.tsx';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
+import { performEffectsWith } from '../../base/item/itemStore.ts';
+import { perform } from './moves/effects.ts';
 import { moveTo } from './moves/moveTo.ts';
 import { expectMove } from './moves/preload.ts';
 import { setSituations } from '../../base/stores/permissions.ts';
@@ -12,6 +14,7 @@ import { setSituations } from '../../base/stores/permissions.ts';
 /** Gives the lower layers what they need from those above. Called once. */
 export function handInParts(isBlock: boolean): void {
   setSituations({ embed: isBlock });
+  performEffectsWith(perform);
   handIn({
     loadScheduling,
     recallScene: async (name, origin) =>

@@ -12,8 +12,9 @@ import { automation, prefetchShell } from '../../base/session/automation.ts';
 import { embedsExperiment } from '../../base/link/blockPanels.ts';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { onFirstUse, waitingFor } from './onFirstUse.ts';
-import { destinationOf } from '../../base/link/destinations.ts';
-import { useMoves } from '../../base/stores/moveStore.ts';
+import type { OpenItem } from '../../base/item/OpenItem.ts';
+import { readOpenItem, useOpenItem } from '../../base/item/itemStore.ts';
+import { isMoving } from '../../base/item/OpenItem.ts';
 import { moveUnderWay } from './moves/moveTo.ts';
 
 declare global {
@@ -72,12 +73,11 @@ export function installAutomation(settings: Settings, isPlainVisit: boolean): vo
   }
   const calls = isPlainVisit ? onDefaultCluster(settings) : automation;
   const api = followingMoves(calls);
-  const follow = (): void => {
+  const follow = (open: OpenItem): void => {
     // Scripts cannot change an experiment, and must not reach the cluster behind it.
-    if (destinationOf(window.location) === 'experiment' && !useMoves.getState().isMoving)
-      Reflect.deleteProperty(window, 'kubarium');
+    if (open.item === 'experiment' && !isMoving(open)) Reflect.deleteProperty(window, 'kubarium');
     else if (window.kubarium !== api) window.kubarium = api;
   };
-  follow();
-  useMoves.subscribe(follow);
+  follow(readOpenItem());
+  useOpenItem.subscribe(follow);
 }

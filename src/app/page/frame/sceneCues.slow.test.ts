@@ -6,7 +6,7 @@ import { sweep } from '../../../testing/sweep.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { setLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { hopSentence } from '../../base/stores/useSay.ts';
@@ -77,7 +77,9 @@ it('only offers the takeover in Present too', async () => {
 });
 
 it('plays both scenes in a lesson', async () => {
-  setLessonOpen(true);
-  const scenes = await scenesAfter(stop('etcd')).finally(() => setLessonOpen(false));
+  useOpenItem.setState({ item: 'lesson' });
+  const scenes = await scenesAfter(stop('etcd')).finally(() =>
+    useOpenItem.setState({ item: 'playground' }),
+  );
   expect(scenes).toEqual(['election', 'lease']);
 });

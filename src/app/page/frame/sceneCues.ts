@@ -1,5 +1,6 @@
 import type { CueOf } from '../../base/stores/Scene.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -27,7 +28,7 @@ export function secondScene(hop: Hop, story: Story) {
 /** Returns the cue of a hop in the view that is shown. The offers go before the scenes. */
 export const cueOf: CueOf = (hop, story) => {
   // A lesson's text may refer to the second scene, and Step asks for it.
-  const isOffered = usePlayback.getState().playing && !useLessonOpen.getState();
+  const isOffered = usePlayback.getState().playing && !isLessonOpen(readOpenItem());
   if (isOffered && secondScene(hop, story)) return undefined;
   return [OFFERS, ...SCENE_ENTRIES]
     .filter(({ view }) => view === undefined || view === useView.getState().view)

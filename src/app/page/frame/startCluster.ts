@@ -13,7 +13,7 @@ import { useVisit } from '../../base/stores/visitStore.ts';
 import { connectDirector } from './connectDirector.ts';
 import { requestFrames, restWhenIdle } from './rest.ts';
 import { linkedConfig } from '../../base/link/linkedConfig.ts';
-import { DESTINATIONS, destinationOf } from '../../base/link/destinations.ts';
+import { DESTINATIONS, classifyUrl } from '../../base/link/destinations.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 
 /** Replays the share code in the address. Returns false when there is none, or it is damaged. */
@@ -45,7 +45,7 @@ let boots: Promise<void> | undefined;
 
 /** Resolves once the worker has requested its large files, which HTTP/1.1 would queue behind an item's small ones. */
 export async function requestBoots({ scenario, seed, live }: Settings): Promise<void> {
-  const { boot } = DESTINATIONS[destinationOf(window.location)];
+  const { boot } = DESTINATIONS[classifyUrl(window.location).destination];
   if (!boot || live !== '') return;
   await (boots ??= session.prefetch([scenarioConfig(boot, 1), scenarioConfig(scenario, seed)]));
   fetchLate(() => import('./link/runLink.ts')).catch(() => undefined);

@@ -13,10 +13,9 @@ import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { isReload } from '../../panels/keep/tab.ts';
 import { DOCK_FOLDED, firstSizes } from './panelSizes.ts';
 import { rememberedSizes } from './rememberedSizes.ts';
-import { namesCoursePage } from '../../base/link/destinations.ts';
-import { readReturn } from '../../base/stores/moveStore.ts';
+import { classifyUrl } from '../../base/link/destinations.ts';
+import { readReturn } from '../../base/link/returnTo.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { namesExperiment } from '../../base/link/address.ts';
 
 const KEY = 'kubarium.details';
 
@@ -41,21 +40,23 @@ function rememberedDetails(): boolean {
 /** Opens the view that the URL names, and connects the screen to the browser's history. Called once. */
 export function startScreen({ embed, real }: Settings): void {
   const isPage = embed === '';
+  const { destination, kind, needsCluster } = classifyUrl(window.location);
   const details = isPage && rememberedDetails();
   // The rest needs the cluster, and follows in `runLink`.
   navigate(viewFields({ ...FIRST_SCREEN, details, ...screenOfUrl(window.location) }));
   setDockOpen(isPage && !window.matchMedia(NARROW).matches && firstSizes().dock > DOCK_FOLDED);
-  if (isScripted(window.location) && !namesExperiment(window.location) && !isReload())
+  if (isScripted(window.location) && kind !== 'experiment' && !isReload())
     activateFileNamed('ubuntu.yaml');
   if (isPage) useView.subscribe((now, was) => now.details !== was.details && remember(now.details));
   // The course page is in use before the cluster has started, so Back must work by then.
-  const isCourse = isPage && !real && namesCoursePage(window.location);
+  const isCourse = isPage && !real && destination === 'course' && !needsCluster;
   if (isCourse) navigate({ panel: 'lessons' });
   readReturn();
   const history = new ScreenHistory({
     addsEntries: isPage && window.top === window,
     fields: real ? REAL_FIELDS : isPage ? undefined : EMBED_FIELDS,
     openEntry: () => handedIn().moveTo(window.location.href, 'history'),
+    hidePage: async () => (await import('../lectures/replacePage.ts')).hidePage(),
     closeLecture: async () => (await import('../lectures/lecturePlayer.ts')).leaveLecture(),
     returnToArticle: async () => (await import('../lectures/switchReading.ts')).showAsArticle(),
   });

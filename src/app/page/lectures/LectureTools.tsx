@@ -8,7 +8,9 @@ import { Button } from '../../base/kit/Button.tsx';
 import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
 import { KEYS } from '../../base/kit/keys.ts';
-import { useLiveSlot, useReading } from '../../base/stores/lectureMode.ts';
+import { useLiveSlot } from '../../base/stores/lectureStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isEnlarged } from '../../base/item/OpenItem.ts';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -39,7 +41,7 @@ interface Props {
 export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   const { t } = useTranslation(['lecture', 'keys']);
   const [isSharing, setSharing] = useState(false);
-  const reading = useReading();
+  const isFromArticle = useOpenItem(isEnlarged);
   const { shown, outline, isTooLarge } = open;
   const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
   const isFirst = shown?.step === 0 && shown.slide === 0;
@@ -48,14 +50,13 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
     id: `lecture/${name}`,
     label: t(`keys:lecture.${name}`),
     icon: ICONS[name],
-    keys: name === 'live' ? [keyToLive(reading)] : KEYS.lecture[name],
+    keys: name === 'live' ? [keyToLive(isFromArticle)] : KEYS.lecture[name],
     act: actions[name],
   });
   const read = { id: 'lecture/read', label: t('read'), icon: BookOpen, act: showAsArticle };
-  const leave =
-    reading === 'off'
-      ? { label: t('leave'), act: () => void leaveLecture() }
-      : { label: t('returnToArticle'), act: showAsArticle };
+  const leave = isFromArticle
+    ? { label: t('returnToArticle'), act: showAsArticle }
+    : { label: t('leave'), act: () => void leaveLecture() };
   const share = {
     id: 'lecture/share',
     label: t(isTooLarge ? 'share.asFile' : 'share.title'),
@@ -84,7 +85,7 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
 export function LiveBar() {
   const { t } = useTranslation('lecture');
   const isCompact = useMedia(COMPACT);
-  const isReading = useReading() === 'article';
+  const isReading = useOpenItem(({ item }) => item === 'article');
   const slot = useLiveSlot();
   const key = useKeyName(keysBack(useView((s) => s.presenting)));
   const bar = (

@@ -5,7 +5,9 @@ import { useRoom } from '../../base/draw/useRoom.ts';
 import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isEnlarged, isLiveUse } from '../../base/item/OpenItem.ts';
+import { useWaiting } from '../../base/kit/drawn.ts';
 import { NotesWindow } from '../presenter/NotesWindow.tsx';
 import { keepFocusOffButtons } from '../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
@@ -142,10 +144,10 @@ interface Props extends Pick<ComponentProps<typeof LectureTools>, 'ShareDialog'>
 /** The open lecture: its slides in place of the page, or the way back to them above it. */
 export function LectureView({ liveBar, ShareDialog }: Props) {
   const open = useOpenLecture();
-  const isLive = useLectureMode() === 'live';
+  const isLive = useOpenItem(isLiveUse);
   const view = useRef<HTMLDivElement>(null);
   const { presenter, actions, list } = useLecturer();
-  const isFromArticle = useReading() === 'slides';
+  const isFromArticle = useOpenItem(isEnlarged);
   useEscape(!isLive && (isFromArticle ? showAsArticle : actions.live), 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();
@@ -155,6 +157,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
     window.addEventListener('afterprint', openHandout);
     return () => window.removeEventListener('afterprint', openHandout);
   }, []);
+  useWaiting(!isLive && open?.busy === true && !open.handout);
   if (!open) return null;
   const { shown, lecture, outline, busy, handout } = open;
   return (

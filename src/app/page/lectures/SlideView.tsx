@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAwaitedContent } from '../../base/kit/drawn.ts';
 import type { LectureStep, StepOf } from '../../../lessons/lecture/Lecture.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
@@ -130,6 +131,7 @@ interface ViewProps extends DrawnSlide {
 function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
+  const pictureRef = useAwaitedContent(setBox);
   const { language } = lecture;
   const { step: written } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
@@ -187,7 +189,7 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
     );
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
-      <div className="slide-picture" style={{ height }} ref={setBox}>
+      <div className="slide-picture" style={{ height }} ref={pictureRef}>
         {slide.error !== undefined && <SlideError error={slide.error} />}
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />

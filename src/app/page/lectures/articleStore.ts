@@ -1,6 +1,6 @@
 // What the player and the article share. The article appears first, so this must not import the player.
 import { create } from 'zustand';
-import { setReading } from '../../base/stores/lectureMode.ts';
+import { send } from '../../base/item/itemStore.ts';
 import type { NamedLecture } from './NamedLecture.ts';
 import type { Slide } from './Slide.ts';
 import type { Place } from './Walk.ts';
@@ -55,11 +55,11 @@ export function openArticle(entry: NamedLecture, place: Place): void {
   if (useArticle.getState()?.entry !== entry)
     useArticle.setState({ entry, place, passed: 0, guesses: new Map(), results: new Map() }, true);
   selectPassage(place);
-  setReading('article');
+  void send({ type: 'articleOpened' });
 }
 
 /** Forgets the article, so that lectures are slides again. */
 export function closeArticle(): void {
-  setReading('off');
+  void send({ type: 'articleClosed' });
   useArticle.setState(undefined, true);
 }

@@ -8,7 +8,7 @@ import { session } from '../../base/session/session.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { setOpenProfile } from '../../base/stores/contextStore.ts';
-import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { readTime, useTime } from '../../base/stores/timeStore.ts';
 import { setLessonWorkAside } from '../../panels/keep/setAside.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';

@@ -3,7 +3,7 @@ import { ITEM_PARAMETERS } from '../../base/link/destinations.ts';
 import { LINK_MAX } from '../../base/link/linkLimit.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { useReading } from '../../base/stores/lectureMode.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
 import { followLink } from '../../panels/keep/tab.ts';
 import { readClassName } from './class/className.ts';
 import type { NamedLecture } from './NamedLecture.ts';
@@ -40,7 +40,7 @@ export function lectureAddress(parameters: Readonly<Record<string, string>>): st
 
 /** Returns the URL of a slide. With the lecture's fragment, it opens in any browser. */
 function slideUrl(name: string, step: string, fragment: string | undefined): string {
-  const read = useReading.getState() === 'article' && { read: '1' };
+  const read = readOpenItem().item === 'article' && { read: '1' };
   if (fragment === undefined) return lectureAddress({ lecture: name, ...read, step });
   // After a reload, a draft must still lead back to its editor, and a class to its chapter.
   const keepsName = name === DRAFT_LECTURE || readClassName(name);

@@ -10,13 +10,10 @@ import { reportFailure } from '../../base/stores/failureStore.ts';
 import { choosePace } from '../../base/session/choosePace.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import {
-  beginLiveUse,
-  setLectureMode,
-  showsArticle,
-  useLectureMode,
-} from '../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { beginLiveUse } from '../../base/stores/lectureStore.ts';
+import { readOpenItem, send } from '../../base/item/itemStore.ts';
+import { isLessonOpen, showsArticle, showsLecture } from '../../base/item/OpenItem.ts';
+import { isDrawn } from '../../base/kit/drawn.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { select, setPresenting } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
@@ -43,7 +40,6 @@ import type { Photo } from './photograph.tsx';
 import { copyOf, photograph, photographSlides, settle } from './photograph.tsx';
 import { prepareAhead } from './prepareAhead.ts';
 import { readAhead } from './readAhead.ts';
-import { isDrawn } from './pictures/isDrawn.ts';
 import type { SlowCommand } from './Rehearsal.ts';
 import { Rehearsals } from './Rehearsals.ts';
 import type { Move, Place, Shown } from './Walk.ts';
@@ -129,11 +125,11 @@ function enterScript(): void {
   setPresenting(false);
   navigate({ view: 'cluster', tab: 'path' });
   director.scenes.close();
-  setLectureMode('script');
+  void send({ type: 'lectureOpened' });
 }
 
 async function leaveLesson(): Promise<void> {
-  if (useLessonOpen.getState()) await (await import('../lessons/player.ts')).leaveLesson();
+  await (await import('../lessons/player.ts')).leaveLesson();
 }
 
 function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSignal): Walk<Moment> {
@@ -145,7 +141,6 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
   const seek = async (step: OutlineEntry, at?: number): Promise<Moment> => {
     void loadDrawing(step.step);
     await Promise.all([earlier, branching]);
-    await leaveLesson();
     if (at === undefined) return showMoment(rehearsals, step, at, signal);
     return showSlides({ outline, rehearsals, signal }, step, at);
   };
@@ -164,7 +159,7 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
       if (signal.aborted) return;
       update({ shown, error: '', awaitedSince: undefined });
       // An article's URL names its passage, whose picture can be that of another step.
-      if (!showsArticle())
+      if (!showsArticle(readOpenItem()))
         void writeSlideUrl(entry, outline[shown.step]!.step.id, shown.slide, signal);
     },
     setBusy: (busy) => change({ busy }),
@@ -184,6 +179,7 @@ function endWalk(): void {
 /** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
 export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide: 0 }): void {
   endWalk();
+  if (isLessonOpen(readOpenItem())) void inTurn(leaveLesson);
   photos.clear();
   if (useArticle.getState()?.entry !== entry) closeArticle();
   // An article keeps its captions while it is tried again.
@@ -237,7 +233,7 @@ async function slideDrawn(signal: AbortSignal): Promise<void> {
 /** A picture that reads the page's cluster would show the demo. Without a photograph, the demo ends. */
 function coverDemo({ walk }: Playing, open: OpenLecture): void {
   if (!walk.hasDemo || !readsPageCluster(open.outline[walk.place.step]!.step)) return;
-  const cover = showsArticle() ? undefined : (open.cover ?? photoOf(walk.place));
+  const cover = showsArticle(readOpenItem()) ? undefined : (open.cover ?? photoOf(walk.place));
   if (cover) update({ cover });
   else walk.forgetCluster();
 }
@@ -255,7 +251,7 @@ export function moveLecture(move: Move): void {
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
     void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
-    if (hasArrived && showsArticle()) await readAhead(playing, open.outline, signal);
+    if (hasArrived && showsArticle(readOpenItem())) await readAhead(playing, open.outline, signal);
     if (hasArrived)
       await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
   });
@@ -292,12 +288,11 @@ async function runOnSlide(playing: Playing) {
 /** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
 export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): Promise<void> {
   const playing = current;
-  if (!playing || useOpenLecture.getState()!.handout || useLectureMode.getState() !== 'script')
-    return;
+  if (!playing || useOpenLecture.getState()!.handout || !showsLecture(readOpenItem())) return;
   const { walk, rehearsals } = playing;
   background.abort();
   if (walk.hasDemo) {
-    flushSync(() => setLectureMode('live'));
+    flushSync(() => void send({ type: 'wentLive' }));
     return resumeDemo?.();
   }
   const { presses } = useOpenLecture.getState()!;
@@ -312,11 +307,11 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   const { step = outline[shown.step]!.step } = slide;
   const screen = await fetchClicked(() => screenOfStep(step, slide.vars, run));
   if (!screen) return;
-  if (open !== useOpenLecture.getState() || useLectureMode.getState() !== 'script') return;
+  if (open !== useOpenLecture.getState() || !showsLecture(readOpenItem())) return;
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
   const { scene, at: end } = slide;
-  const isRead = showsArticle();
+  const isRead = showsArticle(readOpenItem());
   const before = startsBefore?.(slide) ? slide.previousAt : undefined;
   // A reader repeats the step's command, so the rest of the step must have run.
   const beat = isRead ? undefined : scene?.beats[scene.beat]!.at;
@@ -338,7 +333,7 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
     reportFailure,
   );
   await branching;
-  if (walk !== current?.walk || useLectureMode.getState() !== 'live') return;
+  if (walk !== current?.walk || !readOpenItem().isLive) return;
   walk.keepDemo();
   // The subject of an experiment exists only now.
   if (run) navigate(screen);
@@ -396,7 +391,7 @@ export async function photographNext(place: Place): Promise<Element | undefined>
 
 /** Shows the handout in place of the slides. */
 export function openHandout(): void {
-  if (!current || useLectureMode.getState() !== 'script') return;
+  if (!current || !showsLecture(readOpenItem())) return;
   background.abort();
   update({ handout: true });
 }
@@ -423,7 +418,7 @@ async function photographAll(
   chapter?: number,
 ): Promise<void> {
   try {
-    await leaveLesson();
+    if (isLessonOpen(readOpenItem())) await leaveLesson();
     for await (const photo of photographSlides(deck, rehearsals, signal, chapter)) {
       onPhoto(photo);
       // In a hidden window the next slide would not be laid out.
@@ -485,7 +480,7 @@ export function leaveLecture(): Promise<unknown> {
       if (current) return;
       restoreView?.();
       restoreView = undefined;
-      setLectureMode('off');
+      void send({ type: 'lectureEnded' });
       useOpenLecture.setState(undefined, true);
     });
     if (taught && !current)

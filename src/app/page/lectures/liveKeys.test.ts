@@ -7,5 +7,5 @@ it('leads back from a demo by a clicker, but not while Present has the clicker',
 });
 
 it('does not name Escape for a demo where it returns to the article', () => {
-  expect([keyToLive('off'), keyToLive('slides')]).toEqual(['Escape', 'l']);
+  expect([keyToLive(false), keyToLive(true)]).toEqual(['Escape', 'l']);
 });

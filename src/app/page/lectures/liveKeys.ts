@@ -1,5 +1,4 @@
 import { KEYS } from '../../base/kit/keys.ts';
-import type { useReading } from '../../base/stores/lectureMode.ts';
 
 /** Returns the keys that lead back from live use. Present has the clicker's keys. */
 export function keysBack(isPresenting: boolean): readonly string[] {
@@ -8,6 +7,6 @@ export function keysBack(isPresenting: boolean): readonly string[] {
 }
 
 /** Returns the key that opens the live cluster. In slides that an article has opened, Escape returns to it. */
-export function keyToLive(reading: ReturnType<typeof useReading.getState>): string {
-  return KEYS.lecture.live[reading === 'slides' ? 1 : 0];
+export function keyToLive(isFromArticle: boolean): string {
+  return KEYS.lecture.live[isFromArticle ? 1 : 0];
 }

@@ -1,7 +1,7 @@
 import { useView } from '../../base/stores/viewStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { setLectureMode } from '../../base/stores/lectureMode.ts';
+import { send } from '../../base/item/itemStore.ts';
 import { queryParameters } from '../../base/link/address.ts';
 import { useArticle, closeArticle } from './articleStore.ts';
 import { leaveLectureCluster } from './lectureCluster.ts';
@@ -19,7 +19,7 @@ export async function releaseLecture(): Promise<void> {
   if (queryParameters(window.location.search).get('paused') === '1') director.pause();
   // The course page is in use before the cluster has started, and a view would take its place.
   if (useView.getState().inPlace !== 'lessons') restoreView();
-  setLectureMode('off');
+  void send({ type: 'lectureEnded' });
 }
 
 /** Plays the lecture of a link, or shows why that is not possible. */

@@ -15,7 +15,7 @@ import type { Rehearsals } from './Rehearsals.ts';
 import { isUpright } from './slideSize.ts';
 import { SlideView } from './SlideView.tsx';
 import type { Shown } from './Walk.ts';
-import { isDrawn } from './pictures/isDrawn.ts';
+import { isDrawn } from '../../base/kit/drawn.ts';
 import { showSlides } from './showSlides.ts';
 import './lecture.css';
 

@@ -1,8 +1,7 @@
-import { isDrawn } from './pictures/isDrawn.ts';
-import { useLateFault } from '../../base/kit/fetchLate.ts';
+import type { DestinationName } from '../../base/item/OpenItem.ts';
+import { useDrawing } from '../../base/kit/drawn.ts';
 import { POPUPS, TEXT_FIELDS } from '../../base/kit/followFocus.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import type { Destination, DestinationName } from '../../base/link/destinations.ts';
 import { DESTINATIONS } from '../../base/link/destinations.ts';
 import { afterPaint } from '../../base/session/afterPaint.ts';
 import { handedIn } from '../../base/session/handedIn.ts';
@@ -12,55 +11,81 @@ import './replacePage.css';
 const PATIENCE_MS = 6000;
 /** A second press on Next comes within this time, ms. */
 const REPEAT_MS = 1500;
-/** What the user must see at once, because the item cannot go on. */
-const OBSTACLES = '.fault, .crash, [role=dialog], .lesson-problems';
 
-let held: ViewTransition | undefined;
+/** Shows the real page again. It is undefined while that is on screen. */
+let release: (() => void) | undefined;
+/** The place of the Next button that has begun the change. */
+let pressed: DOMRect | undefined;
+
+/** Covers the page until it is shown, something needs the user, or too much time has passed. */
+function coverUntil(uncover: () => void): void {
+  const end = (): void => {
+    release = undefined;
+    for (const stop of [...stops, uncover]) stop();
+  };
+  const stops = [
+    pageClock.after(PATIENCE_MS, end),
+    useDrawing.subscribe((now, was) => now.obstacles > was.obstacles && end()),
+  ];
+  release = end;
+}
 
 /** The browser shows its last picture of the page, while the real one is laid out beneath. Older ones cannot. */
-async function holdPicture(): Promise<void> {
-  if (held || document.hidden || handedIn().isBlock || !('startViewTransition' in document)) return;
-  const transition = (held = document.startViewTransition());
+export async function holdPage(): Promise<void> {
+  pressed = document.querySelector('.next-button:hover')?.getBoundingClientRect();
+  if (release || document.hidden || handedIn().isBlock || !('startViewTransition' in document))
+    return;
+  const transition = document.startViewTransition();
   // Resizing the window ends it early.
   transition.ready.catch(() => undefined);
-  const cancel = pageClock.after(PATIENCE_MS, () => transition.skipTransition());
-  void transition.finished.then(() => {
-    cancel();
-    if (held === transition) held = undefined;
-  });
+  coverUntil(() => transition.skipTransition());
   await transition.updateCallbackDone;
 }
 
+/** The browser's own swipe has taken the old page away already, so that must not appear again. */
+export function hidePage(): void {
+  if (useDrawing.getState().obstacles > 0) return;
+  release?.();
+  document.body.classList.add('swiped');
+  coverUntil(() => document.body.classList.remove('swiped'));
+}
+
 /** A size that is measured in one frame is rendered by a task after it. */
-function nextFrame(): Promise<void> {
+export function nextFrame(): Promise<void> {
   return new Promise((resolve) => afterPaint(resolve));
 }
 
-async function untilDrawn({ drawn }: Destination, signal: AbortSignal): Promise<void> {
-  const end = pageClock.now() + PATIENCE_MS;
-  do await nextFrame();
-  while (
-    !signal.aborted &&
-    pageClock.now() < end &&
-    !document.querySelector(OBSTACLES) &&
-    !(document.querySelector(drawn) && isDrawn(document.body))
-  );
+/** Resolves after the first frame in which no part of the page is waiting. */
+export function untilDrawn(): Promise<void> {
+  const isSettled = (): boolean => {
+    const { waiting, obstacles } = useDrawing.getState();
+    return waiting === 0 || obstacles > 0;
+  };
+  return new Promise((resolve) => {
+    const end = (): void => {
+      for (const stop of stops) stop();
+      resolve();
+    };
+    // What arrives in one frame can begin to wait for something else.
+    const check = (): void => void (isSettled() && afterPaint(() => isSettled() && end()));
+    const stops = [pageClock.after(PATIENCE_MS, end), useDrawing.subscribe(check)];
+    check();
+  });
 }
 
 /** Do it for me may take the place of the Next that was just pressed. */
-function spareSolution(pressed: DOMRect): void {
+function spareSolution(next: DOMRect): void {
   const button = document.querySelector('[data-id="lesson/help"]');
   if (!button) return;
   const { left, right, top, bottom } = button.getBoundingClientRect();
-  if (left > pressed.right || right < pressed.left || top > pressed.bottom || bottom < pressed.top)
-    return;
+  if (left > next.right || right < next.left || top > next.bottom || bottom < next.top) return;
   button.animate({ visibility: ['hidden', 'hidden'] }, REPEAT_MS);
 }
 
-function focusHeading({ heading }: Destination): void {
+function focusHeading(name: DestinationName): void {
   // A task may have put the focus into the terminal, and an embed must not take it from its host.
   if (document.activeElement?.closest(`${TEXT_FIELDS}, ${POPUPS}`) || handedIn().isBlock) return;
-  const element = document.querySelector<HTMLElement>(heading);
+  const element = document.querySelector<HTMLElement>(DESTINATIONS[name].heading);
   if (!element) return;
   if (!element.hasAttribute('tabindex')) {
     element.tabIndex = -1;
@@ -69,26 +94,23 @@ function focusHeading({ heading }: Destination): void {
   element.focus({ preventScroll: true });
 }
 
-/**
- * Leaves the old page on screen until `change` has led to a destination with its picture. If the signal
- * aborts, a later change goes on from there.
- */
+/** Shows the real page again, with the focus on the heading of its destination. */
+export function showPage(name: DestinationName): void {
+  release?.();
+  if (pressed) spareSolution(pressed);
+  focusHeading(name);
+}
+
+/** Leaves the old page on screen until `change` has led to another form of the open lecture. */
 export async function replacePage(
   name: DestinationName,
   change: () => Promise<void> | void,
-  signal = new AbortController().signal,
 ): Promise<void> {
-  const pressed = document.querySelector('.next-button:hover')?.getBoundingClientRect();
-  await holdPicture();
-  const stop = useLateFault.subscribe(() => held?.skipTransition());
+  await holdPage();
   try {
     await change();
-    await untilDrawn(DESTINATIONS[name], signal);
+    await untilDrawn();
   } finally {
-    stop();
-    if (!signal.aborted) held?.skipTransition();
+    showPage(name);
   }
-  if (signal.aborted) return;
-  if (pressed) spareSolution(pressed);
-  focusHeading(DESTINATIONS[name]);
 }

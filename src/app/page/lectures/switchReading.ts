@@ -1,4 +1,4 @@
-import { setReading, useLectureMode, useReading } from '../../base/stores/lectureMode.ts';
+import { readOpenItem, send } from '../../base/item/itemStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { openArticle, useArticle } from './articleStore.ts';
 import { closeHandout, moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
@@ -9,9 +9,9 @@ function showArticle(): void {
   if (!open) return;
   if (open.handout) closeHandout();
   setFullScreen(false);
-  if (useReading.getState() !== 'article')
+  if (readOpenItem().item !== 'article')
     openArticle(open.entry, open.shown ?? { step: 0, slide: 0 });
-  if (useLectureMode.getState() === 'live') returnToScript();
+  if (readOpenItem().isLive) returnToScript();
 }
 
 /** Goes from the slides or from live use to the same step of the article. */
@@ -22,13 +22,13 @@ export function showAsArticle(): void {
 /** Goes from the article to the slide of its selected passage. */
 export function showAsSlides(): void {
   void replacePage('slides', () => {
-    setReading('slides');
+    void send({ type: 'articleEnlarged' });
     moveLecture(useArticle.getState()!.place);
   });
 }
 
 /** Returns from live use to the article or the slide. */
 export function leaveLive(): void {
-  if (useReading.getState() === 'article') showAsArticle();
+  if (readOpenItem().item === 'article') showAsArticle();
   else returnToScript();
 }

@@ -1,5 +1,5 @@
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useLeftSlide } from '../../base/stores/lectureMode.ts';
+import { useLeftSlide } from '../../base/stores/lectureStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { hasGuests } from '../../panels/canvas/shownPods.ts';

@@ -1,6 +1,7 @@
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 
 /** The current task. */
 export const TaskPane = late(async () => (await import('./task/TaskPane.tsx')).TaskPane, Blank);
@@ -11,7 +12,7 @@ export const LessonBar = late(async () => (await import('./task/LessonBar.tsx'))
 /** The task while a lesson is open, otherwise nothing. */
 export function LessonSlot() {
   return (
-    useLessonOpen() && (
+    useOpenItem(isLessonOpen) && (
       <div className="lesson-slot">
         <Guard what="strip">
           <TaskPane />

@@ -2,7 +2,6 @@ import { drawExam, EXAM } from '../../../lessons/drawExam.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
-import { useInExam } from '../../base/stores/lessonStore.ts';
 import { findLesson, listBuiltInCourses, listCourseOf } from '../curriculum/catalogue.ts';
 import { showIndex } from '../curriculum/coursePage.ts';
 import { leaveLesson, openLesson } from './player.ts';
@@ -48,9 +47,10 @@ export async function finishExam(): Promise<void> {
 let stopClock: (() => void) | undefined;
 
 // The time also runs out while another page covers the task.
-useInExam.subscribe((inExam) => {
+usePlayer.subscribe(({ exam }, was) => {
+  if (exam === was.exam) return;
   stopClock?.();
-  if (!inExam) return;
+  if (!exam) return;
   stopClock = pageClock.every(500, () => {
     if (secondsLeft(usePlayer.getState().exam!) === 0) void finishExam();
   });

@@ -29,7 +29,7 @@ async function loadPage() {
   const { listTrash } = await import('../../base/documents/documents.ts');
   return {
     ...(await import('../../base/stores/editorStore.ts')),
-    ...(await import('../../base/stores/lessonStore.ts')),
+    ...(await import('../../base/item/itemStore.ts')),
     ...(await import('./playerStore.ts')),
     ...(await import('./lessonFiles.ts')),
     trash: async () => (await listTrash()).flatMap(({ files }) => files),
@@ -40,7 +40,7 @@ const MINE = { name: 'mine.yaml', content: 'mine' };
 
 async function openInLesson() {
   const page = await loadPage();
-  page.setLessonOpen(true);
+  await page.send({ type: 'lessonOpened' });
   page.writeFile(MINE.name, MINE.content);
   return page;
 }

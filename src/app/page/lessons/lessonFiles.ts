@@ -1,13 +1,14 @@
 import type { ProjectFiles } from '../../../lessons/project.ts';
 import { setFiles, useEditor } from '../../base/stores/editorStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { setLessonFiles, usePlayer } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
-  if (!useLessonOpen.getState() || now.files.length <= was.files.length) return;
+  if (!isLessonOpen(readOpenItem()) || now.files.length <= was.files.length) return;
   const known = new Set(was.files.map((f) => f.id));
   const added = now.files
     .filter((f) => !known.has(f.id))

@@ -2,23 +2,38 @@ import { refusal } from '../../../lessons/readDocument.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { loadDocuments } from '../../base/documents/loadDocuments.ts';
 import { fragmentParameters } from '../../base/link/address.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { send } from '../../base/item/itemStore.ts';
+import type { Way } from '../../base/item/OpenItem.ts';
 import { isReload } from '../../panels/keep/tab.ts';
 import { showIndex, showProblems } from '../curriculum/coursePage.ts';
 import { namesOtherLesson, openNamedLesson } from './courseLessons.ts';
 import { startExam } from './exam.ts';
 import { openHomeCluster } from './lessonCluster.ts';
 import { takeOwnFilesBack } from './ownFiles.ts';
-import { resumeLesson, returnToLesson } from './player.ts';
-import { hasLeftLesson, recallHome } from './playerStore.ts';
-import type { Way } from '../../base/stores/moveStore.ts';
+import { leaveLesson, lessonPrepared, resumeLesson, returnToLesson } from './player.ts';
+import { recallHome } from './playerStore.ts';
 
-/** Returns to the user's own files and cluster if a reload has cut that short. Resolves to whether it has. */
-export async function finishLeaving(): Promise<boolean> {
-  if (!hasLeftLesson()) return false;
+/** Brings back the user's files, if a lesson that cannot go on still has them aside. */
+function dropLesson(): void {
   takeOwnFilesBack(recallHome().file);
+  void send({ type: 'lessonEnded' });
+}
+
+/** Goes on with the lesson that has waited. If it is no longer stored, the course page covers its cluster. */
+export async function continueLesson(): Promise<void> {
+  await loadDocuments();
+  if (resumeLesson()) return;
+  dropLesson();
+  showIndex();
+}
+
+/** Ends the lesson that is open or waits, or finishes a return that a reload has cut short. */
+export async function endLesson(): Promise<void> {
+  await loadDocuments();
+  if (resumeLesson()) return leaveLesson();
+  await lessonPrepared();
+  dropLesson();
   await openHomeCluster();
-  return true;
 }
 
 /** Follows `#lesson=CODE`, `?course=`, `?lesson=` and `?exam=`. A lesson that is under way is resumed. */
@@ -26,10 +41,10 @@ export async function openLink(query: URLSearchParams, hash: string, way: Way): 
   const fragment = fragmentParameters(hash);
   await loadDocuments();
   const isReturn = way === 'return' || way === 'history';
-  const isOpen = resumeLesson() && !namesOtherLesson(query) && !fragment.has('lesson');
+  const isResumed = resumeLesson();
+  const isOpen = isResumed && !namesOtherLesson(query) && !fragment.has('lesson');
   if (isOpen && way !== 'link') return isReturn ? returnToLesson() : undefined;
-  // They are still aside if the lesson of the last visit cannot be resumed.
-  if (!useLessonOpen.getState()) takeOwnFilesBack(recallHome().file);
+  if (!isResumed) dropLesson();
   // The page may have left the lesson after its reload had begun.
   const resumes = isReturn || (way === 'load' && isReload());
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(

@@ -18,7 +18,8 @@ import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationSt
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, setLessonOpen } from '../../base/stores/lessonStore.ts';
+import { LESSON_PROFILE, setNamedNamespace } from '../../base/stores/lessonStore.ts';
+import { send, useOpenItem } from '../../base/item/itemStore.ts';
 import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
@@ -73,7 +74,9 @@ import { followTask } from './project/followTask.ts';
 import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
 import { savedFiles, savedStages } from './project/savedProject.ts';
 import { takeSetUp } from './setUpAhead.ts';
-import { itemOf } from '../../base/link/destinations.ts';
+import { classifyUrl } from '../../base/link/destinations.ts';
+import { siblingUrl } from '../../base/link/experimentUrl.ts';
+import { handedIn } from '../../base/session/handedIn.ts';
 
 /** The pause between two checks is three times as long as a check took, within these bounds, ms. */
 const restMs = (tookMs: number): number => Math.min(Math.max(250, 3 * tookMs), 1500);
@@ -104,6 +107,10 @@ function replaceAttempt(next: Attempt | undefined): void {
   current?.end();
   current = next;
   if (next) next.onEndless = (endless) => next === current && showEndless(endless);
+}
+
+function reportOpened(): void {
+  void send({ type: usePlayer.getState().exam ? 'examOpened' : 'lessonOpened' });
 }
 
 function setAddress(parameters: Readonly<Record<string, string>>): void {
@@ -196,7 +203,7 @@ interface Beginning {
 function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginning): Promise<void> {
   replaceAttempt(new Attempt(entry.lesson, PORT));
   beginAttempt(entry);
-  setLessonOpen(true);
+  reportOpened();
   closeLessonFiles(entry.lesson.project ? 'all' : 'unchanged');
   const before = switching;
   switching = act(async (attempt) => {
@@ -254,12 +261,14 @@ function putLessonAway(): void {
 }
 
 /** Opens a lesson on a clean cluster, at its first task or at a later one, unless it `continues` an unfinished attempt. */
-export function openLesson(
+export async function openLesson(
   entry: Entry,
   task = 0,
   exam?: ExamResult,
   continues = false,
 ): Promise<void> {
+  // The course page can also be opened during the live use of a lecture.
+  if (useOpenItem.getState().isLive) await handedIn().moveTo(siblingUrl({}));
   const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
   if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
   putLessonAway();
@@ -313,7 +322,7 @@ export function resumeLesson(): boolean {
   beginAttempt(entry, saved.lasting);
   arrangeLesson(entry.lesson, saved.records.at(-1)?.index ?? 0);
   beginWith(tool);
-  setLessonOpen(true);
+  reportOpened();
   void act(async (attempt) => {
     // Only a listed lesson has a URL.
     await fetchClicked(() => listCourseOf(entry.lesson.id));
@@ -339,7 +348,7 @@ export function lessonPrepared(): Promise<void> {
 /** Puts the open lesson into the URL, which lacks it if the lesson was resumed or is covered. */
 export function nameLesson(): void {
   const { entry, exam } = usePlayer.getState();
-  if (entry && !exam && itemOf(window.location) === '') setAddress(parametersOf(entry));
+  if (entry && !exam && classifyUrl(window.location).name === '') setAddress(parametersOf(entry));
 }
 
 /** Shows the lesson that is under way in place of the course page. */
@@ -352,23 +361,24 @@ export function returnToLesson(): void {
   showTaskView(current, status.index);
 }
 
-function closeTask(): void {
+function closeTask(type: 'lessonSuspended' | 'lessonEnded'): void {
   replaceAttempt(undefined);
   endAttempt();
-  setLessonOpen(false);
+  setNamedNamespace('');
+  void send({ type });
 }
 
 /** Lets the lesson wait in its profile, with its files, until `resumeLesson`. */
 export function suspendLesson(): void {
   if (!current) return;
   const saved = save(current.records);
-  closeTask();
+  closeTask('lessonSuspended');
   waiting = saved;
   waitingTool = usePanes.getState().tool;
 }
 
 function close(): void {
-  closeTask();
+  closeTask('lessonEnded');
   // The objects on the user's screen exist only once their cluster is back.
   showOwnScreen({ ...usePlayer.getState().ownScreen, ...NO_OBJECTS });
   takeOwnFilesBack(usePlayer.getState().home.file);

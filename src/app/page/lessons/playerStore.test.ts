@@ -21,19 +21,19 @@ beforeEach(async () => {
   page.rememberHome(HOME);
   page.chooseLesson({ course: '', source: '', lesson: { tasks: [] } } as never, undefined);
   page.save([]);
-  expect(page.hasLeftLesson()).toBe(false);
+  expect(page.storedLesson()).toBe('lesson');
   page.saveLeft();
 });
 
 it('knows where to return after a reload, although the lesson is no longer stored', async () => {
   const page = await loadPage('left');
-  expect(page.hasLeftLesson()).toBe(true);
+  expect(page.storedLesson()).toBe('left');
   expect(page.recallHome()).toEqual(HOME);
 });
 
 it('does not send another visit there', async () => {
   const page = await loadPage('other');
-  expect([page.hasLeftLesson(), page.recallHome().profile]).toEqual([false, 'lab']);
+  expect([page.storedLesson(), page.recallHome().profile]).toEqual(['lesson', 'lab']);
 });
 
 it('prefers the place from which a later lesson was opened', async () => {

@@ -10,8 +10,9 @@ import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { readTab } from '../../panels/keep/tab.ts';
 import { storage } from '../../base/kit/storage.ts';
 import { queryParameters } from '../../base/link/address.ts';
-import { hideCauses, setInExam, setProject } from '../../base/stores/lessonStore.ts';
+import { hideCauses, setProject } from '../../base/stores/lessonStore.ts';
 import { setSituations } from '../../base/stores/permissions.ts';
+import type { OpenItem } from '../../base/item/OpenItem.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import type { OfLearner } from '../curriculum/progress.ts';
@@ -130,7 +131,6 @@ usePlayer.subscribe((player) => {
   const isAsked = player.entry?.lesson.tasks[index]?.question !== undefined;
   hideCauses('lesson', hidden);
   setProject(player.entry?.lesson.project ?? '');
-  setInExam(player.exam !== undefined);
   setSituations({
     openQuestion: isAsked && player.guesses[index] === undefined && player.status?.phase !== 'done',
     hiddenTraffic: hidden && view !== 'traffic' && view !== 'race',
@@ -278,9 +278,11 @@ export function saveLeft(): void {
   rememberHome(recallHome());
 }
 
-/** Returns whether this tab's visit has left its last lesson. */
-export function hasLeftLesson(): boolean {
-  return !readSaved() && storedHome() !== undefined;
+/** Returns what this tab's visit has stored of its last lesson. One that was left has only the way home. */
+export function storedLesson(): OpenItem['lesson'] {
+  const saved = readSaved();
+  if (saved) return saved.lasting.exam ? 'exam' : 'lesson';
+  return storedHome() ? 'left' : 'lesson';
 }
 
 /** Records the screen that the visitor returns to. */

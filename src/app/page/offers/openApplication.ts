@@ -12,7 +12,8 @@ import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { lastEdit, useEditor } from '../../base/stores/editorStore.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../base/item/OpenItem.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
@@ -31,7 +32,7 @@ function mayOpen(): boolean {
   const { details, presenting, view, inPlace } = useView.getState();
   const isLink = linkSteps(window.location).length > 0;
   const isOnMap = view === 'cluster' && !inPlace;
-  return isOnMap && !details && !presenting && !isLink && !useLessonOpen.getState();
+  return isOnMap && !details && !presenting && !isLink && !isLessonOpen(readOpenItem());
 }
 
 /** A story pauses while an image is pulled, and goes on after that. */
@@ -80,7 +81,7 @@ function summarizeHere(file: EditorFile, count: number): void {
  */
 export function openPasted(file: EditorFile, { cluster, root }: Before): boolean {
   const { pace, view, inPlace } = useView.getState();
-  const isInSight = view === 'application' && !inPlace && !useLessonOpen.getState();
+  const isInSight = view === 'application' && !inPlace && !isLessonOpen(readOpenItem());
   if (pace !== 'story' || !usePlayback.getState().playing || isOffered(file.text)) return false;
   if (!isInSight && !maySkip()) return false;
   const { count, added } = objectsIn(file.text, cluster);

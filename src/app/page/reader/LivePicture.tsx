@@ -7,7 +7,7 @@ import type { Size } from '../../base/kit/geometry.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import type { OpenLecture } from '../lectures/lecturePlayer.ts';
 import { moveLecture, openLecture, useOpenLecture } from '../lectures/lecturePlayer.ts';
-import { isDrawn } from '../lectures/pictures/isDrawn.ts';
+import { isDrawn } from '../../base/kit/drawn.ts';
 import { factsOf, readsPageCluster } from '../lectures/slideFacts.ts';
 import type { Drawing } from './FittedPicture.tsx';
 import { FittedPicture } from './FittedPicture.tsx';

@@ -2,6 +2,7 @@ import { Maximize2, RotateCcw, SquareTerminal } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useWaiting } from '../../base/kit/drawn.ts';
 import type { Lecture } from '../../../lessons/lecture/Lecture.ts';
 import { useRoom } from '../../base/draw/useRoom.ts';
 import { Button } from '../../base/kit/Button.tsx';
@@ -72,6 +73,7 @@ export function PicturePane({ lecture, passages, index, children }: Props) {
   if (wanted && figureOf(wanted) && drawn?.id !== wanted.id) setDrawn(wanted);
   const figure = drawn && figureOf(drawn);
   const isBusy = drawn?.id !== wanted?.id;
+  useWaiting(isBusy);
   const isOpen = useRehearsed((rehearsed) => rehearsed !== undefined);
   const isLive = own !== undefined && 'do' in own.written && !('recalls' in selected.written);
   const isRequested = useWorkerRequested();

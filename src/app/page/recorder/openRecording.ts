@@ -1,7 +1,8 @@
+import { useOpenItem } from '../../base/item/itemStore.ts';
+import { isLectureOpen } from '../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import { navigate } from '../../base/screen/navigate.ts';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
 import { readEntry } from '../lectures/lectureList.ts';
 import { finishAdding } from './addSlide.ts';
 import { lectureSource } from './lectureSource.ts';
@@ -19,8 +20,8 @@ async function loadPlayer() {
 function reopenTerminalAfterLecture(): void {
   const { panel, enlarged } = currentScreen();
   if (panel !== 'terminal') return;
-  const stop = useLectureMode.subscribe((mode) => {
-    if (mode !== 'off') return;
+  const stop = useOpenItem.subscribe((open) => {
+    if (isLectureOpen(open)) return;
     stop();
     navigate({ panel, enlarged });
   });

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { useLectureMode } from '../../base/stores/lectureMode.ts';
+import { readOpenItem, whenOpenItem } from '../../base/item/itemStore.ts';
 
 /** The id of the slide that is being retaken from its own moment, and whether the page has reached it. */
 export const useRetaking = create(() => ({ id: '', isReady: false }));
@@ -9,10 +9,7 @@ export async function beginRetake(id: string, goLive: () => Promise<void>): Prom
   useRetaking.setState({ id, isReady: false });
   await goLive();
   // The teacher can leave, or turn to another slide, while the cluster is being prepared.
-  if (useLectureMode.getState() !== 'live') return useRetaking.setState({ id: '' });
+  if (!readOpenItem().isLive) return useRetaking.setState({ id: '' });
   useRetaking.setState({ isReady: true });
-  const stop = useLectureMode.subscribe(() => {
-    stop();
-    useRetaking.setState({ id: '' });
-  });
+  void whenOpenItem(({ isLive }) => !isLive).then(() => useRetaking.setState({ id: '' }));
 }

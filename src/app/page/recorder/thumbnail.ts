@@ -8,7 +8,7 @@ import { litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useTraffic } from '../../views/traffic/view/trafficStore.ts';
 import { photograph } from '../lectures/photograph.tsx';
-import { isDrawn } from '../lectures/pictures/isDrawn.ts';
+import { isDrawn } from '../../base/kit/drawn.ts';
 import { sceneSlides } from '../lectures/sceneSlides.ts';
 import type { Slide } from '../lectures/Slide.ts';
 import { holdMoment } from './holdMoment.ts';

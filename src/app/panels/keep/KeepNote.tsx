@@ -6,7 +6,7 @@ import { useLink } from '../../base/link/linkStore.ts';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
-import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { useHistoryVersion } from '../../base/stores/terminalHistory.ts';
 import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';

@@ -6,7 +6,7 @@ import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { isExample, useEditor } from '../../base/stores/editorStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
-import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { keyOfSelection } from '../../base/stores/selectedKey.ts';
 import { useTerminalFiles } from '../../base/stores/terminalFiles.ts';

@@ -5,7 +5,7 @@ import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { chooseNamespace, useContextOf } from '../../base/stores/contextStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
-import { LECTURE_PROFILE } from '../../base/stores/lectureMode.ts';
+import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { markRestored, offerOtherVisit } from '../../base/stores/visitStore.ts';
 import type { Work } from '../../base/stores/workStore.ts';

@@ -11,10 +11,10 @@ import { ItemLink } from './ItemLink.tsx';
 import { destinationUrl, openDestination } from './openItem.ts';
 import { useNext } from './useNext.ts';
 import { usePosition } from './usePosition.ts';
-import { useMoves } from '../../../base/stores/moveStore.ts';
+import { useReturnTo } from '../../../base/link/returnTo.ts';
 import { useExpectedMove } from './useExpectedMove.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
-import { namesExperiment } from '../../../base/link/address.ts';
+import { classifyUrl } from '../../../base/link/destinations.ts';
 import './courseBar.css';
 
 /** A longer chapter has only the count, as in a narrow window. */
@@ -67,7 +67,7 @@ export function CourseBar({ itemKey, fallback }: Props) {
   const position = usePosition(itemKey);
   const next = useNext(itemKey);
   const progress = useProgress();
-  const returnTo = useMoves((moves) => moves.returnTo);
+  const returnTo = useReturnTo();
   useExpectedMove(returnTo ? undefined : next?.url);
   if (!position || !next) return fallback;
   const { course, chapter, item } = position;
@@ -95,7 +95,11 @@ export function CourseBar({ itemKey, fallback }: Props) {
           href={returnTo}
           onOpen={() => handedIn().moveTo(returnTo, 'return')}
         >
-          {t(namesExperiment(new URL(returnTo)) ? 'return.experiment' : 'return.lesson')}
+          {t(
+            classifyUrl(new URL(returnTo)).kind === 'experiment'
+              ? 'return.experiment'
+              : 'return.lesson',
+          )}
         </CourseLink>
       ) : (
         <CourseLink

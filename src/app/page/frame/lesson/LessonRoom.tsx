@@ -9,7 +9,9 @@ import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
-import { setResultPlace, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { setResultPlace } from '../../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../../base/item/itemStore.ts';
+import { isLessonOpen } from '../../../base/item/OpenItem.ts';
 import {
   setVisiblePanes,
   showPane,
@@ -142,7 +144,7 @@ function InspectorPane() {
 export function LessonRoom({ machines }: Props) {
   const { t } = useTranslation('frame');
   const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
-  const inLesson = useLessonOpen();
+  const inLesson = useOpenItem(isLessonOpen);
   const isPhone = useMedia(NARROW);
   const isSplit = (useMedia(TALL) || !inLesson) && arrangement === 'both' && !isPhone;
   const shown = isPhone ? front : isSplit && tool === 'editor' ? 'terminal' : tool;

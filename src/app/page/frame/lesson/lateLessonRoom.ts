@@ -1,7 +1,6 @@
 import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
-import { useLectureMode, useReading } from '../../../base/stores/lectureMode.ts';
-import { useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../../base/item/itemStore.ts';
 
 /** The lesson screen, which loads with the first lesson. */
 export const LateLessonRoom = late(
@@ -11,6 +10,5 @@ export const LateLessonRoom = late(
 
 /** Returns whether the page shows a lesson, or a passage that its reader tries. */
 export function useLessonRoom(): boolean {
-  const isTried = [useLectureMode() === 'live', useReading() === 'article'].every(Boolean);
-  return useLessonOpen() || isTried;
+  return useOpenItem(({ item, isLive }) => item === 'lesson' || (item === 'article' && isLive));
 }

@@ -4,8 +4,8 @@ import {
   hasParameters,
   queryParameters,
   linkSteps,
-  namesExperiment,
 } from '../../../base/link/address.ts';
+import { classifyUrl } from '../../../base/link/destinations.ts';
 import { markLinkOpened } from '../../../base/link/linkStore.ts';
 import type { Settings } from '../../../base/link/readSettings.ts';
 import { automation } from '../../../base/session/automation.ts';
@@ -37,7 +37,8 @@ async function run(resumed: boolean): Promise<void> {
 /** Other steps in the fragment need a new cluster, and the browser does not load the page for them. */
 async function onHashChange({ oldURL, newURL }: HashChangeEvent): Promise<void> {
   const [before, now] = [oldURL, newURL].map((url) => encodeParameters(linkSteps(new URL(url))));
-  if (!hasParameters(new URL(newURL).hash) || namesExperiment(new URL(newURL))) return;
+  const url = new URL(newURL);
+  if (!hasParameters(url.hash) || classifyUrl(url).kind === 'experiment') return;
   if (now === before || now === '') return run(true);
   await automation.keep().catch(() => undefined);
   window.location.reload();

@@ -1,4 +1,4 @@
-import type { Way } from '../../../base/stores/moveStore.ts';
+import type { Way } from '../../../base/item/OpenItem.ts';
 
 /** An item whose code and content have arrived. Nothing in the page has changed for it yet. */
 export interface Item {

@@ -1,13 +1,14 @@
 import { queryParameters, STEP_NAMES } from '../../../base/link/address.ts';
-import { DESTINATIONS, destinationOf, ITEM_PARAMETERS } from '../../../base/link/destinations.ts';
-import type { Way } from '../../../base/stores/moveStore.ts';
+import { classifyUrl, ITEM_PARAMETERS } from '../../../base/link/destinations.ts';
+import type { Way } from '../../../base/item/OpenItem.ts';
+import { isInFrame } from '../../../base/item/OpenItem.ts';
 import { withoutScreen } from '../../../base/link/screenUrl.ts';
+import { writtenUrl } from '../../../base/link/writeUrl.ts';
 
-const isInFrame = (url: URL): boolean => DESTINATIONS[destinationOf(url)].keeps.includes('frame');
-
-/** Returns the URL to which a move leads from another. */
-export function movedUrl(asked: URL, from: URL, way: Way): URL {
-  const url = new URL(asked);
+/** Returns the URL to which a move leads, with the settings that it takes over from the page. */
+export function movedUrl(asked: string, way: Way): URL {
+  const from = new URL(writtenUrl());
+  const url = new URL(asked, window.location.href);
   const query = queryParameters(url.search);
   const dropItem = (parameters: URLSearchParams): void => {
     for (const name of ITEM_PARAMETERS) parameters.delete(name);
@@ -19,7 +20,8 @@ export function movedUrl(asked: URL, from: URL, way: Way): URL {
   const before = withoutScreen(from).searchParams;
   dropItem(before);
   for (const name of STEP_NAMES) before.delete(name);
-  const keepsSettings = way === 'link' && isInFrame(from) && isInFrame(url);
+  const keepsSettings =
+    way === 'link' && [from, url].every((end) => isInFrame(classifyUrl(end).destination));
   for (const [name, value] of before)
     if (['lang', 'theme'].includes(name) || (keepsSettings && !query.has(name)))
       query.set(name, value);

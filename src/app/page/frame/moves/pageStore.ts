@@ -5,15 +5,12 @@ import type { Settings } from '../../../base/link/readSettings.ts';
 interface Page {
   /** Those of the URL with which the cluster has started. */
   readonly settings: Settings | undefined;
-  /** An item is on its way, so the user's own cluster is not drawn first. */
-  readonly isAwaited: boolean;
   /** Takes the place of the frame and its overlays. */
   readonly own: ReactNode;
 }
 
 export const usePage = create<Page>(() => ({
   settings: undefined,
-  isAwaited: false,
   own: undefined,
 }));
 

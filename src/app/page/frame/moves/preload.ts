@@ -5,13 +5,15 @@ import { savesData, storeForOffline } from '../../../base/kit/offline.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { whenIdle } from '../../../base/kit/whenIdle.ts';
 import { session } from '../../../base/session/session.ts';
-import { DESTINATIONS, destinationOf } from '../../../base/link/destinations.ts';
-import type { DestinationName } from '../../../base/link/destinations.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { useLectureMode } from '../../../base/stores/lectureMode.ts';
-import type { Item, Preparation } from './Item.ts';
-import { useMoves } from '../../../base/stores/moveStore.ts';
+import { readOpenItem } from '../../../base/item/itemStore.ts';
+import { isLectureOpen, isMoving } from '../../../base/item/OpenItem.ts';
+import { useDrawing } from '../../../base/kit/drawn.ts';
+import type { Item } from './Item.ts';
+import type { Prepared } from './items.ts';
+import { prepareItem } from './items.ts';
+import { movedUrl } from './movedUrl.ts';
 
 /** Scripts that are fetched together. */
 const GROUP_SIZE = 12;
@@ -27,29 +29,6 @@ const FIRST_COMMAND_MS = 1000;
 
 /** The time in which an item requests its own panels and pictures, ms. */
 const SETTLE_MS = 1000;
-
-const CODE: Readonly<
-  Record<DestinationName, () => Promise<{ prepare?: (preparation: Preparation) => Promise<Item> }>>
-> = {
-  experiment: () => import('./destinations/experiment.tsx'),
-  article: () => import('./destinations/article.ts'),
-  slides: () => import('./destinations/slides.ts'),
-  lesson: () => import('./destinations/lesson.ts'),
-  course: () => import('./destinations/course.ts'),
-  playground: () => Promise.resolve({}),
-};
-
-/** An item, and what releases it. */
-export interface Prepared extends Item {
-  readonly held: AbortController;
-}
-
-/** Downloads the item of a URL. Rejects if that fails. */
-export async function prepareItem(url: URL, isFirst: boolean): Promise<Prepared> {
-  const held = new AbortController();
-  const code = await CODE[destinationOf(url)]();
-  return { ...(await code.prepare?.({ url, isFirst, signal: held.signal })), held };
-}
 
 let expected: { readonly href: string; readonly item: Promise<Prepared | undefined> } | undefined;
 
@@ -68,12 +47,11 @@ export async function takeExpected(url: URL): Promise<Prepared | undefined> {
 
 /** Prepares the item of a URL once the open one is drawn and the page is idle. A failure is left to the move. */
 export function expectMove(to: string): () => void {
-  const url = new URL(to, window.location.href);
+  const url = movedUrl(to, 'link');
   if (savesData() || handedIn().isBlock) return () => undefined;
   const stop = pageClock.every(YIELD_MS, () => {
-    const { drawn, cluster } = DESTINATIONS[destinationOf(window.location)];
-    if (cluster !== 'never' && !hasLinkLoaded) return;
-    if (isBusy() || !document.querySelector(`${drawn}, ${DESTINATIONS.course.drawn}`)) return;
+    if (readOpenItem().item !== 'experiment' && !hasLinkLoaded) return;
+    if (isBusy() || useDrawing.getState().waiting > 0) return;
     stop();
     if (expected?.href === url.href) return;
     releaseExpected();
@@ -83,7 +61,7 @@ export function expectMove(to: string): () => void {
   });
   return () => {
     stop();
-    if (expected?.href === url.href && !useMoves.getState().isMoving) releaseExpected();
+    if (expected?.href === url.href && !isMoving(readOpenItem())) releaseExpected();
   };
 }
 
@@ -102,7 +80,7 @@ export async function preloadAfter({ loadShell }: Item): Promise<void> {
   await session.loaded;
   if (loadShell) {
     await linkOpened;
-    if (useLectureMode.getState() !== 'off')
+    if (isLectureOpen(readOpenItem()))
       await (await import('../../lectures/lecturePlayer.ts')).slideReached();
   }
   hasLinkLoaded = true;
@@ -164,7 +142,7 @@ function fetchRest(): void {
   ];
   const next = (): void => {
     // A stylesheet restyles the whole page, which would delay input.
-    if (isBusy() || useMoves.getState().isMoving) return void pageClock.after(YIELD_MS, next);
+    if (isBusy() || isMoving(readOpenItem())) return void pageClock.after(YIELD_MS, next);
     const job = jobs.shift();
     if (!job) return storeForOffline('./');
     // Browsers remember a failed script, so after a failure the service worker fetches the rest.

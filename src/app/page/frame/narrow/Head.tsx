@@ -4,7 +4,9 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useMedia } from '../../../base/kit/useMedia.ts';
-import { setBarSlot, useInExam, useLessonOpen } from '../../../base/stores/lessonStore.ts';
+import { setBarSlot } from '../../../base/stores/lessonStore.ts';
+import { useOpenItem } from '../../../base/item/itemStore.ts';
+import { isExamOpen, isLessonOpen } from '../../../base/item/OpenItem.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { panelNamed } from '../../../base/stores/panels.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -62,7 +64,7 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
 /** Renders what a wide window has in its bar and its dock. `hasTime` means that the bar has Play. */
 function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
   const details = useView((s) => s.details);
-  const inLesson = useLessonOpen();
+  const inLesson = useOpenItem(isLessonOpen);
   return (
     <>
       <PanelButtons onOpened={onClose} />
@@ -84,7 +86,7 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
 
 /** The course page shows no cluster, so its menu only leads back to one. */
 function CourseSettings({ onClose }: { onClose: () => void }) {
-  const inExam = useInExam();
+  const inExam = useOpenItem(isExamOpen);
   useEffect(() => {
     return useView.subscribe((now, was) => {
       if (now.section !== was.section || now.inPlace !== was.inPlace) onClose();
@@ -124,7 +126,7 @@ function Settings({ children, onClose }: { children: ReactNode; onClose: () => v
 export function Head() {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
-  const inLesson = useLessonOpen();
+  const inLesson = useOpenItem(isLessonOpen);
   const hasTime = useBegun() || inLesson;
   const isWide = useMedia(WIDE_BAR);
   const isCourse = useView((s) => s.inPlace === 'lessons');

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'react';
 import { Copy } from '../SlideCopy.tsx';
-import { isDrawn } from './isDrawn.ts';
+import { isDrawn } from '../../../base/kit/drawn.ts';
 
 interface Props {
   /** The picture's photograph, while the cluster is at another moment. */

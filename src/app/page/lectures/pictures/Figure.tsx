@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { placeholder } from '../../../base/kit/drawn.ts';
 import type { Lecture, LectureFigure } from '../../../../lessons/lecture/Lecture.ts';
 import { versionIn } from '../../../base/i18n/versionIn.ts';
 import { useImageUrl } from './useImageUrl.ts';
@@ -24,7 +25,7 @@ export function Figure({ figure, files, language = '', isPrinted = false }: Prop
       src={url}
       alt={words}
       lang={lang || undefined}
-      data-waiting={isWaiting || undefined}
+      ref={isWaiting ? placeholder : undefined}
       draggable={false}
     />
   );

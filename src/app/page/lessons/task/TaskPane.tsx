@@ -1,5 +1,6 @@
 import { Check, Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
+import { useWaiting } from '../../../base/kit/drawn.ts';
 import { OWN } from '../../../../lessons/course/Syllabus.ts';
 import { CloseButton } from '../../../base/kit/Button.tsx';
 import type { KeyAfter } from '../../../base/kit/translate.ts';
@@ -106,8 +107,9 @@ export function TaskPane() {
   const { entry, status, error, exam } = usePlayer();
   const isCovered = useView(({ inPlace }) => inPlace === 'lessons');
   usePageTitle(entry && !exam && !isCovered ? plainTitle(entry.lesson.title) : undefined);
-  if (!entry) return null;
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
+  useWaiting(entry !== undefined && phase === 'preparing');
+  if (!entry) return null;
   return (
     <section className="task-pane" aria-label={t('strip')} data-id="region/task" data-phase={phase}>
       {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}

@@ -7,7 +7,7 @@ import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { gatewayDefinitions } from '../../../../scenarios/gateway/definitions.ts';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
-import { hideCauses, setInExam } from '../../../base/stores/lessonStore.ts';
+import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { setSituations } from '../../../base/stores/permissions.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import { COMMON_IMAGES } from './common.ts';
@@ -208,7 +208,7 @@ it('leads to every field of every kind, and inserts what a parser reads at that 
 it.each([
   ['a troubleshooting task', (isOn: boolean) => hideCauses('lesson', isOn)],
   ['a puzzle', (isOn: boolean) => hideCauses('puzzle', isOn)],
-  ['an exam', setInExam],
+  ['an exam', (exam: boolean) => setSituations({ exam })],
   ['an unanswered prediction', (isOn: boolean) => setSituations({ openQuestion: isOn })],
 ])('offers only the names of fields in %s', async (_, turn) => {
   expect(valueSources()).toBeDefined();

@@ -1,5 +1,6 @@
 import { memo, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
 import { type Rect, rectStyle } from '../../../base/kit/geometry.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
@@ -269,7 +270,7 @@ export function Diagram({ stacked, alone, scrolls, drafting }: Props) {
       data-id="diagram"
       data-width={width}
       data-stacked={stacked || undefined}
-      ref={setElement}
+      ref={useAwaitedContent(setElement)}
     >
       {drafting?.is === 'shown' && drafting.draft.isEmpty ? (
         <p className="draft-empty prose overlay" data-id="draft/empty">

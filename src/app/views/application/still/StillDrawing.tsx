@@ -1,6 +1,7 @@
 import { Globe } from 'lucide-react';
 import { type PropsWithChildren, use, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
 import { OnCramped, PicturePlace } from '../../../base/draw/useFit.ts';
 import { useCrampedTries } from '../../../base/draw/useCrampedTries.ts';
@@ -229,7 +230,7 @@ export function StillDrawing({ slides, index }: Props) {
       style={pxProperties(ROOMS)}
       data-id="diagram"
       data-stacked={(layout && layout.states[0]![0]?.sheet.setting.stacked) || undefined}
-      ref={setElement}
+      ref={useAwaitedContent(setElement)}
     >
       <OnCramped value={retry ?? host}>
         {layout && (

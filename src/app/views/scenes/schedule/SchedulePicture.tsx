@@ -1,4 +1,5 @@
 import { use } from 'react';
+import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
@@ -74,7 +75,10 @@ export function SchedulePicture({ facts: show, beat, run }: SceneProps<Show>) {
   const form = run ? `node-cards ${layout.height === 0 ? 'low' : ''}` : 'large';
   const p = { show, step: show.steps[beat]! };
   return (
-    <div className={run ? 'run-scene-stage flex-column' : 'sched-large overlay'} ref={setElement}>
+    <div
+      className={run ? 'run-scene-stage flex-column' : 'sched-large overlay'}
+      ref={useAwaitedContent(setElement)}
+    >
       {box.width > 0 && (
         <SceneGroup {...p} className={form} style={{ fontSize: em }}>
           <Grouped

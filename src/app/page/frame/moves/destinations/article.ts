@@ -1,24 +1,22 @@
 import { fetchClicked, fetchLate, useRetries } from '../../../../base/kit/fetchLate.ts';
 import { session } from '../../../../base/session/session.ts';
-import { setLectureMode } from '../../../../base/stores/lectureMode.ts';
 import { openArticle } from '../../../lectures/articleStore.ts';
 import { findLecture } from '../../../lectures/findLecture.ts';
 import { ReaderPage } from '../../lecturePages.ts';
 import type { Item, Preparation } from '../Item.ts';
-
-const loadPlayer = () => import('../../../lectures/openLectureLink.ts');
+import { loadLecture } from '../items.ts';
 
 /** Prepares a lecture as an article. Its text needs neither the player nor the cluster. */
 export async function prepare({ url, isFirst, signal }: Preparation): Promise<Item> {
   const [found] = await Promise.all([
     findLecture(url),
     ReaderPage.prepare(),
-    isFirst || loadPlayer(),
+    isFirst || loadLecture(),
   ]);
   // The player's many small files must not get ahead of the worker's large ones.
-  void session.ordered.then(() => fetchLate(() => loadPlayer())).catch(() => undefined);
+  void session.ordered.then(() => fetchLate(() => loadLecture())).catch(() => undefined);
   async function enter(): Promise<void> {
-    const player = await fetchClicked(loadPlayer);
+    const player = await fetchClicked(loadLecture);
     if (player) return player.openLectureLink(found);
     const stop = useRetries.subscribe(() => {
       stop();
@@ -27,9 +25,7 @@ export async function prepare({ url, isFirst, signal }: Preparation): Promise<It
   }
   return {
     show() {
-      if (!found || 'problems' in found) return;
-      setLectureMode('script');
-      openArticle(found.value.entry, found.value.place);
+      if (found && 'value' in found) openArticle(found.value.entry, found.value.place);
     },
     enter,
     loadShell: () => import('../../../../../terminal/Shell.ts'),

@@ -1,17 +1,8 @@
 import { create } from 'zustand';
+import { send } from '../item/itemStore.ts';
 
 /** The minikube profile in which lectures run, beside the visitor's own clusters. */
 export const LECTURE_PROFILE = 'lecture-lab';
-
-type LectureMode = 'off' | 'script' | 'live';
-
-/** Whether a lecture fills the window (`script`), or waits while the page is used (`live`). */
-export const useLectureMode = create<LectureMode>(() => 'off');
-
-/** Gives the window to a lecture's script, to the page beside it, or to the page alone. */
-export function setLectureMode(mode: LectureMode): void {
-  useLectureMode.setState(mode, true);
-}
 
 interface LeftSlide {
   /** Its file is then in the editor. */
@@ -32,7 +23,7 @@ export const useLeftSlide = create<LeftSlide>(() => ({
 /** Gives the window to the page, while the lecture waits. */
 export function beginLiveUse(slide: LeftSlide): void {
   useLeftSlide.setState(slide);
-  setLectureMode('live');
+  void send({ type: 'wentLive' });
 }
 
 /** The place in the page's bar for the way back to the lecture. */
@@ -41,19 +32,4 @@ export const useLiveSlot = create<HTMLElement | null>(() => null);
 /** Offers that place; null withdraws it. */
 export function setLiveSlot(slot: HTMLElement | null): void {
   useLiveSlot.setState(slot, true);
-}
-
-type Reading = 'off' | 'article' | 'slides';
-
-/** Whether the lecture is read as an `article`, or its reader has opened the `slides` for a while. */
-export const useReading = create<Reading>(() => 'off');
-
-/** Chooses what the script of a lecture looks like. */
-export function setReading(reading: Reading): void {
-  useReading.setState(reading, true);
-}
-
-/** Returns whether an article fills the window. */
-export function showsArticle(): boolean {
-  return useReading.getState() === 'article' && useLectureMode.getState() === 'script';
 }
