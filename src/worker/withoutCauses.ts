@@ -1,3 +1,4 @@
+import type { End, Flight } from '../engine/network/path/Flight.ts';
 import type { RelatedGroup } from '../protocol/answers.ts';
 import type { Effects } from '../protocol/effects.ts';
 import type { ImageEntry } from '../protocol/imageAnswers.ts';
@@ -8,6 +9,9 @@ import type { nodeEditing } from './answers/machine/nodeEditing.ts';
 const whole = <Answer>(read: () => Answer): Answer => read();
 const nothing = (): undefined => undefined;
 const none = (): never[] => [];
+
+/** The ends of a lost packet, whose path would show where and why it was lost. */
+const LOSSES = new Set<End['end'] | undefined>(['dropped', 'lost', 'noRoute', 'unreachable']);
 
 const NO_FILES = { first: [], count: 0 };
 
@@ -58,6 +62,17 @@ export const WITHOUT_CAUSES = {
   rulesExplained: none,
   forkResult: nothing,
   forkReach: none,
+  rollout: nothing,
+  overTime: () => ({ version: -1, progress: 1 }),
+  rows: () => ({
+    components: [],
+    nodes: [],
+    pods: [],
+    objects: [],
+    events: [],
+    gone: {},
+    trace: [],
+  }),
 
   // Answers of which a part remains. The last action may have set the fault, so only its time does.
   effects(read: () => Effects | undefined) {
@@ -73,24 +88,23 @@ export const WITHOUT_CAUSES = {
     const machine = read();
     return machine && { cpu: machine.cpu, memory: machine.memory };
   },
+  body(read: () => unknown) {
+    const body = read() as Partial<Flight> | undefined;
+    return LOSSES.has(body?.end?.end) ? undefined : body;
+  },
   load: (read: () => LoadAnswer) => ({ ...read(), legs: [] }),
   related: (read: () => readonly RelatedGroup[]) =>
     read().filter(({ relation }) => relation !== 'selects' && relation !== 'selectedBy'),
   imageEntries: (read: () => readonly ImageEntry[]) =>
     read().map((entry) => ({ ...entry, description: '', isDescribable: false })),
 
-  // These have causes too, but the page keeps them or derives symptoms from them. It must check
-  // the permission `seeCauses` where it draws them.
-  application: whole,
-  journey: whole,
-  rows: whole,
-  overview: whole,
-  trace: whole,
-  body: whole,
-  rollout: whole,
-  rollouts: whole,
-  overTime: whole,
-  puzzle: whole,
+  // These keep their causes, so the page needs the permission `seeCauses` to draw those.
+  application: whole, // Once causes are revealed, the diagram compares with the facts before the fix.
+  journey: whole, // It is asked once, and the list of requests tells its ending after the reveal.
+  trace: whole, // Frames carry the same rows, and their story is kept for after the reveal.
+  overview: whole, // Its rows join those of frames, which are whole.
+  rollouts: whole, // The diagram shows their progress, and the page collects their past.
+  puzzle: whole, // It says whether causes are hidden. Its task and its buttons need the fault.
 
   // What the learner could also find with a command.
   object: whole,

@@ -50,12 +50,14 @@ spec: { nodeSelector: { disk: ssd }, containers: [{ name: web, image: nginx }] }
 
 const WEB = 'Pod/default/web';
 const PICKY = 'Pod/default/picky';
+const SHOP = 'Deployment/default/shop';
 const SERVICE = 'Service/default/web';
 const of = { key: 'default/picky' };
 const node = 'worker-1';
 const container = { ask: 'container' as const, id: '' };
 const forkResult = { ask: 'forkResult' as const, fork: 0 };
 const forkReach = { ask: 'forkReach' as const, fork: 0 };
+const lostPacket = { ask: 'body' as const, n: 0 };
 const livenessProbe = { tcpSocket: { port: 8080 }, periodSeconds: 1, failureThreshold: 1 };
 const slowStart = { spec: { containers: [{ name: 'app', image: 'tomcat', livenessProbe }] } };
 
@@ -82,11 +84,14 @@ const CAUSES: readonly (readonly [Ask, string])[] = [
   [{ ask: 'serviceAccess', key: SERVICE }, 'web'],
   [{ ask: 'serviceAt', host: 'web', namespace: 'default' }, SERVICE],
   [{ ask: 'reach', namespace: 'default' }, WEB],
-  [{ ask: 'reachCases', namespace: 'default', from: 'Deployment/default/shop', to: WEB }, '80'],
+  [{ ask: 'reachCases', namespace: 'default', from: SHOP, to: WEB }, '80'],
   [{ ask: 'rules', node }, 'no endpoints'],
   [{ ask: 'rulesExplained', node }, 'default/web'],
   [forkResult, 'ssd'],
   [forkReach, WEB],
+  [{ ask: 'rollout', key: SHOP }, 'ReplicaSet'],
+  [{ ask: 'rows' }, 'Readiness probe failed'],
+  [lostPacket, 'hops'],
   [{ ask: 'effects', onlyWrites: true }, PICKY],
   [{ ask: 'podInside', key: WEB }, ':81/'],
   [{ ask: 'podInside', key: WEB }, 'scratch'],
@@ -99,6 +104,13 @@ const CAUSES: readonly (readonly [Ask, string])[] = [
 beforeAll(async () => {
   await session.order({ ask: 'start', config: scenarioConfig('small', 1), paused: true });
   await automation.kubectl('create deploy shop --image=nginx');
+  const from = { at: 'node', name: node } as const;
+  await session.order({
+    ask: 'command',
+    command: { do: 'traffic', from, command: ['curl', '-m', '1', '10.244.9.9'] },
+  });
+  await session.order({ ask: 'advance', us: 2e6 });
+  lostPacket.n = (await session.order({ ask: 'trace', kinds: ['lost'] }))[0]!.n;
   await automation.apply(BROKEN);
   await session.order({ ask: 'advance', us: 40e6 });
   const load = {
@@ -144,9 +156,19 @@ it.each(CAUSES)(
   },
 );
 
+it('records nothing over time while causes are hidden', async () => {
+  const asked = { ask: 'overTime', key: WEB } as const;
+  hideCauses('lesson', true);
+  expect(await session.order(asked)).toEqual({ version: -1, progress: 1 });
+  let answer = await clusters.order(asked);
+  while (answer.progress < 1) answer = await clusters.order(asked);
+  expect(answer.recording?.pods).toHaveLength(1);
+});
+
 it('leaves every other answer whole', () => {
   const whole = Symbol('answer');
-  const isOther = (name: string): boolean => !CAUSES.some(([{ ask }]) => ask === name);
+  const isOther = (name: string): boolean =>
+    name !== 'overTime' && !CAUSES.some(([{ ask }]) => ask === name);
   const answers = Object.entries(WITHOUT_CAUSES)
     .filter(([name]) => isOther(name))
     .map(([name, reduce]) => [name, (reduce as (read: unknown) => unknown)(() => whole)]);

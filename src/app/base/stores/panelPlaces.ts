@@ -27,16 +27,9 @@ export const STANDALONE: readonly PanelId[] = PANELS.filter(
   (id) => id !== 'traffic' && id !== 'rules',
 );
 
-let isBlock = false;
-
-/** Lets `openPanel` ask for each panel by itself, as a block shows it. */
-export function openPanelsAlone(): void {
-  isBlock = true;
-}
-
-/** Opens a panel by its name: in the dock, or at its place. */
+/** Opens a panel by its name: in the dock, or at its place. A block shows each panel by itself. */
 export function openPanel(id: PanelId): void {
-  const open = isBlock ? undefined : PLACES[id];
+  const open = can('switchViews') && PLACES[id];
   if (!open) return openTab(id);
   setDockOpen(false);
   open();
@@ -44,12 +37,12 @@ export function openPanel(id: PanelId): void {
 
 /** Begins the job Type. Blocks, lessons and narrow windows have no jobs. */
 export function beginTyping(): void {
-  if (!isBlock && can('spreadOut') && !window.matchMedia(NARROW).matches) setJob('type');
+  if (can('switchViews') && can('spreadOut') && !window.matchMedia(NARROW).matches) setJob('type');
 }
 
 /** Begins the job Compare, also in a narrow window. Returns false where the page has no room for it. */
 export function beginComparing(): boolean {
-  if (isBlock || useView.getState().presenting) return false;
+  if (!can('switchViews') || useView.getState().presenting) return false;
   setJob('compare');
   return true;
 }

@@ -80,11 +80,10 @@ export function SecondSceneLink() {
 export function HowLink({ hop }: { readonly hop: Hop | undefined }) {
   const hops = usePlayback((p) => p.story?.hops) ?? [];
   const isAtEnd = usePlayback((p) => p.lit >= hops.length);
-  const showsCauses = useCan('seeCauses');
   const isStory = useScene((s) => s.owner === 'story' || s.owner === 'lesson');
   const hasScene = useScene((s) => s.scene !== undefined);
   const event = useProblems(probeEvents);
-  if (!showsCauses || hasScene) return null;
+  if (!useCan('seeCauses') || hasScene) return null;
   const source =
     isStory &&
     hop &&

@@ -160,7 +160,6 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const { width, height } = useSize(element);
   const shows = useShows();
   const showsCauses = useCan('seeCauses');
-  const spreadsOut = useCan('spreadOut');
   const savesHeight = !useCan('growTall');
   const content = useApplication(({ facts, subject, action }) => {
     if (!facts) return 'unknown';
@@ -188,7 +187,7 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
   const scrolls = width < SCROLLS_BELOW && !isWhole;
   const hasBrowser = shows === 'diagram' && can('request');
   const stacked = width < SCROLLS_BELOW || (alone && hasBrowser && hasTiers && width < TIERS_FROM);
-  const isShort = height < STRIP_FROM || !spreadsOut;
+  const isShort = !useCan('spreadOut') || height < STRIP_FROM;
   const strip =
     !showsCauses || shows === 'time' || width === 0 || !can('seeInside')
       ? 'none'

@@ -30,7 +30,6 @@ import { linkOpened } from '../../../base/link/linkStore.ts';
 import type { Settings } from '../../../base/link/readSettings.ts';
 import { readSettings } from '../../../base/link/readSettings.ts';
 import { director } from '../../../base/stores/Director.ts';
-import { openPanelsAlone } from '../../../base/stores/panelPlaces.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import { Brand } from '../Brand.tsx';
 import { FITS_CONTENT, followHeight, sendHeight } from './blockForm.ts';
@@ -178,7 +177,6 @@ export async function prepareBlock(
     );
     return undefined;
   }
-  openPanelsAlone();
   if (figure) setUpFigure(await loadSetup(figure));
   if (figure || FITS_CONTENT) followHeight();
   const panels = blockPanels(embed);

@@ -154,9 +154,8 @@ interface Props {
 
 /** Draws a Pod with tethers from its containers to its volumes where there is room, else as nested lists. */
 export function Drawing({ pod, workload, size, columnWidth = COLUMN_W }: Props) {
-  const showsCauses = useCan('seeCauses');
   const facts = useApplication((s) => s.facts);
-  const plugs = showsCauses ? plugsOf(facts, pod) : [];
+  const plugs = useCan('seeCauses') ? plugsOf(facts, pod) : [];
   const { volumes } = pod;
   const parts = { pod, workload, volumes, plugs };
   const columns = pod.containers.length + new Set(volumes.map((v) => v.outlivesPod)).size;

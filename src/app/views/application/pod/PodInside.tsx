@@ -46,8 +46,7 @@ function Successor({ workload, of, follows }: { workload: string; of: string; fo
 
 function useCaption(pod: Inside | undefined): string {
   const { t } = useTranslation('pod');
-  const showsCauses = useCan('seeCauses');
-  const sentence = pod && showsCauses ? podSentence(pod) : undefined;
+  const sentence = useCan('seeCauses') && pod ? podSentence(pod) : undefined;
   return sentence?.keys.map((key) => t(key, literals(sentence.params))).join(' ') ?? '';
 }
 

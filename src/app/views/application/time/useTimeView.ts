@@ -28,6 +28,7 @@ export function useTimeView(key: string, since: number): TimeView | undefined {
         session.order({
           ask: 'overTime',
           key,
+          ...(isOnSlide && { hidesCauses: false }),
           ...(view && { known: view.version }),
           ...(since > 0 && { since }),
         }),
