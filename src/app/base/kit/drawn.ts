@@ -20,7 +20,9 @@ function count(name: keyof Drawing): () => void {
 
 /** Reports whether a component still lacks its picture. */
 export function useWaiting(isWaiting: boolean): void {
-  useLayoutEffect(() => (isWaiting ? count('waiting') : undefined), [isWaiting]);
+  useLayoutEffect(() => {
+    return isWaiting ? count('waiting') : undefined;
+  }, [isWaiting]);
 }
 
 /** The `ref` of an error or a question. */
