@@ -166,7 +166,7 @@ export class PageModel {
       runLink: () => 'linkRan',
       draw: () => 'drawn',
       show: ({ to }) => void (to === 'article' && this.#send({ type: 'articleOpened' })),
-      resumeLesson: () => void this.#resume(),
+      continueLesson: () => void this.#resume(),
       suspendLesson: () => {
         this.playing = undefined;
         this.#send({ type: 'lessonSuspended' });

@@ -52,7 +52,7 @@ export type Effect =
   | 'endLecture'
   | 'endLesson'
   | 'suspendLesson'
-  | 'resumeLesson'
+  | 'continueLesson'
   | 'show'
   | 'startCluster'
   | 'enter'

@@ -8,12 +8,12 @@ type Transition = readonly [OpenItem, ...Effect[]];
 const when = (condition: boolean, effect: Effect): Effect[] => (condition ? [effect] : []);
 
 /** Returns whether a move ends the lesson that is open or waits. */
-function endsLesson(open: OpenItem, { to, way, isLookup }: Move): boolean {
+function mustEndLesson(open: OpenItem, { to, way, isLookup }: Move): boolean {
   const { lesson, cluster, phase } = open;
   // The lesson player decides whether a link continues its lesson or replaces it.
   if (lesson === 'none' || to === 'lesson') return false;
   if (lesson === 'left') return true;
-  // An exam cannot be continued later, so it never ends unseen.
+  // An exam that has ended is gone for good, so it never ends unseen.
   if (lesson === 'exam') return isLessonOpen(open) && to === 'playground';
   // A restored lecture goes on in front of its lesson.
   if (to === 'course' || (phase === 'starting' && cluster === 'lecture')) return false;
@@ -24,7 +24,7 @@ function endsLesson(open: OpenItem, { to, way, isLookup }: Move): boolean {
 
 /** Ends, suspends or resumes the lesson, and then enters the item. */
 function enter(open: OpenItem, move: Move): Transition {
-  const ends = endsLesson(open, move);
+  const ends = mustEndLesson(open, move);
   const isCovered = !isInFrame(move.to);
   const waits = open.lesson !== 'none' && !isLessonOpen(open) && !ends;
   return [
@@ -33,7 +33,7 @@ function enter(open: OpenItem, move: Move): Transition {
     ...when(!ends && isLessonOpen(open) && isCovered, 'suspendLesson'),
     ...when(move.way !== 'load', 'unlockUrl'),
     ...when(open.phase === 'changing', 'show'),
-    ...when(waits && !isCovered && move.to !== 'lesson', 'resumeLesson'),
+    ...when(waits && !isCovered && move.to !== 'lesson', 'continueLesson'),
     'enter',
   ];
 }
@@ -78,7 +78,7 @@ function uncover(open: OpenItem): Transition {
   const { item, cluster, lesson, phase } = open;
   const isIdle = !isMoving(open) && phase !== 'starting';
   const isUncovered = item === 'playground' && cluster === 'lesson' && lesson !== 'left';
-  return [open, ...when(isIdle && isUncovered, 'resumeLesson')];
+  return [open, ...when(isIdle && isUncovered, 'continueLesson')];
 }
 
 /** Handles an event of the move that is being downloaded. */

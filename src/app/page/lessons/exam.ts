@@ -46,7 +46,7 @@ export async function finishExam(): Promise<void> {
 
 let stopClock: (() => void) | undefined;
 
-// The time also runs out while another page covers the task.
+// The time also runs out while the course page covers the task.
 usePlayer.subscribe(({ exam }, was) => {
   if (exam === was.exam) return;
   stopClock?.();

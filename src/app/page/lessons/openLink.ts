@@ -14,7 +14,7 @@ import { leaveLesson, lessonPrepared, resumeLesson, returnToLesson } from './pla
 import { recallHome } from './playerStore.ts';
 
 /** Brings back the user's files, if a lesson that cannot go on still has them aside. */
-function dropLesson(): void {
+function returnOwnFiles(): void {
   takeOwnFilesBack(recallHome().file);
   void send({ type: 'lessonEnded' });
 }
@@ -23,16 +23,17 @@ function dropLesson(): void {
 export async function continueLesson(): Promise<void> {
   await loadDocuments();
   if (resumeLesson()) return;
-  dropLesson();
+  returnOwnFiles();
   showIndex();
 }
 
 /** Ends the lesson that is open or waits, or finishes a return that a reload has cut short. */
 export async function endLesson(): Promise<void> {
   await loadDocuments();
+  // Only an open lesson knows which of the files are its own, and what to keep of them.
   if (resumeLesson()) return leaveLesson();
   await lessonPrepared();
-  dropLesson();
+  returnOwnFiles();
   await openHomeCluster();
 }
 
@@ -44,7 +45,7 @@ export async function openLink(query: URLSearchParams, hash: string, way: Way): 
   const isResumed = resumeLesson();
   const isOpen = isResumed && !namesOtherLesson(query) && !fragment.has('lesson');
   if (isOpen && way !== 'link') return isReturn ? returnToLesson() : undefined;
-  if (!isResumed) dropLesson();
+  if (!isResumed) returnOwnFiles();
   // The page may have left the lesson after its reload had begun.
   const resumes = isReturn || (way === 'load' && isReload());
   const [url, id, seed] = ['course', 'lesson', 'exam'].map(

@@ -278,7 +278,7 @@ export function saveLeft(): void {
   rememberHome(recallHome());
 }
 
-/** Returns what this tab's visit has stored of its last lesson. One that was left has only the way home. */
+/** Returns the state of the lesson whose cluster or files were restored. Of one that was left, only the way home is stored. */
 export function storedLesson(): OpenItem['lesson'] {
   const saved = readSaved();
   if (saved) return saved.lasting.exam ? 'exam' : 'lesson';

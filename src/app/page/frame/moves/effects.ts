@@ -72,7 +72,7 @@ const EFFECTS: Readonly<Record<Effect, (move: Move) => Promise<Result> | Result>
   suspendLesson: async () => (await import('../../lessons/player.ts')).suspendLesson(),
 
   /** Goes on with the lesson that has waited. */
-  async resumeLesson() {
+  async continueLesson() {
     // The cluster is drawn before its lesson has loaded.
     hideCauses('lesson', readOpenItem().cluster === 'lesson');
     await (await withCluster(loadLesson))?.continueLesson();
