@@ -403,14 +403,15 @@ describe('the house', () => {
 
   it('asks for a permission, and not for the situation, below the layer `page`', () => {
     const reasons: Readonly<Record<string, string>> = {
-      'app/base/item/itemStore.ts': 'has the open item',
       'app/base/link/ScreenHistory.ts': 'Back closes what is open',
       'app/base/session/Pictures.ts': 'draws without a rest during a move',
+      'app/base/stores/lectureStore.ts': 'reports that live use begins',
       'app/base/stores/lessonStore.ts': 'has the flag for hidden causes',
       'app/base/stores/permissions.ts': 'the table itself',
     };
     const flags = [
-      /\b(useOpenItem|readOpenItem|whenOpenItem|useCausesHidden|setSituations)\b/,
+      /\b(useCausesHidden|setSituations)\b/,
+      /item\/itemStore\.ts/,
       /handedIn\(\)\.isBlock|\bisBlock\b.*= handedIn\(/,
       // The folder's name and the real cluster's status are data, but not whether there is one.
       /\buse(Project|Real)(\.getState)?\(\) [!=]== (''|undefined)/,

@@ -171,10 +171,11 @@ export class PageModel {
         this.playing = undefined;
         this.#send({ type: 'lessonSuspended' });
       },
-      endLesson: () => {
+      endLesson: ({ fails }) => {
         const wasSeen = this.playing !== undefined;
         if (!this.#resume()) return;
         if (this.playing === 'exam' && !wasSeen) throw new Error('an exam ends unseen');
+        if (fails) throw new Error('a failed download ends a lesson');
         stored.attempt = undefined;
         this.#close();
       },

@@ -28,7 +28,7 @@ export interface OpenItem {
   readonly isRead: boolean;
   /**
    * The lesson for which the user's cluster and files are set aside. Unless it is the open item, it
-   * waits behind that. One that was `left` cannot go on, but has not given them back yet.
+   * waits behind that. If it was `left`, it cannot go on, and the return to the user's own is unfinished.
    */
   readonly lesson: 'none' | 'lesson' | 'exam' | 'left';
   /** Whose cluster the worker has open. An experiment's page starts none. */
@@ -55,29 +55,12 @@ export const NOTHING_OPEN: OpenItem = {
   phase: 'shown',
 };
 
-export const isLecture = (name: DestinationName): boolean =>
+export const isLecture = (name: DestinationName): name is 'article' | 'slides' =>
   name === 'article' || name === 'slides';
 
 /** Returns whether a destination appears in the frame, and not in a page of its own. */
 export const isInFrame = (name: DestinationName): boolean =>
   !isLecture(name) && name !== 'experiment';
-
-export const isLessonOpen = ({ item }: OpenItem): boolean => item === 'lesson';
-
-export const isExamOpen = (open: OpenItem): boolean => isLessonOpen(open) && open.lesson === 'exam';
-
-/** Is also true during live use. */
-export const isLectureOpen = ({ item }: OpenItem): boolean => isLecture(item);
-
-export const isLiveUse = ({ isLive }: OpenItem): boolean => isLive;
-
-/** Returns whether an article or slides fill the window. */
-export const showsLecture = (open: OpenItem): boolean => isLectureOpen(open) && !open.isLive;
-
-export const showsArticle = ({ item, isLive }: OpenItem): boolean => item === 'article' && !isLive;
-
-/** Returns whether a reader has opened the slides for a while. */
-export const isEnlarged = ({ item, isRead }: OpenItem): boolean => item === 'slides' && isRead;
 
 /** Returns whether the page is between two items. A page load has no item to leave. */
 export function isMoving({ move, next }: OpenItem): boolean {

@@ -1,12 +1,27 @@
 import { create } from 'zustand';
 import type { Effect, ItemEvent, MoveEvent } from './events.ts';
 import type { Move, OpenItem } from './OpenItem.ts';
-import { NOTHING_OPEN } from './OpenItem.ts';
+import { isLecture, NOTHING_OPEN } from './OpenItem.ts';
 import { transition } from './transition.ts';
 
 export const useOpenItem = create<OpenItem>(() => NOTHING_OPEN);
 
 export const readOpenItem = (): OpenItem => useOpenItem.getState();
+
+/** What the page asks about the open item. */
+const OPEN = {
+  lesson: ({ item }) => item === 'lesson',
+  exam: ({ item, lesson }) => item === 'lesson' && lesson === 'exam',
+  lecture: ({ item }) => isLecture(item),
+  liveUse: ({ isLive }) => isLive,
+  lectureOnScreen: ({ item, isLive }) => isLecture(item) && !isLive,
+  articleOnScreen: ({ item, isLive }) => item === 'article' && !isLive,
+  slidesOfArticle: ({ item, isRead }) => item === 'slides' && isRead,
+} satisfies Record<string, (open: OpenItem) => boolean>;
+
+export const isOpen = (what: keyof typeof OPEN): boolean => OPEN[what](readOpenItem());
+
+export const useIsOpen = (what: keyof typeof OPEN): boolean => useOpenItem(OPEN[what]);
 
 /** Carries out an effect. One that ends a step of its move returns the event for that. */
 type Perform = (effect: Effect, move?: Move) => Promise<MoveEvent | void> | MoveEvent | void;

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { hidesFrame, isInFrame } from './OpenItem.ts';
 import { PLACES } from '../../../testing/moveActions.ts';
 import { PageModel } from '../../../testing/PageModel.ts';
 import type { Move } from './OpenItem.ts';
-import { hidesFrame, isInFrame, isLectureOpen, NOTHING_OPEN } from './OpenItem.ts';
+import { hidesFrame, isInFrame, isLecture, NOTHING_OPEN } from './OpenItem.ts';
 import { transition } from './transition.ts';
 
 type Change = readonly [name: string, apply: (page: PageModel) => unknown];
@@ -34,7 +35,7 @@ function changesOf({ tasks, open }: PageModel): readonly Change[] {
   const steps = tasks.map(({ steps: [step] }, i): Change => [step!, (page) => page.advance(i)]);
   if (tasks.length > 0) return open.move && !open.next ? [...steps, ...HURRIED] : steps;
   const closing: Change = ['close the lecture', (page) => page.closeLecture()];
-  return isLectureOpen(open) ? [...MOVES, closing] : MOVES;
+  return isLecture(open.item) ? [...MOVES, closing] : MOVES;
 }
 
 /** Returns what is wrong with a page that has nothing left to do. */

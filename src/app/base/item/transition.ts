@@ -1,6 +1,6 @@
 import type { Effect, ItemEvent, MoveEvent, Report } from './events.ts';
 import type { Move, OpenItem } from './OpenItem.ts';
-import { isLectureOpen, isLessonOpen, isInFrame, isLecture, isMoving } from './OpenItem.ts';
+import { isInFrame, isLecture, isMoving } from './OpenItem.ts';
 
 /** The next value, and the effects to carry out in order. */
 type Transition = readonly [OpenItem, ...Effect[]];
@@ -13,12 +13,12 @@ function mustEndLesson(open: OpenItem, { to, way, isLookup }: Move): boolean {
   // The lesson player decides whether a link continues its lesson or replaces it.
   if (lesson === 'none' || to === 'lesson') return false;
   if (lesson === 'left') return true;
-  // An exam that has ended is gone for good, so it never ends unseen.
-  if (lesson === 'exam') return isLessonOpen(open) && to === 'playground';
+  // An exam cannot be resumed once it ends, so it ends only while it is on screen.
+  if (lesson === 'exam') return open.item === 'lesson' && to === 'playground';
   // A restored lecture goes on in front of its lesson.
   if (to === 'course' || (phase === 'starting' && cluster === 'lecture')) return false;
   // A page load may be a reload. Only the slides have no way back to a lesson.
-  if (way === 'load') return to === 'slides';
+  if (way === 'load') return open.item === 'slides';
   return !isLookup || to === 'playground';
 }
 
@@ -26,11 +26,11 @@ function mustEndLesson(open: OpenItem, { to, way, isLookup }: Move): boolean {
 function enter(open: OpenItem, move: Move): Transition {
   const ends = mustEndLesson(open, move);
   const isCovered = !isInFrame(move.to);
-  const waits = open.lesson !== 'none' && !isLessonOpen(open) && !ends;
+  const waits = open.lesson !== 'none' && open.item !== 'lesson' && !ends;
   return [
     open,
     ...when(ends, 'endLesson'),
-    ...when(!ends && isLessonOpen(open) && isCovered, 'suspendLesson'),
+    ...when(!ends && open.item === 'lesson' && isCovered, 'suspendLesson'),
     ...when(move.way !== 'load', 'unlockUrl'),
     ...when(open.phase === 'changing', 'show'),
     ...when(waits && !isCovered && move.to !== 'lesson', 'continueLesson'),
@@ -48,7 +48,7 @@ function leave(open: OpenItem, move: Move, endsLecture: boolean, ...first: Effec
 function load(open: OpenItem, move: Move): Transition {
   if (move.to === 'experiment') return [{ ...open, item: 'experiment' }];
   // A lecture takes the window before it has arrived.
-  const item = move.to === 'article' || move.to === 'slides' ? move.to : open.item;
+  const item = isLecture(move.to) ? move.to : open.item;
   return [{ ...open, item, isRead: item === 'article', move, phase: 'starting' }, 'startCluster'];
 }
 
@@ -58,7 +58,7 @@ function begin(open: OpenItem, move: Move): Transition {
   const begun = { ...open, item, from: open.item, move, next: undefined };
   if (open.cluster === 'none' && move.to !== 'experiment')
     return [{ ...begun, phase: 'starting' }, 'writeUrl', 'unlockUrl', 'show', 'startCluster'];
-  const endsLecture = isLectureOpen(open) || open.cluster === 'lecture';
+  const endsLecture = isLecture(open.item) || open.cluster === 'lecture';
   return leave({ ...begun, phase: 'changing' }, move, endsLecture, 'writeUrl');
 }
 
@@ -106,7 +106,7 @@ function followMove(open: OpenItem, event: MoveEvent): Transition {
 function followCluster(open: OpenItem, cluster: OpenItem['cluster']): Transition {
   if (cluster === 'lesson')
     return uncover({ ...open, cluster, lesson: open.lesson === 'none' ? 'lesson' : open.lesson });
-  const isHome = open.cluster === 'lesson' && cluster === 'own' && !isLessonOpen(open);
+  const isHome = open.lesson === 'left' && open.cluster === 'lesson';
   return [{ ...open, cluster, lesson: isHome ? 'none' : open.lesson }];
 }
 

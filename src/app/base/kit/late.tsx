@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useWaiting } from './drawn.ts';
 import { Button } from './Button.tsx';
 import {
   fetchClicked,
@@ -36,7 +37,10 @@ function Missing() {
 }
 
 /** The placeholder of a main part that shows nothing while it loads, but must offer a retry if that fails. */
-export const Blank = (): null => null;
+export function Blank(): null {
+  useWaiting(true);
+  return null;
+}
 
 type Late<P> = ComponentType<P> & {
   /** Fetches the code before it is needed; a failure is left to the first use. */

@@ -7,8 +7,8 @@ import { decodeScreen, encodeScreen } from '../screen/screenCodec.ts';
 import { FIRST_SCREEN, isSamePlace, pickFields, shownFields } from '../screen/screenFields.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
-import { readOpenItem, useOpenItem } from '../item/itemStore.ts';
-import { isExamOpen, isMoving, showsArticle, showsLecture } from '../item/OpenItem.ts';
+import { isOpen, readOpenItem, useOpenItem } from '../item/itemStore.ts';
+import { isMoving } from '../item/OpenItem.ts';
 import { isComparing, stopComparing } from '../stores/panelPlaces.ts';
 import { withScreen } from './screenUrl.ts';
 import { pushUrl, replaceUrl, writtenUrl } from './writeUrl.ts';
@@ -49,7 +49,7 @@ function screenOfEntry(): Screen | undefined {
 /** An exam is neither left nor begun again by Back. */
 function isEntryOfOtherItem(): boolean {
   const { location } = window;
-  if (isExamOpen(readOpenItem()) || queryParameters(location.search).has('exam')) return false;
+  if (isOpen('exam') || queryParameters(location.search).has('exam')) return false;
   return (
     isMoving(readOpenItem()) ||
     classifyUrl(location).name !== classifyUrl(new URL(writtenUrl())).name
@@ -120,7 +120,7 @@ export class ScreenHistory {
   #read(): Partial<Screen> {
     const screen = currentScreen();
     if (this.#options.fields) return pickFields(screen, this.#options.fields);
-    if (showsLecture(readOpenItem())) return { ...FIRST_SCREEN, details: screen.details };
+    if (isOpen('lectureOnScreen')) return { ...FIRST_SCREEN, details: screen.details };
     // The scenes of a story come and go by themselves.
     const scene = director.scenes.hop === 0 ? screen.scene : '';
     return { ...FIRST_SCREEN, ...shownFields({ ...screen, scene }) };
@@ -142,14 +142,14 @@ export class ScreenHistory {
 
   #hasUserMoved(screen: Partial<Screen>): boolean {
     if (!this.#hasInput) return false;
-    const open = readOpenItem();
     // All that is opened from an article shares one entry.
-    if (open.isRead) return this.#hadArticle && !showsArticle(open);
+    if (readOpenItem().isRead) return this.#hadArticle && !isOpen('articleOnScreen');
     // A lesson, scene or comparison that the user has asked for can take long to load.
     if (this.#recorded.panel === 'lessons' && screen.panel !== 'lessons') return true;
     if (screen.scene && !this.#recorded.scene) return true;
     if (isComparing() && !this.#wasComparing) return true;
-    const hasMoved = !isSamePlace(screen, this.#recorded) || showsLecture(open) !== this.#hadSlides;
+    const hasMoved =
+      !isSamePlace(screen, this.#recorded) || isOpen('lectureOnScreen') !== this.#hadSlides;
     return hasMoved && this.#recentInput.running;
   }
 
@@ -159,8 +159,8 @@ export class ScreenHistory {
     const screen = this.#read();
     const text = serialize(screen);
     const hasSameCover =
-      showsArticle(open) === this.#hadArticle &&
-      showsLecture(open) === this.#hadSlides &&
+      isOpen('articleOnScreen') === this.#hadArticle &&
+      isOpen('lectureOnScreen') === this.#hadSlides &&
       isComparing() === this.#wasComparing;
     if (text === serialize(this.#recorded) && hasSameCover && !hasMoved) return;
     // The URL may name a selection that the cluster does not have yet.
@@ -179,8 +179,8 @@ export class ScreenHistory {
       return this.#retry.set(() => this.#record(), RETRY_MS);
     if (isNew) this.#hasInput = false;
     this.#recorded = screen;
-    this.#hadSlides = showsLecture(open);
-    this.#hadArticle = showsArticle(open);
+    this.#hadSlides = isOpen('lectureOnScreen');
+    this.#hadArticle = isOpen('articleOnScreen');
     this.#wasComparing = isComparing();
   }
 
@@ -191,7 +191,7 @@ export class ScreenHistory {
     if (!screen) return;
     const open = readOpenItem();
     const isOtherItem = isEntryOfOtherItem();
-    const leadsToArticle = open.isRead && !showsArticle(open);
+    const leadsToArticle = open.isRead && !isOpen('articleOnScreen');
     // If this fails, so does the download for the change, which explains why.
     if (hasUAVisualTransition && (isOtherItem || leadsToArticle))
       this.#options.hidePage().catch(() => undefined);
@@ -202,7 +202,7 @@ export class ScreenHistory {
     if (leadsToArticle) return void (await this.#options.returnToArticle());
     // A button has led back to the article, which therefore has several entries.
     if (open.isRead && 'isReading' in window.history.state) return window.history.back();
-    if (showsLecture(open)) await this.#options.closeLecture();
+    if (isOpen('lectureOnScreen')) await this.#options.closeLecture();
     stopComparing();
     // Details is a preference, not a place.
     revisit({ ...shownFields(screen), details: currentScreen().details });

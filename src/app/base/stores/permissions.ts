@@ -1,6 +1,5 @@
 import { create } from 'zustand';
-import { readOpenItem, useOpenItem } from '../item/itemStore.ts';
-import { isExamOpen, isLessonOpen, showsLecture } from '../item/OpenItem.ts';
+import { isOpen, useOpenItem } from '../item/itemStore.ts';
 import { useCausesHidden, useProject } from './lessonStore.ts';
 import { usePuzzle } from './puzzleStore.ts';
 import { useReal } from './realStore.ts';
@@ -70,11 +69,11 @@ const ROWS = Object.entries(SITUATIONS) as [keyof Situations, Partial<typeof USU
 
 /** Returns the situations that follow from other stores. */
 const followed = (): Situations => ({
-  lesson: isLessonOpen(readOpenItem()),
-  slides: showsLecture(readOpenItem()),
-  liveDemo: readOpenItem().isLive,
+  lesson: isOpen('lesson'),
+  slides: isOpen('lectureOnScreen'),
+  liveDemo: isOpen('liveUse'),
   writingLesson: useProject.getState() !== '',
-  exam: isExamOpen(readOpenItem()),
+  exam: isOpen('exam'),
   puzzle: usePuzzle.getState()?.state === 'open',
   realCluster: useReal.getState() !== undefined,
 });
@@ -96,7 +95,7 @@ function allows(permission: Permission, situations: Situations, hiddenCauses: bo
   return row[permission]!;
 }
 
-/** Returns whether the page has a permission now. Components need `useCan`, unless only embeds and real clusters lack it. */
+/** Returns whether the page has a permission now. Components must use `useCan`, unless the answer is fixed once the page has loaded. */
 export function can(permission: Permission): boolean {
   return allows(permission, useSituations.getState(), useCausesHidden.getState());
 }

@@ -7,8 +7,7 @@ import { Button, IconButton } from '../../base/kit/Button.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { hasCommands } from '../../base/stores/hasCommands.ts';
-import { readOpenItem, useOpenItem } from '../../base/item/itemStore.ts';
-import { isLectureOpen, isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen, useIsOpen } from '../../base/item/itemStore.ts';
 import { photographDraft } from '../lectures/lecturePlayer.ts';
 import type { Photo } from '../lectures/photograph.tsx';
 import type { SlowCommand } from '../lectures/Rehearsal.ts';
@@ -99,10 +98,8 @@ function Slides({ lecture, step: atCaret }: Props) {
 /** The slides of the step that is being written. Their run ends a lesson and clears the terminals, so it may wait for a press. */
 export function SlidePreview(props: Props) {
   const { t } = useTranslation('lecture');
-  const [isOn, setOn] = useState(
-    () => !isLessonOpen(readOpenItem()) && !hasCommands(readCluster()),
-  );
-  if (useOpenItem(isLectureOpen)) return null;
+  const [isOn, setOn] = useState(() => !isOpen('lesson') && !hasCommands(readCluster()));
+  if (useIsOpen('lecture')) return null;
   if (isOn) return <Slides {...props} />;
   return (
     <p className="slide-preview dim flex-row">

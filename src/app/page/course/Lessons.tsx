@@ -4,8 +4,7 @@ import { showNotice } from '../../base/documents/copyStore.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { Loading } from '../../base/kit/Loading.tsx';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isExamOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { linkOpened } from '../../base/link/linkStore.ts';
 import { useHidesView } from '../../base/stores/useHidesView.ts';
 import { returnToMap, useView } from '../../base/stores/viewStore.ts';
@@ -86,7 +85,7 @@ export function Lessons() {
   const isEditing = useLessonDraft((draft) => draft.open);
   const isLoaded = useCoursesLoaded();
   const isAsking = useCourseQuestions((questions) => questions.length > 0);
-  const inExam = useOpenItem(isExamOpen);
+  const inExam = useIsOpen('exam');
   useRootClass('shows-lessons', !inExam);
   useHidesView();
   // A notice must not follow the learner into a lesson, where its Undo would be a trap.

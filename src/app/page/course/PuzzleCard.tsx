@@ -6,8 +6,7 @@ import { isAside } from '../../base/graph/joining.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { Verbatim } from '../../base/kit/Verbatim.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { isSecret, usePuzzle } from '../../base/stores/puzzleStore.ts';
 import { showView } from '../../base/stores/viewStore.ts';
@@ -15,7 +14,7 @@ import { breakIt, faultsOn, oneOf } from '../../panels/breaking/breakIt.ts';
 
 /** Returns the key of the text that says why no puzzle can begin, if so. */
 function useObstacle(hasMachine: boolean): TextKeys['lessons'] | TextKey | undefined {
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const isOpen = usePuzzle(isSecret);
   const isBroken = useProblems((all) => all.some((p) => p.component));
   if (inLesson) return 'puzzle.inLesson';

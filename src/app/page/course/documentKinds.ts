@@ -4,8 +4,7 @@ import { documentsOf } from '../../base/documents/documents.ts';
 import { contentOf, NOTES_KEY, RECORDING_FILE } from '../../base/documents/kinds.ts';
 import type { DocumentKinds, Restored, SavedDocument } from '../../base/documents/SavedDocument.ts';
 import { fetchClicked, fetchLate } from '../../base/kit/fetchLate.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLectureOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { chooseSection, useView } from '../../base/stores/viewStore.ts';
 import { noteOwnFiles } from '../../base/stores/workStore.ts';
 import { moveProgress } from '../curriculum/courseProgress.ts';
@@ -76,7 +75,7 @@ function moveCourse(from: string, to: string): () => void {
 }
 
 function followLecture(from: string, to: string): void {
-  if (!isLectureOpen(readOpenItem())) return;
+  if (!isOpen('lecture')) return;
   void fetchClicked(() => import('../lectures/followLecture.ts')).then((code) =>
     code?.followLecture(from, to),
   );

@@ -3,8 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { late } from '../../base/kit/late.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
 import { setLiveSlot } from '../../base/stores/lectureStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isExamOpen, isLessonOpen, isLiveUse } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { setBarSlot } from '../../base/stores/lessonStore.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -32,8 +31,8 @@ function WhichCluster() {
   const past = useLookingBack();
   const live = useLive((s) => s.connection !== 'off');
   const isChoosing = useView((s) => s.inPlace === 'lessons');
-  const inLesson = useOpenItem(isLessonOpen);
-  const back = !useOpenItem(isExamOpen) && <BackToMyCluster />;
+  const inLesson = useIsOpen('lesson');
+  const back = !useIsOpen('exam') && <BackToMyCluster />;
   const namespace = useContextOf(namespaceOf);
   const withLessons = (first: ReactNode) => (
     <>
@@ -82,7 +81,7 @@ export function Bar() {
   );
   const isChoosing = useView((s) => s.inPlace === 'lessons');
   const begun = useBegun();
-  const inLecture = useOpenItem(isLiveUse);
+  const inLecture = useIsOpen('liveUse');
   return (
     <header className="bar">
       {hasApply && <SkipToApply />}

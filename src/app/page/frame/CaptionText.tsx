@@ -8,8 +8,7 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { useOutdatedHop } from '../../base/stores/outdatedHop.ts';
 import { HopText } from '../../panels/sequence/HopText.tsx';
 import { useLeftSlide } from '../../base/stores/lectureStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLiveUse } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import type { Playback } from '../../base/stores/playback.ts';
 import { captionHop, litHop, usePlayback } from '../../base/stores/playback.ts';
 import { useRestingCaption } from '../../base/stores/restingCaption.ts';
@@ -55,7 +54,7 @@ export function useCaptionHop(): Hop | 'now' | undefined {
   const outdated = useTime((s) => at !== undefined && s.now - at > age);
   const showsState = useScene((s) => s.owner === 'lesson');
   const isOlder = useOutdatedHop((older) => older === hop);
-  const isLive = useOpenItem(isLiveUse);
+  const isLive = useIsOpen('liveUse');
   const isScripted = useLeftSlide((slide) => at !== undefined && at <= slide.at);
   // What a lecture's script has done was said on its slides.
   if (isLive && isScripted) return 'now';

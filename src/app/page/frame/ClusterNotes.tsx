@@ -1,8 +1,7 @@
 import { isOld } from '../../../engine/api/oldNumbers.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { usePuzzle } from '../../base/stores/puzzleStore.ts';
 
 const PuzzleNote = late(
@@ -15,7 +14,7 @@ const KubeadmNote = late(
 /** Renders the note of a puzzle, or else outside of lessons that of a cluster for kubeadm. */
 export function ClusterNotes() {
   const puzzle = usePuzzle();
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const isForKubeadm = useCluster((s) =>
     Object.values(s.nodes).some((n) => n.prepared || n.kubeadm || isOld(n.version)),
   );

@@ -4,8 +4,7 @@ import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { late } from '../../base/kit/late.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLiveUse } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { LateCompare } from '../../panels/editor/compose/lateCompose.ts';
 import { LateLessonRoom, useLessonRoom } from './lesson/lateLessonRoom.ts';
 import { editorShown } from '../../base/stores/editorStore.ts';
@@ -39,7 +38,7 @@ function showBuildRoom(): void {
 export function Desktop({ machines }: { machines: ExpectedMachines }) {
   const [dock] = useState(movablePart);
   const job = useView((s) => (s.inPlace === 'lessons' ? 'choose' : s.job));
-  const Room = useOpenItem(isLiveUse) && job === 'type' ? LectureRoom : ROOMS[job];
+  const Room = useIsOpen('liveUse') && job === 'type' ? LectureRoom : ROOMS[job];
   const hasCluster = job !== 'choose' && job !== 'compare';
   const isLesson = useLessonRoom() && hasCluster;
   const inPlace = useView((s) => s.inPlace);

@@ -2,8 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { allNodesRun, useCluster } from '../../base/stores/clusterStore.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useCan } from '../../base/stores/permissions.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { isComposeFile } from '../../../kubectl/manifest/isManifest.ts';
@@ -12,7 +11,7 @@ import { NowText } from './lateNowText.ts';
 /** The caption before any story: what to do, or the state of a cluster that is not wholly ready. */
 export function IdleText() {
   const { t } = useTranslation('story');
-  const lesson = useOpenItem(isLessonOpen);
+  const lesson = useIsOpen('lesson');
   const showsCauses = useCan('seeCauses');
   const count = useCluster((s) => s.machines.length);
   const healthy = useCluster(

@@ -1,8 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { handedIn } from '../../base/session/handedIn.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { can } from '../../base/stores/permissions.ts';
 import { showTraffic } from '../../base/stores/trafficTab.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -11,7 +10,7 @@ import { useView } from '../../base/stores/viewStore.ts';
 export function ModesLink() {
   const { t } = useTranslation('frame');
   const isOnMap = useView(({ view, inPlace }) => view === 'cluster' && !inPlace);
-  if (useOpenItem(isLessonOpen) || !isOnMap || !can('request') || handedIn().isBlock) return null;
+  if (useIsOpen('lesson') || !isOnMap || !can('request') || handedIn().isBlock) return null;
   return (
     <Button
       look="link"

@@ -22,8 +22,7 @@ import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLectureOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -174,7 +173,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
     void whilePreparing(begin);
   }, []);
   const hasBeat = useScene((s) => s.scene !== undefined);
-  const isAlone = !useOpenItem(isLectureOpen) && window.top === window;
+  const isAlone = !useIsOpen('lecture') && window.top === window;
   const isUnbegun = hop === undefined && !hasBeat && isAlone;
   const hasScene = useScene((s) => s.scene?.Large !== undefined);
   return (

@@ -1,13 +1,12 @@
 import { session } from '../../base/session/session.ts';
 import { director } from '../../base/stores/Director.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { showsLecture } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { nameUndone } from '../../base/stores/playback.ts';
 import { cueOf } from './sceneCues.ts';
 
 /** Returns how many trace rows are read after a seek. A slide needs only the newest story. */
-const rowsMax = (): number => (showsLecture(readOpenItem()) ? 3000 : 20_000);
+const rowsMax = (): number => (isOpen('lectureOnScreen') ? 3000 : 20_000);
 
 /** Connects the director to the worker through the session. */
 export function connectDirector(): void {

@@ -1,8 +1,7 @@
 import { session } from '../../base/session/session.ts';
 import { useEditor } from '../../base/stores/editorStore.ts';
 import { reportFailure } from '../../base/stores/failureStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { NARROW } from '../../base/kit/useMedia.ts';
@@ -23,6 +22,6 @@ export function followApplied(): void {
   useEditor.subscribe(({ applied }, was) => {
     if (applied === '' || applied === was.applied || window.matchMedia(NARROW).matches) return;
     const { details, view } = useView.getState();
-    if (details && !isLessonOpen(readOpenItem()) && view !== 'application') void select(applied);
+    if (details && !isOpen('lesson') && view !== 'application') void select(applied);
   });
 }

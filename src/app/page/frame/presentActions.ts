@@ -11,8 +11,7 @@ import { evenSource } from '../../views/scenes/even/evenSource.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -30,7 +29,7 @@ function mayBeApplied(): boolean {
 
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
 export function pressApplies(): boolean {
-  const busy = session.calling || useApplying.getState().pending || isLessonOpen(readOpenItem());
+  const busy = session.calling || useApplying.getState().pending || isOpen('lesson');
   const shown = usePlayback.getState().story ?? useScene.getState().scene;
   return !busy && !shown && !readCluster().past?.inPast && !mayBeApplied();
 }

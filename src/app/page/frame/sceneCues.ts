@@ -1,6 +1,5 @@
 import type { CueOf } from '../../base/stores/Scene.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Hop, Story } from '../../base/story/Hop.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -28,7 +27,7 @@ export function secondScene(hop: Hop, story: Story) {
 /** Returns the cue of a hop in the view that is shown. The offers go before the scenes. */
 export const cueOf: CueOf = (hop, story) => {
   // A lesson's text may refer to the second scene, and Step asks for it.
-  const isOffered = usePlayback.getState().playing && !isLessonOpen(readOpenItem());
+  const isOffered = usePlayback.getState().playing && !isOpen('lesson');
   if (isOffered && secondScene(hop, story)) return undefined;
   return [OFFERS, ...SCENE_ENTRIES]
     .filter(({ view }) => view === undefined || view === useView.getState().view)

@@ -4,8 +4,7 @@ import { isInEditor } from '../../base/kit/escapeStack.ts';
 import { isFocusByPointer, POPUPS } from '../../base/kit/followFocus.ts';
 import { isForField, keyIn } from '../../base/kit/keys.ts';
 import { director } from '../../base/stores/Director.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { showsArticle } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { setSearchOpen, useSearch } from './search/searchStore.ts';
 import { undo } from './undo.ts';
@@ -46,7 +45,7 @@ export function useShortcuts(hasSearch: boolean): void {
         return setSearchOpen(!useSearch.getState().isOpen);
       }
       // In an article, the keys scroll.
-      if (showsArticle(readOpenItem())) return;
+      if (isOpen('articleOnScreen')) return;
       // The editor handles these.
       if (meant === 'apply' || meant === 'diagnostic') return;
       if (!meant || e.defaultPrevented || isUsedBy(on, e.key)) return;

@@ -9,8 +9,7 @@ import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
 import { KEYS } from '../../base/kit/keys.ts';
 import { useLiveSlot } from '../../base/stores/lectureStore.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isEnlarged } from '../../base/item/OpenItem.ts';
+import { useIsOpen, useOpenItem } from '../../base/item/itemStore.ts';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -41,7 +40,7 @@ interface Props {
 export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   const { t } = useTranslation(['lecture', 'keys']);
   const [isSharing, setSharing] = useState(false);
-  const isFromArticle = useOpenItem(isEnlarged);
+  const isFromArticle = useIsOpen('slidesOfArticle');
   const { shown, outline, isTooLarge } = open;
   const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
   const isFirst = shown?.step === 0 && shown.slide === 0;

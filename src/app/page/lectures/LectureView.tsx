@@ -5,8 +5,7 @@ import { useRoom } from '../../base/draw/useRoom.ts';
 import { Timer } from '../../base/kit/Timer.ts';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isEnlarged, isLiveUse } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useWaiting } from '../../base/kit/drawn.ts';
 import { NotesWindow } from '../presenter/NotesWindow.tsx';
 import { keepFocusOffButtons } from '../presenter/PresenterBar.tsx';
@@ -144,10 +143,10 @@ interface Props extends Pick<ComponentProps<typeof LectureTools>, 'ShareDialog'>
 /** The open lecture: its slides in place of the page, or the way back to them above it. */
 export function LectureView({ liveBar, ShareDialog }: Props) {
   const open = useOpenLecture();
-  const isLive = useOpenItem(isLiveUse);
+  const isLive = useIsOpen('liveUse');
   const view = useRef<HTMLDivElement>(null);
   const { presenter, actions, list } = useLecturer();
-  const isFromArticle = useOpenItem(isEnlarged);
+  const isFromArticle = useIsOpen('slidesOfArticle');
   useEscape(!isLive && (isFromArticle ? showAsArticle : actions.live), 'presentation');
   useEscape(open?.handout && closeHandout);
   const pointing = usePointing();

@@ -1,4 +1,3 @@
-import i18next from 'i18next';
 import type { Chapter, Lecture } from '../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
 import { loadShell, runsCommands } from '../../../lessons/runCommand.ts';
@@ -117,9 +116,7 @@ export class Rehearsals {
       ...manifestsIn({ start, steps })
         .filter((name) => !Object.hasOwn(this.lecture.files, name))
         .map((name) => fetchLate(() => templateText(name))),
-      ...steps
-        .filter((step) => step.kind === 'scene')
-        .map((step) => loadPicture(step, i18next.language)),
+      ...steps.filter((step) => step.kind === 'scene').map((step) => loadPicture(step)),
     ]);
     // The step that needs the code reports a failed download.
     code.catch(() => undefined);

@@ -6,8 +6,7 @@ import { KEYS } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { isLoopback } from '../../base/link/isLoopback.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isEnlarged } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { TOUCH } from '../presenter/screens.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { keyToLive } from './liveKeys.ts';
@@ -25,7 +24,7 @@ const NAMED = {
 /** Says how to move through the lecture. */
 function Instructions() {
   const { t } = useTranslation(['presenter', 'keys']);
-  const live = keyToLive(useOpenItem(isEnlarged));
+  const live = keyToLive(useIsOpen('slidesOfArticle'));
   if (useMedia(TOUCH)) return t('swipe');
   return [
     ...NAMED.presenter.map((id) => [KEYS.presenter[id][0], t(id)] as const),

@@ -1,5 +1,4 @@
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { showsLecture } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { useLectures } from './lectureList.ts';
 import { ownName } from './NamedLecture.ts';
 import { openLecture, useOpenLecture } from './lecturePlayer.ts';
@@ -9,6 +8,6 @@ export function followLecture(from: string, to: string): void {
   const open = useOpenLecture.getState();
   const entry = useLectures.getState().find(({ name }) => name === ownName(to));
   // Opening it would end a live demo.
-  if (!entry || open?.entry.name !== ownName(from) || !showsLecture(readOpenItem())) return;
+  if (!entry || open?.entry.name !== ownName(from) || !isOpen('lectureOnScreen')) return;
   openLecture(entry, open.shown && { step: open.shown.step, slide: open.shown.slide });
 }

@@ -1,5 +1,5 @@
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import type { Moves, Presenter } from '../presenter/usePresenter.ts';
 import { actionOf } from '../presenter/usePresenter.ts';
@@ -47,5 +47,5 @@ function whileLive(e: KeyboardEvent): (() => void) | undefined {
 
 /** Returns what a key does while a lecture is open. */
 export function lectureAction(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
-  return readOpenItem().isLive ? whileLive(e) : inScript(e, actions);
+  return isOpen('liveUse') ? whileLive(e) : inScript(e, actions);
 }

@@ -11,8 +11,7 @@ import { choosePace } from '../../base/session/choosePace.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { beginLiveUse } from '../../base/stores/lectureStore.ts';
-import { readOpenItem, send } from '../../base/item/itemStore.ts';
-import { isLessonOpen, showsArticle, showsLecture } from '../../base/item/OpenItem.ts';
+import { isOpen, send } from '../../base/item/itemStore.ts';
 import { isDrawn } from '../../base/kit/drawn.ts';
 import { beginTyping } from '../../base/stores/panelPlaces.ts';
 import { select, setPresenting } from '../../base/stores/viewStore.ts';
@@ -159,7 +158,7 @@ function createWalk(open: OpenLecture, rehearsals: Rehearsals, signal: AbortSign
       if (signal.aborted) return;
       update({ shown, error: '', awaitedSince: undefined });
       // An article's URL names its passage, whose picture can be that of another step.
-      if (!showsArticle(readOpenItem()))
+      if (!isOpen('articleOnScreen'))
         void writeSlideUrl(entry, outline[shown.step]!.step.id, shown.slide, signal);
     },
     setBusy: (busy) => change({ busy }),
@@ -179,7 +178,7 @@ function endWalk(): void {
 /** Opens a lecture at a place. The visitor's cluster waits in its own profile. */
 export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide: 0 }): void {
   endWalk();
-  if (isLessonOpen(readOpenItem())) void inTurn(leaveLesson);
+  if (isOpen('lesson')) void inTurn(leaveLesson);
   photos.clear();
   if (useArticle.getState()?.entry !== entry) closeArticle();
   // An article keeps its captions while it is tried again.
@@ -233,7 +232,7 @@ async function slideDrawn(signal: AbortSignal): Promise<void> {
 /** A picture that reads the page's cluster would show the demo. Without a photograph, the demo ends. */
 function coverDemo({ walk }: Playing, open: OpenLecture): void {
   if (!walk.hasDemo || !readsPageCluster(open.outline[walk.place.step]!.step)) return;
-  const cover = showsArticle(readOpenItem()) ? undefined : (open.cover ?? photoOf(walk.place));
+  const cover = isOpen('articleOnScreen') ? undefined : (open.cover ?? photoOf(walk.place));
   if (cover) update({ cover });
   else walk.forgetCluster();
 }
@@ -251,7 +250,7 @@ export function moveLecture(move: Move): void {
   void follow(playing, (walk) => walk.move(move)).then(async (hasArrived) => {
     await slideDrawn(signal);
     void loadDrawing(open.outline[playing.walk.place.step + 1]?.step);
-    if (hasArrived && showsArticle(readOpenItem())) await readAhead(playing, open.outline, signal);
+    if (hasArrived && isOpen('articleOnScreen')) await readAhead(playing, open.outline, signal);
     if (hasArrived)
       await prepareAhead(playing.rehearsals, open.outline, playing.walk.place.step, signal);
   });
@@ -288,7 +287,7 @@ async function runOnSlide(playing: Playing) {
 /** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
 export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): Promise<void> {
   const playing = current;
-  if (!playing || useOpenLecture.getState()!.handout || !showsLecture(readOpenItem())) return;
+  if (!playing || useOpenLecture.getState()!.handout || !isOpen('lectureOnScreen')) return;
   const { walk, rehearsals } = playing;
   background.abort();
   if (walk.hasDemo) {
@@ -307,11 +306,11 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   const { step = outline[shown.step]!.step } = slide;
   const screen = await fetchClicked(() => screenOfStep(step, slide.vars, run));
   if (!screen) return;
-  if (open !== useOpenLecture.getState() || !showsLecture(readOpenItem())) return;
+  if (open !== useOpenLecture.getState() || !isOpen('lectureOnScreen')) return;
   // The user may have left the lecture while its slide was being prepared.
   if (walk !== current?.walk) return;
   const { scene, at: end } = slide;
-  const isRead = showsArticle(readOpenItem());
+  const isRead = isOpen('articleOnScreen');
   const before = startsBefore?.(slide) ? slide.previousAt : undefined;
   // A reader repeats the step's command, so the rest of the step must have run.
   const beat = isRead ? undefined : scene?.beats[scene.beat]!.at;
@@ -333,7 +332,7 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
     reportFailure,
   );
   await branching;
-  if (walk !== current?.walk || !readOpenItem().isLive) return;
+  if (walk !== current?.walk || !isOpen('liveUse')) return;
   walk.keepDemo();
   // The subject of an experiment exists only now.
   if (run) navigate(screen);
@@ -391,7 +390,7 @@ export async function photographNext(place: Place): Promise<Element | undefined>
 
 /** Shows the handout in place of the slides. */
 export function openHandout(): void {
-  if (!current || !showsLecture(readOpenItem())) return;
+  if (!current || !isOpen('lectureOnScreen')) return;
   background.abort();
   update({ handout: true });
 }
@@ -418,7 +417,7 @@ async function photographAll(
   chapter?: number,
 ): Promise<void> {
   try {
-    if (isLessonOpen(readOpenItem())) await leaveLesson();
+    if (isOpen('lesson')) await leaveLesson();
     for await (const photo of photographSlides(deck, rehearsals, signal, chapter)) {
       onPhoto(photo);
       // In a hidden window the next slide would not be laid out.

@@ -17,6 +17,8 @@ let release: (() => void) | undefined;
 /** The place of the Next button that has begun the change. */
 let pressed: DOMRect | undefined;
 
+export const releasePage = (): void => release?.();
+
 /** Covers the page until it is shown, something needs the user, or too much time has passed. */
 function coverUntil(uncover: () => void): void {
   const end = (): void => {
@@ -45,7 +47,7 @@ export async function holdPage(): Promise<void> {
 /** The browser's own swipe has taken the old page away already, so that must not appear again. */
 export function hidePage(): void {
   if (useDrawing.getState().obstacles > 0) return;
-  release?.();
+  releasePage();
   document.body.classList.add('swiped');
   coverUntil(() => document.body.classList.remove('swiped'));
 }
@@ -96,7 +98,7 @@ function focusHeading(name: DestinationName): void {
 
 /** Shows the real page again, with the focus on the heading of its destination. */
 export function showPage(name: DestinationName): void {
-  release?.();
+  releasePage();
   if (pressed) spareSolution(pressed);
   focusHeading(name);
 }

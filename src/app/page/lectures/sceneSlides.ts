@@ -1,4 +1,3 @@
-import i18next from 'i18next';
 import type { StepOf } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
@@ -18,7 +17,7 @@ export async function sceneSlides(
   const [facts] = await Promise.all([
     readMoment({ picture: filledPicture(step, slide.vars), order, action: slide, history }),
     // The captions of the beats are among its texts.
-    loadPicture(step, i18next.language),
+    loadPicture(step),
   ]);
   const { found, beats } = facts.facts as SceneFacts<unknown>;
   if (!found) throw new Error(`nothing has happened that the scene ${step.scene} shows`);

@@ -1,4 +1,3 @@
-import i18next from 'i18next';
 import type { LectureStep } from '../../../lessons/lecture/Lecture.ts';
 import type { OutlineEntry } from '../../../lessons/lecture/outline.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
@@ -25,7 +24,7 @@ interface PlacedSlide {
 
 /** Loads the drawing of a step. A failure is left to its first use. */
 export async function loadDrawing(step: LectureStep | undefined): Promise<void> {
-  if (step && 'view' in step) await loadPicture(step, i18next.language).catch(() => undefined);
+  if (step && 'view' in step) await loadPicture(step).catch(() => undefined);
 }
 
 async function readAt({ rehearsals, signal }: Showing, entry: OutlineEntry, at: number) {

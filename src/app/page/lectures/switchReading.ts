@@ -1,4 +1,4 @@
-import { readOpenItem, send } from '../../base/item/itemStore.ts';
+import { isOpen, readOpenItem, send } from '../../base/item/itemStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { openArticle, useArticle } from './articleStore.ts';
 import { closeHandout, moveLecture, returnToScript, useOpenLecture } from './lecturePlayer.ts';
@@ -11,7 +11,7 @@ function showArticle(): void {
   setFullScreen(false);
   if (readOpenItem().item !== 'article')
     openArticle(open.entry, open.shown ?? { step: 0, slide: 0 });
-  if (readOpenItem().isLive) returnToScript();
+  if (isOpen('liveUse')) returnToScript();
 }
 
 /** Goes from the slides or from live use to the same step of the article. */

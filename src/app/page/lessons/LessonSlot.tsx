@@ -1,7 +1,6 @@
 import { Guard } from '../../base/kit/Guard.tsx';
 import { Blank, late } from '../../base/kit/late.tsx';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 
 /** The current task. */
 export const TaskPane = late(async () => (await import('./task/TaskPane.tsx')).TaskPane, Blank);
@@ -12,7 +11,7 @@ export const LessonBar = late(async () => (await import('./task/LessonBar.tsx'))
 /** The task while a lesson is open, otherwise nothing. */
 export function LessonSlot() {
   return (
-    useOpenItem(isLessonOpen) && (
+    useIsOpen('lesson') && (
       <div className="lesson-slot">
         <Guard what="strip">
           <TaskPane />

@@ -1,14 +1,13 @@
 import type { ProjectFiles } from '../../../lessons/project.ts';
 import { setFiles, useEditor } from '../../base/stores/editorStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { isUsersChange } from '../../base/stores/workStore.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import { setLessonFiles, usePlayer } from './playerStore.ts';
 
 // Every file that appears during a lesson belongs to it, also those that the terminal writes.
 useEditor.subscribe((now, was) => {
-  if (!isLessonOpen(readOpenItem()) || now.files.length <= was.files.length) return;
+  if (!isOpen('lesson') || now.files.length <= was.files.length) return;
   const known = new Set(was.files.map((f) => f.id));
   const added = now.files
     .filter((f) => !known.has(f.id))

@@ -19,7 +19,7 @@ import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { LESSON_PROFILE, setNamedNamespace } from '../../base/stores/lessonStore.ts';
-import { send, useOpenItem } from '../../base/item/itemStore.ts';
+import { isOpen, send } from '../../base/item/itemStore.ts';
 import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
 import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
@@ -268,7 +268,9 @@ export async function openLesson(
   continues = false,
 ): Promise<void> {
   // The course page can also be opened during the live use of a lecture.
-  if (useOpenItem.getState().isLive) await handedIn().moveTo(siblingUrl({}));
+  if (isOpen('liveUse')) await handedIn().moveTo(siblingUrl({}));
+  // That has failed, or the user has opened a lecture while this lesson was downloaded.
+  if (isOpen('lecture')) return;
   const isRestart = entry === usePlayer.getState().entry && !continues && !exam;
   if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
   putLessonAway();

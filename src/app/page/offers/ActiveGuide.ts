@@ -1,6 +1,5 @@
 import { director } from '../../base/stores/Director.ts';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { onPermission } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -27,7 +26,7 @@ export class ActiveGuide {
         else if (guide.busy) this.#root = undefined;
         else if (story && story.root > (this.#root ?? Infinity)) this.end();
       }),
-      useOpenItem.subscribe((open, was) => isLessonOpen(open) !== isLessonOpen(was) && this.end()),
+      onPermission('suggestActions', () => this.end()),
       useView.subscribe((v) => v.presenting && this.end()),
     ];
     signal.addEventListener('abort', () => stops.forEach((stop) => stop()));

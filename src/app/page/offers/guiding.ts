@@ -1,6 +1,5 @@
 import type { EditorFile } from '../../base/stores/editorStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { CueOf } from '../../base/stores/Scene.ts';
 import { useStripOpen } from '../recorder/stripOpen.ts';
@@ -17,7 +16,7 @@ export function guideFor(file: EditorFile): void {
   current?.end();
   // The captions of a guide would end up on recorded slides.
   const isTeaching = useView.getState().presenting || useStripOpen.getState();
-  const wanted = !isLessonOpen(readOpenItem()) && !isTeaching;
+  const wanted = can('suggestActions') && !isTeaching;
   const guide = wanted ? (nginxGuide(file) ?? loopGuide(file)) : undefined;
   current = guide && new ActiveGuide(guide);
 }

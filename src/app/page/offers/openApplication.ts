@@ -12,8 +12,7 @@ import { linkSteps } from '../../base/link/address.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { lastEdit, useEditor } from '../../base/stores/editorStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../base/item/OpenItem.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { currentBeat, useScene } from '../../base/stores/sceneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
@@ -32,7 +31,7 @@ function mayOpen(): boolean {
   const { details, presenting, view, inPlace } = useView.getState();
   const isLink = linkSteps(window.location).length > 0;
   const isOnMap = view === 'cluster' && !inPlace;
-  return isOnMap && !details && !presenting && !isLink && !isLessonOpen(readOpenItem());
+  return isOnMap && !details && !presenting && !isLink && !isOpen('lesson');
 }
 
 /** A story pauses while an image is pulled, and goes on after that. */
@@ -81,7 +80,7 @@ function summarizeHere(file: EditorFile, count: number): void {
  */
 export function openPasted(file: EditorFile, { cluster, root }: Before): boolean {
   const { pace, view, inPlace } = useView.getState();
-  const isInSight = view === 'application' && !inPlace && !isLessonOpen(readOpenItem());
+  const isInSight = view === 'application' && !inPlace && !isOpen('lesson');
   if (pace !== 'story' || !usePlayback.getState().playing || isOffered(file.text)) return false;
   if (!isInSight && !maySkip()) return false;
   const { count, added } = objectsIn(file.text, cluster);

@@ -12,19 +12,19 @@ async function download(picture: Picture) {
 
 const loaded = new Map<string, Awaited<ReturnType<typeof download>>>();
 
-const keyOf = (picture: Picture, language: string): string => `${pictureName(picture)} ${language}`;
+const keyOf = (picture: Picture): string => `${pictureName(picture)} ${i18next.language}`;
 
 /** Loads a picture's code and texts. */
-export async function loadPicture(picture: Picture, language: string): Promise<void> {
+export async function loadPicture(picture: Picture): Promise<void> {
+  const key = keyOf(picture);
   const found = await fetchLate(() => download(picture));
-  const key = keyOf(picture, language);
   // Each download can wrap the drawing in a new component, which would remount a picture that is shown.
   if (!loaded.has(key)) loaded.set(key, found);
 }
 
 /** Fetches a picture's code and texts while its run is computed. A failure is left to its first use. */
 export function preloadPicture(picture: Picture): void {
-  if (!traitsOf(picture).hasTimeAxis) loadPicture(picture, i18next.language).catch(() => undefined);
+  if (!traitsOf(picture).hasTimeAxis) loadPicture(picture).catch(() => undefined);
 }
 
 /** Returns a picture's entry and component, once they and their texts are loaded. */
@@ -32,9 +32,9 @@ export function useLoadedPicture(picture: Picture | undefined) {
   const { language } = useTranslation('faults').i18n;
   const retries = useRetries();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const found = picture && loaded.get(keyOf(picture, language));
+  const found = picture && loaded.get(keyOf(picture));
   useEffect(() => {
-    if (picture && !found) loadPicture(picture, language).then(redraw, reportMissingPart);
+    if (picture && !found) loadPicture(picture).then(redraw, reportMissingPart);
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a retry repeats the download
   }, [picture, found, language, retries]);
   return found;

@@ -1,7 +1,7 @@
 import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
 import { arrangePanes, beginWith } from '../../base/stores/paneStore.ts';
-import { readOpenItem } from '../../base/item/itemStore.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
 import { select } from '../../base/stores/viewStore.ts';
@@ -40,6 +40,6 @@ export function tryPassage(): Promise<void> {
         navigate({ scene, about, beat: uniqueBeatNames(slide.scene.beats)[slide.scene.beat]! });
       },
     });
-    if (readOpenItem().isLive) beginWith('terminal');
+    if (isOpen('liveUse')) beginWith('terminal');
   });
 }

@@ -1,7 +1,6 @@
 import { useEffect } from 'react';
 import { late } from '../../base/kit/late.tsx';
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLiveUse } from '../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LiveBar } from '../lectures/LectureTools.tsx';
 import { LectureView } from '../lectures/LectureView.tsx';
@@ -17,7 +16,7 @@ const SlideLinkDialog = late(
 /** The open lecture, with what the recorder adds while its cluster is live. */
 export function RecordableLectureView() {
   const retaken = useRetaking();
-  const isLive = useOpenItem(isLiveUse);
+  const isLive = useIsOpen('liveUse');
   const isPresenting = useView((view) => view.presenting);
   // The strip's last notice is not meant for the class.
   useEffect(() => {

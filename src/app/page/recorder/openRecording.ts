@@ -1,8 +1,4 @@
-import { useOpenItem } from '../../base/item/itemStore.ts';
-import { isLectureOpen } from '../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { currentScreen } from '../../base/screen/currentScreen.ts';
-import { navigate } from '../../base/screen/navigate.ts';
 import { readEntry } from '../lectures/lectureList.ts';
 import { finishAdding } from './addSlide.ts';
 import { lectureSource } from './lectureSource.ts';
@@ -17,21 +13,10 @@ async function loadPlayer() {
   return player && read && 'value' in read ? { player, recording, entry: read.value } : undefined;
 }
 
-function reopenTerminalAfterLecture(): void {
-  const { panel, enlarged } = currentScreen();
-  if (panel !== 'terminal') return;
-  const stop = useOpenItem.subscribe((open) => {
-    if (isLectureOpen(open)) return;
-    stop();
-    navigate({ panel, enlarged });
-  });
-}
-
 /** Opens the recorded lecture at a slide, or its handout. */
 export async function presentRecording(from: number | 'handout'): Promise<void> {
   const loaded = await loadPlayer();
   if (!loaded) return;
-  reopenTerminalAfterLecture();
   if (from === 'handout') loaded.player.printLecture(loaded.entry);
   else loaded.player.openLecture(loaded.entry, { step: from, slide: 0 });
 }
@@ -41,7 +26,6 @@ export async function revisitSlide(id: string): Promise<void> {
   const loaded = await loadPlayer();
   const step = loaded?.recording.slides.findIndex((slide) => slide.id === id) ?? -1;
   if (!loaded || step < 0) return;
-  reopenTerminalAfterLecture();
   loaded.player.openLecture(loaded.entry, { step, slide: 0 });
   await beginRetake(id, () => loaded.player.goLive({ paused: true }));
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { readOpenItem, whenOpenItem } from '../../base/item/itemStore.ts';
+import { isOpen, whenOpenItem } from '../../base/item/itemStore.ts';
 
 /** The id of the slide that is being retaken from its own moment, and whether the page has reached it. */
 export const useRetaking = create(() => ({ id: '', isReady: false }));
@@ -9,7 +9,7 @@ export async function beginRetake(id: string, goLive: () => Promise<void>): Prom
   useRetaking.setState({ id, isReady: false });
   await goLive();
   // The teacher can leave, or turn to another slide, while the cluster is being prepared.
-  if (!readOpenItem().isLive) return useRetaking.setState({ id: '' });
+  if (!isOpen('liveUse')) return useRetaking.setState({ id: '' });
   useRetaking.setState({ isReady: true });
   void whenOpenItem(({ isLive }) => !isLive).then(() => useRetaking.setState({ id: '' }));
 }

@@ -2,8 +2,7 @@ import { useEffect, useEffectEvent } from 'react';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { useLink } from '../../../base/link/linkStore.ts';
 import { editorShown, useEditor } from '../../../base/stores/editorStore.ts';
-import { readOpenItem } from '../../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { isOpen } from '../../../base/item/itemStore.ts';
 import { selectionOfKey } from '../../../base/stores/selectedKey.ts';
 import {
   frontPanel,
@@ -41,7 +40,7 @@ export function useRequestedPanel(onRequest: (panel: BlockPanel) => void): void 
       useView.subscribe((now, was) => {
         if (now.selected !== was.selected && now.selected !== '') request('inspector');
         // A block has no tabs of views that would lead back to the map.
-        const isTasks = now.view === 'traffic' && isLessonOpen(readOpenItem());
+        const isTasks = now.view === 'traffic' && isOpen('lesson');
         if (used && now.view !== was.view && was.view === 'cluster' && !isTasks) {
           showView(was.view);
           report(now.view === 'traffic' ? 'path' : 'application');

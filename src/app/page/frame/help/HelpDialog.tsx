@@ -6,8 +6,7 @@ import { Button, CloseButton } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
 import { startCourse } from '../../curriculum/bar/startCourse.ts';
-import { useOpenItem } from '../../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../../base/item/itemStore.ts';
 import { openTab } from '../../../base/stores/viewStore.ts';
 import { setKeysOpen } from '../useShortcuts.ts';
 import './help.css';
@@ -59,7 +58,7 @@ function Overview() {
 /** Says what the page is, how it is used and what its words mean; leads to the lessons and the keys. */
 export function HelpDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('help');
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const leaveFor = (open: () => void) => (): void => {
     onClose();
     open();

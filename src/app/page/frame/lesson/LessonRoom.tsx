@@ -10,8 +10,7 @@ import { Loading } from '../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { setResultPlace } from '../../../base/stores/lessonStore.ts';
-import { useOpenItem } from '../../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../../base/item/itemStore.ts';
 import {
   setVisiblePanes,
   showPane,
@@ -144,7 +143,7 @@ function InspectorPane() {
 export function LessonRoom({ machines }: Props) {
   const { t } = useTranslation('frame');
   const { arrangement, tool, front, isEnlarged, hasAllControls } = usePanes();
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const isPhone = useMedia(NARROW);
   const isSplit = (useMedia(TALL) || !inLesson) && arrangement === 'both' && !isPhone;
   const shown = isPhone ? front : isSplit && tool === 'editor' ? 'terminal' : tool;

@@ -2,8 +2,7 @@ import { ChevronDown, Maximize2, Minimize2 } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../../base/kit/Button.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
-import { useOpenItem } from '../../../base/item/itemStore.ts';
-import { isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../../base/item/itemStore.ts';
 import type { Pane } from '../../../base/stores/paneStore.ts';
 import { foldTools, showPane, toggleChoice, usePanes } from '../../../base/stores/paneStore.ts';
 import { openTab, useView } from '../../../base/stores/viewStore.ts';
@@ -52,7 +51,7 @@ export function PaneTabs({ shown, isPhone, isSplit }: Props) {
   const { t, i18n } = useTranslation('frame');
   const { hasAllControls, tool } = usePanes();
   const hasSelection = useView((s) => s.selected !== '');
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const labels: Readonly<Record<Pane, string | false>> = {
     task: isPhone && t(inLesson ? 'pane.task' : 'pane.passage'),
     editor: !isSplit && t('job.build'),

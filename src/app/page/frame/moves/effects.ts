@@ -1,7 +1,6 @@
 import type { Effect, MoveEvent } from '../../../base/item/events.ts';
-import { readOpenItem } from '../../../base/item/itemStore.ts';
+import { isOpen, readOpenItem } from '../../../base/item/itemStore.ts';
 import type { Move } from '../../../base/item/OpenItem.ts';
-import { isLessonOpen } from '../../../base/item/OpenItem.ts';
 import { fetchClicked } from '../../../base/kit/fetchLate.ts';
 import { lockUrl, replaceUrl, writtenUrl } from '../../../base/link/writeUrl.ts';
 import { session } from '../../../base/session/session.ts';
@@ -76,7 +75,7 @@ const EFFECTS: Readonly<Record<Effect, (move: Move) => Promise<Result> | Result>
     // The cluster is drawn before its lesson has loaded.
     hideCauses('lesson', readOpenItem().cluster === 'lesson');
     await (await withCluster(loadLesson))?.continueLesson();
-    if (!isLessonOpen(readOpenItem())) hideCauses('lesson', false);
+    if (!isOpen('lesson')) hideCauses('lesson', false);
   },
 
   /** Shows what needs no cluster. */
@@ -106,6 +105,7 @@ export async function perform(effect: Effect, move?: Move): Promise<Result> {
   } catch (error) {
     reportFailure(error);
     lockUrl(false);
+    later?.releasePage();
     return move && { type: 'abandoned', move };
   }
 }

@@ -1,7 +1,7 @@
 // The effects of a move within the running page. `effects.ts` describes them.
 import type { MoveEvent } from '../../../base/item/events.ts';
-import { readOpenItem, whenOpenItem } from '../../../base/item/itemStore.ts';
-import { canLeave, isInFrame, isLectureOpen, isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { isOpen, readOpenItem, whenOpenItem } from '../../../base/item/itemStore.ts';
+import { canLeave, isInFrame } from '../../../base/item/OpenItem.ts';
 import type { Move } from '../../../base/item/OpenItem.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { storeUnsaved, waitIfUnloading } from '../../../base/kit/unsaved.ts';
@@ -23,6 +23,8 @@ import { items, loadLecture, loadLesson, prepareItem, replaceItem } from './item
 import { usePage } from './pageStore.ts';
 import { takeExpected } from './preload.ts';
 
+export { releasePage } from '../../lectures/replacePage.ts';
+
 /** A move waits this long for a cluster that does not start, and then loads the page, ms. */
 const PATIENCE_MS = 15_000;
 /** A worker that has failed may never confirm that it has stored the work, ms. */
@@ -37,7 +39,8 @@ function endsWithin(ms: number, work: Promise<unknown>): Promise<boolean> {
 
 export async function download({ url }: Move): Promise<Prepared> {
   const open = readOpenItem();
-  await Promise.all([isLectureOpen(open) && loadLecture(), open.lesson !== 'none' && loadLesson()]);
+  const hasLecture = isOpen('lecture') || open.cluster === 'lecture';
+  await Promise.all([hasLecture && loadLecture(), open.lesson !== 'none' && loadLesson()]);
   return (await takeExpected(url)) ?? prepareItem(url, false);
 }
 
@@ -74,7 +77,7 @@ export async function loadPage(move: Move): Promise<MoveEvent> {
 }
 
 async function nameOpenLesson(): Promise<void> {
-  if (isLessonOpen(readOpenItem())) (await import('../../lessons/player.ts')).nameLesson();
+  if (isOpen('lesson')) (await import('../../lessons/player.ts')).nameLesson();
 }
 
 export async function writeUrl(move: Move): Promise<void> {

@@ -7,8 +7,8 @@ import { whenIdle } from '../../../base/kit/whenIdle.ts';
 import { session } from '../../../base/session/session.ts';
 import { handedIn } from '../../../base/session/handedIn.ts';
 import { linkOpened } from '../../../base/link/linkStore.ts';
-import { readOpenItem } from '../../../base/item/itemStore.ts';
-import { isLectureOpen, isMoving } from '../../../base/item/OpenItem.ts';
+import { isOpen, readOpenItem } from '../../../base/item/itemStore.ts';
+import { isMoving } from '../../../base/item/OpenItem.ts';
 import { useDrawing } from '../../../base/kit/drawn.ts';
 import type { Item } from './Item.ts';
 import type { Prepared } from './items.ts';
@@ -80,8 +80,7 @@ export async function preloadAfter({ loadShell }: Item): Promise<void> {
   await session.loaded;
   if (loadShell) {
     await linkOpened;
-    if (isLectureOpen(readOpenItem()))
-      await (await import('../../lectures/lecturePlayer.ts')).slideReached();
+    if (isOpen('lecture')) await (await import('../../lectures/lecturePlayer.ts')).slideReached();
   }
   hasLinkLoaded = true;
   pageClock.after(loadShell ? SETTLE_MS : 0, fetchRest);

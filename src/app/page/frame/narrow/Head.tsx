@@ -5,8 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useMedia } from '../../../base/kit/useMedia.ts';
 import { setBarSlot } from '../../../base/stores/lessonStore.ts';
-import { useOpenItem } from '../../../base/item/itemStore.ts';
-import { isExamOpen, isLessonOpen } from '../../../base/item/OpenItem.ts';
+import { useIsOpen } from '../../../base/item/itemStore.ts';
 import { openPanel } from '../../../base/stores/panelPlaces.ts';
 import { panelNamed } from '../../../base/stores/panels.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
@@ -64,7 +63,7 @@ function PanelButtons({ onOpened }: { onOpened: () => void }) {
 /** Renders what a wide window has in its bar and its dock. `hasTime` means that the bar has Play. */
 function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () => void }) {
   const details = useView((s) => s.details);
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   return (
     <>
       <PanelButtons onOpened={onClose} />
@@ -86,7 +85,7 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
 
 /** The course page shows no cluster, so its menu only leads back to one. */
 function CourseSettings({ onClose }: { onClose: () => void }) {
-  const inExam = useOpenItem(isExamOpen);
+  const inExam = useIsOpen('exam');
   useEffect(() => {
     return useView.subscribe((now, was) => {
       if (now.section !== was.section || now.inPlace !== was.inPlace) onClose();
@@ -126,7 +125,7 @@ function Settings({ children, onClose }: { children: ReactNode; onClose: () => v
 export function Head() {
   const { t } = useTranslation('frame');
   const [open, setOpen] = useState(false);
-  const inLesson = useOpenItem(isLessonOpen);
+  const inLesson = useIsOpen('lesson');
   const hasTime = useBegun() || inLesson;
   const isWide = useMedia(WIDE_BAR);
   const isCourse = useView((s) => s.inPlace === 'lessons');
