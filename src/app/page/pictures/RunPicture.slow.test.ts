@@ -40,7 +40,7 @@ async function draw(experiment: Experiment, choices: Choices = {}) {
     readPicture: readRunPicture,
   });
   const facts = structuredClone(run.picture!);
-  await loadPicture(facts.picture, 'en');
+  await loadPicture(facts.picture);
   const html = renderToStaticMarkup(
     createElement(RunPicture, { facts, box: { width: 940, height: 280 }, size: 'page' }),
   );

@@ -16,7 +16,7 @@ it('keeps the component of a picture when a later slide loads it again', async (
   const drawn = vi.fn((_: unknown) => null);
   const Slide = () => drawn(useLoadedPicture(picture)?.Drawing);
   for (let slide = 0; slide < 2; slide++) {
-    await loadPicture(picture, 'en');
+    await loadPicture(picture);
     renderToStaticMarkup(createElement(Slide));
   }
   const [first, second] = drawn.mock.calls.flat();

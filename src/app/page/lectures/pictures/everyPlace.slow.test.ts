@@ -96,7 +96,7 @@ async function drawSlide(example: PictureExample, slide: Slide): Promise<string>
   const moment = { cluster: readCluster() };
   await readSlide(slide, { step, parts: chapter.parts }, { ...moment, order: world.order });
   expect(factsOf(slide)).not.toBeInstanceOf(Error);
-  await loadPicture(step, 'en');
+  await loadPicture(step);
   const props = { step, slide, moment, language: 'en', box: BOX, isUpright: false };
   return render(createElement(StepPicture, props));
 }
@@ -162,7 +162,7 @@ describe.each(sweep(PICTURE_EXAMPLES, SAMPLE))(
     it('draws the same subject in an experiment', async () => {
       const facts = await readRun(example);
       expect(facts.picture).toMatchObject(example.picture);
-      await loadPicture(facts.picture, 'en');
+      await loadPicture(facts.picture);
       const html = render(createElement(RunPicture, { facts, box: BOX, size: 'slide' }));
       expect(html).not.toContain('skeleton');
       expect(html).toContain(example.shows);
