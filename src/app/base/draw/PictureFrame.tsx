@@ -4,7 +4,7 @@ import type { Size } from '../kit/geometry.ts';
 import { pxProperties } from '../kit/pxProperties.ts';
 import type { Fit, Layout } from './fitPicture.ts';
 import { fitPicture } from './fitPicture.ts';
-import { LeastType } from './shapes.tsx';
+import { LeastType } from './LeastType.ts';
 import { SharedScale, useSharedScale } from './sharedScale.ts';
 import { PicturePlace, useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';

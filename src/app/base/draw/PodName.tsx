@@ -1,9 +1,13 @@
-import { podLabel } from '../graph/podLabel.ts';
 import type { DrawnPod } from './things.ts';
 
-/** A Pod's name in about so many characters. Copying a shortened name gives the whole one. */
-export function PodName({ pod, characters }: { pod: DrawnPod; characters: number }) {
-  const [stem, end] = podLabel(pod.name, pod.workload, characters);
+interface Props {
+  readonly pod: DrawnPod;
+  /** The part in bold, and the rest. */
+  readonly parts: readonly [stem: string, end: string];
+}
+
+/** A Pod's name. Copying a shortened name gives the whole one. */
+export function PodName({ pod, parts: [stem, end] }: Props) {
   return (
     <span
       translate="no"

@@ -1,6 +1,7 @@
 import { Split } from 'lucide-react';
 import type { HTMLAttributes, ReactNode } from 'react';
 import { podMark } from '../graph/podMark.ts';
+import { podLabel } from '../graph/podLabel.ts';
 import { Mark } from '../kit/Mark.tsx';
 import { WorkloadChip } from '../kit/WorkloadChip.tsx';
 import { workloadNamed } from '../stores/workloads.ts';
@@ -43,7 +44,7 @@ export function PodCard({
       <PodChip pod={pod} />
       {!nameless && (
         <span className="pod-lines grow">
-          <PodName pod={pod} characters={characters} />
+          <PodName pod={pod} parts={podLabel(pod.name, pod.workload, characters)} />
           {note && <small>{note}</small>}
         </span>
       )}

@@ -1,7 +1,8 @@
-import { type ComponentProps, createContext, type CSSProperties, type ReactNode, use } from 'react';
+import { type ComponentProps, type CSSProperties, type ReactNode, use } from 'react';
 import type { MarkName } from '../kit/marks.ts';
 import type { Workload } from '../stores/workloads.ts';
 import { fitText, legible } from './fitText.ts';
+import { LeastType } from './LeastType.ts';
 import type { Point, Rect } from '../kit/geometry.ts';
 import { between, middleOf, rectAround } from '../kit/geometry.ts';
 import type { Font } from '../kit/textWidth.ts';
@@ -17,9 +18,6 @@ function paint(colour = 'none'): string {
     ? `color-mix(in srgb, var(--${token}) ${percent}%, var(--${ground}))`
     : `var(--${token})`;
 }
-
-/** The size of the smallest legible type, in the units of a picture that is scaled down. */
-export const LeastType = createContext(0);
 
 /** Keeps the browser from translating an SVG element, whose type lacks this attribute. */
 export const UNTRANSLATED = { translate: 'no' };

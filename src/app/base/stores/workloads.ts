@@ -26,7 +26,7 @@ export interface SavedHues {
   readonly aside?: HueList | undefined;
 }
 
-function letterOf(name: string): string {
+export function letterOf(name: string): string {
   return VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
 }
 

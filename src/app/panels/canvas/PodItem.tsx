@@ -1,11 +1,17 @@
-import { memo, type ReactNode, useRef } from 'react';
+import { memo, type CSSProperties, type ReactNode, use, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Translate } from '../../base/kit/translate.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
+import { LeastType } from '../../base/draw/LeastType.ts';
 import { PodName } from '../../base/draw/PodName.tsx';
 import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
+import { AROUND_NAME_W, isPacked } from '../../base/graph/arrangePods.ts';
+import { fitLabel } from '../../base/graph/fitLabel.ts';
+import { podLabel } from '../../base/graph/podLabel.ts';
 import { podMark } from '../../base/graph/podMark.ts';
+import type { WorkloadLabel, WorkloadLabels } from '../../base/graph/workloadLabels.ts';
+import { workloadKey } from '../../base/graph/workloadLabels.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { textWidth } from '../../base/kit/textWidth.ts';
@@ -28,33 +34,30 @@ import { WaitingStatus } from './WaitText.tsx';
 import { MapButton } from './MapButton.tsx';
 import { usePodMarks } from './rules/podMarks.ts';
 
-/** For each size: the width that chip, mark and gaps take, and that of an average character, px. */
-const PRINT = {
-  card: { taken: 76, character: 7.7 },
-  row: { taken: 58, character: 6.9 },
-  slim: { taken: 48, character: 6.4 },
-  half: { taken: 42, character: 6.2 },
-} as const;
+/** The size of a name. No text on the live map is smaller than the last. */
+const NAME_TYPE = { card: 14, row: 13, slim: 12, half: 12 } as const;
 /** From this height on a Pod has a second line, and from this width on room for a note in it. */
 const TWO_LINES_H = 36;
 const NOTE_W = 200;
 const WORD_W = 140;
 /** In one line a status is written only in full, after the chip and the start of the name. */
-const WORD_CHARACTER = 6.3;
 const NAME_LEAST_W = 84;
-/** The characters of the rest of a wait: ` · 34 s` and ` · 4 m 12 s`. */
-const WAIT_LENGTH = { seconds: 7, minutes: 11 };
+/** The longest rest of a wait. */
+const WAIT_TEXT = { seconds: ' · 00 s', minutes: ' · 0 m 00 s' };
 /** A slimmer system Pod has no chip. */
 const SYSTEM_CHIP_W = 130;
 /** In a slimmer row the second line takes the whole width, below the chip and the mark. */
 const BESIDE_W = 180;
 /** The width of the tag `old` or `new`. */
 const VERSION_W = 34;
-/** The characters that the end of a name (`…x2k4q`) and the frame of a namespace take. */
-const AROUND_TAG = 8;
+/** The gap between the texts of a line, and the frame of a namespace with that gap. */
+const GAP_W = 5;
 const TAG_FRAME_W = 15;
 /** The size up to which a still picture enlarges a status. */
 const STILL_TYPE = 13;
+
+/** Returns the size of the smallest text, which a still picture may enlarge. */
+export const usePodType = (): number => Math.max(NAME_TYPE.half, use(LeastType));
 
 const isUnready = (pod: PodRow): boolean => pod.class === 'waiting' && pod.status === 'Running';
 
@@ -77,9 +80,10 @@ function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas
   return note !== '' && fits ? `${status} · ${note}` : status;
 }
 
-interface TextProps extends Omit<PodSlot, 'uid' | 'size'> {
+interface TextProps extends Pick<PodSlot, 'w' | 'h'> {
   readonly pod: PodRow;
-  readonly size: keyof typeof PRINT;
+  readonly label: WorkloadLabel | undefined;
+  readonly size: keyof typeof NAME_TYPE;
   readonly lost: boolean;
   readonly wait: PodRow['wait'];
   /** What follows the name, and the width that it takes. */
@@ -87,7 +91,7 @@ interface TextProps extends Omit<PodSlot, 'uid' | 'size'> {
 }
 
 /** Renders a Pod's name and, as far as there is room, its namespace and its status. */
-function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
+function PodText({ pod, label, size, w: whole, h, lost, wait, note }: TextProps) {
   const w = whole - (note?.width ?? 0);
   const { t } = useTranslation('canvas');
   const chosen = useReal((s) => s?.namespace);
@@ -95,24 +99,28 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
   const two = h >= TWO_LINES_H;
   const quiet = pod.class === 'good' && !lost;
   const roomy = size !== 'half' && w >= WORD_W;
-  const characters = Math.floor((w - PRINT[size].taken) / PRINT[size].character);
-  const tagFits = pod.workload.length + AROUND_TAG + pod.namespace.length <= characters;
-  const tagged = foreign && (two ? quiet || tagFits : roomy && quiet && !isSystem(pod.namespace));
+  const least = usePodType();
+  const isTight = size === 'row' && whole < BESIDE_W;
+  const nameType = Math.max(least, NAME_TYPE[isTight ? 'slim' : size]);
+  const room = w - AROUND_NAME_W[isTight ? 'slim' : size];
+  const [stem, end] = podLabel(pod.name, pod.workload, Infinity);
+  const tagWidth = textWidth(pod.namespace, least, 'sans') + TAG_FRAME_W;
+  // Beside a status, the end of the name matters more than the namespace.
+  const tagFits = textWidth(two ? stem + end : stem, nameType) + tagWidth <= room;
+  const tagged =
+    foreign && (two ? quiet || tagFits : roomy && quiet && tagFits && !isSystem(pod.namespace));
   const full = wordOf(pod, lost, two && w >= NOTE_W && !(tagged && quiet), t);
-  const statusRoom = size === 'row' && whole < BESIDE_W ? whole : whole - PRINT[size].taken;
+  const statusRoom = isTight ? whole : whole - AROUND_NAME_W[size];
   const isStill = useIsPinned();
   const type = isStill ? STILL_TYPE : size === 'card' ? 12 : 11;
   const isCut = two && textWidth(full, type) > statusRoom;
   const word = isCut && !lost && isUnready(pod) ? t('readyCount', { ...pod }) : full;
-  const fits = (length: number): boolean => roomy && length * WORD_CHARACTER + NAME_LEAST_W <= w;
-  const timedLength =
-    word.length + WAIT_LENGTH[wait && wait.until - wait.from > 60e6 ? 'minutes' : 'seconds'];
-  const isTimed = wait && (two || (!isStill && fits(timedLength)));
-  const statusLength = isTimed ? timedLength : word.length;
-  const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits(word.length));
+  const fits = (text: string): boolean =>
+    roomy && textWidth(text, least, 'sans') + NAME_LEAST_W <= w;
+  const timed = word + WAIT_TEXT[wait && wait.until - wait.from > 60e6 ? 'minutes' : 'seconds'];
+  const isTimed = wait && (two || (!isStill && fits(timed)));
+  const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits(word));
   const tagBelow = tagged && two && quiet;
-  const beside =
-    (tagged && !tagBelow ? pod.namespace.length + 1 : 0) + (worded && !two ? statusLength : 0);
   const spare =
     statusRoom -
     textWidth(word, type) -
@@ -121,6 +129,9 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
   const isWidened = isStill && spare < 0;
   // Beside the name, a note would hide the end that tells Pods apart.
   const noteBelow = two && !wait && !tagBelow && note !== undefined && note.width <= spare;
+  const statusWidth = worded && !two ? textWidth(isTimed ? timed : word, least, 'sans') + GAP_W : 0;
+  const nameRoom = room - statusWidth + (noteBelow ? note.width : 0);
+  const name = label?.name === stem ? fitLabel(label, nameType, nameRoom) : stem;
   const tag = (
     <span className="ns cut" translate="no">
       {pod.namespace}
@@ -129,7 +140,7 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
   return (
     <span className={two ? 'text two' : 'text'} data-widened={(two && isWidened) || undefined}>
       <span className="line">
-        <PodName pod={pod} characters={Math.max(characters - beside, 8)} />
+        <PodName pod={pod} parts={[name, end]} />
         {tagged && !tagBelow && tag}
         {two && !noteBelow && note?.content}
       </span>
@@ -150,9 +161,14 @@ function PodText({ pod, size, w: whole, h, lost, wait, note }: TextProps) {
   );
 }
 
+interface Props extends PodSlot {
+  readonly lost: boolean;
+  readonly labels: WorkloadLabels;
+}
+
 /** A Pod: its workload's chip, its name and the mark of its state. */
-export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: boolean }) {
-  const { uid, size, w, h, lost } = props;
+export const PodItem = memo(function PodItem(props: Props) {
+  const { uid, size, w, h, text = '', isBare, lost, labels } = props;
   const { t } = useTranslation('canvas');
   const row = usePod(uid);
   const pod = useCausesHidden() && row ? { ...row, note: '' } : row;
@@ -170,28 +186,31 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
   const mark = lost ? 'unknown' : podMark(pod);
   const wait = lost || over || pod.class === 'good' ? null : pod.wait;
   const system = isSystem(namespace);
-  const isTagged = version !== '' && size !== 'chip' && w >= WORD_W;
+  const isTagged = version !== '' && !isPacked(size) && w >= WORD_W;
   const room = isTagged ? w - VERSION_W : w;
   const isSlim = isSlimPending(pod, size, room);
-  const marks = noteIn?.(isSlim ? 0 : room, isTagged);
+  const marks = noteIn?.(isSlim || isPacked(size) ? 0 : room, isTagged);
   // In a still picture's larger type, the chip and a note together would cut the status.
   const isCrowded = isStill && size === 'slim' && pod.node === '' && Boolean(marks?.width);
   // The cluster's own Pods take none of the workloads' hues.
   const chip = system
     ? { letter: name.charAt(0).toUpperCase(), hue: 0 }
     : workloadNamed(namespace, workload);
+  const hasChip = size === 'chip' || (size !== 'name' && (!system || w >= SYSTEM_CHIP_W));
+  const label = labels.get(workloadKey(pod));
   const classes = [
     'pod',
     lost ? 'unknown' : pod.class,
     system ? 'sys' : '',
     size === 'row' && w < BESIDE_W ? 'tight' : '',
+    isBare ? 'bare' : '',
     selected ? 'sel' : '',
   ];
   return (
     <li
       ref={item}
       {...podLook(lost ? { class: 'unknown', status: '' } : pod, classes.join(' '))}
-      style={{ width: w, height: h }}
+      style={{ width: w, height: h, '--workload': `var(--w${chip.hue})` } as CSSProperties}
       data-id={`Pod/${namespace}/${name}`}
       data-uid={uid}
       data-size={size}
@@ -218,16 +237,19 @@ export const PodItem = memo(function PodItem(props: PodSlot & { readonly lost: b
           if (pod.node === '' && can('seeInside')) showScheduling(pod);
         }}
       >
-        {!isSlim && !isCrowded && (!system || size === 'chip' || w >= SYSTEM_CHIP_W) && (
-          <WorkloadChip letter={chip.letter} hue={chip.hue} />
+        {!isSlim && !isCrowded && hasChip && (
+          <WorkloadChip letter={text || chip.letter} hue={chip.hue} />
         )}
-        {size !== 'chip' && <PodText {...{ pod, size, h, lost, wait }} w={room} note={marks} />}
-        {(size === 'chip' || h < TWO_LINES_H) && marks?.content}
+        {size === 'name' && <PodName pod={pod} parts={[text, '']} />}
+        {!isPacked(size) && (
+          <PodText {...{ pod, label, size, h, lost, wait }} w={room} note={marks} />
+        )}
+        {h < TWO_LINES_H && marks?.content}
         {isTagged && <span className="version">{t(`version.${version}`)}</span>}
         {wait ? (
           <WaitMark wait={wait} mark={mark} calm={pod.class === 'finished'} />
         ) : (
-          <Mark key={mark} name={mark} />
+          !isBare && <Mark key={mark} name={mark} />
         )}
       </MapButton>
     </li>

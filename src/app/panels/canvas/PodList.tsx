@@ -5,16 +5,17 @@ import type { Rect } from '../../base/kit/geometry.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import { lookOf } from '../../base/draw/things.ts';
 import type { ArrangedPod, Arrangement, Tank } from '../../base/graph/arrangePods.ts';
-import { arrangePods } from '../../base/graph/arrangePods.ts';
+import { arrangePods, isPacked } from '../../base/graph/arrangePods.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { unfoldSystem, useView } from '../../base/stores/viewStore.ts';
 import { userOf } from './localDisks.ts';
-import { PodItem } from './PodItem.tsx';
+import { PodItem, usePodType } from './PodItem.tsx';
 import { isAlwaysShown, isGuest } from './shownPods.ts';
 import { useGone } from './useGone.ts';
 import { usePods } from './usePods.ts';
+import { useWorkloadLabels } from './useWorkloadLabels.ts';
 import { wavesIn } from './Water.tsx';
 import { MapButton } from './MapButton.tsx';
 import { usePodMarks } from './rules/podMarks.ts';
@@ -28,7 +29,7 @@ const MARGINS_FROM_W = 130;
 
 /** Returns whether every Pod has a row of its own. */
 function isRoomy({ slots }: Arrangement): boolean {
-  return slots.length > 0 && slots.every(({ size }) => size !== 'half' && size !== 'chip');
+  return slots.length > 0 && slots.every(({ size }) => size !== 'half' && !isPacked(size));
 }
 
 /** Arranges Pods and the outlines of deleted ones. Outlines give way before a Pod is only counted. */
@@ -50,7 +51,7 @@ function withSystemPods(pods: readonly PodRow[], outlines: readonly ArrangedPod[
     : { ...withOutlines(own, outlines, tank), folded: 0 };
 }
 
-/** Arranges only a slide's own Pods, if all together would lose their names. */
+/** Arranges only a slide's own Pods, if all together would lose their rows. */
 function withOthersFolded(
   pods: readonly PodRow[],
   outlines: readonly ArrangedPod[],
@@ -59,7 +60,7 @@ function withOthersFolded(
 ) {
   const all = withOutlines(pods, outlines, tank);
   const own = pods.filter(isOwn);
-  const helps = always || all.slots.some(({ size }) => size === 'chip');
+  const helps = always || all.slots.some(({ size }) => isPacked(size));
   if (!helps || own.length === pods.length) return { ...all, folded: 0 };
   const rest = arrangePods([...own, ...outlines], { ...tank, h: tank.h - FOLDED_PX });
   if (rest.more === 0) return { ...rest, folded: pods.length - own.length };
@@ -97,6 +98,8 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       guestsOnly ? isGuest(p) : details || isAlwaysShown(p) || p.uid === selected;
     return all.filter((p) => isShown(p) && (namespace === '' || p.namespace === namespace));
   }, [all, guestsOnly, details, selected, namespace]);
+  const labels = useWorkloadLabels(pods.length > 0);
+  const type = usePodType();
   const ruleRoom = usePodMarks((s) =>
     Math.max(0, Math.min(s.ruleRoom ?? 0, water.h - TWO_ROWS_PX)),
   );
@@ -112,7 +115,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
   const { slots, more, folded, waves, margin } = useMemo(() => {
     const arrange = (top: number, edge: number) => {
       const h = water.h - top - 2 * edge - ruleRoom;
-      const tank = { w: water.w - 2 * edge, h, selected, lost, isSystem };
+      const tank = { w: water.w - 2 * edge, h, selected, lost, isSystem, labels, type };
       if (isSubject)
         return {
           ...withOthersFolded(pods, outlines, tank, { isOwn: isSubject, always }),
@@ -130,9 +133,22 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       wavesIn(water),
       wavesIn(water) > 0 && water.w >= MARGINS_FROM_W ? 6 : 1,
     );
-    // Pods cover the waves before they lose their names.
-    return submerged.slots.some(({ size }) => size === 'chip') ? arrange(0, 1) : submerged;
-  }, [pods, outlines, water, selected, lost, system, namespace, isSubject, always, ruleRoom]);
+    // Pods cover the waves before they lose their rows.
+    return submerged.slots.some(({ size }) => isPacked(size)) ? arrange(0, 1) : submerged;
+  }, [
+    pods,
+    outlines,
+    water,
+    selected,
+    lost,
+    system,
+    namespace,
+    isSubject,
+    always,
+    ruleRoom,
+    labels,
+    type,
+  ]);
   // A Pod that keeps its slot as an outline does not fade out beside it.
   const gone = useGone(slots).filter(({ uid }) => !slots.some((slot) => slot.uid === uid));
   const single = slots.length + gone.length === 1 && folded + more === 0;
@@ -150,7 +166,7 @@ export function PodList({ node, water, volume, guestsOnly, details }: Props) {
       {ordered.map(
         (slot) =>
           outlines.find(({ uid }) => uid === slot.uid)?.draw(slot) ?? (
-            <PodItem key={slot.uid} {...slot} lost={lost} />
+            <PodItem key={slot.uid} {...slot} lost={lost} labels={labels} />
           ),
       )}
       {more > 0 && (

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { queueOf } from '../../base/graph/queue.ts';
+import { labelWorkloads } from '../../base/graph/workloadLabels.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { PodItem } from './PodItem.tsx';
 import { usePodMarks } from './rules/podMarks.ts';
@@ -20,11 +21,13 @@ export function WaitingPods({ layout }: { layout: Layout }) {
   const more = pods.length - shown;
   const last =
     pods.slice(shown).find((pod) => keyOfRow('Pod', pod) === explained) ?? pods[shown - 1]!;
+  const drawn = [...pods.slice(0, shown - 1), last];
+  const labels = labelWorkloads(drawn);
   const style = { ...rectStyle(queue), '--gap': `${queue.gap}px` } as CSSProperties;
   return (
     <ul className="unplaced" style={style} aria-label={t('waitingPods')}>
-      {[...pods.slice(0, shown - 1), last].map(({ uid }) => (
-        <PodItem key={uid} uid={uid} size={size} w={podWidth} h={h} lost={false} />
+      {drawn.map(({ uid }) => (
+        <PodItem key={uid} uid={uid} size={size} w={podWidth} h={h} lost={false} labels={labels} />
       ))}
       {more > 0 && (
         <li className="more" title={t('morePods', { count: more })}>

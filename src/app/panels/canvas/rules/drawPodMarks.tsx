@@ -56,7 +56,7 @@ function outlineOf(pod: MapMarks['deleted'][number]) {
       </Outline>
     </li>
   );
-  return { uid: pod.uid, namespace, name, class: 'good', draw } as const;
+  return { uid: pod.uid, namespace, name, workload: '', class: 'good', draw } as const;
 }
 
 /** Returns what the tiles and the tanks of the map draw of its marks. */

@@ -7,6 +7,7 @@ import { wrapText } from '../../../base/draw/fitText.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { between, distance, middleOf, rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import type { Painted } from '../../../base/draw/shapes.tsx';
+import { LeastType } from '../../../base/draw/LeastType.ts';
 import {
   Appear,
   Arrow,
@@ -14,7 +15,6 @@ import {
   Box,
   Chip,
   Disc,
-  LeastType,
   Line,
   Note,
   Sign,

@@ -5,7 +5,7 @@ import { plainText } from '../../../../protocol/markup.ts';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
-import { LeastType } from '../../../base/draw/shapes.tsx';
+import { LeastType } from '../../../base/draw/LeastType.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';
 import type { Size } from '../../../base/kit/geometry.ts';
 import type { Beat } from '../../../base/stores/Scene.ts';

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { PicturePlace, useFit } from '../../../base/draw/useFit.ts';
 import { plainText } from '../../../../protocol/markup.ts';
-import { LeastType } from '../../../base/draw/shapes.tsx';
+import { LeastType } from '../../../base/draw/LeastType.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useRoom } from '../../../base/draw/useRoom.ts';

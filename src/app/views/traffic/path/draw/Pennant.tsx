@@ -1,7 +1,8 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Point } from '../../../../base/kit/geometry.ts';
-import { LeastType, Text } from '../../../../base/draw/shapes.tsx';
+import { LeastType } from '../../../../base/draw/LeastType.ts';
+import { Text } from '../../../../base/draw/shapes.tsx';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import type { Flag, FlagRow } from '../flags.ts';
 import type { Drawn } from './marks.tsx';
