@@ -2,8 +2,8 @@ import { podNameEnd } from '../../../protocol/podName.ts';
 import type { PodRow } from '../../../protocol/rows.ts';
 import { textWidth } from '../kit/textWidth.ts';
 import { fitShortName } from './fitLabel.ts';
-import type { WorkloadLabel, WorkloadLabels } from './workloadLabels.ts';
-import { workloadKey } from './workloadLabels.ts';
+import type { WorkloadLabels } from './WorkloadLabel.ts';
+import { workloadKey } from './WorkloadLabel.ts';
 
 /**
  * How Pods are drawn, from roomy to dense: as cards of two lines, as rows, as slim rows, as slimmer
@@ -20,8 +20,8 @@ export interface PodSlot {
   readonly size: PodSize;
   readonly w: number;
   readonly h: number;
-  /** Its workload's name or letters, in the sizes whose width depends on them. */
-  readonly text?: string;
+  /** Its workload's name or letters, in the sizes whose width depends on that. */
+  readonly text?: string | undefined;
   /** It has no mark for its state, which is good. */
   readonly isBare?: boolean;
 }
@@ -61,7 +61,7 @@ const HALF_LEAST_W = 88;
 const CARD_LEAST_W = { usual: 150, lost: 195 };
 
 /** The width that chip, mark and gaps take beside a name. */
-export const AROUND_NAME_W = { card: 77, row: 56, slim: 48, half: 38, name: 24 } as const;
+export const AROUND_NAME_W = { card: 77, row: 56, slim: 48, half: 38, name: 25 } as const;
 const MARK_W = 14;
 const AROUND_LETTERS_W = 22;
 
@@ -70,33 +70,38 @@ interface Form {
   /** The sizes of Pods that are well and of those in trouble. */
   readonly well: PodSize;
   readonly troubled: PodSize;
-  /** Names side by side lose what they share, and are shortened to this width. */
+  /** Names in the denser sizes lose what they share, and are shortened to this width. */
   readonly nameWidth?: number;
   readonly isBare?: boolean;
 }
 
-const TROUBLED_SIZES = ['row', 'slim'] as const;
+/** Returns the forms of names side by side: whole, without what they share, without marks, and ever shorter. */
+function nameForms(troubled: PodSize, widths: readonly number[]): Form[] {
+  const form = { well: 'name', troubled } as const;
+  const bare = [Infinity, ...widths].map((nameWidth) => ({ ...form, nameWidth, isBare: true }));
+  return [form, { ...form, nameWidth: Infinity }, ...bare];
+}
+
+function halfForms(troubled: PodSize): Form[] {
+  const form = { well: 'half', troubled } as const;
+  return [form, { ...form, nameWidth: Infinity }];
+}
 
 /** The forms in the order in which they are tried. */
 const FORMS: readonly Form[] = [
   { well: 'card', troubled: 'card' },
   { well: 'row', troubled: 'row' },
-  ...TROUBLED_SIZES.flatMap((troubled): Form[] => [
-    { well: 'slim', troubled },
-    { well: 'half', troubled },
-  ]),
-  { well: 'half', troubled: 'half' },
-  ...[...TROUBLED_SIZES, 'name' as const].flatMap((troubled): Form[] => [
-    { well: 'name', troubled },
-    { well: 'name', troubled, nameWidth: Infinity },
-    ...[Infinity, 84, 68, 56, 44].map((nameWidth): Form => {
-      return { well: 'name', troubled, nameWidth, isBare: true };
-    }),
-  ]),
-  ...[...TROUBLED_SIZES, 'chip' as const].flatMap((troubled): Form[] => [
-    { well: 'chip', troubled },
-    { well: 'chip', troubled, isBare: true },
-  ]),
+  { well: 'slim', troubled: 'row' },
+  ...halfForms('row'),
+  { well: 'slim', troubled: 'slim' },
+  ...halfForms('slim'),
+  ...halfForms('half'),
+  ...nameForms('row', [84]),
+  ...nameForms('slim', [84, 68]),
+  ...nameForms('name', [84, 68, 56, 46, 38]),
+  ...(['row', 'slim', 'chip'] as const).flatMap((troubled) =>
+    [false, true].map((isBare): Form => ({ well: 'chip', troubled, isBare })),
+  ),
 ];
 
 /** Returns whether Pods of a size are only as wide as their text. */
@@ -115,37 +120,40 @@ function rank(p: ArrangedPod, tank: Tank): number {
   return p.class === 'finished' ? 3 : 2;
 }
 
-/** Returns the text of a Pod among names. It keeps an end that is not random, as in `db-0`. */
-function nameOf(p: ArrangedPod, label: WorkloadLabel, { nameWidth }: Form, type: number): string {
-  const hasEnd = p.name.startsWith(p.workload) && podNameEnd(p.name, p.workload) === '';
-  const stem = nameWidth ? fitShortName(label, type, nameWidth) : label.name;
-  return hasEnd ? stem + p.name.slice(p.workload.length) : stem;
+/** Returns the end of a Pod's name unless it is random: `-0` of `db-0`. */
+function fixedEnd({ name, workload }: ArrangedPod): string {
+  return name.startsWith(workload) && !podNameEnd(name, workload)
+    ? name.slice(workload.length)
+    : '';
 }
 
-/** Returns a Pod's slot in a form, or nothing if that would cut its name. */
-function slotOf(p: ArrangedPod, form: Form, tank: Tank): PodSlot | undefined {
+function slotOf(p: ArrangedPod, form: Form, tank: Tank): PodSlot {
   const { uid } = p;
   const wanted = isTroubled(p) ? form.troubled : form.well;
   const quiet = p.class === 'good' && !tank.lost;
   const yields = quiet && tank.isSystem(p.namespace) && (wanted === 'card' || wanted === 'row');
   const size = yields ? 'slim' : wanted;
-  const h = size === 'row' && !quiet ? TWO_LINES : HEIGHT[size];
-  if (size === 'card' || size === 'row' || size === 'slim') return { uid, size, w: tank.w, h };
-  const slot = { uid, size, h: tank.h < LOW_TANK ? LOWEST : h };
+  const usual = size === 'row' && !quiet ? TWO_LINES : HEIGHT[size];
+  if (size === 'card' || size === 'row' || size === 'slim')
+    return { uid, size, w: tank.w, h: usual };
+  const h = tank.h < LOW_TANK ? LOWEST : usual;
   const label = tank.labels.get(workloadKey(p));
+  const { nameWidth } = form;
+  const name = label && (nameWidth ? fitShortName(label, tank.type, nameWidth) : label.name);
   if (size === 'half') {
     const half = Math.floor((tank.w - POD_GAP) / 2);
-    const w = half < HALF_LEAST_W ? tank.w : half;
-    const isCut = textWidth(label?.short ?? '', tank.type) > w - AROUND_NAME_W.half;
-    return isCut ? undefined : { ...slot, w };
+    const needed = textWidth(name ?? '', tank.type) + AROUND_NAME_W.half;
+    // A longer name takes the whole line.
+    const w = half < Math.max(needed, HALF_LEAST_W) ? Math.max(tank.w, needed) : half;
+    return { uid, size, h, w, text: name };
   }
-  if (!label) return { ...slot, w: CHIP_W };
+  if (!label) return { uid, size, h, w: CHIP_W };
   const isBare = quiet && form.isBare === true;
-  const text = size === 'name' ? nameOf(p, label, form, tank.type) : label.letters;
+  const text = size === 'name' ? name + fixedEnd(p) : label.letters;
   const around = size === 'name' ? AROUND_NAME_W.name : AROUND_LETTERS_W + (isBare ? 2 : 0);
   const needed = Math.ceil(textWidth(text, tank.type)) + around;
   const w = (text.length > 1 ? Math.max(needed, CHIP_W) : CHIP_W) - (isBare ? MARK_W : 0);
-  return { ...slot, w, text, isBare };
+  return { uid, size, h, w, text, isBare };
 }
 
 /** Returns the slots of the first Pods, as far as they fit when they fill line after line. */
@@ -154,7 +162,7 @@ function fill(pods: readonly ArrangedPod[], form: Form, tank: Tank): PodSlot[] {
   let [x, y, line] = [0, 0, 0];
   for (const pod of pods) {
     const slot = slotOf(pod, form, tank);
-    if (!slot || (slot.size === 'name' && slot.w > tank.w)) break;
+    if (slot.w > tank.w && slot.size !== 'chip') break;
     if (x > 0 && x + slot.w > tank.w) [x, y, line] = [0, y + line + POD_GAP, 0];
     if (y + slot.h > tank.h) break;
     [x, line] = [x + slot.w + POD_GAP, Math.max(line, slot.h)];
@@ -185,7 +193,9 @@ export function arrangePods(pods: readonly ArrangedPod[], tank: Tank): Arrangeme
   );
   // Chips give up their marks only to make room for more letters.
   const hasWideChips = pods.some((p) => tank.labels.get(workloadKey(p))?.letters[1]);
-  for (const form of FORMS) {
+  const most =
+    ((tank.w + POD_GAP) / (CHIP_W - MARK_W + POD_GAP)) * ((tank.h + POD_GAP) / (LOWEST + POD_GAP));
+  for (const form of pods.length > Math.max(most, 1) ? [] : FORMS) {
     const { well, troubled, isBare } = form;
     if (well === 'card' && tank.w < CARD_LEAST_W[tank.lost ? 'lost' : 'usual']) continue;
     if (troubled !== 'chip' && tank.w < 2 * CHIP_W) continue;

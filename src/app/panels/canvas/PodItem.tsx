@@ -7,11 +7,11 @@ import { PodName } from '../../base/draw/PodName.tsx';
 import { podLook } from '../../base/draw/things.ts';
 import type { PodSlot } from '../../base/graph/arrangePods.ts';
 import { AROUND_NAME_W, isPacked } from '../../base/graph/arrangePods.ts';
-import { fitLabel } from '../../base/graph/fitLabel.ts';
+import { fitLabel, fitShortName } from '../../base/graph/fitLabel.ts';
 import { podLabel } from '../../base/graph/podLabel.ts';
 import { podMark } from '../../base/graph/podMark.ts';
-import type { WorkloadLabel, WorkloadLabels } from '../../base/graph/workloadLabels.ts';
-import { workloadKey } from '../../base/graph/workloadLabels.ts';
+import type { WorkloadLabel, WorkloadLabels } from '../../base/graph/WorkloadLabel.ts';
+import { workloadKey } from '../../base/graph/WorkloadLabel.ts';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { useIsPinned } from '../../base/kit/pinnable.ts';
 import { textWidth } from '../../base/kit/textWidth.ts';
@@ -46,6 +46,8 @@ const NAME_LEAST_W = 84;
 const WAIT_TEXT = { seconds: ' · 00 s', minutes: ' · 0 m 00 s' };
 /** A slimmer system Pod has no chip. */
 const SYSTEM_CHIP_W = 130;
+/** What a slim Pod's name gains without a chip. */
+const SLIM_CHIP_W = 19;
 /** In a slimmer row the second line takes the whole width, below the chip and the mark. */
 const BESIDE_W = 180;
 /** The width of the tag `old` or `new`. */
@@ -80,10 +82,11 @@ function wordOf(pod: PodRow, lost: boolean, roomy: boolean, t: Translate<'canvas
   return note !== '' && fits ? `${status} · ${note}` : status;
 }
 
-interface TextProps extends Pick<PodSlot, 'w' | 'h'> {
+interface TextProps extends Pick<PodSlot, 'w' | 'h' | 'text'> {
   readonly pod: PodRow;
   readonly label: WorkloadLabel | undefined;
   readonly size: keyof typeof NAME_TYPE;
+  readonly hasChip: boolean;
   readonly lost: boolean;
   readonly wait: PodRow['wait'];
   /** What follows the name, and the width that it takes. */
@@ -91,7 +94,7 @@ interface TextProps extends Pick<PodSlot, 'w' | 'h'> {
 }
 
 /** Renders a Pod's name and, as far as there is room, its namespace and its status. */
-function PodText({ pod, label, size, w: whole, h, lost, wait, note }: TextProps) {
+function PodText({ pod, label, text, size, hasChip, w: whole, h, lost, wait, note }: TextProps) {
   const w = whole - (note?.width ?? 0);
   const { t } = useTranslation('canvas');
   const chosen = useReal((s) => s?.namespace);
@@ -102,7 +105,7 @@ function PodText({ pod, label, size, w: whole, h, lost, wait, note }: TextProps)
   const least = usePodType();
   const isTight = size === 'row' && whole < BESIDE_W;
   const nameType = Math.max(least, NAME_TYPE[isTight ? 'slim' : size]);
-  const room = w - AROUND_NAME_W[isTight ? 'slim' : size];
+  const room = w - AROUND_NAME_W[isTight ? 'slim' : size] + (hasChip ? 0 : SLIM_CHIP_W);
   const [stem, end] = podLabel(pod.name, pod.workload, Infinity);
   const tagWidth = textWidth(pod.namespace, least, 'sans') + TAG_FRAME_W;
   // Beside a status, the end of the name matters more than the namespace.
@@ -113,10 +116,12 @@ function PodText({ pod, label, size, w: whole, h, lost, wait, note }: TextProps)
   const statusRoom = isTight ? whole : whole - AROUND_NAME_W[size];
   const isStill = useIsPinned();
   const type = isStill ? STILL_TYPE : size === 'card' ? 12 : 11;
-  const isCut = two && textWidth(full, type) > statusRoom;
+  const isCut = two
+    ? textWidth(full, type) > statusRoom
+    : textWidth(full + stem, least) + GAP_W > room;
   const word = isCut && !lost && isUnready(pod) ? t('readyCount', { ...pod }) : full;
-  const fits = (text: string): boolean =>
-    roomy && textWidth(text, least, 'sans') + NAME_LEAST_W <= w;
+  const fits = (status: string): boolean =>
+    roomy && textWidth(status, least, 'sans') + NAME_LEAST_W <= w;
   const timed = word + WAIT_TEXT[wait && wait.until - wait.from > 60e6 ? 'minutes' : 'seconds'];
   const isTimed = wait && (two || (!isStill && fits(timed)));
   const worded = two || isSlimPending(pod, size, whole) || (!quiet && fits(word));
@@ -129,9 +134,10 @@ function PodText({ pod, label, size, w: whole, h, lost, wait, note }: TextProps)
   const isWidened = isStill && spare < 0;
   // Beside the name, a note would hide the end that tells Pods apart.
   const noteBelow = two && !wait && !tagBelow && note !== undefined && note.width <= spare;
-  const statusWidth = worded && !two ? textWidth(isTimed ? timed : word, least, 'sans') + GAP_W : 0;
+  const statusWidth = worded && !two ? textWidth(isTimed ? timed : word, least) + GAP_W : 0;
   const nameRoom = room - statusWidth + (noteBelow ? note.width : 0);
-  const name = label?.name === stem ? fitLabel(label, nameType, nameRoom) : stem;
+  const fit = text === label?.short ? fitShortName : fitLabel;
+  const name = label?.name === stem ? fit(label, nameType, nameRoom) : stem;
   const tag = (
     <span className="ns cut" translate="no">
       {pod.namespace}
@@ -196,14 +202,15 @@ export const PodItem = memo(function PodItem(props: Props) {
   const chip = system
     ? { letter: name.charAt(0).toUpperCase(), hue: 0 }
     : workloadNamed(namespace, workload);
-  const hasChip = size === 'chip' || (size !== 'name' && (!system || w >= SYSTEM_CHIP_W));
+  const hasChip =
+    size === 'chip' ||
+    (size !== 'name' && !isSlim && !isCrowded && (!system || w >= SYSTEM_CHIP_W));
   const label = labels.get(workloadKey(pod));
   const classes = [
     'pod',
     lost ? 'unknown' : pod.class,
     system ? 'sys' : '',
     size === 'row' && w < BESIDE_W ? 'tight' : '',
-    isBare ? 'bare' : '',
     selected ? 'sel' : '',
   ];
   return (
@@ -237,12 +244,12 @@ export const PodItem = memo(function PodItem(props: Props) {
           if (pod.node === '' && can('seeInside')) showScheduling(pod);
         }}
       >
-        {!isSlim && !isCrowded && hasChip && (
-          <WorkloadChip letter={text || chip.letter} hue={chip.hue} />
+        {hasChip && (
+          <WorkloadChip letter={(size === 'chip' && text) || chip.letter} hue={chip.hue} />
         )}
         {size === 'name' && <PodName pod={pod} parts={[text, '']} />}
         {!isPacked(size) && (
-          <PodText {...{ pod, label, size, h, lost, wait }} w={room} note={marks} />
+          <PodText {...{ pod, label, text, size, hasChip, h, lost, wait }} w={room} note={marks} />
         )}
         {h < TWO_LINES_H && marks?.content}
         {isTagged && <span className="version">{t(`version.${version}`)}</span>}

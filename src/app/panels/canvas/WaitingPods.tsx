@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { rectStyle } from '../../base/kit/geometry.ts';
 import type { Layout } from '../../base/graph/layout.ts';
 import { queueOf } from '../../base/graph/queue.ts';
-import { labelWorkloads } from '../../base/graph/workloadLabels.ts';
+import { labelWorkloads } from '../../base/stores/labelWorkloads.ts';
 import { keyOfRow } from '../../base/stores/keyOfRow.ts';
 import { PodItem } from './PodItem.tsx';
 import { usePodMarks } from './rules/podMarks.ts';

@@ -1,5 +1,5 @@
-import type { WorkloadLabels } from '../../base/graph/workloadLabels.ts';
-import { labelWorkloads } from '../../base/graph/workloadLabels.ts';
+import type { WorkloadLabels } from '../../base/graph/WorkloadLabel.ts';
+import { labelWorkloads } from '../../base/stores/labelWorkloads.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { useCluster, useShownCluster } from '../../base/stores/clusterStore.ts';
 

@@ -1,32 +1,15 @@
-import type { PodRow } from '../../../protocol/rows.ts';
+import type { Member, WorkloadLabel, WorkloadLabels } from '../graph/WorkloadLabel.ts';
+import { workloadKey } from '../graph/WorkloadLabel.ts';
 import { groupedBy } from '../kit/groupedBy.ts';
-import { isSystem } from '../stores/isSystem.ts';
-import { letterOf } from '../stores/workloads.ts';
-
-type Member = Pick<PodRow, 'namespace' | 'workload'>;
-
-/** The ways to write a workload on the map that tell it from the others. */
-export interface WorkloadLabel {
-  readonly name: string;
-  /** Its name without the start and the end that most names in its namespace share. */
-  readonly short: string;
-  /** Its usual letter, or more if another workload has the same one. */
-  readonly letters: string;
-  /** The whole and short names of all workloads, including its own. */
-  readonly names: readonly string[];
-}
-
-/** Labels by `workloadKey`. */
-export type WorkloadLabels = ReadonlyMap<string, WorkloadLabel>;
-
-export const workloadKey = ({ namespace, workload }: Member): string => `${namespace}/${workload}`;
+import { isSystem } from './isSystem.ts';
+import { letterOf } from './workloads.ts';
 
 /** Matches the places between words. These two endings are often written without a hyphen. */
 const WORD_BREAK = /(?<=-)|(?=-)|(?=serv(?:ice|er)$)/;
 /** With fewer names, a shared word is more likely their subject: `redis` and `redis-exporter`. */
 const SHARED_BY_LEAST = 3;
 
-/** Returns the longest of the parts that most names have, or ''. */
+/** Returns the longest start or end that most names have, or ''. */
 function sharedPart(names: readonly string[], partAt: (words: string[], at: number) => string[]) {
   const parts = names.flatMap((name) => {
     const words = name.split(WORD_BREAK);
@@ -63,15 +46,9 @@ function freeLetters(short: string, taken: ReadonlySet<string>): string {
   return initial + (second ?? number);
 }
 
-/**
- * Labels the workloads of some Pods. Letters that a workload had `before` stay, except that a single
- * one gets a second when another workload shares it.
- */
-export function labelWorkloads(pods: Iterable<Member>, before?: WorkloadLabels): WorkloadLabels {
-  const members = new Map([...pods].map((pod) => [workloadKey(pod), pod]));
-  if (before?.size === members.size && [...members.keys()].every((key) => before.has(key)))
-    return before;
-  const byNamespace = groupedBy([...members.values()], ({ namespace }) => namespace);
+/** Labels workloads so that they differ from one another. */
+function labelTogether(members: readonly Member[], before: WorkloadLabels | undefined) {
+  const byNamespace = groupedBy(members, ({ namespace }) => namespace);
   const shortened = [...byNamespace].flatMap(([namespace, some]) =>
     withoutSharedParts(some.map(({ workload }) => workload)).map((short, i) => {
       return { namespace, workload: some[i]!.workload, short };
@@ -82,22 +59,31 @@ export function labelWorkloads(pods: Iterable<Member>, before?: WorkloadLabels):
     String,
   );
   const names = [...byName.keys()];
-  // The cluster's own Pods are gray, so they take no letter from the user's.
-  const chipOf = (one: Member): string => `${isSystem(one.namespace)}${letterOf(one.workload)}`;
-  const byChip = groupedBy(shortened, chipOf);
+  const byLetter = groupedBy(shortened, ({ workload }) => letterOf(workload));
   const keptBy = (one: Member): string | undefined => {
     const letters = before?.get(workloadKey(one))?.letters;
     return letters === letterOf(one.workload) ? undefined : letters;
   };
   const taken = new Set(shortened.flatMap((one) => keptBy(one) ?? []));
-  return new Map(
-    shortened.map((one) => {
-      const name = one.workload;
-      const short = byName.get(one.short)!.length > 1 ? name : one.short;
-      const isAlone = byChip.get(chipOf(one))!.length === 1;
-      const letters = keptBy(one) ?? (isAlone ? letterOf(name) : freeLetters(short, taken));
-      taken.add(letters);
-      return [workloadKey(one), { name, short, letters, names }];
-    }),
-  );
+  return shortened.map((one): [string, WorkloadLabel] => {
+    const name = one.workload;
+    const short = byName.get(one.short)!.length > 1 ? name : one.short;
+    const isAlone = byLetter.get(letterOf(name))!.length === 1;
+    const letters = isAlone ? letterOf(name) : (keptBy(one) ?? freeLetters(short, taken));
+    taken.add(letters);
+    return [workloadKey(one), { name, short, letters, names }];
+  });
+}
+
+/**
+ * Labels the workloads of some Pods. A workload keeps the letters that it had `before` for as long
+ * as it shares its usual one.
+ */
+export function labelWorkloads(pods: Iterable<Member>, before?: WorkloadLabels): WorkloadLabels {
+  const members = new Map([...pods].map((pod) => [workloadKey(pod), pod]));
+  if (before?.size === members.size && [...members.keys()].every((key) => before.has(key)))
+    return before;
+  // The cluster's own Pods are gray, so they take no letters from the user's.
+  const groups = groupedBy([...members.values()], ({ namespace }) => isSystem(namespace));
+  return new Map([...groups.values()].flatMap((group) => labelTogether(group, before)));
 }
