@@ -14,10 +14,16 @@ function withBoot(message: ToWorker): ToWorker {
   return { ...message, order: { ...order, booted } };
 }
 
+/** The page numbers its orders from 1. */
+const OWN_ID = -1;
+
 /** Replaces `Worker`. The engine's worker runs in the test's process, and those that paint do nothing. */
 export class InProcessWorker extends EventTarget {
+  /** The last one that was given a visit. Those of experiments store nothing. */
+  static ofVisit: InProcessWorker | undefined;
   onmessage: ((event: { data: ToPage }) => void) | undefined;
   #receive: ((message: ToWorker) => void) | undefined;
+  #onStored: (() => void) | undefined;
 
   constructor(script: URL) {
     super();
@@ -29,8 +35,16 @@ export class InProcessWorker extends EventTarget {
   postMessage(message: ToWorker | Prefetch): void {
     if (!this.#receive) return;
     if (message.type === 'prefetch') return this.#toPage({ type: 'prefetching' });
+    if (message.type === 'order' && message.order.ask === 'resume') InProcessWorker.ofVisit = this;
     const copy = withBoot(structuredClone(message));
     setImmediate(() => this.#receive?.(copy));
+  }
+
+  /** Stores the clusters as the messages so far leave them, without the page. */
+  async store(): Promise<void> {
+    if (!this.#receive) return;
+    setImmediate(() => this.#receive?.({ type: 'order', id: OWN_ID, order: { ask: 'keep' } }));
+    await new Promise<void>((resolve) => (this.#onStored = resolve));
   }
 
   terminate(): void {
@@ -39,6 +53,7 @@ export class InProcessWorker extends EventTarget {
   }
 
   #toPage(message: ToPage): void {
+    if ('id' in message && message.id === OWN_ID) return this.#onStored?.();
     const data = structuredClone(message);
     setImmediate(() => this.#receive && this.onmessage?.({ data }));
   }

@@ -3,8 +3,9 @@ import { expect, onTestFinished, vi } from 'vitest';
 import type { Kubarium } from '../../protocol/Kubarium.ts';
 import { forgetPage } from '../pageModules.ts';
 import { currentUser } from './actions.ts';
-import type { Device } from './openWindow.ts';
+import type { Device, Tab } from './openWindow.ts';
 import { openWindow } from './openWindow.ts';
+import type { HistoryEntry } from './TabHistory.ts';
 
 interface Options extends Device {
   /** The entries of `localStorage`. */
@@ -31,31 +32,30 @@ const kubarium = new Proxy({} as Kubarium, {
   },
 });
 
-let closePage: (() => Promise<void>) | undefined;
+interface Page {
+  readonly options: Options;
+  readonly unload: () => Promise<Tab>;
+  readonly close: () => Promise<void>;
+}
 
-/**
- * Opens the whole page at a URL, as on a first visit, and resolves once its link has run. An error
- * on the console fails the test, and an uncaught one the run. The page closes when the test ends
- * or opens another.
- */
-export async function openPage(path: string, options: Options = {}) {
-  const { stored, serve, waits = true, ...device } = options;
-  await closePage?.();
-  const closeWindow = await openWindow(new URL(path, 'http://127.0.0.1/'), device);
+let open: Page | undefined;
+
+async function loadPage(tab: Tab, options: Options) {
+  const { serve, waits = true } = options;
+  await open?.close();
+  const { unload, close: closeWindow } = await openWindow(tab, options);
   const { createRoot } = vi.mocked(await import('react-dom/client'));
   const errors = vi.spyOn(console, 'error').mockClear();
-  closePage = async () => {
-    closePage = undefined;
+  async function close(): Promise<void> {
+    open = undefined;
     for (const { value } of createRoot.mock.results) (value as Root).unmount();
     createRoot.mockClear();
-    await vi.dynamicImportSettled();
     await closeWindow();
     forgetPage();
     expect(errors.mock.calls).toEqual([]);
-  };
-  onTestFinished(() => closePage?.());
-  for (const [key, text] of Object.entries({ ...NO_READING, ...stored }))
-    localStorage.setItem(key, text);
+  }
+  open = { options, unload, close };
+  onTestFinished(() => open?.close());
   vi.stubGlobal('fetch', async (url: string | URL, init?: RequestInit) => {
     const text = serve?.(String(url), init);
     return new Response(text, { status: text === undefined ? 404 : 200 });
@@ -65,4 +65,31 @@ export async function openPage(path: string, options: Options = {}) {
   // The page of an experiment has no `window.kubarium`.
   if (waits) await window.kubarium?.ready;
   return { kubarium, user: currentUser() };
+}
+
+/**
+ * Opens the whole page at a URL, as on a first visit, and resolves once its link has run. An error
+ * on the console fails the test, and an uncaught one the run. The page closes when the test ends
+ * or opens another.
+ */
+export function openPage(path: string, options: Options = {}) {
+  const entries = [{ href: new URL(path, 'http://127.0.0.1/').href, state: null }];
+  const local = { ...NO_READING, ...options.stored };
+  return loadPage(
+    { navigation: 'navigate', entries, index: 0, local, session: {}, databases: new Map() },
+    options,
+  );
+}
+
+/**
+ * Reloads the open page. The next one gets a copy of the storage, which the old one cannot reach.
+ * @param begunAt The entry at which the browser began the reload, if the page has left it since.
+ */
+export async function reloadPage(begunAt?: HistoryEntry) {
+  const { unload, options } = open!;
+  const tab = await unload();
+  return loadPage(
+    begunAt ? { ...tab, entries: tab.entries.with(tab.index, begunAt) } : tab,
+    options,
+  );
 }
