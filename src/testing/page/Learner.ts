@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Action } from '../moveActions.ts';
+import type { Action, Place } from '../moveActions.ts';
 import { click } from './actions.ts';
 import type { Cut } from './cutWorker.ts';
 import { cutWorker } from './cutWorker.ts';
@@ -20,6 +20,12 @@ const OWN_TEXT = '# my notes';
 
 /** A link to one of these takes the place of an exam. */
 const END_EXAM: ReadonlySet<Action> = new Set(['playground', 'lesson', 'exam'] as const);
+
+/** What goes on at the URL of another place, if it is under way. */
+const RESUMED: Partial<Record<Place, readonly Place[]>> = {
+  playground: ['lesson', 'exam'],
+  lesson: ['exam'],
+};
 
 async function readCluster(): Promise<string> {
   const context = await window.kubarium.kubectl('config current-context');
@@ -87,7 +93,8 @@ export class Learner {
   async reload(begunAt?: HistoryEntry): Promise<void> {
     const { href } = begunAt ?? location;
     await reloadPage(begunAt);
-    expect(await arrive(), href).toBe(namedPlace(href));
+    const named = namedPlace(href);
+    expect([named, ...(RESUMED[named] ?? [])], href).toContain(await arrive());
   }
 
   /**
@@ -96,7 +103,7 @@ export class Learner {
    */
   async reloadDuring(step: Step, cut: Cut, isBegun = false): Promise<void> {
     const entry = { href: location.href, state: history.state };
-    await Promise.race([cutWorker(cut), this.#begin(step).then(arrive)]);
+    await cutWorker(cut, () => this.#begin(step).then(arrive));
     await this.reload(isBegun ? entry : undefined);
   }
 

@@ -42,13 +42,17 @@ async function storeLastTime(worker: InProcessWorker): Promise<void> {
   });
 }
 
-/** Cuts the work of the page's worker short. Resolves once it receives nothing, which may never happen. */
-export function cutWorker({ after, stops }: Cut): Promise<void> {
+/**
+ * Cuts the worker short during an action. Resolves once it receives nothing, or else at the end of the
+ * action. In either case, what it has stored does not depend on the machine's speed.
+ */
+export async function cutWorker({ after, stops }: Cut, action: () => Promise<unknown>) {
   const worker = InProcessWorker.ofVisit!;
   const post = worker.postMessage.bind(worker);
   const held: ToWorker[] = [];
   let changes = 0;
-  return new Promise((resolve) => {
+  let stored: Promise<void> | undefined;
+  const stopped = new Promise<void>((resolve) => {
     async function cut(): Promise<void> {
       await storeLastTime(worker);
       if (stops === 'receiving') return resolve();
@@ -56,9 +60,12 @@ export function cutWorker({ after, stops }: Cut): Promise<void> {
       for (const message of held) post(message);
     }
     worker.postMessage = (message: ToWorker) => {
-      if (isChange(message) && changes++ === after) void cut();
-      if (changes > after) held.push(message);
+      if (isChange(message) && changes++ === after) stored = cut();
+      if (stored) held.push(message);
       else post(message);
     };
   });
+  await Promise.race([stopped, action()]);
+  // The action may have loaded another page.
+  await (stored ?? InProcessWorker.ofVisit!.store());
 }

@@ -46,10 +46,10 @@ function titleOf({ actions, cut, isBegun }: Sequence): string {
 
 const SEEDS = sweep(
   Array.from({ length: 56 }, (_, seed) => seed),
-  [1, 2, 3, 4, 5, 6],
+  [1, 2, 4, 5, 6, 15, 17, 28, 30, 53],
 );
 
-/** Each once lost some work. */
+/** A reload while a lesson is left has the most to lose. */
 const LEAVING: readonly Sequence[] = [
   { actions: ['lesson', 'playground'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
   { actions: ['lesson', 'experiment'], cut: { after: 1, stops: 'receiving' }, isBegun: false },
