@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import { useLectureMode } from './lectureMode.ts';
-import { useCausesHidden, useInExam, useLessonOpen, useProject } from './lessonStore.ts';
+import { isOpen, useOpenItem } from '../item/itemStore.ts';
+import { useCausesHidden, useProject } from './lessonStore.ts';
 import { usePuzzle } from './puzzleStore.ts';
 import { useReal } from './realStore.ts';
 
@@ -69,11 +69,11 @@ const ROWS = Object.entries(SITUATIONS) as [keyof Situations, Partial<typeof USU
 
 /** Returns the situations that follow from other stores. */
 const followed = (): Situations => ({
-  lesson: useLessonOpen.getState(),
-  slides: useLectureMode.getState() === 'script',
-  liveDemo: useLectureMode.getState() === 'live',
+  lesson: isOpen('lesson'),
+  slides: isOpen('lectureOnScreen'),
+  liveDemo: isOpen('liveUse'),
   writingLesson: useProject.getState() !== '',
-  exam: useInExam.getState(),
+  exam: isOpen('exam'),
   puzzle: usePuzzle.getState()?.state === 'open',
   realCluster: useReal.getState() !== undefined,
 });
@@ -85,7 +85,7 @@ export function setSituations(situations: Situations): void {
   useSituations.setState(situations);
 }
 
-for (const store of [useLessonOpen, useLectureMode, useProject, useInExam, usePuzzle, useReal])
+for (const store of [useOpenItem, useProject, usePuzzle, useReal])
   store.subscribe(() => setSituations(followed()));
 
 function allows(permission: Permission, situations: Situations, hiddenCauses: boolean): boolean {
@@ -95,7 +95,7 @@ function allows(permission: Permission, situations: Situations, hiddenCauses: bo
   return row[permission]!;
 }
 
-/** Returns whether the page has a permission now. Components need `useCan`, unless only embeds and real clusters lack it. */
+/** Returns whether the page has a permission now. Components must use `useCan`, unless the answer is fixed once the page has loaded. */
 export function can(permission: Permission): boolean {
   return allows(permission, useSituations.getState(), useCausesHidden.getState());
 }

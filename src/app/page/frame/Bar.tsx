@@ -2,8 +2,9 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { late } from '../../base/kit/late.tsx';
 import { namespaceOf, useContextOf } from '../../base/stores/contextStore.ts';
-import { setLiveSlot, useLectureMode } from '../../base/stores/lectureMode.ts';
-import { setBarSlot, useInExam, useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { setLiveSlot } from '../../base/stores/lectureStore.ts';
+import { useIsOpen } from '../../base/item/itemStore.ts';
+import { setBarSlot } from '../../base/stores/lessonStore.ts';
 import { useLive } from '../../base/stores/liveStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
 import { LessonBar } from '../lessons/LessonSlot.tsx';
@@ -30,8 +31,8 @@ function WhichCluster() {
   const past = useLookingBack();
   const live = useLive((s) => s.connection !== 'off');
   const isChoosing = useView((s) => s.inPlace === 'lessons');
-  const inLesson = useLessonOpen();
-  const back = !useInExam() && <BackToMyCluster />;
+  const inLesson = useIsOpen('lesson');
+  const back = !useIsOpen('exam') && <BackToMyCluster />;
   const namespace = useContextOf(namespaceOf);
   const withLessons = (first: ReactNode) => (
     <>
@@ -80,7 +81,7 @@ export function Bar() {
   );
   const isChoosing = useView((s) => s.inPlace === 'lessons');
   const begun = useBegun();
-  const inLecture = useLectureMode() === 'live';
+  const inLecture = useIsOpen('liveUse');
   return (
     <header className="bar">
       {hasApply && <SkipToApply />}

@@ -11,7 +11,7 @@ import { evenSource } from '../../views/scenes/even/evenSource.ts';
 import { session } from '../../base/session/session.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { isOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { setTrafficTab, useTrafficTab } from '../../base/stores/trafficTab.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -29,7 +29,7 @@ function mayBeApplied(): boolean {
 
 /** Returns whether there is nothing to step through yet, so that a press applies the open file. */
 export function pressApplies(): boolean {
-  const busy = session.calling || useApplying.getState().pending || useLessonOpen.getState();
+  const busy = session.calling || useApplying.getState().pending || isOpen('lesson');
   const shown = usePlayback.getState().story ?? useScene.getState().scene;
   return !busy && !shown && !readCluster().past?.inPast && !mayBeApplied();
 }

@@ -1,5 +1,5 @@
 import { director } from '../../base/stores/Director.ts';
-import { useLessonOpen } from '../../base/stores/lessonStore.ts';
+import { onPermission } from '../../base/stores/permissions.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import type { Scene } from '../../base/stores/Scene.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
@@ -26,7 +26,7 @@ export class ActiveGuide {
         else if (guide.busy) this.#root = undefined;
         else if (story && story.root > (this.#root ?? Infinity)) this.end();
       }),
-      useLessonOpen.subscribe(() => this.end()),
+      onPermission('suggestActions', () => this.end()),
       useView.subscribe((v) => v.presenting && this.end()),
     ];
     signal.addEventListener('abort', () => stops.forEach((stop) => stop()));

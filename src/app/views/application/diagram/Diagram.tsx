@@ -1,5 +1,6 @@
 import { memo, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useAwaitedContent } from '../../../base/kit/drawn.ts';
 import type { AppCall, Application } from '../../../../protocol/application.ts';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../../base/kit/typeScale.ts';
@@ -133,7 +134,7 @@ export function Diagram({ stacked, alone, hasBar, scrolls, drafting, slot }: Pro
       data-width={width}
       data-stacked={stacked || undefined}
       data-camera={!scrolls || undefined}
-      ref={setElement}
+      ref={useAwaitedContent(setElement)}
     >
       {drafting?.is === 'shown' && drafting.draft.isEmpty ? (
         <p className="draft-empty prose overlay" data-id="draft/empty">
