@@ -106,6 +106,7 @@ const SCREENS: Readonly<Record<string, Partial<Screen>>> = {
   },
   'the rules of a node': { view: 'traffic', rules: true, node: 'worker-2' },
   'a rollout': { view: 'application', rollout: 'Deployment/shop/web', unfold: 'shop' },
+  'a focus': { view: 'application', focus: 'Deployment/shop/web' },
   'a list of Pods': { overview: 'pods', namespace: 'shop', system: true },
   'a scheduling table': { why: 'Pod/shop/web' },
   'the exam': { panel: 'lessons', section: 'exam', chapter: 'pods' },

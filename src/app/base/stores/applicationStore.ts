@@ -92,9 +92,9 @@ export function setUnfolded(namespace: string, open: boolean): void {
   useApplication.setState((s) => ({ unfolded: { ...s.unfolded, [namespace]: open } }));
 }
 
-/** Replaces all choices of which Namespaces are open or folded. */
+/** Replaces all choices of which Namespaces are open or folded, and closes the focus. */
 export function resetUnfolded(unfolded: ApplicationState['unfolded'] = {}): void {
-  useApplication.setState({ unfolded });
+  useApplication.setState({ unfolded, focus: '' });
 }
 
 /** Keeps the Namespaces of these keys open, and no longer those of `former`. */

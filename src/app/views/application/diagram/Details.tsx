@@ -96,7 +96,12 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const [rule, onOpened] = useOpenRule(makeWay);
   const [bottom, onPlaced] = useBottom(around.places.height);
   const walked = { frames, cards: around.cards, links: [], graph };
-  const tree = useTree(walked, attention, (key) => spotIn(frames, key));
+  const tree = useTree(walked, attention, (key) => {
+    const card = around.cards.find((one) => one.key === key);
+    return card
+      ? { frame: CARDS, id: key }
+      : (spotIn(frames, key) ?? spotIn(frames, frames[0]?.sheet.things[0]?.id ?? ''));
+  });
   const scrolls = panel.height === Infinity;
   const written = subjectIn(frames, [useWritten(draft)]);
   const acted = subjectIn(frames, subject);

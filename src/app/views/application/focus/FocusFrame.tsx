@@ -74,7 +74,7 @@ export function FocusFrame({ shown, focus, slot, children }: Props) {
   );
   const back = (
     <div className="focus-back" data-no-picture>
-      <Button icon={ArrowLeft} data-id="focus/back" aria-keyshortcuts="Escape" onClick={leaveFocus}>
+      <Button icon={ArrowLeft} data-id="focus/back" onClick={leaveFocus}>
         {t('all', { count })}
         <kbd aria-hidden>Esc</kbd>
       </Button>

@@ -11,8 +11,8 @@ import { isTroubled } from '../diagram/layout/tiles.ts';
 import { BROWSER } from '../Places.ts';
 import { callsOf } from './callsOf.ts';
 import type { Card, Graph, Home, Link } from './Graph.ts';
-import { type Label, labelOf, smallWidth, STATUS_W } from './labels.ts';
-import { reasonOf } from './reasonOf.ts';
+import { type Label, cardLabel, smallWidth, STATUS_W } from './labels.ts';
+import { shortReason } from './shortReason.ts';
 import { symptomsOf } from '../diagram/layout/symptoms.ts';
 
 /** The width of a Pod's mark with its gap, em. */
@@ -168,7 +168,7 @@ export class Faces {
     if (change === 'absent') return undefined;
     const workload = this.#workloads.get(key);
     const card = workload ? { ...home.card, workload } : home.card;
-    const label = labelOf(card, t, remark);
+    const label = cardLabel(card, t, remark);
     const problems = this.#problems.get(key) ?? [];
     const [first] = problems;
     const calls = this.links.flatMap(({ from, to }) => (from === key ? this.#nameOf(to) : []));
@@ -188,7 +188,7 @@ export class Faces {
       problem: first && {
         n: findings.indexOf(first) + 1,
         tone: first.tone,
-        reason: t(`reason.${reasonOf(first.id, workload)}`),
+        reason: t(`reason.${shortReason(first.id, workload)}`),
       },
       spoken: this.#spoken(home, label.note, calls),
       description: [

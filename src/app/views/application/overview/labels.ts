@@ -69,7 +69,7 @@ function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string
 }
 
 /** Returns a card's label. `remark` replaces its own note. */
-export function labelOf(card: Card, t: Setting['t'], remark = ''): Label {
+export function cardLabel(card: Card, t: Setting['t'], remark = ''): Label {
   const em = fontSizeOf('title');
   const name = wrap([[span(card.name, 'title')]], NAME_MAX * em);
   const lines = name.lines.map(({ spans }) => spans[0]!.text);

@@ -57,8 +57,7 @@ function across(
   plan: Plan,
   id: string,
   span: readonly [number, number],
-  start: Point,
-  end: Point,
+  [start, end]: readonly [Point, Point],
 ): Point[][] {
   const lanes = plan.lanes.get(id) ?? gapsBetween(plan, span, start[1], end[1]);
   const pieces: Point[][] = [];
@@ -84,17 +83,20 @@ export function lineOf(
   const target = plan.stacks.get(to)!;
   const inlet = inletOf(target, graph.homeOf(to)!.stack.services.length > 0);
   if (from === BROWSER)
-    return { pieces: across(plan, id, [-1, target.column], [TRUNK_X, 0], inlet), isTurned: false };
+    return {
+      pieces: across(plan, id, [-1, target.column], [[TRUNK_X, 0], inlet]),
+      isTurned: false,
+    };
   const { x, y, w, h } = plan.cards.get(from)!;
   const { column } = plan.stacks.get(graph.homeOf(from)!.stack.id)!;
   const start: Point = [x + w, y + h / 2];
   if (column < target.column)
-    return { pieces: across(plan, id, [column, target.column], start, inlet), isTurned: false };
+    return { pieces: across(plan, id, [column, target.column], [start, inlet]), isTurned: false };
   const end: Point = [target.x + target.w + 0.12, target.y + target.h - TURNED_RISE];
   if (column === target.column) {
     const side = start[0] + SWING;
     return { pieces: [[start, [side, start[1]], [side, end[1]], end]], isTurned: true };
   }
-  const pieces = across(plan, id, [target.column, column], end, [x, y + h - TURNED_RISE]);
+  const pieces = across(plan, id, [target.column, column], [end, [x, y + h - TURNED_RISE]]);
   return { pieces: pieces.map((piece) => piece.toReversed()).toReversed(), isTurned: true };
 }

@@ -26,9 +26,10 @@ const DIAGRAM = shownAt(
 
 /** Returns the subject of the diagram's focus, or else what Find has found. */
 function soughtKeys(focus: string): string[] | undefined {
-  const { query } = useDiagram.getState();
+  const { canFocus, query } = useDiagram.getState();
   const { facts } = useApplication.getState();
-  const keys = focus ? [focus] : facts && matchesOf(facts, query);
+  const isDrawnWhole = facts !== undefined && !canFocus;
+  const keys = focus && !isDrawnWhole ? [focus] : facts && matchesOf(facts, query);
   return keys?.length ? keys : undefined;
 }
 

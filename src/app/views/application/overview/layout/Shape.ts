@@ -2,7 +2,7 @@ import { textWidth } from '../../../../base/kit/textWidth.ts';
 import type { Setting } from '../../diagram/layout/Drawing.ts';
 import { BROWSER } from '../../Places.ts';
 import type { Graph, Link } from '../Graph.ts';
-import { hubsOf, labelOf, SMALL } from '../labels.ts';
+import { hubsOf, cardLabel, SMALL } from '../labels.ts';
 
 /** The room between two cards of a stack, em. */
 export const STACK_GAP = 0.25;
@@ -45,7 +45,7 @@ export function callersNote(count: number | undefined, t: Setting['t']): string 
 export function shapeOf(graph: Graph, t: Setting['t']): Shape {
   const hubs = hubsOf(graph.links);
   const blocks = graph.stacks.map(({ id, region, cards }): Block => {
-    const labels = cards.map((card) => labelOf(card, t, callersNote(hubs.get(card.key), t)));
+    const labels = cards.map((card) => cardLabel(card, t, callersNote(hubs.get(card.key), t)));
     return {
       id,
       region,

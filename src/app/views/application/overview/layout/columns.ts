@@ -32,6 +32,15 @@ function chains(
   return lengths;
 }
 
+/** The columns of a side, and how many more rows than its share each may have. */
+interface Span {
+  readonly first: number;
+  readonly count: number;
+  readonly slack: number;
+  /** Returns the column that a block had in its side. */
+  readonly kept?: (id: string) => number | undefined;
+}
+
 /** The blocks at the left or at the right, in the order in which they choose their columns. */
 class Side {
   /** The number of columns that its calls need. */
@@ -57,13 +66,7 @@ class Side {
   }
 
   /** Gives each block the first column that its callers allow and that has room. One with a `kept` column stays there if it can. */
-  spread(
-    of: Map<string, number>,
-    first: number,
-    count: number,
-    slack: number,
-    kept?: (id: string) => number | undefined,
-  ): void {
+  spread(of: Map<string, number>, { first, count, slack, kept }: Span): void {
     const flow = this.#flow;
     const loads = new Map(
       [...this.#heights.keys()].map((region) => [region, Array<number>(count).fill(0)]),
@@ -151,8 +154,8 @@ export function freshColumns(flow: Flow): Columns[] {
       for (const more of right.length > 0 ? EXTRA.right : [0])
         for (const slack of SLACKS) {
           const of = new Map<string, number>();
-          first.spread(of, 0, first.depth + left, slack);
-          second.spread(of, first.depth + left, second.depth + more, slack);
+          first.spread(of, { first: 0, count: first.depth + left, slack });
+          second.spread(of, { first: first.depth + left, count: second.depth + more, slack });
           const columns = closed(of, right);
           found.set([right.length, ...columns.of.values()].join(), columns);
         }
@@ -170,10 +173,11 @@ export function keptColumns(flow: Flow, former: Plan): Columns {
     const columns = own.flatMap(({ id }) => former.stacks.get(id)?.column ?? []);
     const start = Math.min(...columns);
     const count = Math.max(side.depth, ...columns.map((column) => column - start + 1));
-    side.spread(of, first, count, 1, (id) => {
+    const kept = (id: string): number | undefined => {
       const column = former.stacks.get(id)?.column;
       return column === undefined ? undefined : column - start;
-    });
+    };
+    side.spread(of, { first, count, slack: 1, kept });
     first += count;
   }
   return closed(of, right);

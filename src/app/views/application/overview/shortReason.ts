@@ -28,7 +28,7 @@ const REASONS: readonly (readonly [RegExp, Reason])[] = [
 ];
 
 /** Returns the word or two that a card has for a problem. */
-export function reasonOf(id: ProblemId, workload: AppWorkload | undefined): Reason {
+export function shortReason(id: ProblemId, workload: AppWorkload | undefined): Reason {
   if (id === 'service-no-endpoints' && !workload?.pods.length) return 'noPods';
   return REASONS.find(([pattern]) => pattern.test(id))?.[1] ?? 'other';
 }
