@@ -1,6 +1,6 @@
 // Moves between items as a user sees them. Nothing here knows how the page makes a move.
 import { expect, onTestFinished, vi } from 'vitest';
-import type { Way } from '../../app/base/stores/moveStore.ts';
+import type { Way } from '../../app/base/item/OpenItem.ts';
 import type { Place } from '../moveActions.ts';
 import { click } from './actions.ts';
 import { button, bySelector } from './queries.ts';

@@ -22,7 +22,13 @@ import { LESSON_PROFILE, setNamedNamespace } from '../../base/stores/lessonStore
 import { isOpen, send } from '../../base/item/itemStore.ts';
 import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
-import { returnToMap, setDockOpen, showView, useView } from '../../base/stores/viewStore.ts';
+import {
+  returnToMap,
+  setDockOpen,
+  showPace,
+  showView,
+  useView,
+} from '../../base/stores/viewStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
 import { showTask, arrangeLesson, showTaskView, unfoldSubject, visitAfter } from './showTask.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
@@ -214,9 +220,11 @@ function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginni
     // The cluster that is left records the visitor's file before its first wait.
     const started = startLessonCluster(entry.lesson, setUp);
     putOwnFilesAside();
-    // Set at once, so that it does not replace a pace that the learner chooses while the lesson loads.
-    if (pace) choosePace(pace);
+    // Shown at once, so that it does not replace a pace that the learner chooses while the lesson loads.
+    if (pace) showPace(pace);
     await started;
+    // Until now, the worker would have stored it with the user's own cluster.
+    if (pace) choosePace(useView.getState().pace);
     save([]);
     const files = left && (await reopenLessonWork(left.copy).catch(() => undefined));
     if (attempt !== current) return;
