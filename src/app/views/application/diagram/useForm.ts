@@ -4,11 +4,14 @@ import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
-import { fitsWhole, withoutPods } from './fitsWhole.ts';
+import { wholeShare, withoutPods } from './wholeShare.ts';
 import { COLUMNS_MAX } from './layout/frames.ts';
 import type { Panel } from './states.ts';
 import type { Shown } from './useShown.ts';
 import { WORKLOADS_MAX } from '../applicationStatus.ts';
+
+/** The shares of the legible scale from which the details fit, and from which most of them are in view. */
+const SHARE = { whole: 0.995, cramped: 0.72 };
 
 /**
  * Returns how the whole application is drawn: in detail, or as the overview. A `cramped` one is drawn in detail
@@ -26,18 +29,14 @@ export function useForm(
   const isLarge = count > WORKLOADS_MAX || graph.stacks.length > 2 * WORKLOADS_MAX;
   const isInDoubt = !isLarge && room.height < Infinity && count > (isInLesson ? 1 : COLUMNS_MAX);
   const text = isInDoubt ? JSON.stringify(withoutPods({ ...all, namespaces })) : '';
-  const fits = useMemo(
-    () =>
-      text !== '' &&
-      fitsWhole(JSON.parse(text) as Application, room, scales, {
-        ...wording,
-        reached,
-        savesHeight,
-      }),
-    [text, room, scales, wording, reached, savesHeight],
-  );
+  const share = useMemo(() => {
+    const look = { ...wording, reached, savesHeight };
+    return text === '' ? 0 : wholeShare(JSON.parse(text) as Application, room, scales, look);
+  }, [text, room, scales, wording, reached, savesHeight]);
+  const fits = share >= SHARE.whole;
+  const isMostlyOutside = isInDoubt && count === COLUMNS_MAX && share < SHARE.cramped;
   const isAllFolded = open.size === 0 && graph.stacks.length > 0 && !hasFrames;
-  const isOverview = isLarge || isAllFolded || (count > COLUMNS_MAX && !fits);
+  const isOverview = isLarge || isAllFolded || isMostlyOutside || (count > COLUMNS_MAX && !fits);
   const form = isOverview ? 'overview' : isInDoubt && !fits ? 'cramped' : 'whole';
   // The calls that a request reveals must not change the form under its dot.
   const held = useHeld(

@@ -8,7 +8,6 @@ import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { FittedView } from '../diagram/FittedView.tsx';
-import { SINGLE_BELOW } from '../diagram/layout/frames.ts';
 import { namespaceKey } from '../diagram/layout/keys.ts';
 import { CARDS, type WalkedCard } from '../diagram/moves.ts';
 import { elementAt } from '../diagram/presses.ts';
@@ -33,6 +32,8 @@ import { facesInOrder, type Overview } from './Overview.ts';
 
 /** The least size of a name outside of Present, px. */
 const NAME_LEAST = 12;
+/** In a narrower pane the cards form a list, px. */
+const LIST_BELOW = 420;
 
 interface Props {
   readonly states: States;
@@ -55,7 +56,7 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
   );
   const { t } = state;
   const { width, height } = panel.room;
-  const hasOwnRoom = !use(PicturePlace).scrolls && width >= SINGLE_BELOW;
+  const hasOwnRoom = !use(PicturePlace).scrolls && width >= LIST_BELOW;
   const fresh = `${useDiagram((s) => s.refits)}`;
   const { at } = states.now;
   const plan = useMemo(() => {
@@ -101,7 +102,7 @@ export function LiveOverview(props: Props) {
   const { states, shown, panel } = props;
   const overview = useOverview(props);
   const { graph, plan, faces } = overview;
-  const isList = panel.height === Infinity || panel.room.width < SINGLE_BELOW;
+  const isList = panel.height === Infinity || panel.room.width < LIST_BELOW;
   const isDraft = states.drafting?.is === 'shown';
   const pointing = useAttention();
   const cardOf = (key = ''): string | undefined => graph.homeOf(key)?.card.key;

@@ -16,7 +16,7 @@ import type { Sheet } from './Sheet.ts';
 import { Sheets } from './Sheets.ts';
 import { Slots } from './Slots.ts';
 import { span, wrap } from './text.ts';
-import { fitsWhole, withoutPods } from '../fitsWhole.ts';
+import { wholeShare, withoutPods } from '../wholeShare.ts';
 
 const call = (from: string, to: string, first = 1): AppCall => ({
   from: `Deployment/shop/${from}`,
@@ -335,7 +335,7 @@ describe('in its panel', () => {
     const scales = { least: LEGIBLE.page, usual: 1, most: 1.4 };
     const look = { ...wordingIn('en'), reached: undefined };
     const fits = (width: number, height: number) =>
-      fitsWhole(five, { width, height, stacked: false }, scales, look);
+      wholeShare(five, { width, height, stacked: false }, scales, look) > 0.99;
     expect([fits(1175, 800), fits(742, 440)]).toEqual([true, false]);
   });
 

@@ -26,13 +26,13 @@ export function withoutPods({ namespaces, calls }: Application): Application {
   };
 }
 
-/** Returns whether all of an application can be drawn in detail in a panel, at a legible scale. */
-export function fitsWhole(
+/** Returns the share of the legible scale at which all of an application is in a panel, if it is drawn in detail. */
+export function wholeShare(
   { namespaces, calls }: Application,
   panel: Size & Pick<Setting, 'stacked'>,
   scales: Scales,
   look: Wording & Pick<Setting, 'reached' | 'savesHeight'>,
-): boolean {
+): number {
   const setting: Setting = {
     ...look,
     ...roomOfFrames(panel, scaleFor(namespaces, panel, scales), namespaces.length),
@@ -50,5 +50,5 @@ export function fitsWhole(
   };
   const frames = stack(namespaces.map((ns) => drawFrame(ns, setting)));
   const width = Math.max(...frames.map(({ sheet }) => sheet.width));
-  return Math.min(panel.width / width, panel.height / heightOf(frames)) >= scales.least - 0.005;
+  return Math.min(panel.width / width, panel.height / heightOf(frames)) / scales.least;
 }
