@@ -15,7 +15,7 @@ import type { Keyboard, Workstation } from './Workstation.ts';
 import { isNodeCopy, kubeconfigCopy, needsNodeFiles, pathHint } from './node/pathHint.ts';
 import { firstNode } from './node/firstNode.ts';
 import { firstNodeHint } from './node/nodeTools.ts';
-import { shellWord } from '../engine/shell/text/escapes.ts';
+import { shellWord } from '../engine/shell/text/quoting.ts';
 import { appArmorFiles } from './node/appArmorTools.ts';
 
 const ROOT = { uid: 0, gid: 0, groups: [] };

@@ -4,7 +4,7 @@ import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { HOSTNAME_LABEL } from '../engine/api/nodes/wantedNode.ts';
 import { PROVISIONED_BY, PROVISIONER } from '../engine/api/storage/provisioners.ts';
 import { isOnInternet } from '../engine/network/client/tools/NetAccess.ts';
-import { shellWord } from '../engine/shell/text/escapes.ts';
+import { shellWord } from '../engine/shell/text/quoting.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { Json } from '../kubectl/print/read.ts';

@@ -8,7 +8,7 @@ import type { AsyncProgram, ProgramIo } from './AsyncPrograms.ts';
 import type { EditedFile } from './EditedFile.ts';
 import { firstNode } from './node/firstNode.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
-import { shellWord } from '../engine/shell/text/escapes.ts';
+import { shellWord } from '../engine/shell/text/quoting.ts';
 import { KubectlError, quoted } from '../kubectl/client/errors.ts';
 
 /** Editors for which the terminal opens its own. */

@@ -31,7 +31,7 @@ import { call, ignoreRefusal } from './docker/DockerRun.ts';
 import { API_PORT } from '../engine/api/kubeconfig/clusterEndpoint.ts';
 import { firstNode } from './node/firstNode.ts';
 import { firstNodeHint } from './node/nodeTools.ts';
-import { shellWord } from '../engine/shell/text/escapes.ts';
+import { shellWord } from '../engine/shell/text/quoting.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 import { KIND_PREFIX } from './kindNodes.ts';
 import { unloaded } from './unloaded.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '../engine/shell/text/escapes.ts';
+import { shellWord } from '../engine/shell/text/quoting.ts';
 import { post } from './networkWorld.ts';
 import { TerminalLab } from './TerminalLab.ts';
 

@@ -1,6 +1,7 @@
 import type { Container } from '../api/core/pod/containerFields.ts';
 import { ownCodeOf } from '../api/core/pod/ownCode.ts';
-import { asksForStandIn, standInText } from '../api/core/pod/standIn.ts';
+import { standInText } from '../api/core/pod/standIn.ts';
+import { asksForStandIn } from '../api/core/pod/imageDescription.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
 import type { PodTemplate } from '../api/helpers/podTemplate.ts';
 import { startsOwnCode } from './build/startsOwnCode.ts';

@@ -2,7 +2,7 @@ import { API_PORT, ENDPOINT_IP } from '../../engine/api/kubeconfig/clusterEndpoi
 import { isProxyMode } from '../../engine/api/ProxyMode.ts';
 import { KUBERNETES_VERSION } from '../../engine/api/release.ts';
 import { dirName } from '../../engine/shell/paths.ts';
-import { shellWord } from '../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../engine/shell/text/quoting.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';
 import { parseGoYaml } from '../../go/yaml/parseGoYaml.ts';

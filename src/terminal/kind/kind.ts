@@ -1,5 +1,5 @@
 import { KUBERNETES_VERSION } from '../../engine/api/release.ts';
-import { shellWord } from '../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../engine/shell/text/quoting.ts';
 import type { Environment } from '../../engine/shell/Tool.ts';
 import { NotModelled } from '../../engine/shell/ToolError.ts';
 import type { Options } from '../../engine/shell/tools/options.ts';

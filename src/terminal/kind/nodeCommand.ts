@@ -1,4 +1,4 @@
-import { shellWord } from '../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../engine/shell/text/quoting.ts';
 import type { Environment } from '../../engine/shell/Tool.ts';
 import { ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';

@@ -18,7 +18,7 @@ import {
   pinnedName,
 } from '../../engine/runtime/images/imageName.ts';
 import { isLocalHost, isPrivateName } from '../../engine/runtime/images/registry.ts';
-import { shellWord } from '../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../engine/shell/text/quoting.ts';
 import type { Simulation } from '../../engine/sim/Simulation.ts';
 import type { OriginComputer, OriginRegistry } from '../../protocol/imageOrigin.ts';
 import type { ImageInternals, ImagePlaces } from '../read/Internals.ts';

@@ -1,3 +1,4 @@
+import { colour } from './colours.ts';
 import type { MarkName, Shape } from './marks.ts';
 import { MARKS } from './marks.ts';
 
@@ -5,22 +6,11 @@ import { MARKS } from './marks.ts';
 export type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const paths = new Map<string, Path2D>();
-let colours = new Map<string, string>();
 
 function pathOf(d: string): Path2D {
   let p = paths.get(d);
   if (!p) paths.set(d, (p = new Path2D(d)));
   return p;
-}
-
-/** Returns a colour token's value, cached per theme. */
-export function colour(token: string): string {
-  let c = colours.get(token);
-  if (c === undefined) {
-    c = getComputedStyle(document.documentElement).getPropertyValue(`--${token}`).trim();
-    colours.set(token, c);
-  }
-  return c;
 }
 
 /** Colours that marks and lines are drawn in, for a worker. */
@@ -29,16 +19,6 @@ export function allColours(): Readonly<Record<string, string>> {
   const tokens = new Set(shapes.flatMap((s) => [s.fill, s.stroke]));
   for (const line of ['panel', 'api', 'raft', 'data']) tokens.add(line);
   return Object.fromEntries([...tokens].flatMap((x) => (x === undefined ? [] : [[x, colour(x)]])));
-}
-
-/** Sets the colours in a worker, which has no page to read them from. */
-export function setColours(all: Readonly<Record<string, string>>): void {
-  colours = new Map(Object.entries(all));
-}
-
-/** Clears the cached colours after a theme change. */
-export function forgetColours(): void {
-  colours = new Map();
 }
 
 function paintShape(g: Pen, s: Shape): void {

@@ -283,7 +283,7 @@ export async function openLesson(
   if (!current && !inLessonCluster()) rememberScreen(readOwnScreen());
   putLessonAway();
   // Until its next task is stored, the last one has the only copy of an exam's results.
-  if (!exam) saveLeft();
+  if (!exam || exam.begun !== usePlayer.getState().exam?.begun) saveLeft();
   if (isRestart) forgetUnfinished(entry);
   const left = continues ? findUnfinished(entry) : undefined;
   chooseLesson(entry, exam);

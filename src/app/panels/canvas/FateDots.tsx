@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { DotField } from '../../base/graph/dotField.ts';
 import type { Fate } from '../../base/graph/walk.ts';
 import { fateOf } from '../../base/graph/walk.ts';
-import { colour } from '../../base/kit/paintMark.ts';
+import { colour } from '../../base/kit/colours.ts';
 import { useWalk } from './useWalk.ts';
 
 /** Returns the colour and opacity of the overlay on a machine's square. */

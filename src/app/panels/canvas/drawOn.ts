@@ -1,4 +1,4 @@
-import { forgetColours } from '../../base/kit/paintMark.ts';
+import { forgetColours } from '../../base/kit/colours.ts';
 
 /** A canvas that is redrawn on demand. */
 export interface Drawing {

@@ -1,5 +1,5 @@
 import { dirName } from '../../../engine/shell/paths.ts';
-import { shellWord } from '../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../engine/shell/text/quoting.ts';
 import type { LinkStep } from '../../base/link/address.ts';
 import type { EditorFile } from '../../base/stores/editorStore.ts';
 import { isManifest } from '../../../kubectl/manifest/isManifest.ts';

@@ -1,5 +1,6 @@
 import { isCodeProgram, ownCodeOf } from '../../api/core/pod/ownCode.ts';
-import { asksForStandIn, standInText } from '../../api/core/pod/standIn.ts';
+import { standInText } from '../../api/core/pod/standIn.ts';
+import { asksForStandIn } from '../../api/core/pod/imageDescription.ts';
 import { baseName } from '../../shell/paths.ts';
 import { NotModelled, ToolError } from '../../shell/ToolError.ts';
 import type { Image } from '../images/Image.ts';

@@ -1,6 +1,6 @@
 import { MINUTE, MS, SECOND } from '../../sim/time.ts';
 import { hasInput } from '../system/ProcessTable.ts';
-import { shellWord } from '../text/escapes.ts';
+import { shellWord } from '../text/quoting.ts';
 import { readCommands } from './readCommands.ts';
 import type { Shell } from './Shell.ts';
 import type { Frame, FrameOf } from './ShellState.ts';

@@ -1,5 +1,6 @@
 import { checkLength } from '../limits.ts';
-import { expandEscapes, singleQuoted } from '../text/escapes.ts';
+import { expandEscapes } from '../text/escapes.ts';
+import { singleQuoted } from '../text/quoting.ts';
 import { matchesPattern, patternItems } from '../text/patterns.ts';
 import { compileRegex } from '../text/Regex.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';

@@ -1,7 +1,7 @@
 import { absolutePath } from '../paths.ts';
 import { NO_SUCH_FILE } from '../Files.ts';
 import { checkCount } from '../limits.ts';
-import { shellWord } from '../text/escapes.ts';
+import { shellWord } from '../text/quoting.ts';
 import { NotModelled } from '../ToolError.ts';
 import { builtinOf } from './builtins/builtins.ts';
 import type { Expander } from './Expander.ts';

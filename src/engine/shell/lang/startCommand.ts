@@ -1,6 +1,6 @@
 import { checkCount, PROCESSES_MAX } from '../limits.ts';
 import type { Descriptor } from '../system/SystemState.ts';
-import { shellWord } from '../text/escapes.ts';
+import { shellWord } from '../text/quoting.ts';
 import { matchesPattern } from '../text/patterns.ts';
 import { compileRegex, quoteRegex } from '../text/Regex.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';

@@ -18,13 +18,3 @@ export function expandEscapes(text: string, style: 'c' | 'echo' = 'c'): string {
   });
   return hasBytes ? fromBytes(toBytes(result)) : result;
 }
-
-/** Returns a text in single quotes, as a shell reads it back. */
-export function singleQuoted(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
-}
-
-/** Returns a text as one shell word, quoted only if necessary. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./\u0080-\uffff-]+$/.test(text) ? text : singleQuoted(text);
-}

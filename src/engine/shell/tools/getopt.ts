@@ -1,4 +1,4 @@
-import { singleQuoted } from '../text/escapes.ts';
+import { singleQuoted } from '../text/quoting.ts';
 import type { Tool } from '../Tool.ts';
 import { NotModelled, ToolError } from '../ToolError.ts';
 import { printLines } from './input.ts';

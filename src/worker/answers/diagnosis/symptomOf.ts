@@ -1,5 +1,5 @@
 import { isWorkload, templateOf } from '../../../engine/api/helpers/podTemplate.ts';
-import { shellWord } from '../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../engine/shell/text/quoting.ts';
 import { parseKey } from '../../../protocol/keys.ts';
 import type { Finding, ProblemId } from '../../../protocol/problems.ts';
 import type { Stored } from '../../read/ObjectSource.ts';

@@ -1,6 +1,7 @@
 import type { Pod, PodSpec } from '../../../engine/api/core/pod/fields.ts';
 import { ownCodeOf } from '../../../engine/api/core/pod/ownCode.ts';
-import { asksForStandIn, standInText } from '../../../engine/api/core/pod/standIn.ts';
+import { standInText } from '../../../engine/api/core/pod/standIn.ts';
+import { asksForStandIn } from '../../../engine/api/core/pod/imageDescription.ts';
 import type { Service } from '../../../engine/api/core/service/fields.ts';
 import { hasLabels } from '../../../engine/api/helpers/labelSelector.ts';
 import { containersOf } from '../../../engine/runtime/calls/podSources.ts';

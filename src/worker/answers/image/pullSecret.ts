@@ -2,7 +2,7 @@ import type { PodSpec } from '../../../engine/api/core/pod/fields.ts';
 import { dockerConfigOf } from '../../../engine/kubelet/references.ts';
 import { parseImageName } from '../../../engine/runtime/images/imageName.ts';
 import { hasCredentialsFor, hostsOf } from '../../../engine/runtime/images/registry.ts';
-import { shellWord } from '../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../engine/shell/text/quoting.ts';
 import type { ImageOrigin, PullSecret } from '../../../protocol/imageOrigin.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 

@@ -4,7 +4,7 @@ import type { ContainerSystemState } from '../../../engine/runtime/process/Conta
 import { EMPTY_SYSTEM } from '../../../engine/runtime/process/ContainerSystemState.ts';
 import type { Session } from '../../../engine/runtime/process/Sessions.ts';
 import type { Process } from '../../../engine/shell/system/SystemState.ts';
-import { singleQuoted } from '../../../engine/shell/text/escapes.ts';
+import { singleQuoted } from '../../../engine/shell/text/quoting.ts';
 import { PMap } from '../../../engine/sim/PMap.ts';
 import type { SavedState } from '../../../engine/sim/state.ts';
 

@@ -1,5 +1,5 @@
 import { watchLook } from '../../../panels/canvas/drawOn.ts';
-import { colour } from '../../../base/kit/paintMark.ts';
+import { colour } from '../../../base/kit/colours.ts';
 import type { ToFace } from './ToFace.ts';
 
 /**

@@ -4,7 +4,7 @@ import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData } from '../../../base/graph/route.ts';
 import { MarkSprites } from '../../../base/kit/MarkSprites.ts';
 import type { Pen } from '../../../base/kit/paintMark.ts';
-import { colour, setColours } from '../../../base/kit/paintMark.ts';
+import { colour, setColours } from '../../../base/kit/colours.ts';
 import type { Traffic } from '../../../base/stores/traffic.ts';
 import type { NumberedCourse, Sight, ToPainter } from './ToPainter.ts';
 

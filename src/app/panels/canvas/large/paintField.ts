@@ -1,7 +1,7 @@
 import type { NodeField } from '../../../../protocol/overview.ts';
 import { CELL, CELL_BYTES, NODE_STATES } from '../../../../protocol/overview.ts';
 import type { Fate } from '../../../base/graph/walk.ts';
-import { colour } from '../../../base/kit/paintMark.ts';
+import { colour } from '../../../base/kit/colours.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
 import type { Glyph, Square } from './paintGlyph.ts';
 import { paintGlyph } from './paintGlyph.ts';

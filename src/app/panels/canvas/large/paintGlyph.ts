@@ -1,4 +1,4 @@
-import { colour } from '../../../base/kit/paintMark.ts';
+import { colour } from '../../../base/kit/colours.ts';
 
 type Shape = 'square' | 'hollow' | 'small' | 'triangle' | 'crossed' | 'slashed' | 'bar';
 

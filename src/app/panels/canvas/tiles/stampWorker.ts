@@ -1,4 +1,4 @@
-import { setColours } from '../../../base/kit/paintMark.ts';
+import { setColours } from '../../../base/kit/colours.ts';
 import { Stamper } from './Stamper.ts';
 import type { ToStamper } from './ToStamper.ts';
 

@@ -1,4 +1,4 @@
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { isKustomization, kustomizeArgument } from '../../../../kubectl/manifest/isManifest.ts';
 
 /** Returns `-f` for a file. kubectl reads its value as a list with commas, and `-` as its standard input. */

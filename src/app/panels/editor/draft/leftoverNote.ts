@@ -1,4 +1,4 @@
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import type { Application } from '../../../../protocol/application.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';

@@ -1,7 +1,8 @@
 import type { Rect } from '../../../base/kit/geometry.ts';
 import type { Route } from '../../../base/graph/route.ts';
 import { along, routePathData, routeThrough } from '../../../base/graph/route.ts';
-import { colour, paintMark, setColours } from '../../../base/kit/paintMark.ts';
+import { paintMark } from '../../../base/kit/paintMark.ts';
+import { colour, setColours } from '../../../base/kit/colours.ts';
 import type { Strand } from './strands.ts';
 
 /** Drops move at this speed, px per ms, and are drawn this often, ms. */

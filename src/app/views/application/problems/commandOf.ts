@@ -1,4 +1,4 @@
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { FieldEdit, Finding } from '../../../../protocol/problems.ts';
 import type { RealStatus } from '../../../../protocol/real.ts';

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { maybeMap } from '../../../../kubectl/print/read.ts';
 
 /**

@@ -141,3 +141,16 @@ export function parseDescription(text: string): ImageDescription | { readonly in
   }
   return paths.size > 0 ? { ...fields, paths: [...paths.values()] } : fields;
 }
+
+/** It is the stand-in that reports an invalid word. */
+const REPLACING = new Set(['listen', 'after', 'exit', 'needs', 'calls', 'probes', 'invalid']);
+
+/**
+ * Returns whether an annotation asks for a stand-in even where the image's own program is simulated.
+ * Words about time, memory and responses only adjust that program.
+ */
+export function asksForStandIn(annotation: string | undefined): boolean {
+  if (annotation === undefined) return false;
+  const keys = Object.keys(parseDescription(annotation));
+  return keys.length === 0 || keys.some((key) => REPLACING.has(key));
+}

@@ -1,5 +1,4 @@
 import { START_NOTE } from './startNote.ts';
-import { parseDescription } from './imageDescription.ts';
 
 /** The Pod annotation that describes a stand-in; with `.CONTAINER` for a single container. */
 export const STAND_IN_ANNOTATION = 'kubarium/stand-in';
@@ -40,17 +39,4 @@ export function isAssumption(note: string): boolean {
     note.includes(ASSUMED_PROBE) ||
     note.includes(ASSUMED_FILE)
   );
-}
-
-/** It is the stand-in that reports an invalid word. */
-const REPLACING = new Set(['listen', 'after', 'exit', 'needs', 'calls', 'probes', 'invalid']);
-
-/**
- * Returns whether an annotation asks for a stand-in even where the image's own program is simulated.
- * Words about time, memory and responses only adjust that program.
- */
-export function asksForStandIn(annotation: string | undefined): boolean {
-  if (annotation === undefined) return false;
-  const keys = Object.keys(parseDescription(annotation));
-  return keys.length === 0 || keys.some((key) => REPLACING.has(key));
 }

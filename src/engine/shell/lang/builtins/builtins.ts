@@ -1,6 +1,6 @@
 import { absolutePath } from '../../paths.ts';
 import { Blocked } from '../../system/Streams.ts';
-import { singleQuoted } from '../../text/escapes.ts';
+import { singleQuoted } from '../../text/quoting.ts';
 import { FileError, NotModelled, ToolError } from '../../ToolError.ts';
 import { printDirectory } from '../../tools/files/names.ts';
 import { parseOptions } from '../../tools/options.ts';

@@ -1,4 +1,4 @@
-import { shellWord, singleQuoted } from '../../text/escapes.ts';
+import { shellWord, singleQuoted } from '../../text/quoting.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
 import { parseOptions } from '../../tools/options.ts';
 import type { Builtin, Shell } from '../Shell.ts';

@@ -1,5 +1,5 @@
 import { signalName } from '../../system/signals.ts';
-import { singleQuoted } from '../../text/escapes.ts';
+import { singleQuoted } from '../../text/quoting.ts';
 import { NotModelled, ToolError } from '../../ToolError.ts';
 import { parseOptions } from '../../tools/options.ts';
 import type { Builtin, Shell } from '../Shell.ts';

@@ -1,5 +1,6 @@
 import { checkCount } from '../../limits.ts';
-import { expandEscapes, shellWord } from '../../text/escapes.ts';
+import { expandEscapes } from '../../text/escapes.ts';
+import { shellWord } from '../../text/quoting.ts';
 import type { Tool, ToolContext } from '../../Tool.ts';
 import { ToolError } from '../../ToolError.ts';
 import { readOperand, splitLines } from '../input.ts';

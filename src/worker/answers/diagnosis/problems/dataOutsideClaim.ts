@@ -8,7 +8,7 @@ import { absolutePath, isWithin } from '../../../../engine/shell/paths.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { containersOf } from '../../../../engine/kubelet/podSpec.ts';
 import type { UnmountedData } from '../../../../engine/runtime/programs/unmountedData.ts';
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { dataBesideClaim } from '../../storage/storageLines.ts';
 import { bindingOf, claimKeyOf } from '../../storage/StorageLookup.ts';

@@ -5,7 +5,7 @@ import type { Fault, Rule } from '../Rule.ts';
 import { timeOf, writtenAt } from '../times.ts';
 import { code, counted } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
-import { shellWord } from '../../../../engine/shell/text/escapes.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
 import { kubectlFor, kubectlName } from '../symptomOf.ts';
 
 /** A variable whose value comes from a ConfigMap or Secret. */
