@@ -14,6 +14,7 @@ export const TEMPLATES: readonly Template[] = [
   { id: 'nginx', group: 'course' },
   { id: 'namespace', group: 'course' },
   { id: 'shop', group: 'course', addons: ['ingress', 'metrics-server'] },
+  { id: 'cinema', group: 'course', addons: ['ingress'] },
   { id: 'replicaset', group: 'workloads' },
   { id: 'deployment', group: 'workloads' },
   { id: 'rollout', group: 'workloads' },
