@@ -7,15 +7,18 @@ export interface Workload {
   readonly hue: number;
 }
 
-const HUES = 6;
 const VERSION = /-(v\d)$/;
 
-/** Hues by namespace and name, given in the order of first use, so that a chip keeps its colour. */
+/** The shop of the course has the first two hues. */
+const SHOP = ['web', 'cart'];
+
+/** Hues by namespace and name. They are given on first use, so that a chip keeps its colour. */
 const hues = new Map<string, number>();
-const lastHueOf = new Map<string, number>();
+/** Each hue that is given, alone and after its workload's initial: `1` and `W1`. */
+const taken = new Set<number | string>();
 const HUES_KEPT_MAX = 5_000;
 
-type HueList = readonly (readonly [key: string, hue: number])[];
+export type HueList = readonly (readonly [key: string, hue: number])[];
 
 /** The hues of the visitor's own cluster during a lesson or a lecture. */
 let aside: HueList | undefined;
@@ -30,22 +33,40 @@ export function letterOf(name: string): string {
   return VERSION.exec(name)?.[1] ?? name.charAt(0).toUpperCase();
 }
 
-function initialOf(key: string): string {
-  return letterOf(key.slice(key.indexOf('/') + 1))
-    .charAt(0)
-    .toUpperCase();
+const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1);
+
+function withInitial(key: string, hue: number): string {
+  return letterOf(nameIn(key)).charAt(0).toUpperCase() + hue;
 }
 
 function assign(key: string, hue: number): void {
   hues.set(key, hue);
-  lastHueOf.set(initialOf(key), hue);
+  taken.add(hue).add(withInitial(key, hue));
+}
+
+function rotated(list: readonly number[], by: number): number[] {
+  return list.map((_, i) => list[(by + i) % list.length]!);
+}
+
+/** Returns the hues in the order in which a name tries them. */
+function choicesOf(name: string): readonly number[] {
+  // Lessons and lectures can be entered anywhere, so their hues must not depend on what came first.
+  const hash = name.split('').reduce((sum, letter) => (sum * 3 + letter.charCodeAt(0)) % 257, 0);
+  const others = aside
+    ? [...rotated([3, 4, 5, 6], hash), 2, 1]
+    : rotated([1, 2, 3, 4, 5, 6], hues.size);
+  return SHOP.includes(name) ? [SHOP.indexOf(name) + 1, ...others] : others;
 }
 
 function hueOf(key: string): number {
   const known = hues.get(key);
   if (known !== undefined) return known;
-  if (hues.size >= HUES_KEPT_MAX) hues.clear();
-  const hue = ((lastHueOf.get(initialOf(key)) ?? hues.size) % HUES) + 1;
+  if (hues.size >= HUES_KEPT_MAX) restoreHues({ shown: [], aside });
+  const choices = choicesOf(nameIn(key));
+  const hue =
+    choices.find((choice) => !taken.has(choice)) ??
+    choices.find((choice) => !taken.has(withInitial(key, choice))) ??
+    choices[0]!;
   assign(key, hue);
   return hue;
 }
@@ -56,33 +77,12 @@ export function savedHues(): SavedHues {
 
 export function restoreHues(saved: SavedHues): void {
   hues.clear();
-  lastHueOf.clear();
+  taken.clear();
   for (const [key, hue] of saved.shown) assign(key, hue);
   aside = saved.aside;
 }
 
-/** Lets the workloads of a lesson or a lecture take the hues from the first one on. */
-export function setHuesAside(): void {
-  restoreHues({ shown: [], aside: aside ?? [...hues] });
-}
-
-/** Gives the visitor's own workloads their hues again. */
-export function takeHuesBack(): void {
-  if (aside) restoreHues({ shown: aside });
-}
-
-/** Returns the chip of a name. Workloads with the same letter get different hues. */
+/** Returns the chip of a name. Once all hues are given, workloads with the same letter still differ. */
 export function workloadNamed(namespace: string, name: string): Workload {
   return { name, letter: letterOf(name), hue: hueOf(`${namespace}/${name}`) };
-}
-
-/** Returns the chips that there would be with more workloads (`default/web`), whose hues stay free and unsaved. */
-export function foreseenChips(keys: readonly string[]): typeof workloadNamed {
-  const saved = savedHues();
-  const foreseen = new Map(keys.map((key) => [key, hueOf(key)]));
-  restoreHues(saved);
-  return (namespace, name) => {
-    const key = `${namespace}/${name}`;
-    return { name, letter: letterOf(name), hue: foreseen.get(key) ?? hueOf(key) };
-  };
 }

@@ -14,8 +14,8 @@ import { setLessonWorkAside } from '../../panels/keep/setAside.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import type { Home } from '../lessons/spareProfile.ts';
 import { clearForProfile, leaveProfile } from '../lessons/spareProfile.ts';
+import { switchHues } from '../lessons/switchHues.ts';
 import type { Rehearsals } from './Rehearsals.ts';
-import { switchHues } from './switchHues.ts';
 import type { Slide } from './Slide.ts';
 
 /** The cluster at the moment of a slide. */

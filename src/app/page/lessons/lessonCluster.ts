@@ -1,5 +1,6 @@
 import type { LessonPort } from '../../../lessons/Attempt.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
+import type { ProjectFiles } from '../../../lessons/project.ts';
 import { startConfig } from '../../../lessons/startConfig.ts';
 import { pageDownloads } from '../../base/download/pageDownloads.ts';
 import { clusters } from '../../base/session/clusters.ts';
@@ -11,6 +12,7 @@ import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import { scripted, workIn } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
+import { beginHues } from './beginHues.ts';
 import { recallHome, rememberHome, usePlayer } from './playerStore.ts';
 import { leaveProfile, startInProfile, clearForProfile } from './spareProfile.ts';
 import type { SetUp } from './setUpAhead.ts';
@@ -38,10 +40,14 @@ export function inLessonCluster(): boolean {
 }
 
 /** Starts a new, paused cluster in the lessons' profile. The visitor's cluster waits in its own. */
-export async function startLessonCluster({ start }: Lesson, setUp?: SetUp): Promise<void> {
-  if (!setUp) return startInProfile(LESSON_PROFILE, startConfig(start), rememberHome);
+export async function startLessonCluster(
+  lesson: Lesson,
+  files?: ProjectFiles,
+  setUp?: SetUp,
+): Promise<void> {
+  clearForProfile(LESSON_PROFILE, rememberHome, () => beginHues(lesson, files));
+  if (!setUp) return startInProfile(LESSON_PROFILE, startConfig(lesson.start));
   const { hidden, end } = setUp;
-  clearForProfile(LESSON_PROFILE, rememberHome);
   await session.order({ ask: 'showHidden', hidden, profile: LESSON_PROFILE, end, at: end.at });
   setOpenProfile(LESSON_PROFILE);
   endHidden(hidden);

@@ -212,7 +212,7 @@ function prepare(entry: Entry, task: number, { readStages, pace, left }: Beginni
     const setUp = task === 0 && !left ? await takeSetUp(entry.lesson, stages) : undefined;
     if (attempt !== current) return;
     // The cluster that is left records the visitor's file before its first wait.
-    const started = startLessonCluster(entry.lesson, setUp);
+    const started = startLessonCluster(entry.lesson, stages?.at(-1), setUp);
     putOwnFilesAside();
     // Set at once, so that it does not replace a pace that the learner chooses while the lesson loads.
     if (pace) choosePace(pace);

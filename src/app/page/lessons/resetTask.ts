@@ -14,6 +14,7 @@ import {
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { scripted } from '../../base/stores/workStore.ts';
+import { savedHues } from '../../base/stores/workloads.ts';
 import { clearCommandNote } from '../../panels/editor/apply/commandNote.ts';
 import { keepCopy } from '../../panels/editor/files/deletedFiles.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
@@ -29,6 +30,7 @@ import {
 import { saveOpenProject } from './project/keepProject.ts';
 import { savedFiles, savedStages } from './project/savedProject.ts';
 import { clearForProfile } from './spareProfile.ts';
+import { setHuesAside } from './switchHues.ts';
 
 /** Returns a function that brings back the editor's files as they are now. What was typed meanwhile goes to the trash. */
 function holdFiles(): () => void {
@@ -55,9 +57,10 @@ function holdPage(entry: Entry, undo: UndoReset): () => Promise<void> {
   const namespace = useContextOf.getState().namespaces[LESSON_PROFILE] ?? 'default';
   const { playing } = usePlayback.getState();
   const { startFailure } = usePlayer.getState();
+  const { shown } = savedHues();
   return async () => {
     await continueAttempt(entry, async () => {
-      clearForProfile(LESSON_PROFILE, rememberHome);
+      clearForProfile(LESSON_PROFILE, rememberHome, () => setHuesAside(shown));
       const records = await undo();
       restoreFiles();
       chooseNamespace(namespace, LESSON_PROFILE);

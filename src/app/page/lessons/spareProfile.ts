@@ -7,12 +7,15 @@ import { useCluster } from '../../base/stores/clusterStore.ts';
 import { chooseNamespace, setOpenProfile, useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
 import { activateFile, dropVerdicts, useEditor } from '../../base/stores/editorStore.ts';
+import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { drawNamespace, select, useView } from '../../base/stores/viewStore.ts';
 import { closeWhy } from '../../base/stores/whyStore.ts';
-import { setHuesAside, takeHuesBack } from '../../base/stores/workloads.ts';
+import type { HueList } from '../../base/stores/workloads.ts';
+import { savedHues } from '../../base/stores/workloads.ts';
 import { resetTerminals } from '../../panels/terminal/resetTerminals.ts';
 import { addOwnFile } from './ownFiles.ts';
+import { setHuesAside, takeHuesBack } from './switchHues.ts';
 
 /** The visitor's own cluster, pace and file, restored when a lesson or a lecture is left. */
 export interface Home {
@@ -25,6 +28,9 @@ export interface Home {
 const isOpen = (name: string): boolean => useContextOf.getState().profile === name;
 
 let drawn = Promise.resolve();
+
+/** The hues of a lesson that waits behind its Background. */
+let lessonHues: HueList = [];
 
 /** Resolves once the page no longer has the rows of the cluster that was last left. */
 export function newClusterDrawn(): Promise<void> {
@@ -53,7 +59,7 @@ function clearView(changeHues: () => void): void {
 export function clearForProfile(
   name: string,
   onLeaving: (home: Home) => void,
-  changeHues = setHuesAside,
+  changeHues: () => void,
 ): void {
   const { playing } = usePlayback.getState();
   director.pause();
@@ -61,16 +67,15 @@ export function clearForProfile(
   chooseNamespace('default', name);
   if (isOpen(name)) return;
   const { profile } = useContextOf.getState();
+  if (profile === LESSON_PROFILE) lessonHues = savedHues().shown;
   onLeaving({ profile, playing, pace: useView.getState().pace, file: useEditor.getState().active });
 }
 
-/** Starts a new, paused cluster in a profile. */
+/** Starts a new, paused cluster in a profile, after `clearForProfile`. */
 export async function startInProfile(
   name: string,
   config: ReturnType<typeof scenarioConfig>,
-  onLeaving: (home: Home) => void,
 ): Promise<void> {
-  clearForProfile(name, onLeaving);
   if (isOpen(name)) return session.order({ ask: 'start', config, paused: true });
   if ((await clusters.list()).some((p) => p.name === name)) await clusters.remove(name);
   await session.order({ ask: 'startProfile', name, config });
@@ -83,7 +88,7 @@ export async function leaveProfile(name: string, home: Home, isKept = false): Pr
   const { profile, pace, playing, file } = home;
   choosePace(pace);
   director.pause();
-  clearView(takeHuesBack);
+  clearView(profile === LESSON_PROFILE ? () => setHuesAside(lessonHues) : takeHuesBack);
   if ((await clusters.list()).some((p) => p.name === profile)) await clusters.open(profile);
   else await clusters.start(profile, { controlPlanes: 3, workers: 3 });
   if (!isKept) await clusters.remove(name);

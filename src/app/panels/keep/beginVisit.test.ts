@@ -774,12 +774,10 @@ it('workloads keep their colours after a reload and after a lesson', async () =>
   let page = await load();
   const hues = (...names: string[]) => names.map((name) => page.workloadNamed('default', name).hue);
   expect(hues('web', 'api', 'db')).toEqual([1, 2, 3]);
-  page.setHuesAside();
-  expect(hues('db', 'web')).toEqual([1, 2]);
+  page.restoreHues({ shown: [['default/web', 5]], aside: page.savedHues().shown });
   await page.save();
   page = await load({ tab: { visit: page.id, link: '' }, type: 'reload' });
-  expect(hues('web', 'db')).toEqual([2, 1]);
-  page.setHuesAside();
-  page.takeHuesBack();
+  expect(hues('web')).toEqual([5]);
+  page.restoreHues({ shown: page.savedHues().aside! });
   expect(hues('db', 'api', 'web', 'mail')).toEqual([3, 2, 1, 4]);
 });

@@ -6,7 +6,7 @@ import { randomApplication } from '../../../../testing/randomApplication.ts';
 import { shop, workload } from '../../../../testing/shopApplication.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
 import { NO_RULES } from '../../../base/stores/ruleStore.ts';
-import { foreseenChips, savedHues } from '../../../base/stores/workloads.ts';
+import { savedHues } from '../../../base/stores/workloads.ts';
 import { workloadsOf } from '../diagram/changes/withGonePods.ts';
 import type { Setting, Thing } from '../diagram/layout/Drawing.ts';
 import { stack } from '../diagram/layout/places.ts';
@@ -16,6 +16,7 @@ import { namespacesAmong } from '../diagram/layout/united.ts';
 import { sharedSheets, withRoomFor } from '../diagram/sharedSheets.ts';
 import { cellsOf } from '../diagram/useKept.ts';
 import { drawnDraft } from './drawnDraft.ts';
+import { foreseenChips } from './foreseenChips.ts';
 import { withEditorMarks } from './withEditorMarks.ts';
 
 const EMPTY: Application = { namespaces: [], calls: [] };

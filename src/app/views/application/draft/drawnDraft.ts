@@ -1,13 +1,13 @@
 import type { AppWorkload } from '../../../../protocol/application.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Draft } from '../../../base/stores/draftStore.ts';
-import { foreseenChips } from '../../../base/stores/workloads.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { changesBetween, writableKeys } from '../diagram/changes/changesBetween.ts';
 import { subjectOf } from '../diagram/changes/lastAction.ts';
 import type { Sheet } from '../diagram/layout/Sheet.ts';
 import type { DraftState } from '../diagram/states.ts';
 import { ruleRoomOf } from '../rules/diagramRules.ts';
+import { foreseenChips } from './foreseenChips.ts';
 import { markDraft } from './markDraft.ts';
 import { withOutlines } from './withOutlines.ts';
 import { withoutGenerated } from './withoutGenerated.ts';
