@@ -11,13 +11,15 @@ import {
 import { finishTyping, moveCaret, typeInLine } from '../text/caret.ts';
 import { followText } from './followText.ts';
 
+/** Every key checks the whole file, so a longer one would take most of the time. */
+const LENGTH_MAX = 5_000;
 const TEMPLATES = Object.values(
   import.meta.glob<string>('../../../../scenarios/templates/*.yaml', {
     query: '?raw',
     import: 'default',
     eager: true,
   }),
-);
+).filter(({ length }) => length <= LENGTH_MAX);
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: web }\nspec:\n  containers:\n  - name: web\n';
 const MOUNT = '    image: nginx\n    volumeMounts: [{ name: data, mountPath: /data }]\n';
