@@ -23,7 +23,7 @@ export class InProcessWorker extends EventTarget {
   static ofVisit: InProcessWorker | undefined;
   onmessage: ((event: { data: ToPage }) => void) | undefined;
   #receive: ((message: ToWorker) => void) | undefined;
-  #onStored: (() => void) | undefined;
+  readonly #onStored: (() => void)[] = [];
 
   constructor(script: URL) {
     super();
@@ -44,7 +44,7 @@ export class InProcessWorker extends EventTarget {
   async store(): Promise<void> {
     if (!this.#receive) return;
     setImmediate(() => this.#receive?.({ type: 'order', id: OWN_ID, order: { ask: 'keep' } }));
-    await new Promise<void>((resolve) => (this.#onStored = resolve));
+    await new Promise<void>((resolve) => void this.#onStored.push(resolve));
   }
 
   terminate(): void {
@@ -53,7 +53,7 @@ export class InProcessWorker extends EventTarget {
   }
 
   #toPage(message: ToPage): void {
-    if ('id' in message && message.id === OWN_ID) return this.#onStored?.();
+    if ('id' in message && message.id === OWN_ID) return this.#onStored.shift()!();
     const data = structuredClone(message);
     setImmediate(() => this.#receive && this.onmessage?.({ data }));
   }

@@ -44,7 +44,7 @@ async function storeLastTime(worker: InProcessWorker): Promise<void> {
 
 /**
  * Cuts the worker short during an action. Resolves once it receives nothing, or else at the end of the
- * action. In either case, what it has stored does not depend on the machine's speed.
+ * action. Its clusters are then stored up to the cut, or up to that end.
  */
 export async function cutWorker({ after, stops }: Cut, action: () => Promise<unknown>) {
   const worker = InProcessWorker.ofVisit!;
@@ -66,6 +66,8 @@ export async function cutWorker({ after, stops }: Cut, action: () => Promise<unk
     };
   });
   await Promise.race([stopped, action()]);
+  if (stored) return stored;
+  worker.postMessage = post;
   // The action may have loaded another page.
-  await (stored ?? InProcessWorker.ofVisit!.store());
+  await InProcessWorker.ofVisit!.store();
 }
