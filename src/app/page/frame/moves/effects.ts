@@ -105,7 +105,7 @@ export async function perform(effect: Effect, move?: Move): Promise<Result> {
   } catch (error) {
     reportFailure(error);
     lockUrl(false);
-    later?.releasePage();
+    later?.giveUp();
     return move && { type: 'abandoned', move };
   }
 }

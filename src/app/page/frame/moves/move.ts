@@ -17,13 +17,17 @@ import { dismissFailure } from '../../../base/stores/failureStore.ts';
 import { returnToMap, setPresenting } from '../../../base/stores/viewStore.ts';
 import { useVisit } from '../../../base/stores/visitStore.ts';
 import { followLink } from '../../../panels/keep/tab.ts';
-import { holdPage, nextFrame, showPage, untilDrawn } from '../../lectures/replacePage.ts';
+import {
+  holdPage,
+  nextFrame,
+  releasePage,
+  showPage,
+  untilDrawn,
+} from '../../lectures/replacePage.ts';
 import type { Prepared } from './items.ts';
 import { items, loadLecture, loadLesson, prepareItem, replaceItem } from './items.ts';
 import { usePage } from './pageStore.ts';
 import { takeExpected } from './preload.ts';
-
-export { releasePage } from '../../lectures/replacePage.ts';
 
 /** A move waits this long for a cluster that does not start, and then loads the page, ms. */
 const PATIENCE_MS = 15_000;
@@ -127,3 +131,6 @@ export async function draw(move: Move): Promise<MoveEvent> {
   if (isLatest()) showPage(to);
   return { type: 'drawn', move };
 }
+
+/** Shows the page as a failed effect has left it. */
+export const giveUp = (): void => releasePage();
