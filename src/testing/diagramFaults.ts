@@ -13,7 +13,6 @@ import { NO_CHANGES } from '../app/views/application/diagram/layout/Changes.ts';
 import { Reserved } from '../app/views/application/diagram/layout/Reserved.ts';
 import type { Wording } from '../app/views/application/diagram/useWording.ts';
 import { drawFrame } from '../app/views/application/diagram/layout/frames.ts';
-import { drawFolded } from '../app/views/application/diagram/layout/heads.ts';
 import { nameInKey } from '../app/views/application/diagram/layout/keys.ts';
 import { overlaps, type Rect } from '../app/base/kit/geometry.ts';
 import { segmentsOf } from '../app/base/kit/polyline.ts';
@@ -47,7 +46,7 @@ export function wordingIn(language: Setting['language']): Wording {
   return { t, language, chip: workloadNamed, gatewayPicture };
 }
 
-/** Draws the complete Namespaces open and the others folded. */
+/** Draws each Namespace in detail. */
 export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Sheet[] {
   const setting: Setting = {
     ...ROOMS.desktop,
@@ -64,7 +63,7 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
     changes: NO_CHANGES,
     ...chosen,
   };
-  return facts.namespaces.map((ns) => (ns.complete ? drawFrame : drawFolded)(ns, setting));
+  return facts.namespaces.map((ns) => drawFrame(ns, setting));
 }
 
 const inset = ({ x, y, w, h }: Rect, by: number): Rect => ({
@@ -82,7 +81,7 @@ function collisions({ things, fences, left, width, height, above }: Sheet): stri
   const frame = { x: left, y: -above, w: width - left, h: height + above };
   const pairs = things.flatMap((a, i) =>
     things.slice(0, i).flatMap((b) => {
-      const belongs = a.within === b.id && (a.shape === 'disc' || contains(b.box, a.box));
+      const belongs = a.within === b.id && contains(b.box, a.box);
       return !belongs && overlaps(a.box, b.box) ? `${a.id} overlaps ${b.id}` : [];
     }),
   );
@@ -108,18 +107,15 @@ function crossings({ wires, things }: Sheet): string[] {
   return wires.flatMap((wire) => {
     const parts = segmentsOf(wire.points);
     const slanted = parts.some((s) => s.w > 0 && s.h > 0) ? [`${wire.id} is slanted`] : [];
-    // A wire may begin a little below the round edge of its pill, or below its disc.
-    const passed = things.filter(
-      (t) =>
-        t.shape !== 'disc' &&
-        parts.some((s) => overlaps(s, inset(t.box, t.shape === 'pill' ? 4 : 1))),
+    // A wire may begin a little below the round edge of its pill.
+    const passed = things.filter((t) =>
+      parts.some((s) => overlaps(s, inset(t.box, t.shape === 'pill' ? 4 : 1))),
     );
     return [...slanted, ...passed.map((t) => `${wire.id} runs through ${t.id}`)];
   });
 }
 
-function absent({ ns, things, boxes, form, setting, vacant }: Sheet): string[] {
-  if (form === 'folded' || setting.opened) return [];
+function absent({ ns, things, boxes, vacant }: Sheet): string[] {
   const pods = ns.workloads.flatMap((w) => w.pods);
   const drawn = new Set([...things.map((thing) => thing.key), ...boxes.keys(), ...vacant]);
   const { gateways = [], routes = [], grants = [] } = ns.gatewayApi ?? {};

@@ -14,7 +14,7 @@ import { sweep } from '../../../testing/sweep.ts';
 import { PLACES } from '../../base/draw/fitPicture.ts';
 import type { ViewFields } from '../../base/picture/ViewProps.ts';
 import type { ApplicationFacts } from '../../views/application/still/ApplicationFacts.ts';
-import { layOutStills } from '../../views/application/still/layout/layOutStills.ts';
+import { layOutDetails } from '../../views/application/still/layout/layOutDetails.ts';
 import { stillsOf } from '../../views/application/still/stillsOf.ts';
 import { readRunPicture } from './readRunPicture.ts';
 
@@ -50,7 +50,7 @@ it.each(sweep(CHOICES, [TARGET_PORT]))(
     const { stills } = await stillsOfRuns(experimentNamed(id), choices);
     for (const language of ['en', 'ko'] as const) {
       const around = { box: BOX, place: PLACES.page, wording: wordingIn(language) };
-      const { states } = layOutStills(stills, around);
+      const { states } = layOutDetails(stills, around)!;
       expect(states[1]!.flatMap(({ sheet }) => sheet.things).length).toBeGreaterThan(3);
       expect(movedBoxes(states)).toEqual([]);
       expect(states.flat().flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);

@@ -58,11 +58,10 @@ export function FrameView({ frame, attention, marked = frame.sheet }: Props) {
       className="dg-sheet"
       style={{ top }}
       data-frame={sheet.ns.name}
-      data-form={sheet.form}
       data-deleted={sheet.isDeleted || undefined}
       data-flat={sheet.isFlat || undefined}
     >
-      {sheet.form !== 'folded' && <div className="dg-frame" style={border} />}
+      <div className="dg-frame" style={border} />
       <svg className="dg-ink" aria-hidden="true">
         {sheet.fences.map((box) => (
           <Fence key={`${box.x} ${box.y}`} box={box} />

@@ -20,7 +20,7 @@ const LEAD_IN = 600;
 function Leads({ frames, places, hasLead }: Props) {
   const bridges = useMemo(() => bridgesOf(frames, places), [frames, places]);
   return (
-    <svg className="dg-ink" data-form={frames[0]?.sheet.form} aria-hidden="true">
+    <svg className="dg-ink" aria-hidden="true">
       {frames.map((frame) => {
         const { door, wires, ns, setting } = frame.sheet;
         const works = wires.some((w) => w.id.startsWith('browser>') && w.look === 'solid');

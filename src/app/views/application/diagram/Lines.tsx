@@ -1,8 +1,6 @@
 import { Lock } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { ChangeMark } from '../../../base/draw/ChangeMark.tsx';
-import { Mark } from '../../../base/kit/Mark.tsx';
-import type { MarkName } from '../../../base/kit/marks.ts';
 import { WorkloadChip } from '../../../base/kit/WorkloadChip.tsx';
 import { useTime } from '../../../base/stores/timeStore.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -57,9 +55,7 @@ function Run({ text, style, tone, hue = 1, ageOf, copies, change, part, match }:
     const mark = <ChangeMark {...change} />;
     return part ? <span {...marks}>{match ? <mark>{mark}</mark> : mark}</span> : mark;
   }
-  if (style === 'dotted') return <i className="dg-dotted" />;
   if (style === 'chip') return <WorkloadChip letter={text} hue={hue} />;
-  if (style === 'mark') return <Mark name={text as MarkName} size={13} />;
   if (style === 'lock') return <Lock className="dg-lock" size={13} strokeWidth={2.25} />;
   if (style === 'disk') return <i className={`dg-disk dg-${text}`} data-tone={tone} />;
   return (

@@ -87,7 +87,7 @@ function treeProps({ thing, isCurrent, isSelected }: Props) {
     'aria-description': thing.description,
     'aria-level': thing.level ?? 2,
     'aria-selected': isSelected,
-    'aria-expanded': isFrame ? thing.shape === 'namespace' : undefined,
+    'aria-expanded': isFrame || undefined,
   };
 }
 

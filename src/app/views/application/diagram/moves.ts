@@ -47,7 +47,7 @@ function inColumn(sheet: Sheet, from: Thing, step: number): Thing | undefined {
 /** Returns the thing at the other end of a wire, or else the nearest one in that direction. */
 function alongWire(sheet: Sheet, from: Thing, step: number): Thing | undefined {
   const stops = stopsOf(sheet).slice(1);
-  const isOwn = from.shape === 'disc' || from.shape === 'row';
+  const isOwn = from.shape === 'row';
   const key = (isOwn ? from.id : (from.within ?? from.key)) ?? from.action?.target;
   const ends = sheet.links.flatMap(([a, b]) =>
     (step > 0 ? a : b) === key ? (step > 0 ? b : a) : [],

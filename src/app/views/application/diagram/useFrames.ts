@@ -68,7 +68,6 @@ function useSetting(
       ...wording,
       ...({ reserved, cells, headroom, leavesRoom } as const),
       ...({ calls, findings, changes, ruleRoom, savesHeight, reached } as const),
-      staysFull: true,
       settled: unitedCalls(before?.calls ?? [], lagging),
       earlier: before ? [before] : [],
       later: [],
@@ -169,7 +168,7 @@ export function useFrames(
   const stacked = panel.room.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
   const setting = useMemo(() => {
-    const brevity = endsAt && { small: new Set<string>(), endsAt };
+    const brevity = endsAt && { endsAt };
     const savesHeight = own.savesHeight || isPart;
     const whole = { ...own, width, height, stacked, brevity, savesHeight, ...(chip && { chip }) };
     return draft ? withRoomFor(whole, draft) : whole;

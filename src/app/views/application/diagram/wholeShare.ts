@@ -45,7 +45,6 @@ export function wholeShare(
     later: [],
     reserved: new Reserved(),
     changes: NO_CHANGES,
-    staysFull: true,
     isSketch: true,
   };
   const frames = stack(namespaces.map((ns) => drawFrame(ns, setting)));

@@ -26,7 +26,6 @@ function outlineOf({ setting: { t } }: Sheet, thing: Thing, needs: string): Thin
     label,
     draft: needs ? 'unfinished' : 'refused',
   } as const;
-  if (shape === 'disc') return { ...outline, shape };
   const why = needs ? rich(says, 'plain') : [span(says, 'strong', 'red')];
   const texts = [
     [span(name && `${name} `, 'name'), span(kindName(kind), name ? 'dim' : 'name')],

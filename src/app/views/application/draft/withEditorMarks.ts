@@ -89,7 +89,7 @@ function asLeftover({ sizes, look = '', ...thing }: Thing, says: string): Thing 
   const { 'tag-top': _, ...rest } = sizes ?? {};
   return {
     ...thing,
-    ...(thing.shape !== 'disc' && { tag: wrap([[span(says, 'plain')]], Infinity) }),
+    tag: wrap([[span(says, 'plain')]], Infinity),
     sizes: rest,
     look: look.replace('tag-inside', ''),
     label: `${thing.label}, ${says}`,

@@ -5,11 +5,12 @@ import { CardView } from '../overview/CardView.tsx';
 import { BROWSER } from '../Places.ts';
 import { NAME_PX } from './neighborsOf.ts';
 import type { Surroundings } from './surround.ts';
+import './focus.css';
 
 interface Props {
   readonly around: Surroundings;
   /** The key of the card that is the diagram's Tab stop. */
-  readonly current: string | undefined;
+  readonly current?: string | undefined;
   /** The browser's wire begins at a globe. */
   readonly hasGlobe: boolean;
 }

@@ -26,10 +26,8 @@ function draw(all: Application, key: string, width = 1400) {
   };
   const focus = focusOf({ all, graph }, key)!;
   const endsAt = endsOf(focus, graph);
-  const brevity = endsAt && { small: new Set<string>(), endsAt };
-  const frames = stack(
-    drawAll(withinFocus(all, focus), { width: 520, height: 420, staysFull: true, brevity }),
-  );
+  const brevity = endsAt && { endsAt };
+  const frames = stack(drawAll(withinFocus(all, focus), { width: 520, height: 420, brevity }));
   const neighbors = neighborsOf({ graph, state, faces: new Faces(graph, state) }, focus, width);
   return {
     focus,
@@ -102,9 +100,7 @@ it('draws nothing twice, and has no overlap or line through a card', () => {
       const parts = lines.flatMap(({ pieces }) => pieces.flatMap(segmentsOf));
       const faults = [
         ...frames.flatMap(({ sheet }) => diagramFaults(sheet)),
-        ...things.filter(
-          (thing) => thing.id.includes('standIn') || cards.some((card) => card.key === thing.key),
-        ),
+        ...things.filter((thing) => cards.some((card) => card.key === thing.key)),
         ...cards.filter(({ box }) => boxes.some((other) => other !== box && overlaps(box, other))),
         ...boxes.filter((box) => parts.some((part) => overlaps(part, box, -4))),
       ];
@@ -113,7 +109,7 @@ it('draws nothing twice, and has no overlap or line through a card', () => {
   }
 });
 
-it('a call between two Namespaces of a small application is one wire, without stand-ins', () => {
+it('a call between two Namespaces of a small application is one wire', () => {
   const other = JSON.parse(
     JSON.stringify(shop([workload('db')], []).namespaces[0]).replaceAll('shop', 'data'),
   ) as Application['namespaces'][0];
@@ -121,9 +117,6 @@ it('a call between two Namespaces of a small application is one wire, without st
   const frames = stack(
     drawAll({ namespaces: [...shop([workload('web')], []).namespaces, other], calls: [across] }),
   );
-  expect(
-    frames.flatMap(({ sheet }) => sheet.things.filter(({ id }) => id.includes('standIn'))),
-  ).toEqual([]);
   expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toEqual([
     `${across.from}>${across.service}`,
   ]);

@@ -287,7 +287,7 @@ export class Band {
     });
     let top = row.y + ROW.y + 1 + head.h;
     sheet.outs.set(rule.key, this.#right(top + 8));
-    for (const [i, { service: to, percent, failure, isMissing }] of backends.entries()) {
+    for (const [i, { service: to, percent, failure }] of backends.entries()) {
       const y = top + Math.round(targets[i]![0]!.h / 2);
       top += targets[i]!.reduce((h, line) => h + line.h, 0);
       const look = works && !failure && percent > 0 ? 'solid' : 'off';
@@ -296,7 +296,7 @@ export class Band {
         look === 'solid' && { width: WIRE.least + (WIRE.more * percent) / 100 };
       const isCut = failure === 'RefNotPermitted';
       const start = this.#right(y);
-      sheet.routed.push({ from: rule.key, to, look, tone, start, isCut, isMissing, ...width });
+      sheet.routed.push({ from: rule.key, to, look, tone, start, isCut, ...width });
       const at: Point = [x + w + (isBeside ? 28 : -28), y];
       if (isSplit)
         sheet.signs.push({

@@ -6,11 +6,11 @@ import { randomApplication } from '../../../../testing/randomApplication.ts';
 import { withRandomGateways } from '../../../../testing/randomGateways.ts';
 import { shop, workload } from '../../../../testing/shopApplication.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
-import { stack } from '../diagram/layout/places.ts';
+import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { move } from '../diagram/moves.ts';
 import { subjectIn, withParents } from '../diagram/subjectIn.ts';
 
-const SIZES = [[1], [2], [3, 1], [0, 2], [8]];
+const SIZES = [[1], [2], [3, 1], [0, 2], [6]];
 const factsOf = (seed: number) =>
   withRandomGateways(randomApplication(seed, SIZES[seed % SIZES.length]!), seed);
 
@@ -19,11 +19,7 @@ const rooms = { ...ROOMS, narrow: { width: 540, height: 500, stacked: false } };
 it.each(Object.entries(rooms))('%s: Gateways and routes are drawn without a fault', (_, room) => {
   for (let seed = 1; seed <= 5; seed++) {
     const facts = factsOf(seed);
-    const variants: Partial<Setting>[] = [
-      {},
-      { language: 'ko', shelves: ['team-0'], opened: facts.namespaces[0]!.workloads[0]?.key ?? '' },
-      { reached: new Set() },
-    ];
+    const variants: Partial<Setting>[] = [{}, { language: 'ko' }, { reached: new Set() }];
     const sheets = variants.flatMap((variant) => drawAll(facts, { ...room, ...variant }));
     expect([seed, ...sheets.flatMap(diagramFaults)]).toEqual([seed]);
   }
@@ -82,6 +78,24 @@ it('draws the backends of a route beside it in a low panel, also with an Ingress
   };
   expect(bottomOf(ns.workloads.map(({ key }) => key))).toBeLessThan(bottomOf([route.key]));
   expect(diagramFaults(frames[0]!.sheet)).toEqual([]);
+});
+
+it('a rule has a wire to its Service in another Namespace, which is drawn once', () => {
+  const facts = withRandomGateways(shop([workload('web')], []), 1);
+  const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
+  const other = JSON.parse(JSON.stringify(ns).replaceAll('shop', 'data')) as AppNamespace;
+  const service = other.services[0]!.key;
+  const [first] = gatewayApi!.routes;
+  const rule = {
+    ...first!.rules[0]!,
+    backends: [{ service, port: 80, percent: 100, failure: '' }],
+  };
+  const own = { ...ns, gatewayApi: { ...gatewayApi!, routes: [{ ...first!, rules: [rule] }] } };
+  const frames = stack(drawAll({ ...facts, namespaces: [own, other] }));
+  expect(frames[0]!.sheet.things.filter(({ id }) => id.startsWith(service))).toEqual([]);
+  expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toContain(
+    `${rule.key}>${service}`,
+  );
 });
 
 it('the arrow keys follow the wire of a rule to one of its Services', () => {

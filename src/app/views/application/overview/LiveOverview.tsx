@@ -3,7 +3,7 @@ import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
-import { can, useCan } from '../../../base/stores/permissions.ts';
+import { can } from '../../../base/stores/permissions.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
@@ -18,22 +18,19 @@ import { useAttention, useTree } from '../diagram/useTree.ts';
 import { homeFor } from '../focus/Focus.ts';
 import { LoadLayer } from '../load/LoadLayer.tsx';
 import { RequestLayer } from '../request/RequestLayer.tsx';
-import { useRequest } from '../request/requestStore.ts';
 import type { CardAttention } from './CardView.tsx';
 import { Faces } from './faces.ts';
 import { folded } from './folded.ts';
-import type { Graph } from './Graph.ts';
 import { NAME_MAX, nameSizeIn, STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
 import { OverviewDrawing, OverviewList } from './OverviewDrawing.tsx';
 import { overviewPlaces } from './overviewPlaces.ts';
 import type { Planner } from './Planner.ts';
-import { facesInOrder, type Overview } from './Overview.ts';
+import { facesInOrder, LIST_BELOW, type Overview } from './Overview.ts';
+import { usePath } from './usePath.ts';
 
 /** The least size of a name outside of Present, px. */
 const NAME_LEAST = 12;
-/** In a narrower pane the cards form a list, px. */
-const LIST_BELOW = 420;
 
 interface Props {
   readonly states: States;
@@ -68,22 +65,6 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
     return planner.planFor(shapeOf(graph, t), room, { at, objects, fresh });
   }, [planner, graph, t, hasOwnRoom, width, height, at, fresh]);
   return useMemo(() => ({ graph, plan, faces, t }), [graph, plan, faces, t]);
-}
-
-/** Returns the cards that the drawn request passes. While causes are hidden, its end would give one away. */
-function usePath(graph: Graph, isDrawn: boolean): CardAttention['path'] {
-  const journey = useRequest((s) => s.journey);
-  const stop = useRequest((s) => s.stop);
-  if (!useCan('seeCauses') || !isDrawn || !journey) return undefined;
-  const cardsOf = (count: number): string[] => {
-    const passed = [journey.from, ...journey.stops.slice(0, count).map(({ at }) => at)];
-    const homes = passed.flatMap((key) => graph.homeOf(key) ?? []);
-    // A Service leads to only one card of its stack.
-    const own = homes.filter(({ stack }, i) => homes[i + 1]?.stack !== stack);
-    return [...new Set(own.map(({ card }) => card.key))];
-  };
-  const keys = cardsOf(Infinity);
-  return keys.length > 0 ? { keys, reached: cardsOf(stop + 1).length } : undefined;
 }
 
 /** Returns what the arrow keys walk: the names of the regions and the cards, in a list one below the other. */

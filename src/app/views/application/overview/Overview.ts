@@ -1,9 +1,13 @@
 import type { Setting } from '../diagram/layout/Drawing.ts';
+import { BROWSER } from '../Places.ts';
 import type { Face, Faces } from './faces.ts';
 import type { Graph } from './Graph.ts';
 import { hubsOf } from './labels.ts';
 import type { Plan } from './layout/Plan.ts';
 import { callersNote } from './layout/Shape.ts';
+
+/** In a narrower room the cards form a list, px. */
+export const LIST_BELOW = 420;
 
 /** One state of a graph with its plan. */
 export interface Overview {
@@ -17,7 +21,9 @@ export interface Overview {
 export function facesInOrder({ graph, plan, faces, t }: Overview, hasLines = true) {
   const hubs = hubsOf(graph.links);
   const callers = (id: string) =>
-    hasLines && hubs.has(id) ? faces.links.filter(({ to }) => to === id).length : 0;
+    hasLines && hubs.has(id)
+      ? faces.links.filter(({ from, to }) => to === id && from !== BROWSER).length
+      : 0;
   const names = plan.regions.length > 0 ? plan.regions.map(({ name }) => name) : [undefined];
   const stacks = [...plan.stacks.keys()].map((id) => graph.homeOf(id)!.stack);
   return names.map((name) => ({

@@ -3,7 +3,7 @@ import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { type Card, Graph, type Stack } from './Graph.ts';
 import { alone, foldedNamespace } from './graphOf.ts';
 
-const CARDS_MAX = 40;
+export const CARDS_MAX = 40;
 const REGIONS_MAX = 6;
 
 /** Helm charts give their Pods the name of the release in this label. */
@@ -44,6 +44,7 @@ function withFewerNamespaces(
   stacks: readonly Stack[],
   namespaces: readonly AppNamespace[],
   wanted: readonly string[],
+  limit: number,
 ): Stack[] {
   const open = groupsOf(stacks, ({ region }) => region);
   const closed = open.get('') ?? [];
@@ -55,7 +56,7 @@ function withFewerNamespaces(
   let count = cardsIn(stacks).length;
   for (const name of open.size > 1 ? candidates : []) {
     const hasRegions = open.size + Math.sign(closed.length) <= REGIONS_MAX;
-    if (hasRegions && (count <= CARDS_MAX || names.includes(name))) break;
+    if (hasRegions && (count <= limit || names.includes(name))) break;
     count -= size(name) - 1;
     open.delete(name);
     closed.push(foldedNamespace(namespaces.find((ns) => ns.name === name)!));
@@ -63,14 +64,18 @@ function withFewerNamespaces(
   return [...[...open.values()].flat(), ...closed];
 }
 
-function withFewerReleases(stacks: readonly Stack[], wanted: ReadonlySet<Stack>): readonly Stack[] {
+function withFewerReleases(
+  stacks: readonly Stack[],
+  wanted: ReadonlySet<Stack>,
+  limit: number,
+): readonly Stack[] {
   const releases = groupsOf(stacks, ({ region, cards }) => {
     const label = cards[0]!.workload?.labels.find((one) => one.startsWith(RELEASE_LABEL));
     return label ? `${region}/${label.slice(RELEASE_LABEL.length)}` : '';
   });
   let rest = stacks;
   for (const [name, own] of [...releases].sort(([, a], [, b]) => b.length - a.length)) {
-    if (cardsIn(rest).length <= CARDS_MAX || own.length < 2) break;
+    if (cardsIn(rest).length <= limit || own.length < 2) break;
     if (name === '' || own.some((stack) => wanted.has(stack))) continue;
     const card = { key: `release/${name}`, name: name.split('/')[1]!, form: 'release' } as const;
     rest = [...rest.filter((stack) => !own.includes(stack)), merged(own, card)];
@@ -79,12 +84,16 @@ function withFewerReleases(stacks: readonly Stack[], wanted: ReadonlySet<Stack>)
 }
 
 /** Counts the least important cards of each region on one card. */
-function withRest(stacks: readonly Stack[], weightOf: (stack: Stack) => number): readonly Stack[] {
+function withRest(
+  stacks: readonly Stack[],
+  weightOf: (stack: Stack) => number,
+  limit: number,
+): readonly Stack[] {
   const regions = new Set<string>();
   const dropped = new Set<Stack>();
   let count = cardsIn(stacks).length;
   for (const stack of stacks.toReversed().sort((a, b) => weightOf(a) - weightOf(b))) {
-    if (count + regions.size <= CARDS_MAX) break;
+    if (count + regions.size <= limit) break;
     count -= stack.cards.length;
     regions.add(stack.region);
     dropped.add(stack);
@@ -98,16 +107,17 @@ function withRest(stacks: readonly Stack[], weightOf: (stack: Stack) => number):
 }
 
 /**
- * Returns a graph that is small enough to lay out. It folds Namespaces, then Helm releases, and then the cards
+ * Returns a graph with at most `limit` cards. It folds Namespaces, then Helm releases, and then the cards
  * with the fewest calls. The cards of the `wanted` keys go last, the first of them last of all.
  */
 export function folded(
   graph: Graph,
   namespaces: readonly AppNamespace[],
   wanted: readonly string[],
+  limit = CARDS_MAX,
 ): Graph {
   const regions = new Set(graph.stacks.map(({ region }) => region));
-  if (graph.cards.length <= CARDS_MAX && regions.size <= REGIONS_MAX) return graph;
+  if (graph.cards.length <= limit && regions.size <= REGIONS_MAX) return graph;
   const kept = new Set(wanted.flatMap((key) => graph.homeOf(key)?.stack ?? []));
   const calls = new Map<Stack | undefined, number>();
   for (const key of graph.links.flatMap(({ from, to }) => [from, to])) {
@@ -117,6 +127,10 @@ export function folded(
   const most = graph.links.length + 1;
   const weightOf = (stack: Stack): number =>
     kept.has(stack) ? 2 * most : stack.cards[0]!.totals ? most : (calls.get(stack) ?? 0);
-  const fewer = withFewerReleases(withFewerNamespaces(graph.stacks, namespaces, wanted), kept);
-  return new Graph(withRest(fewer, weightOf), graph.calls);
+  const fewer = withFewerReleases(
+    withFewerNamespaces(graph.stacks, namespaces, wanted, limit),
+    kept,
+    limit,
+  );
+  return new Graph(withRest(fewer, weightOf, limit), graph.calls);
 }

@@ -108,7 +108,7 @@ class Walk {
   #toGate(pod: string, { direction, toward }: NonNullable<Stop['gate']>): Leg {
     const places = this.#places;
     const gate = places.box(gateKey(this.#workloadOf(pod), direction));
-    // A small card has no gate of its own.
+    // A card of the overview has no gate of its own.
     const [tile, card] = [places.box(pod), places.box(this.#workloadOf(pod))];
     if (card && tile?.y === card.y && pod !== this.#workloadOf(pod))
       return { points: [], dot: [[card.x + card.w / 2, card.y - HALO]] };
@@ -138,7 +138,7 @@ class Walk {
     if (isInside) return { points: [], dot: [number], box, number };
     const way = places.way(from, key);
     if (!way) return { points: [[box.x - BEFORE, middleOf(box)[1]]], box, number };
-    // The wire to a Pod of a small card would cross the card's text.
+    // The wire to a Pod on a card of the overview would cross its text.
     if (key.startsWith('Pod/') && way.at(-1)![0] > box.x + BEFORE)
       return { points: [], dot: [number], box, number };
     const length = lengthOf(way);

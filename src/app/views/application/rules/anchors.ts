@@ -63,25 +63,24 @@ function pillEdge({ x, y, w }: Rect, places: Places, isPinned: boolean): Rect {
 function coversIn({ sheet, top }: Placed, place: string, tab: Rect): boolean {
   const isCovered = (box: Rect): boolean => overlaps(box, { ...tab, y: tab.y - top }, -TOUCH);
   return sheet.things.some(({ key, shape, box, tag, within }) => {
-    if (key !== place && (shape === 'card' || shape === 'small') && isCovered(box)) return true;
+    if (key !== place && shape === 'card' && isCovered(box)) return true;
     if (!tag || within) return false;
     const { inset, rise } = CHANGE_MARK;
     return isCovered(rectAt(box.x + box.w - inset - tag.w, box.y - rise, tag.w, tag.h));
   });
 }
 
-/** Returns where the diagram has the edges on which rules lie. Folded Namespaces have none. */
+/** Returns where the diagram has the edges on which rules lie. */
 export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: boolean) {
-  const open = frames.filter(({ sheet }) => sheet.form !== 'folded');
   const known = new Map<string, Anchor>(
-    open.map((frame) => [
+    frames.map((frame) => [
       namespaceKey(frame.sheet.ns.name),
       { anchor: upperEdge(frame, places.width, isPinned), edge: 'top' },
     ]),
   );
   /** Returns the box of an object that is drawn by itself. */
   const boxOf = (key: string): Rect | undefined => {
-    const sheet = open.find((frame) => frame.sheet.ns.name === namespaceInKey(key))?.sheet;
+    const sheet = frames.find((frame) => frame.sheet.ns.name === namespaceInKey(key))?.sheet;
     const isDrawn = sheet?.things.some((thing) => thing.key === key && thing.shape !== 'gone');
     return isDrawn ? places.box(key) : undefined;
   };
@@ -96,7 +95,7 @@ export function anchorsOf(frames: readonly Placed[], places: Places, isPinned: b
   const covers = (rule: DrawnRule): boolean => {
     const ground = groundOf(frames, places, { height: 0, isPinned });
     const [spot] = placeRules([{ ...of(rule.place)!, tab: tabSize(rule) }], ground);
-    return open.some((frame) => coversIn(frame, rule.place, spot!.box));
+    return frames.some((frame) => coversIn(frame, rule.place, spot!.box));
   };
   return { of, boxOf, covers };
 }

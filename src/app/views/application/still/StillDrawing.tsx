@@ -18,20 +18,22 @@ import { Layers } from '../diagram/Layers.tsx';
 import { placesOf } from '../diagram/layout/places.ts';
 import { ROOMS } from '../diagram/layout/text.ts';
 import { useWording } from '../diagram/useWording.ts';
+import { NeighborCards } from '../focus/NeighborCards.tsx';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { browserOf } from './layout/extentOf.ts';
-import { layOutStills, NOTE_LINE, SMALLEST_TEXT, type StillLayout } from './layout/layOutStills.ts';
+import { largestScale, NOTE_LINE, SMALLEST_TEXT } from './layout/Host.ts';
+import { type DetailLayout, layOutDetails } from './layout/layOutDetails.ts';
+import { layOutOverview } from './layout/layOutOverview.ts';
 import { sharedStills, type ShownStill } from './layout/sharedStills.ts';
 import type { StillState } from './layout/Stills.ts';
+import { StillOverview } from './StillOverview.tsx';
 import './still.css';
 
 /** The room around a callout for its shadow. */
 const CALLOUT_MARGIN = 10;
 /** The drawing shrinks to gain this much room for a callout that finds none, px. */
 const SPARE_WIDTH = 240;
-/** A drawing is enlarged up to this multiple of the legible scale. */
-const GROWTH_MAX = 1.45;
 /** The size of rules and callouts is known only once they are drawn. These margins are tried until they fit. */
 const MARGINS = [1, 1.12, 1.25, 1.45];
 /** So many of the objects that are left out are named. */
@@ -44,7 +46,7 @@ interface Props {
 }
 
 interface StateProps extends Pick<ShownStill, 'stills' | 'shown'> {
-  readonly layout: StillLayout;
+  readonly layout: DetailLayout;
 }
 
 const pinsOf = (facts: StillState['facts'], findings: StillState['findings']) => [
@@ -71,7 +73,10 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
   const { dropsUnlit } = use(PicturePlace);
   const pins = useMemo(() => pinsOf(facts, findings), [facts, findings]);
   const places = useMemo(() => {
-    const all = { ...placesOf(layout.states[shown]!), width: layout.area.width };
+    const all = {
+      ...(layout.neighbors?.[shown]!.own ?? placesOf(layout.states[shown]!)),
+      width: layout.area.width,
+    };
     return dropsUnlit ? { ...all, taken: visiblyTaken({ stills, shown, layout }, all.taken) } : all;
   }, [stills, layout, shown, dropsUnlit]);
   return (
@@ -88,7 +93,7 @@ function StateCallouts(props: StateProps & { onPlaced: (boxes: readonly Rect[]) 
 }
 
 /** Returns the boxes of each state's callouts once they are placed, and the functions that take them. */
-function usePlacedCallouts(layout: StillLayout) {
+function usePlacedCallouts(layout: DetailLayout) {
   type Boxes = readonly (readonly Rect[] | undefined)[];
   const [placed, setPlaced] = useState({ layout, boxes: [] as Boxes });
   const takers = useMemo(
@@ -126,18 +131,18 @@ function Scroller({ stills, shown, layout, children }: PropsWithChildren<StatePr
 function State({ stills, shown, layout }: StateProps) {
   const { t } = useTranslation('diagram');
   const selected = useView((s) => s.selected);
-  const { leastText } = use(PicturePlace);
   const { boxes, takers } = usePlacedCallouts(layout);
   const frames = layout.states[shown]!;
-  const places = useMemo(() => placesOf(frames), [frames]);
+  const around = layout.neighbors?.[shown];
+  const places = useMemo(() => around?.places ?? placesOf(frames), [around, frames]);
   const callouts = boxes.flatMap((own = []) => own.map((box) => boundsOf([box], CALLOUT_MARGIN)));
   const { x, y, w, h } = boundsOf([layout.bounds, ...callouts]);
   // A frame reaches as far as the rules on its edge.
   const right = stills.ruleRoom?.framed.length ? x + w : (layout.frameRight ?? places.width);
   // The marks of a request keep clear of the right edge.
   const visible = useMemo(() => ({ ...places, width: x + w }), [places, x, w]);
-  const scaleMax = (GROWTH_MAX * leastText) / SMALLEST_TEXT;
-  const browser = browserOf(frames, stills);
+  const scaleMax = largestScale(use(PicturePlace));
+  const browser = !around && browserOf(frames, stills);
   const { left = 0, setting } = frames[0]?.sheet ?? {};
   const names = new Set(stills.states[shown]!.facts.namespaces.map(({ name }) => name));
   const present = frames.filter(
@@ -150,7 +155,8 @@ function State({ stills, shown, layout }: StateProps) {
       layouts={[{ width: w, height: h, smallestText: SMALLEST_TEXT, scaleMax }]}
     >
       <div
-        className={layout.frameRight === undefined ? 'dg-content dg-frameless' : 'dg-content'}
+        className="dg-content"
+        data-frameless={layout.frameRight === undefined || undefined}
         style={{
           width: places.width,
           height: places.height,
@@ -162,6 +168,9 @@ function State({ stills, shown, layout }: StateProps) {
           {present.map((frame) => (
             <FrameView key={frame.sheet.ns.name} frame={frame} attention={{ selected }} />
           ))}
+          {around && (
+            <NeighborCards around={around} hasGlobe={frames.some(({ sheet }) => sheet.door)} />
+          )}
         </div>
         {browser && (
           <p className="dg-browser" data-id="diagram/browser" style={rectStyle(browser)}>
@@ -195,50 +204,50 @@ export function StillDrawing({ slides, index }: Props) {
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
   const { hasRequest } = slides[index]!;
+  const { lit } = slides[index]!.stills;
   const states = slides.flatMap(({ stills }) => stills.states);
   const wording = useWording(states.some(({ facts }) => hasGatewayApi(facts)));
-  const host = use(OnCramped);
-  // The route of a request needs all its stops.
-  const maySummarize = !host && !hasRequest;
-  const around = useMemo(
-    () => ({ box: { width, height }, place, wording, maySummarize }),
-    [width, height, place, wording, maySummarize],
+  const makeRoom = use(OnCramped);
+  const isFinal = !makeRoom;
+  const host = useMemo(
+    () => ({ box: { width, height }, place, wording, isFinal, hasRequest }),
+    [width, height, place, wording, isFinal, hasRequest],
   );
   const hasRoom = width * height > 0;
   const { stills, shown } = useMemo(
-    () => (hasRoom ? sharedStills(slides, index, around) : slides[index]!),
-    [slides, index, around, hasRoom],
+    () => (hasRoom ? sharedStills(slides, index, host) : slides[index]!),
+    [slides, index, host, hasRoom],
   );
   const [tries, retry] = useCrampedTries(
-    [stills, around],
-    hasRequest || (host && place.scrolls) ? 0 : MARGINS.length - 1,
+    [stills, host],
+    hasRequest || (makeRoom && place.scrolls) ? 0 : MARGINS.length - 1,
   );
-  const layout = useMemo(
-    () => hasRoom && layOutStills(stills, { ...around, margin: MARGINS[tries]! }),
-    [stills, around, tries, hasRoom],
-  );
-  const omitted = layout
-    ? [
-        ...shortened(layout.omitted[shown]!),
-        ...(layout.lacksDetails ? [t('notShown.details')] : []),
-      ]
-    : [];
+  const { details, overview } = useMemo(() => {
+    if (!hasRoom) return {};
+    const own = layOutDetails(stills, { ...host, margin: MARGINS[tries]! });
+    return own ? { details: own } : { overview: layOutOverview(stills, host) };
+  }, [stills, host, tries, hasRoom]);
+  const omitted = [
+    ...shortened((details ?? overview)?.omitted[shown] ?? []),
+    ...(details?.lacksDetails ? [t('notShown.details')] : []),
+  ];
   const note = t('notShown', { names: omitted.join(', ') });
   return (
     <div
       className="dg dg-still"
       style={pxProperties(ROOMS)}
       data-id="diagram"
-      data-stacked={(layout && layout.states[0]![0]?.sheet.setting.stacked) || undefined}
+      data-stacked={details?.states[0]![0]?.sheet.setting.stacked || undefined}
       ref={useAwaitedContent(setElement)}
     >
-      <OnCramped value={retry ?? host}>
-        {layout && (
-          <Scroller {...{ stills, shown, layout }}>
-            <State key={tries} {...{ stills, shown, layout }} />
+      {details && (
+        <OnCramped value={retry ?? makeRoom}>
+          <Scroller {...{ stills, shown }} layout={details}>
+            <State key={tries} {...{ stills, shown }} layout={details} />
           </Scroller>
-        )}
-      </OnCramped>
+        </OnCramped>
+      )}
+      {overview && <StillOverview layout={overview} {...{ shown, lit }} />}
       {omitted.length > 0 && (
         <p
           className="dg-omitted cut"

@@ -127,13 +127,14 @@ export function stillsOf(step: DiagramFields, compared: Compared, namespace: str
     ...stills.flatMap(({ findings }) => findings.flatMap(({ at, other }) => [at, other])),
     ...(step.focus ? changed.filter((key) => isUsed(key, states.at(-1)!, named)) : changed),
   ];
+  const card = step.choices?.card;
   return {
     states: stills,
-    subject: step.whole ? [] : [...new Set(subject)],
+    subject: card ? [card] : step.whole ? [] : [...new Set(subject)],
     focus: step.focus ? [...new Set(named)] : [],
     namespace,
     ruleRoom: ruleRoomOf(...stills.map(({ rules }) => rules)),
-    opened: step.choices?.card ?? '',
+    lit: [...subjectKeys(step), ...(step.focus ?? []), ...(card ? [card] : [])],
     hasBrowser: states.some(({ journey }) => journey?.client === ''),
     hasRollouts: states.some(({ application }) =>
       workloadsOf(application).some(({ pods }) => pods.some(({ updated }) => !updated)),

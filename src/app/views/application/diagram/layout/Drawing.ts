@@ -42,14 +42,11 @@ export interface Thing {
   readonly id: string;
   readonly shape:
     | 'namespace'
-    | 'folded'
     | 'entrance'
     | 'table'
     | 'row'
     | 'pill'
-    | 'disc'
     | 'card'
-    | 'small'
     | 'tile'
     | 'mark'
     | 'slot'
@@ -138,9 +135,6 @@ export interface Sign {
   readonly isMatch?: true;
 }
 
-/** How a frame is drawn: in full, with small cards, or as one row. */
-export type Form = 'full' | 'small' | 'folded';
-
 /** The part of a frame that has its Gateways and routes. It draws on a `Sheet`. */
 export interface GatewayPart<Sheet = unknown> {
   /** What is left for the shelf. */
@@ -178,10 +172,6 @@ export interface RuleRoom {
 
 /** What a picture that is short of room draws in less detail. */
 export interface Brevity {
-  /** All cards are small, however few they are. */
-  readonly hasSmallCards?: boolean;
-  /** The workloads that are only named, in a small box. */
-  readonly small: ReadonlySet<string>;
   /** If it is set, only these Pods and troubled ones have tiles. The others are marks. */
   readonly tiled?: ReadonlySet<string> | undefined;
   /** Services lack the note about their callers, and a selector that is neither wrong nor changed. Deleted Pods have no outline. */
@@ -198,8 +188,6 @@ export interface Setting {
   readonly stacked: boolean;
   /** The rule that compares a request's path needs room at its entrance. */
   readonly hasPathRule?: boolean;
-  /** The drawing becomes higher than its room instead of getting small cards. */
-  readonly staysFull?: boolean;
   /** All of it must be in view, so it gives up details before its text shrinks. */
   readonly savesHeight?: boolean;
   /** A slide cannot scroll, so it saves height: an Ingress may stand at the left, and a single column may be flat. */
@@ -218,10 +206,6 @@ export interface Setting {
   readonly reached: ReadonlySet<string> | undefined;
   /** Returns the keys of a workload's Pods by slot, with '' for a gap. */
   readonly slots: (workload: AppWorkload) => readonly string[];
-  /** In a still picture, the key of the small card that is shown at full size. */
-  readonly opened?: string;
-  /** In a still picture, the Namespaces whose shelf is shown below their small cards. */
-  readonly shelves?: readonly string[];
   /** The states before and after this one that share its layout. */
   readonly earlier: readonly Application[];
   readonly later: readonly Application[];

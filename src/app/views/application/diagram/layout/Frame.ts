@@ -6,11 +6,9 @@ import { shownCalls } from './spoken.ts';
 import { symptomsOf } from './symptoms.ts';
 import { padded, unitedNamespace } from './united.ts';
 import {
-  foreignUnits,
   isOpenToOutside,
   missingService,
   routedIn,
-  standIns,
   type Unit,
   unitKeys,
   unitsOf,
@@ -62,32 +60,20 @@ function gatewaysAmong({ ns, gateways }: Shown, all: readonly Shown[]): GatewayP
   };
 }
 
-/** Gathers the units that a short picture only names into one stack. */
-function withSmall(units: readonly Unit[], { brevity }: Setting): Unit[] {
-  const isSmall = ({ workloads }: Unit): boolean =>
-    workloads.length > 0 && workloads.every(({ key }) => brevity?.small.has(key));
-  const keys = units.filter(isSmall).flatMap(({ workloads }) => workloads.map(({ key }) => key));
-  return [...units.filter((unit) => !isSmall(unit)), ...keys.map((key) => standIns([key]))];
-}
-
 /** Returns the keys of what a state draws in the cells of a frame. */
-function presentIn({ ns, gateways, routed }: Shown, setting: Setting): ReadonlySet<string> {
-  const calls = shownCalls(setting).flatMap(({ from, service, missing }) =>
-    missing ? service : [from, service].filter((key) => namespaceInKey(key) !== ns.name),
-  );
+function presentIn({ ns, routed }: Shown, setting: Setting): ReadonlySet<string> {
   return new Set([
     ...[...ns.entrances, ...ns.services, ...ns.workloads].map(({ key }) => key),
     // In another state, a controller's Pod may be a workload of its own.
     ...ns.workloads.flatMap(({ pods }) => pods.map(({ key }) => key)),
     ...(setting.reached ? [] : routed),
-    ...(gateways?.backends.filter((key) => namespaceInKey(key) !== ns.name) ?? []),
-    ...calls,
+    ...shownCalls(setting).flatMap(({ service, missing }) => (missing ? service : [])),
   ]);
 }
 
 /** Returns a Namespace with its units. */
 export function frameOf(facts: AppNamespace, setting: Setting): Frame {
-  const { left } = new Sheet(facts, setting, 'full');
+  const { left } = new Sheet(facts, setting);
   const shownIn = ({ namespaces }: Application): Shown[] =>
     namespaces.filter(({ name }) => name === facts.name).map((ns) => shownOf(ns, setting, left));
   const [earlier, later] = [setting.earlier.flatMap(shownIn), setting.later.flatMap(shownIn)];
@@ -99,16 +85,10 @@ export function frameOf(facts: AppNamespace, setting: Setting): Frame {
   const gateways = gatewaysAmong(shown, all);
   const routed = new Set(all.flatMap((state) => state.routed));
   const grouped = unitsOf(united, setting.reached ? [] : routed);
-  const local = withSmall(setting.leavesRoom ? withWaitingService(grouped) : grouped, setting);
+  const local = setting.leavesRoom ? withWaitingService(grouped) : grouped;
   const calls = shownCalls({ calls: setting.settled, reached: setting.reached });
-  // The live diagram has a wire or a card for what is in another Namespace.
-  const foreign = setting.isSlide ? foreignUnits(facts.name, local, calls) : [];
   const hasBackends = setting.isSlide ?? !setting.brevity?.endsAt;
-  const units = withBackends(
-    facts.name,
-    [...local, ...foreign],
-    (hasBackends && gateways?.backends) || [],
-  );
+  const units = withBackends(local, (hasBackends && gateways?.backends) || []);
   const entered = new Set(
     units.filter(
       (u) => u.isRouted ?? u.services.some((s) => routed.has(s.key) || isOpenToOutside(s)),

@@ -3,7 +3,7 @@ import { plainText } from '../../../../../protocol/markup.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
 import type { FieldChange } from './Changes.ts';
-import type { Form, GridPlace, Setting, Sign, Thing, Wire } from './Drawing.ts';
+import type { GridPlace, Setting, Sign, Thing, Wire } from './Drawing.ts';
 import { namespaceKey } from './keys.ts';
 import type { AtLeast } from './Reserved.ts';
 import type { Port } from './router.ts';
@@ -15,7 +15,7 @@ export const FRAME_TOP = 16;
 export const FRAME_PADDING = 18;
 /** The distance between two wires in a gap between rows. */
 export const LANE = 6;
-/** The height of a small card or a stand-in whose text fits. Wires meet it at half of this. */
+/** The height of a loose end whose text fits. A wire meets a box without a port at half of this. */
 export const SMALL_H = 50;
 
 /** A tether that is still to be routed. */
@@ -35,8 +35,6 @@ export interface Routed extends Pick<Wire, 'look' | 'tone' | 'width'> {
   readonly start?: Port;
   /** It is refused, and has a cross. */
   readonly isCut: boolean;
-  /** Its Service does not exist. */
-  readonly isMissing?: boolean | undefined;
 }
 
 /** Where the Pods of a card join its calls. */
@@ -50,7 +48,6 @@ interface Callers {
 export class Sheet {
   readonly ns: AppNamespace;
   readonly setting: Setting;
-  readonly form: Form;
   readonly things: Thing[] = [];
   readonly wires: Wire[] = [];
   readonly signs: Sign[] = [];
@@ -86,7 +83,7 @@ export class Sheet {
   drop = 0;
   /** The lower edge of the cards, above the shelf. */
   cardsEnd = 0;
-  /** The full form for a low panel: entrances, pills and tiles are flatter. */
+  /** The form for a low panel: entrances, pills and tiles are flatter. */
   isFlat = false;
   /** Items leave out keys that need further lines, unless they have a change or a problem. */
   omitsKeys = false;
@@ -106,12 +103,11 @@ export class Sheet {
   /** Returns the coordinate or size that something has in all states. */
   held: AtLeast = (_, value) => value;
 
-  constructor(ns: AppNamespace, setting: Setting, form: Form) {
+  constructor(ns: AppNamespace, setting: Setting) {
     this.ns = ns;
     this.versions = [ns];
     this.united = ns;
     this.setting = setting;
-    this.form = form;
     this.width = setting.width;
   }
 

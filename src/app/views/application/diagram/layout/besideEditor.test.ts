@@ -37,9 +37,7 @@ function shopWith(claim: AppShelfItem): Application {
 function draw(facts: Application, chosen: Partial<Setting> = {}) {
   const scale = LEGIBLE.page;
   const room = roomOfFrames(PANEL, scale, 1);
-  const frames = stack(
-    drawAll(facts, { ...room, stacked: true, savesHeight: true, staysFull: true, ...chosen }),
-  );
+  const frames = stack(drawAll(facts, { ...room, stacked: true, savesHeight: true, ...chosen }));
   const { sheet } = frames[0]!;
   const thing = (key: string): Thing => sheet.things.find(({ id }) => id === key)!;
   return { sheet, thing, zoom: Math.min(scale, PANEL.height / heightOf(frames)) };

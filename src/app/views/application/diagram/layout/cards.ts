@@ -35,7 +35,7 @@ export interface Card {
 }
 
 /** Returns what a workload has in common at every size. */
-export function workloadThing(sheet: Sheet, w: AppWorkload) {
+function workloadThing(sheet: Sheet, w: AppWorkload) {
   return {
     id: w.key,
     key: w.key,

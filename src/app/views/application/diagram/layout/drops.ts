@@ -31,5 +31,5 @@ export function needsCross(sheet: Sheet, from: string, to: string): boolean {
   const { dropped } = call;
   const behind = sheet.ns.services.find((s) => s.key === to)?.workloads ?? [];
   const guarded = dropped === 'egress' ? [from] : behind;
-  return sheet.form !== 'full' || !guarded.some((key) => dropsAll(sheet, key, dropped));
+  return !guarded.some((key) => dropsAll(sheet, key, dropped));
 }

@@ -67,7 +67,7 @@ function routeLines(sheet: Sheet, e: AppEntrance): Span[][] {
 }
 
 /** Returns what an entrance has in common at every size. */
-export function entranceThing(sheet: Sheet, e: AppEntrance): Omit<Thing, 'box' | 'column'> {
+function entranceThing(sheet: Sheet, e: AppEntrance): Omit<Thing, 'box' | 'column'> {
   const isOff = e.controller === '' && !sheet.setting.reached;
   return {
     id: e.key,

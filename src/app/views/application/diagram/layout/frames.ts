@@ -1,34 +1,28 @@
 import type { AppNamespace } from '../../../../../protocol/application.ts';
 import { clamp } from '../../../../base/kit/geometry.ts';
 import { NO_CHANGES } from './Changes.ts';
-import type { Form, Setting } from './Drawing.ts';
+import type { Setting } from './Drawing.ts';
 import { entrancesWidth } from './entrances.ts';
 import { type Frame, frameOf } from './Frame.ts';
 import { drawFull, type FullPlan, GUTTER } from './fullFrame.ts';
-import { bent, type Cell, fill, inOneColumn, rank, type Ranking } from './grid.ts';
+import { bent, fill, inOneColumn, rank, type Ranking } from './grid.ts';
 import { drawEmptiness, drawName } from './heads.ts';
-import { nameInKey } from './keys.ts';
 import { drawLinks } from './links.ts';
-import { asMeant, looseCalls } from './looseEnds.ts';
+import { asMeant } from './looseEnds.ts';
 import { markChanges } from './marks.ts';
 import { indentOf } from './pills.ts';
-import { FRAME_TOP, Sheet, SMALL_H, type Column } from './Sheet.ts';
+import { FRAME_TOP, Sheet, type Column } from './Sheet.ts';
 import { TILES_MAX } from './Slots.ts';
-import { BESIDE_NAME, drawSmall } from './smallFrame.ts';
-import { shownCalls } from './spoken.ts';
 import { span, widthOf } from './text.ts';
-import { unitKeys, neighboursOf, routedIn, standIns, type Unit } from './units.ts';
-import { WORKLOADS_MAX } from '../../applicationStatus.ts';
+import { unitKeys, type Unit } from './units.ts';
 
-/** The most cards side by side at full size. */
+/** The most cards side by side. */
 export const COLUMNS_MAX = 3;
 
 /** Widths of a column without its gutter: the least, that beside an entrance, the usual and the most. */
-const FULL = { least: 190, beside: 224, usual: 250, most: 370, gutter: GUTTER };
-const SMALL = { least: 104, usual: 128, most: 220, gutter: 38 };
+const FULL = { least: 190, beside: 224, usual: 250, most: 370 };
 /** A slide's single column becomes flat if it is this many times as high as its room. */
 const FLAT_FROM = 1.1;
-const STAND_IN = 136;
 /** The room for the wires between an entrance and the Services at its right. */
 const ENTRANCE_GUTTER = 44;
 /** The height of a GatewayClass above a frame. */
@@ -45,23 +39,17 @@ const LOAD_BALANCER_W = 270;
 /** The height in which a card fits below an entrance and a Service. */
 const THREE_ROWS = { usual: 560, flat: 330 };
 
-/** An arrangement of cells. Its other fields tell it apart from the others that are tried. */
-type Plan = Pick<FullPlan, 'cells' | 'columns'>;
+/** `isTrial` tells a plan that is only measured apart from the one that is drawn. */
+type Plan = FullPlan & { readonly isTrial?: true };
 
 /** Returns the sheet for a plan. The same plan has the same positions in all states. */
-function sheetFor({ ns, setting, ...frame }: Frame, form: Form, plan: Plan): Sheet {
-  const sheet = new Sheet(ns, setting, form);
+function sheetFor({ ns, setting, ...frame }: Frame, plan: Plan): Sheet {
+  const sheet = new Sheet(ns, setting);
   const cells = plan.cells.map(({ unit, column, row }) => [column, row, unitKeys(unit)]);
-  const isPaired = 'pair' in plan && plan.pair !== undefined;
+  const isPaired = plan.pair !== undefined;
   const callers = new Set(setting.settled.map(({ from }) => from));
   sheet.held = setting.reserved.in(
-    JSON.stringify([
-      ns.name,
-      setting.width,
-      form,
-      callers.size,
-      { ...plan, cells, pair: isPaired },
-    ]),
+    JSON.stringify([ns.name, setting.width, callers.size, { ...plan, cells, pair: isPaired }]),
   );
   sheet.versions = frame.versions;
   sheet.united = frame.united;
@@ -71,43 +59,18 @@ function sheetFor({ ns, setting, ...frame }: Frame, form: Form, plan: Plan): She
   return sheet;
 }
 
-/** Draws the Gateways and routes of a new sheet, and then the rest. It gets the cells with this state's objects. */
-function drawn(
-  frame: Frame,
-  form: Form,
-  plan: Plan,
-  drawRest: (sheet: Sheet, cells: readonly Cell[]) => void,
-): Sheet {
-  const { gateways } = frame;
-  const sheet = sheetFor(frame, form, plan);
-  sheet.indent = gateways?.beside ?? 0;
-  const end = gateways?.draw(sheet) ?? 0;
-  // Small cards are as high as rules, so they begin beside the first one. An Ingress is beside the Gateways.
-  const [, rule = 0] = sheet.routed.find((wire) => wire.start)?.start!.stub[0] ?? [];
-  const isBesideRules = form === 'small' && frame.united.entrances.length === 0;
-  const drop = sheet.indent === 0 ? end : isBesideRules ? rule - SMALL_H / 2 : 0;
-  sheet.drop = sheet.held('drop', drop);
-  drawRest(
-    sheet,
-    plan.cells.map((cell) => ({ ...cell, unit: frame.own(cell.unit) })),
-  );
-  sheet.height = sheet.held('height', Math.max(sheet.height, end));
-  return sheet;
-}
-
-function columnsAt(x: number, widths: readonly number[], gutter: number): Column[] {
+function columnsAt(x: number, widths: readonly number[]): Column[] {
   const lanes = (right: number): number[] => [right + 11, right + 5, right + 17];
   let left = x;
   return widths.map((w, index) => {
-    const first = gutter === FULL.gutter ? [left - 11, left - 15] : [left - 19, left - 24];
     const column = {
       index,
       x: left,
       w,
-      before: index > 0 ? lanes(left - gutter) : first,
+      before: index > 0 ? lanes(left - GUTTER) : [left - 11, left - 15],
       after: lanes(left + w),
     };
-    left += w + gutter;
+    left += w + GUTTER;
     return column;
   });
 }
@@ -132,17 +95,6 @@ function wantedWidth({ units, entrances }: Frame): number {
   return clamp(Math.max(...cards, ...pills), entrances ? FULL.beside : FULL.usual, FULL.most);
 }
 
-/** Puts the stand-ins of each column into one cell. */
-function withStacks(cells: readonly Cell[]): Cell[] {
-  return cells.flatMap((cell) => {
-    const stack = cells.filter((c) => c.column === cell.column && c.unit.standIns.length > 0);
-    if (!stack.includes(cell)) return [cell];
-    return cell === stack[0]
-      ? [{ ...cell, unit: standIns(stack.flatMap((c) => c.unit.standIns)) }]
-      : [];
-  });
-}
-
 type Grid = Pick<FullPlan, 'cells' | 'columns' | 'isFlat' | 'pair' | 'leavesRoom'>;
 
 const isPlain = (w: Unit['workloads'][number], { settled }: Setting): boolean =>
@@ -160,57 +112,56 @@ function pairIn({ units, setting }: Frame, count: 1 | 2): Unit | undefined {
   return setting.reached ? undefined : units.find(isPair);
 }
 
-/** Returns the cells and columns at full size, or undefined if the width does not suffice. */
+/** Returns the cells and columns, or undefined if the width does not suffice. */
 function fullGrid(frame: Frame, ranking: Ranking, pair?: Unit): Grid | undefined {
   const more = pair ? 1 : 0;
   const fit = (w: number): number =>
-    Math.min(Math.floor(frame.room / (w + FULL.gutter)), COLUMNS_MAX) - more;
+    Math.min(Math.floor(frame.room / (w + GUTTER)), COLUMNS_MAX) - more;
   const wanted = wantedWidth(frame);
   const narrowest = FULL.least + (frame.setting.savesHeight ? 0 : 20);
   const needed = Math.min(ranking.cells.length + ranking.loose.length, fit(narrowest));
   const count = Math.max(1, ranking.columns, needed, fit(wanted));
-  const cells = withStacks(fill(ranking, count, 0, frame.setting.cells));
+  const cells = fill(ranking, count, frame.setting.cells);
   const double = cells.find((cell) => cell.unit === pair)?.column;
   if (cells.filter((cell) => cell.column === double).length > 1) return undefined;
-  const extras = Array.from({ length: count }, (_, i) => {
-    const units = cells.filter((cell) => cell.column === i).map((cell) => cell.unit);
-    const isNarrow = units.length > 0 && units.every((unit) => unit.standIns.length > 0);
-    return isNarrow ? undefined : Math.max(0, ...units.map((unit) => indentOf(unit)));
-  });
-  const wide = extras.filter((extra) => extra !== undefined).length + more;
-  const fixed = extras.reduce<number>(
-    (sum, extra) => sum + (extra ?? STAND_IN) + FULL.gutter,
-    more * FULL.gutter,
+  const extras = Array.from({ length: count }, (_, i) =>
+    Math.max(0, ...cells.flatMap(({ column, unit }) => (column === i ? indentOf(unit) : []))),
   );
+  const wide = count + more;
+  const fixed = extras.reduce((sum, extra) => sum + extra, wide * GUTTER);
   // A single unit takes more of a frame that is otherwise empty.
   const isAlone = cells.length === 1 && !frame.setting.leavesRoom;
   const most = isAlone && !frame.gateways && !frame.entrances ? FULL.most : wanted;
   const w = Math.min(most, Math.floor((frame.room - fixed) / wide));
   if (w < FULL.least || wide > COLUMNS_MAX) return undefined;
-  const widths = extras.map((extra, i) => {
-    if (i === double) return 2 * w + FULL.gutter;
-    return extra === undefined ? STAND_IN : w + extra;
-  });
-  return { cells, columns: columnsAt(frame.x, widths, FULL.gutter), pair, isFlat: false };
+  const widths = extras.map((extra, i) => (i === double ? 2 * w + GUTTER : w + extra));
+  return { cells, columns: columnsAt(frame.x, widths), pair, isFlat: false };
 }
 
-function full(frame: Frame, plan: FullPlan & { readonly isTrial?: true }): Sheet {
-  return drawn(frame, 'full', plan, (sheet, cells) => {
-    sheet.isFlat = plan.isFlat;
-    sheet.omitsKeys = plan.omitsKeys ?? false;
-    sheet.kept = plan.kept;
-    const last = plan.columns.at(-1)!;
-    sheet.width = Math.max(sheet.width, last.x + last.w + 8);
-    const pair = cells[plan.cells.findIndex(({ unit }) => unit === plan.pair)]?.unit;
-    drawFull(sheet, { ...plan, cells, pair }, frame.entrances);
-  });
+/** Draws the Gateways and routes of a new sheet, and then the cells with this state's objects. */
+function full(frame: Frame, plan: Plan): Sheet {
+  const { gateways } = frame;
+  const sheet = sheetFor(frame, plan);
+  sheet.indent = gateways?.beside ?? 0;
+  const end = gateways?.draw(sheet) ?? 0;
+  sheet.drop = sheet.held('drop', sheet.indent === 0 ? end : 0);
+  sheet.isFlat = plan.isFlat;
+  sheet.omitsKeys = plan.omitsKeys ?? false;
+  sheet.kept = plan.kept;
+  const last = plan.columns.at(-1)!;
+  sheet.width = Math.max(sheet.width, last.x + last.w + 8);
+  const cells = plan.cells.map((cell) => ({ ...cell, unit: frame.own(cell.unit) }));
+  const pair = cells[plan.cells.findIndex(({ unit }) => unit === plan.pair)]?.unit;
+  drawFull(sheet, { ...plan, cells, pair }, frame.entrances);
+  sheet.height = sheet.held('height', Math.max(sheet.height, end));
+  return sheet;
 }
 
-function single(frame: Frame, ranking: Ranking, isWhole: boolean): Sheet {
+function single(frame: Frame, ranking: Ranking): Sheet {
   const extra = Math.max(0, ...frame.units.map((unit) => indentOf(unit)));
   const w = clamp(frame.setting.width - frame.x - 24, FULL.least + extra, FULL.most + extra);
-  const columns = columnsAt(frame.x, [w], FULL.gutter);
-  const plan = { cells: inOneColumn(ranking), columns, kept: 1, isSingle: true, isWhole };
+  const columns = columnsAt(frame.x, [w]);
+  const plan = { cells: inOneColumn(ranking), columns, kept: 1, isSingle: true, isWhole: true };
   const sheet = full(frame, { ...plan, isFlat: false });
   const isTooHigh = frame.setting.isSlide && sheet.height > FLAT_FROM * frame.setting.height;
   return isTooHigh ? full(frame, { ...plan, isFlat: true }) : sheet;
@@ -224,9 +175,9 @@ function roomForRules({ ns, setting }: Frame): number {
 }
 
 /** Returns the drawing that keeps the most room for tiles within the height. A still knows all its Pods, and keeps none. */
-function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
+function fitted(frame: Frame, grid: Grid): Sheet {
   for (let kept = frame.setting.isSlide ? 1 : TILES_MAX; ; kept--) {
-    const plan = { ...grid, kept, isSingle: false, isWhole };
+    const plan = { ...grid, kept, isSingle: false, isWhole: true };
     const sheet = full(frame, plan);
     const above = Math.max(frame.gateways ? CLASS_H : 0, roomForRules(frame));
     if (sheet.height + above <= frame.setting.height) return sheet;
@@ -249,7 +200,7 @@ function isLowEnough(frame: Frame, grid: Grid, kept: number): boolean {
   return full({ ...frame, setting, own }, plan).cardsEnd <= setting.height;
 }
 
-/** Returns the grid at full size, a sideways or a flat one in a low panel, or undefined if the cards must be small. */
+/** Returns the usual grid, a sideways or a flat one in a low panel, or undefined if none is low enough. */
 function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   const grid = fullGrid(frame, ranking);
   // One or two workloads are mostly watched while they scale or roll.
@@ -268,98 +219,19 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   return isFew || isLowEnough(frame, flat, 1) ? flat : undefined;
 }
 
-/** Returns the width of a small card in which no name of these cells breaks inside a word. */
-function longestWord(cells: readonly Cell[]): number {
-  const keys = cells.flatMap(({ unit }) => unitKeys(unit));
-  const words = keys.flatMap((key) => nameInKey(key).split(/(?<=[-.])/));
-  const longest = Math.max(0, ...words.map((word) => widthOf(span(word, 'label'))));
-  return Math.min(SMALL.most, longest + BESIDE_NAME + 2);
-}
-
-/** Returns the drawing with small cards. It is wider than the room if its columns need that. */
-function small(frame: Frame): Sheet {
-  const { ns, setting, entered } = frame;
-  const doors = ns.entrances.map((e) => standIns([e.key]));
-  const routed = frame.united.entrances.flatMap((e) =>
-    e.routes.map((r) => ({ from: e.key, service: r.service, namedIn: e.key, first: 0, last: 0 })),
-  );
-  const loose = looseCalls(setting, ns.name).map((call) => standIns([call.service]));
-  const units = [...doors, ...frame.units, ...loose];
-  const straight = rank(
-    units,
-    [...routed, ...setting.settled, ...asMeant(setting.settled.filter((c) => c.missing?.meant))],
-    new Set([...doors, ...entered]),
-    0,
-  );
-  const names = [...ns.entrances, ...ns.workloads].map((o) => widthOf(span(o.name, 'label')));
-  const wanted = clamp(Math.max(...names) + BESIDE_NAME + 2, SMALL.usual, SMALL.most);
-  const room = frame.room - 6;
-  const fitting = room / (Math.max(SMALL.least, longestWord(straight.cells)) + SMALL.gutter);
-  const ranking = setting.stacked ? straight : bent(straight, Math.max(2, Math.floor(fitting)));
-  const isCut = setting.stacked && ranking.columns * (SMALL.least + SMALL.gutter) > room;
-  const isSingle = (isCut || setting.width < SINGLE_BELOW) && ranking.columns > 2;
-  const count = isSingle
-    ? 1
-    : Math.max(1, ranking.columns, Math.floor(room / (wanted + SMALL.gutter)));
-  const w = clamp(
-    Math.floor(room / count) - SMALL.gutter,
-    SMALL.least,
-    isSingle ? SMALL.most : wanted + 12,
-  );
-  const below = Math.max(0, ...ranking.cells.map((cell) => cell.row + 1));
-  const cells = isSingle ? inOneColumn(ranking) : fill(ranking, count, below, setting.cells);
-  const columns = columnsAt(
-    frame.x + 10,
-    Array.from({ length: count }, (_, i) =>
-      Math.max(w, longestWord(cells.filter((c) => c.column === i))),
-    ),
-    SMALL.gutter,
-  );
-  return drawn(frame, 'small', { cells, columns }, (sheet, own) => {
-    sheet.width = Math.max(setting.width, columns.at(-1)!.x + columns.at(-1)!.w + 12);
-    drawSmall(sheet, own, columns);
-  });
-}
-
-/** Returns the drawing of one unit or entrance at full size, between its neighbours. */
-function opened(frame: Frame): Sheet | undefined {
-  const { setting } = frame;
-  const unit = frame.units.find(
-    (u) => u.standIns.length === 0 && unitKeys(u).includes(setting.opened ?? ''),
-  );
-  const entrance = frame.ns.entrances.find((e) => e.key === setting.opened);
-  if (!unit && !entrance) return undefined;
-  const keys = unit ? unitKeys(unit) : [];
-  const entrances = frame.ns.entrances.filter(
-    (e) => e === entrance || e.routes.some((r) => keys.includes(r.service)),
-  );
-  const ns = { ...frame.ns, entrances };
-  const { callers, called } = neighboursOf(
-    unit ? [unit] : [],
-    shownCalls(setting).filter((call) => !call.missing),
-  );
-  const parts = unit ? [standIns(callers), unit, standIns(called)] : [standIns([...routedIn(ns)])];
-  const units = parts.filter((part) => unitKeys(part).length > 0);
-  const cells = units.map((part, column) => ({ unit: part, column, row: 0 }));
-  const ranking = { cells, loose: [], columns: cells.length };
-  const near = { ...frame, ns, units };
-  const grid = unit && setting.width >= SINGLE_BELOW && largestGrid(near, ranking);
-  return grid ? fitted(near, grid, false) : single(near, ranking, false);
-}
-
 /** Returns the drawing with the entrances at the left, if all else fits in one row beside them. */
 function besideEntrances(frame: Frame, ranking: Ranking): Sheet | undefined {
   const { ns, setting, gateways, x, room } = frame;
   if (!setting.isSlide || setting.stacked || gateways || ns.entrances.length === 0)
     return undefined;
   const width = Math.max(
-    ...frame.versions.map((version) => entrancesWidth(new Sheet(version, setting, 'full'))),
+    ...frame.versions.map((version) => entrancesWidth(new Sheet(version, setting))),
   );
-  const entrances = columnsAt(x, [width], FULL.gutter)[0]!;
+  const entrances = columnsAt(x, [width])[0]!;
   const taken = width + ENTRANCE_GUTTER;
   const rest = { ...frame, entrances, x: x + taken, room: room - taken };
   const grid = largestGrid(rest, ranking);
-  return grid?.cells.every(({ row }) => row === 0) ? fitted(rest, grid, true) : undefined;
+  return grid?.cells.every(({ row }) => row === 0) ? fitted(rest, grid) : undefined;
 }
 
 /** Returns one row of cards whose Services and Ingress have their places before they are written. */
@@ -375,50 +247,41 @@ function withRoomAbove(frame: Frame, ranking: Ranking): Grid | undefined {
 function withRoomBeside(frame: Frame): Grid | undefined {
   const { units, setting, united, gateways, room, x } = frame;
   const [services, workloads] = [units.flatMap((u) => u.services), united.workloads];
-  const w = Math.min(FULL.most, Math.floor(room / 2) - FULL.gutter);
+  const w = Math.min(FULL.most, Math.floor(room / 2) - GUTTER);
   // A second Service is often one that was renamed, or that the Ingress names by mistake.
   const isFew = workloads.length <= 1 && united.entrances.length <= 1 && services.length <= 2;
   const isSimple =
     workloads.every((one) => isPlain(one, setting)) &&
-    services.every(({ elsewhere }) => elsewhere.length === 0) &&
-    units.every((unit) => unit.standIns.length === 0);
+    services.every(({ elsewhere }) => elsewhere.length === 0);
   if (!isFew || !isSimple || gateways || units.length === 0 || w < FULL.usual) return undefined;
-  const pair = { services, workloads, standIns: [] };
-  const columns = columnsAt(x, [2 * w + FULL.gutter], FULL.gutter);
+  const pair = { services, workloads };
+  const columns = columnsAt(x, [2 * w + GUTTER]);
   const cells = [{ unit: pair, column: 0, row: 0 }];
   const grid = { cells, columns, pair, isFlat: false, leavesRoom: 'beside' } as const;
   return isLowEnough(frame, grid, 1) ? grid : undefined;
 }
 
-function arrange(frame: Frame): { sheet: Sheet; isOpened: boolean } {
+function arrange(frame: Frame): Sheet {
   const { ns, setting, units } = frame;
-  const whole = (sheet: Sheet) => ({ sheet, isOpened: false });
-  if (setting.brevity?.hasSmallCards) return whole(small(frame));
-  if (ns.workloads.length <= WORKLOADS_MAX && units.length <= 2 * WORKLOADS_MAX) {
-    const ranking = rank(units, asMeant(setting.settled), frame.entered, 0);
-    if (setting.width < SINGLE_BELOW) return whole(single(frame, ranking, true));
-    const wide = besideEntrances(frame, ranking);
-    if (wide) return whole(wide);
-    const grows = setting.leavesRoom && !setting.reached && !ns.system;
-    const roomy = grows ? (withRoomBeside(frame) ?? withRoomAbove(frame, ranking)) : undefined;
-    const grid = roomy ?? largestGrid(frame, ranking);
-    if (grid) return whole(fitted(frame, grid, true));
-    const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));
-    if (narrow && isLowEnough(frame, narrow, 1)) return whole(fitted(frame, narrow, true));
-    if (setting.staysFull) {
-      const high = fullGrid(frame, ranking) ?? fullGrid(frame, bent(ranking, 2));
-      return whole(high ? fitted(frame, high, true) : single(frame, ranking, true));
-    }
-  }
-  const sheet = opened(frame);
-  return sheet ? { sheet, isOpened: true } : whole(small(frame));
+  const ranking = rank(units, asMeant(setting.settled), frame.entered);
+  if (setting.width < SINGLE_BELOW) return single(frame, ranking);
+  const wide = besideEntrances(frame, ranking);
+  if (wide) return wide;
+  const grows = setting.leavesRoom && !setting.reached && !ns.system;
+  const roomy = grows ? (withRoomBeside(frame) ?? withRoomAbove(frame, ranking)) : undefined;
+  const grid = roomy ?? largestGrid(frame, ranking);
+  if (grid) return fitted(frame, grid);
+  const narrow = units.length <= COLUMNS_MAX && largestGrid(frame, bent(ranking, 2));
+  if (narrow && isLowEnough(frame, narrow, 1)) return fitted(frame, narrow);
+  const high = fullGrid(frame, ranking) ?? fullGrid(frame, bent(ranking, 2));
+  return high ? fitted(frame, high) : single(frame, ranking);
 }
 
-/** Draws an open Namespace in the largest form that its room allows. */
+/** Draws a Namespace in detail. It is higher than its room if nothing else fits. */
 export function drawFrame(facts: AppNamespace, setting: Setting): Sheet {
   const frame = frameOf(facts, setting);
-  const { sheet, isOpened } = arrange(frame);
-  drawName(sheet, isOpened);
+  const sheet = arrange(frame);
+  drawName(sheet);
   frame.gateways?.finish(sheet);
   sheet.above = sheet.held('above', Math.max(sheet.above, roomForRules(frame)));
   markChanges(sheet);

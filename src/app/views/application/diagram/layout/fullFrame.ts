@@ -10,7 +10,6 @@ import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
 import { LANE, leftPort, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
 import { drawOwnShelf, drawShelf, shelfItems, TETHER_X, type User } from './shelf.ts';
-import { drawStandIn } from './standIns.ts';
 import type { Unit } from './units.ts';
 
 /** The room above a card for its − and +, or the bar of its rollout. */
@@ -31,10 +30,9 @@ const BELOW_PILL = { outside: 14, dangling: 32 };
 const ENTRANCE_ROOM = { usual: 88, flat: 56 };
 /** The height of a Service with one port, with its note and its selector. */
 const SERVICE_ROOM = { usual: 100, flat: 88 };
-const STAND_IN_GAP = 12;
 const LANES_BETWEEN_ROWS = 3;
 
-/** How the cells of a frame are drawn at full size. */
+/** How the cells of a frame are drawn. */
 export interface FullPlan {
   readonly cells: readonly Cell[];
   readonly columns: readonly Column[];
@@ -42,7 +40,7 @@ export interface FullPlan {
   readonly kept: number;
   /** There is one column: calls arrive from above, and each card has its own shelf. */
   readonly isSingle: boolean;
-  /** All units of the Namespace are drawn. */
+  /** The shelf also has the items that no card uses. */
   readonly isWhole: boolean;
   readonly isFlat: boolean;
   readonly omitsKeys?: boolean;
@@ -210,20 +208,16 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     const draw = cell.unit === plan.pair && cell.unit.workloads[0] ? drawPair : drawCards;
     const at = cell.isClient ? y + sheet.sized(RADIUS) - LONE_POD_WIRE : level;
     const { end, users } = draw(sheet, cell, at, plan);
-    const last = cell.unit.standIns.reduce(
-      (at, key) => drawStandIn(sheet, key, cell.column, sheet.held(key, at)) + STAND_IN_GAP,
-      end,
-    );
     // A card at the top may end above its Service, and its tethers must still drop straight.
     const { x, w } = plan.leavesRoom === 'beside' ? halfOf(cell.column, 0) : cell.column;
-    sheet.blocks.push({ x, y: top, w, h: last - top });
+    sheet.blocks.push({ x, y: top, w, h: end - top });
     if (plan.leavesRoom === 'beside') sheet.blocks.push(...users.map(({ box }) => box));
-    return { end: last, users };
+    return { end, users };
   });
   return { end: Math.max(...drawn.map((d) => d.end)), users: drawn.flatMap((d) => d.users) };
 }
 
-/** Draws a Namespace at full size: entrances, then rows of Services with their cards, then the shelf. The entrances may have a column of their own. */
+/** Draws a Namespace: entrances, then rows of Services with their cards, then the shelf. The entrances may have a column of their own. */
 export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void {
   const { columns, isSingle } = plan;
   sheet.streets.push(TOP - LANE);

@@ -39,26 +39,24 @@ function callersOf(units: readonly Unit[], calls: readonly AppCall[], entered: S
 
 /**
  * Gives each unit with calls the column of its longest path, and the first free row that is not above its
- * caller's. The units in `entered` begin at column `first`; if that is 0, those without calls are loose.
+ * caller's. The units in `entered` come first, and those without calls are loose.
  */
 export function rank(
   units: readonly Unit[],
   calls: readonly AppCall[],
   entered: Set<Unit>,
-  first: number,
 ): Ranking {
   const callers = callersOf(units, calls, entered);
   const columns = new Map<Unit, number>();
   const columnOf = (unit: Unit): number => {
     const before = (callers.get(unit) ?? []).map((c) => (columns.get(c) ?? columnOf(c)) + 1);
-    columns.set(unit, Math.max(entered.has(unit) ? first : 0, ...before));
+    columns.set(unit, Math.max(0, ...before));
     return columns.get(unit)!;
   };
   const sorted = units.toSorted((a, b) => Number(entered.has(b)) - Number(entered.has(a)));
-  const isBound = (unit: Unit): boolean =>
-    callers.has(unit) || !!unit.isRouted || (first > 0 && entered.has(unit));
+  const isBound = (unit: Unit): boolean => callers.has(unit) || !!unit.isRouted;
   const bound = sorted.filter(isBound);
-  const count = Math.max(first, ...bound.map((unit) => columnOf(unit) + 1));
+  const count = Math.max(0, ...bound.map((unit) => columnOf(unit) + 1));
   const rows = new Map<Unit, number>();
   for (let column = 0; column < count; column++) {
     const wish = (unit: Unit): number => {
@@ -86,11 +84,10 @@ export function bent(ranking: Ranking, columns: number): Ranking {
   return { ...ranking, columns, cells: ranking.cells.map(bend) };
 }
 
-/** Puts the loose units into the free cells from row `from` on. One that has had a cell keeps it. */
+/** Puts the loose units into the free cells. One that has had a cell keeps it. */
 export function fill(
   { cells, loose }: Ranking,
   columns: number,
-  from: number,
   former?: Setting['cells'],
 ): Cell[] {
   const taken = new Set(cells.map((cell) => cell.row * columns + cell.column));
@@ -99,11 +96,11 @@ export function fill(
     // A Service that begins to select a workload moves to its card.
     const keys = [...unit.workloads.map(({ key }) => key), ...unitKeys(unit)];
     const [cell] = keys.flatMap((key) => former?.get(key) ?? []);
-    if (!cell || cell.column >= columns || cell.row < from) continue;
+    if (!cell || cell.column >= columns) continue;
     if (!taken.has(cell.row * columns + cell.column)) staying.set(unit, { ...cell, unit });
     taken.add(cell.row * columns + cell.column);
   }
-  let at = from * columns;
+  let at = 0;
   const added = loose.map((unit) => {
     if (staying.has(unit)) return staying.get(unit)!;
     while (taken.has(at)) at++;

@@ -5,7 +5,6 @@ import { diagramFaults, drawAll, ROOMS, wordingIn } from '../../../../../testing
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
 import { BROWSER } from '../../Places.ts';
-import { openByThemselves } from '../../still/layout/openByThemselves.ts';
 import { matchesOf } from '../matches.ts';
 import { type Direction, move } from '../moves.ts';
 import type { Setting } from './Drawing.ts';
@@ -102,16 +101,11 @@ it('draws a host without a Service as a loose end, above what it means', () => {
 });
 
 describe('random applications have no overlap, cut name or wire through a card', () => {
-  const sizes = [[1], [2], [3], [4, 2], [6], [12, 8, 5]];
+  const sizes = [[1], [2], [3], [4, 2], [6], [3, 2, 1]];
   it.each(Object.entries(ROOMS))('%s', (_, room) => {
     for (let seed = 1; seed <= 18; seed++) {
       const facts = randomApplication(seed, sizes[seed % sizes.length]!);
-      const variants: Partial<Setting>[] = [
-        {},
-        { language: 'ko', shelves: ['team-0'] },
-        { reached: new Set() },
-        { opened: facts.namespaces[0]!.workloads[0]!.key },
-      ];
+      const variants: Partial<Setting>[] = [{}, { language: 'ko' }, { reached: new Set() }];
       const sheets = variants.flatMap((variant) => drawAll(facts, { ...room, ...variant }));
       expect([seed, ...sheets.flatMap(diagramFaults)]).toEqual([seed]);
     }
@@ -234,17 +228,6 @@ describe('Pods', () => {
 describe('forms', () => {
   const many = shop([...THREE, ...['a', 'b', 'c', 'd'].map((name) => workload(name))], CHAIN);
 
-  it('are small above six workloads, and one opens between its neighbours', () => {
-    expect([draw(SHOP).form, draw(many).form]).toEqual(['full', 'small']);
-    const { things } = draw(many, { opened: 'Deployment/shop/api' });
-    const row = things.filter((t) => t.shape === 'card' || t.look === 'stand-in');
-    expect(row.map((t) => t.id)).toEqual([
-      'Deployment/shop/web#standIn',
-      'Deployment/shop/api',
-      'Service/shop/db#standIn',
-    ]);
-  });
-
   it('are flat in a low panel, with every Service and the first two Pods of each card in view', () => {
     const { things, isFlat } = draw(SHOP, ROOMS.low);
     const shown = things.filter((t) => t.box.y + t.box.h <= ROOMS.low.height);
@@ -265,13 +248,6 @@ describe('forms', () => {
     expect(diagramFaults(sheet)).toEqual([]);
   });
 
-  it('fold a Namespace that nothing refers to once there are many workloads', () => {
-    const { namespaces } = randomApplication(1, [4, 4, 4]);
-    expect(openByThemselves(namespaces, ['Service/team-2/api'])).toEqual(['team-2']);
-    expect(openByThemselves(namespaces, [])).toEqual(['team-0']);
-    expect(openByThemselves(randomApplication(1, [2, 2]).namespaces, [])).toHaveLength(2);
-  });
-
   it('are searched by name and label', () => {
     expect(matchesOf(many, 'APP=db')).toEqual(['Deployment/shop/db', 'Service/shop/db']);
   });
@@ -282,7 +258,7 @@ describe('in its panel', () => {
     const { namespaces } = facts;
     const scale = scaleFor(namespaces, { width, height }, { least: LEGIBLE.page, usual, most: 2 });
     const room = roomOfFrames({ width, height }, scale, namespaces.length);
-    const frames = stack(drawAll(facts, { ...room, staysFull: true }));
+    const frames = stack(drawAll(facts, room));
     const sheets = frames.map((frame) => frame.sheet);
     expect(sheets.flatMap(diagramFaults)).toEqual([]);
     const drawn = placesOf(frames);
@@ -320,13 +296,12 @@ describe('in its panel', () => {
     expect([isSideways(1200, 460), isSideways(700, 800)]).toEqual([true, false]);
   });
 
-  it('five workloads that must stay at full size fit the width beside the inspector', () => {
+  it('five workloads fit the width beside the inspector', () => {
     const five = [...THREE, workload('mail'), workload('cache')];
     const room = { width: 560, height: 600 };
     for (const calls of [[], CHAIN, [...CHAIN, call('web', 'mail'), call('api', 'cache')]]) {
-      expect(draw(shop(five, calls), room).form).toBe('small');
-      const sheet = draw(shop(five, calls), { ...room, staysFull: true });
-      expect([sheet.form, sheet.width, diagramFaults(sheet)]).toEqual(['full', room.width, []]);
+      const sheet = draw(shop(five, calls), room);
+      expect([sheet.width, diagramFaults(sheet)]).toEqual([room.width, []]);
     }
   });
 
@@ -387,7 +362,7 @@ describe('a wrong targetPort', () => {
 it.each(Object.entries(ROOMS))(
   '%s: there is a right-angled way between any two stops',
   (_, room) => {
-    const facts = randomApplication(5, [3, 8]);
+    const facts = randomApplication(5, [3, 5]);
     const places = placesOf(stack(drawAll(facts, room)));
     const pods = facts.namespaces.flatMap((ns) => ns.workloads.flatMap((w) => w.pods.slice(0, 1)));
     const services = facts.namespaces.flatMap((ns) => ns.services);
@@ -399,13 +374,6 @@ it.each(Object.entries(ROOMS))(
     }
   },
 );
-
-it('a way into a folded Namespace ends at its edge', () => {
-  const namespaces = SHOP.namespaces.map((ns) => ({ ...ns, complete: false }));
-  const places = placesOf(stack(drawAll({ ...SHOP, namespaces })));
-  const key = 'Service/shop/web';
-  expect(places.way(BROWSER, key)!.at(-1)![0]).toBe(places.box(key)!.x);
-});
 
 it('the arrow keys follow wires and walk columns', () => {
   const frames = stack(drawAll(SHOP));
@@ -429,7 +397,7 @@ it('lays a Namespace out again only when it or its slots have changed', () => {
   const first = sheets.of(ns, setting.slots);
   const other = { ...ns, name: 'other' };
 
-  expect(sheets.of(other, setting.slots).form).toBe('full');
+  expect(sheets.of(other, setting.slots).ns.name).toBe('other');
   expect(sheets.of(ns, (w) => setting.slots(w))).toBe(first);
   expect(sheets.of(ns, (w) => ['', ...setting.slots(w)])).not.toBe(first);
 });

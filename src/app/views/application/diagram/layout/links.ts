@@ -20,7 +20,6 @@ const FROM_ABOVE_MAX = 40;
 const CROSS_BACK = { x: 11, y: 19 };
 /** A loose wire ends in its plug. */
 const PLUG_W = 14;
-const OFF_MIDDLE = 13;
 
 type Link = Tether & Partial<Pick<Routed, 'width' | 'isCut'>> & { readonly isLoose?: boolean };
 
@@ -81,19 +80,13 @@ function backendPort({ ins, indent }: Sheet, key: string): Port | undefined {
   return { stub: [edge, [x, edge[1]]], lanes: [x] };
 }
 
-/** Those from a listener in another frame are drawn between the frames. */
+/** Those with an end in another frame are drawn between the frames. */
 function attachments(sheet: Sheet): Link[] {
   return sheet.routed.flatMap(({ start: own, tone, ...link }): Link[] => {
     const start = own ?? sheet.outs.get(link.from) ?? sheet.ins.get(link.from);
     const end = own ? backendPort(sheet, link.to) : sheet.ins.get(link.to);
     return start && end ? [{ ...link, tone, ports: [start, end] }] : [];
   });
-}
-
-/** A wire to another row leaves a small card off its middle, so that it does not seem to go on to the next card. */
-function leaving({ form }: Sheet, start: Port, end: Port): Port {
-  const by = form === 'small' ? OFF_MIDDLE * Math.sign(end.stub[0]![1] - start.stub[0]![1]) : 0;
-  return by === 0 ? start : { ...start, stub: start.stub.map(([x, y]): Point => [x, y + by]) };
 }
 
 function call(sheet: Sheet, named: AppCall): Link[] {
@@ -105,7 +98,7 @@ function call(sheet: Sheet, named: AppCall): Link[] {
     {
       from,
       to,
-      ports: [leaving(sheet, start, end), end],
+      ports: [start, end],
       look,
       tone: looseTone(sheet, named),
       isLoose: !!missing,
@@ -119,18 +112,13 @@ export function fromPod(start: Point, bus: number, way: readonly Point[]): Point
   return straighten([start, [x, start[1]], [x, way[0]![1]], ...way.slice(1)]);
 }
 
-/** A wire to a disc has no tip. */
-const isDisc = ({ things }: Sheet, key: string): boolean =>
-  things.some((thing) => thing.id === key && thing.shape === 'disc');
-
 function drawEnd(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const [before, at] = points.slice(-2) as [Point, Point];
   const turn = (Math.atan2(at[1] - before[1], at[0] - before[0]) * 180) / Math.PI;
   const id = `${link.from}>${link.to}`;
   const tone = link.tone ?? (link.look === 'off' ? 'pale' : undefined);
   if (link.isLoose) return void sheet.signs.push({ id, shape: 'loose', at, turn, tone });
-  if (!isDisc(sheet, link.to))
-    sheet.signs.push({ id, shape: 'tip', at, turn, tone, ...(link.width && { size: link.width }) });
+  sheet.signs.push({ id, shape: 'tip', at, turn, tone, ...(link.width && { size: link.width }) });
   const refused = sheet.setting.findings.filter(
     (f) => f.at === link.to && f.other === link.from && f.id === 'service-port-missing',
   );
@@ -153,7 +141,7 @@ function drawLink(sheet: Sheet, link: Link, points: readonly Point[]): void {
   const { from, to, look, tone, width } = link;
   const id = `${from}>${to}`;
   const wire: Wire = { id, points, look, tone };
-  const tip = width && !isDisc(sheet, to) ? 7 + width / 2 : 0;
+  const tip = width ? 7 + width / 2 : 0;
   if (link.isLoose) sheet.wires.push({ ...wire, points: shortened(points, PLUG_W) });
   else sheet.wires.push(width ? { ...wire, width, points: shortened(points, tip) } : wire);
   sheet.ways.set(id, points);
@@ -187,7 +175,7 @@ function drawStubs(sheet: Sheet): void {
       id === 'name-not-resolved' &&
       !sheet.ins.has(`Service/${sheet.ns.name}/${other}`)
     ) {
-      const y = start[1] - (sheet.form === 'full' ? 44 : 16);
+      const y = start[1] - 44;
       const end: Point = [start[0] + 17, y];
       sheet.wires.push({ id: `${at}#${other}`, points: [[start[0], y], end], look: 'solid', tone });
       sheet.signs.push({ id: `${at}#${other}`, shape: 'ask', at: end, tone });

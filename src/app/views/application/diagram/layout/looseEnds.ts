@@ -16,7 +16,7 @@ const GAP = 8;
 const LANES_BELOW = 2;
 
 /** Returns the calls of a Namespace to hosts that are no Service, one for each host. */
-export function looseCalls({ settled, reached }: Setting, namespace: string): readonly AppCall[] {
+function looseCalls({ settled, reached }: Setting, namespace: string): readonly AppCall[] {
   const all = shownCalls({ calls: settled, reached }).filter(
     (c) => c.missing && namespaceInKey(c.from) === namespace,
   );
@@ -38,23 +38,22 @@ export function looseTone({ setting }: Sheet, { service, missing }: AppCall): To
 function textOf(sheet: Sheet, call: AppCall, width: number) {
   const { t } = sheet.setting;
   const state = [span(t(call.missing?.isCalled ? 'loose.missing' : 'loose.optional'), 'dim')];
-  const where =
-    sheet.form === 'full' ? rich(t('namedInShort', { where: call.namedIn }), 'dim') : [];
+  const where = rich(t('namedInShort', { where: call.namedIn }), 'dim');
   const name = span(nameInKey(call.service), 'label', looseTone(sheet, call));
-  return wrap([[name], state, ...(where.length > 0 ? [where] : [])], width - BESIDE_TEXT);
+  return wrap([[name], state, where], width - BESIDE_TEXT);
 }
 
 function boxOf(sheet: Sheet, call: AppCall, column: Column, y: number): Rect {
-  const inset = sheet.form === 'full' && column.w > WIDTH_MAX - 2 * INSET ? INSET : 0;
+  const inset = column.w > WIDTH_MAX - 2 * INSET ? INSET : 0;
   const w = Math.min(column.w - 2 * inset, WIDTH_MAX);
   return { x: column.x + inset, y, w, h: Math.max(SMALL_H, textOf(sheet, call, w).h + 12) };
 }
 
 /** Draws a host that is no Service, and returns its lower edge. Its wire comes from the left or from the right. */
-export function drawLooseEnd(
+function drawLooseEnd(
   sheet: Sheet,
   call: AppCall,
-  { column, y, side = leftPort }: { column: Column; y: number; side?: typeof leftPort },
+  { column, y, side }: { column: Column; y: number; side: typeof leftPort },
 ): number {
   const { t } = sheet.setting;
   const key = call.service;
@@ -63,7 +62,7 @@ export function drawLooseEnd(
   sheet.put({
     id: `${key}#loose`,
     shape: 'item',
-    look: 'stand-in outline loose',
+    look: 'outline loose',
     icon: 'unknown',
     tone: looseTone(sheet, call),
     label: `${nameInKey(key)}, ${state}, ${t('say.namedBy', { names: nameInKey(call.from) })}`,
@@ -85,7 +84,7 @@ interface Band {
 }
 
 /**
- * Draws the loose ends of a row of full cards: each above what it means, or else above the cell after its caller's.
+ * Draws the loose ends of a row of cards: each above what it means, or else above the cell after its caller's.
  * Returns the row's new upper edge.
  */
 export function drawLooseEnds(
@@ -102,7 +101,9 @@ export function drawLooseEnds(
       caller && !cellOf(call.service) ? (cellOf(call.missing?.meant) ?? next ?? caller) : undefined;
     if (!caller || !cell || !row.includes(cell)) continue;
     const column = columns[cell.column]!;
-    const high = { ...boxOf(sheet, call, column, free ?? top), x: column.x, w: column.w };
+    // Its wire needs the nearest lane before it.
+    const x = Math.max(...column.before) - 1;
+    const high = { ...boxOf(sheet, call, column, free ?? top), x, w: column.x + column.w - x };
     const fits =
       high.y + high.h + GAP <= top && !sheet.blocks.some((block) => overlaps(block, high));
     const y = sheet.held(call.service, fits ? high.y : (ends.get(column) ?? top) + GAP);

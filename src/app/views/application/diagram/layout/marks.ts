@@ -32,7 +32,7 @@ function tagSpans(sheet: Sheet, { is, fields, ready }: ObjectChange, width: numb
   const more = span(rest.length > 0 ? ` +${rest.length}` : '', 'dim');
   if (first) {
     const spans = fieldSpans(first, width - PADDING, setting);
-    // On a small card, "none →" would push the tag onto the next card.
+    // On a narrow card, "none →" would push the tag onto the next card.
     const isCut = first.was === '' && setting.changes.side === 'both' && widthOf(...spans) > width;
     const short = { ...setting, changes: { ...setting.changes, side: 'now' } } as const;
     return [...(isCut ? fieldSpans(first, width - PADDING, short) : spans), more];
@@ -79,11 +79,9 @@ function clearOfBorder(sheet: Sheet, thing: Thing, tag: Text): Thing {
   // A callout or the bar of a rollout may be above it.
   const isBusy = sheet.findingsAt(id).length > 0 || workload?.pods.some((pod) => !pod.updated);
   if (!sheet.setting.isSlide || isBusy || shape === 'gate') return { ...thing, tag };
-  const tops = [-tag.h - TAG_GAP, ...(shape === 'small' ? [box.h + TAG_GAP] : [])];
-  const free = tops.find(
-    (top) => !sheet.things.some((other) => overlaps(other.box, tagRoom(thing, tag, top))),
-  );
-  return free === undefined ? { ...thing, tag } : at(free);
+  const top = -tag.h - TAG_GAP;
+  const isTaken = sheet.things.some((other) => overlaps(other.box, tagRoom(thing, tag, top)));
+  return isTaken ? { ...thing, tag } : at(top);
 }
 
 function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
@@ -93,7 +91,7 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
   // The name of a frame has its mark in its text.
   if (shape === 'namespace') return described;
   const outlined = { ...described, look: `${look} changed` };
-  if (shape === 'mark' || shape === 'disc') return outlined;
+  if (shape === 'mark') return outlined;
   const tag = wrap([tagSpans(sheet, change, box.w)], Infinity);
   if (tag.h === 0) return described;
   const onEdge = { ...described, tag };
@@ -118,14 +116,13 @@ function marked(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
 
 /** Returns the dotted outline that keeps the place of a deleted object. */
 function outlineOf(sheet: Sheet, thing: Thing, change: ObjectChange): Thing {
-  const { id, box, column, within, level, shape } = thing;
+  const { id, box, column, within, level } = thing;
   const { kind, name } = parseKey(thing.key!);
   const tag = wrap([[existenceSpan(change.is!, sheet.setting)]], Infinity);
   const outline = {
     ...({ id, shape: 'gone', box, column, within, level: level ?? 2 } as const),
     label: `${spokenChanges(change, sheet.setting)}: ${kind} ${name}`,
   };
-  if (shape === 'disc') return { ...outline, shape, look: 'gone' };
   const width = box.w - PADDING;
   const lines =
     kind === 'Pod'

@@ -165,7 +165,7 @@ function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
 }
 
 /** Returns what a Service has in common at every size. */
-export function serviceThing(sheet: Sheet, s: AppService): Omit<Thing, 'box' | 'column'> {
+function serviceThing(sheet: Sheet, s: AppService): Omit<Thing, 'box' | 'column'> {
   const named = sheet.setting.findings.filter((f) => !s.uid && f.other === s.key);
 
   return {

@@ -24,7 +24,7 @@ export interface Placed {
 /** How far above its lower edge a line leaves an Ingress sideways. */
 const BELOW_NOTE = 10;
 
-/** The room below an open frame. */
+/** The room below a frame. */
 export const FRAME_GAP = 6;
 
 /** Puts frames one below the other. */
@@ -32,7 +32,7 @@ export function stack(sheets: readonly Sheet[]): Placed[] {
   let next = 0;
   return sheets.map((sheet) => {
     const top = next + sheet.above;
-    next = top + sheet.height + (sheet.form === 'folded' ? 0 : FRAME_GAP);
+    next = top + sheet.height + FRAME_GAP;
     return { sheet, top };
   });
 }
@@ -107,10 +107,9 @@ function wayOut(frame: Placed, key: string): Point[] {
   const { sheet, top } = frame;
   const port = sheet.ins.get(key) ?? sheet.podIns.get(key) ?? sheet.outs.get(ownerIn(sheet, key));
   const [x, y] = middleOf(boxIn(frame, key));
-  // A way ends before a folded row, not across its text.
   if (!port)
     return [
-      [sheet.form === 'folded' ? sheet.left : x, y],
+      [x, y],
       [marginOf(frame), y],
     ];
   const margin = {
@@ -157,12 +156,6 @@ export function wayToSide(
   return shifted(edge ? fromPod(edge, bus, way) : way, top);
 }
 
-/** Returns the way out of a frame. That of a rule follows its wire to the stand-in of its Service. */
-function wayOff(frame: Placed, from: string, to: string): Point[] {
-  const wire = from.startsWith('HTTPRoute/') && frame.sheet.ways.get(`${from}>${to}`);
-  return wire ? [...shifted(wire, frame.top), ...wayOut(frame, to)] : wayOut(frame, from);
-}
-
 /**
  * Returns the way of a rule to a Service of another frame through the gutters, if one is free.
  * The margin has the wires of listeners, so a way along it seems to lead to their routes.
@@ -173,10 +166,10 @@ function wayAcross(
   from: string,
   to: string,
 ): Point[] | undefined {
-  const drawn = from.startsWith('HTTPRoute/') && a.sheet.ways.get(`${from}>${to}`);
-  const [near, far] = [a.sheet.ins.get(to), b.sheet.ins.get(to)];
-  if (!drawn || !near || !far) return undefined;
-  const start = { stub: shifted(near.stub, a.top), lanes: [drawn.at(-2)![0], ...near.lanes] };
+  const near = a.sheet.routed.find((wire) => wire.from === from && wire.to === to)?.start;
+  const far = b.sheet.ins.get(to);
+  if (!near || !far) return undefined;
+  const start = { ...near, stub: shifted(near.stub, a.top) };
   const end = { stub: shifted(far.stub, b.top), lanes: far.lanes };
   const blocks = frames.flatMap(({ sheet, top }) =>
     [...sheet.blocks, ...sheet.things.flatMap((t) => (t.within ? [] : t.box))].map((box) => ({
@@ -187,7 +180,7 @@ function wayAcross(
   const streets = frames.flatMap(({ sheet, top }) => [top, ...sheet.streets.map((y) => y + top)]);
   const line = findWire({ from, to, ...between(start, end) }, { blocks, streets });
   if (segmentsOf(line).some((s) => blocks.some((block) => overlaps(s, block)))) return undefined;
-  return straighten([...shifted(drawn, a.top), ...joined(start, line, end)]);
+  return straighten(joined(start, line, end));
 }
 
 /** Returns the way to a Pod that passes the first Service which selects it. */
@@ -207,12 +200,12 @@ function inkOf({ wires, signs }: Sheet): Rect[] {
   return [...segments, ...signs.map(({ at }) => rectAround(at, 24))];
 }
 
-/** Returns the calls between two frames of the live diagram. A still one has stand-ins for their ends. */
+/** Returns the calls between two frames. */
 function callsAcross(frames: readonly Placed[]): Routed[] {
   const { setting } = frames[0]?.sheet ?? {};
   const has = (ports: 'ins' | 'outs', key: string): boolean =>
     frames.some(({ sheet }) => sheet[ports].has(key));
-  return (setting && !setting.isSlide ? shownCalls(setting) : [])
+  return (setting ? shownCalls(setting) : [])
     .filter(({ from, service }) => has('outs', from) && has('ins', service))
     .map(({ from, service, first, dropped }) => ({
       from,
@@ -222,13 +215,13 @@ function callsAcross(frames: readonly Placed[]): Routed[] {
     }));
 }
 
-/** Returns the wires between frames, from listeners to routes and of calls, and the signs at their ends. */
+/** Returns the wires between frames, of listeners, rules and calls, and the signs at their ends. */
 export function bridgesOf(frames: readonly Placed[], places: Places) {
   const wires: Wire[] = [];
   const signs: Sign[] = [];
   const attached = frames
     .flatMap(({ sheet }) => sheet.routed)
-    .filter(({ from }) => from.startsWith('Gateway/'));
+    .filter(({ from, to }) => from.startsWith('Gateway/') || !places.omits(to));
   for (const { from, to, look, tone, isCut } of [...attached, ...callsAcross(frames)]) {
     const isBridge = namespaceInKey(from) !== namespaceInKey(to);
     const points = isBridge ? places.way(from, to) : undefined;
@@ -259,7 +252,7 @@ export function placesOf(frames: readonly Placed[]): Places {
     if (inside) return straighten([...(a ? [] : leadOf(frames, b)), ...shifted(inside, b.top)]);
     const across = a && wayAcross(frames, [a, b], from, to);
     if (across) return across;
-    const start = a ? wayOff(a, from, to) : [origin, [marginOf(b), origin[1]] as Point];
+    const start = a ? wayOut(a, from) : [origin, [marginOf(b), origin[1]] as Point];
     return straighten([...start, ...wayOut(b, to).reverse()]);
   };
   return {
@@ -272,7 +265,7 @@ export function placesOf(frames: readonly Placed[]): Places {
     },
     omits(key) {
       const sheet = frameOf(key)?.sheet;
-      if (!sheet || sheet.form === 'folded') return false;
+      if (!sheet) return false;
       const keys = [objectOfRow(key), ownerIn(sheet, key)];
       return !keys.some((own) => sheet.boxes.has(own) || sheet.things.some((t) => t.key === own));
     },
@@ -280,7 +273,7 @@ export function placesOf(frames: readonly Placed[]): Places {
     way,
     taken: frames.flatMap(({ sheet, top }) =>
       [
-        ...sheet.things.filter((t) => !t.within || t.shape === 'disc').map((t) => t.box),
+        ...sheet.things.filter((t) => !t.within).map((t) => t.box),
         ...sheet.fences,
         ...inkOf(sheet),
       ].map((box) => ({ ...box, y: box.y + top })),

@@ -45,13 +45,8 @@ function itemOf(sheet: Sheet, key: string): AppShelfItem {
   return known ?? { kind, name, key, uid: '', keys: [], size: '', phase: '' };
 }
 
-function keysOnShelf(
-  { form }: Sheet,
-  ns: AppNamespace,
-  users: readonly AppWorkload[],
-  all: boolean,
-) {
-  const inTiles = new Set(form === 'full' ? users.flatMap((w) => ownClaims(ns, w)) : []);
+function keysOnShelf(ns: AppNamespace, users: readonly AppWorkload[], all: boolean) {
+  const inTiles = new Set(users.flatMap((w) => ownClaims(ns, w)));
   const used = users.flatMap((w) => w.uses.map((use) => use.object));
   const keys = [...used, ...(all ? ns.shelf.map((item) => item.key) : [])];
   return keys.filter((key) => !inTiles.has(key));
@@ -67,12 +62,12 @@ export function shelfItems(
     sheet.versions.flatMap((ns) => {
       const byKey = new Map(ns.workloads.map((w) => [w.key, w]));
       const users = workloads.flatMap(({ key }) => byKey.get(key) ?? []);
-      return keysOnShelf(sheet, ns, users, all);
+      return keysOnShelf(ns, users, all);
     }),
   );
   for (const key of sheet.certificates) keys.delete(key);
   if (sheet.versions.length > 1) {
-    const present = new Set(keysOnShelf(sheet, sheet.ns, sheet.ns.workloads, true));
+    const present = new Set(keysOnShelf(sheet.ns, sheet.ns.workloads, true));
     for (const key of keys) if (!present.has(key)) sheet.vacant.add(key);
   }
   return [...keys].map((key) => itemOf(sheet, key));

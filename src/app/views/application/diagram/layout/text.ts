@@ -10,7 +10,6 @@ const STYLES = {
   strong: [12, 16, 0, 'bold'],
   plain: [12, 16, 0, 'sans'],
   dim: [12, 16, 0, 'sans'],
-  link: [12, 16, 0, 'sans'],
   code: [12, 16, 0, 'mono'],
   address: [13, 17, 0, 'mono'],
   id: [13, 16, 0, 'mono'],
@@ -19,8 +18,6 @@ const STYLES = {
   updated: [12, 16, 8, 'mono'],
   change: [12, 16, 9, 'mono'],
   chip: [0, 18, 21, 'mono'],
-  mark: [0, 18, 15, 'mono'],
-  dotted: [0, 18, 15, 'mono'],
   disk: [0, 16, 15, 'mono'],
   lock: [0, 16, 16, 'mono'],
 } as const;
@@ -38,7 +35,7 @@ export const ROOMS = Object.fromEntries(
   ),
 );
 
-/** A run of text in one style. The text of a `chip` is its letter, that of a `mark` its name. */
+/** A run of text in one style. The text of a `chip` is its letter. */
 export interface Span {
   readonly text: string;
   readonly style: Style;

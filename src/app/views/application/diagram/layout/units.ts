@@ -1,30 +1,17 @@
-import type {
-  AppCall,
-  AppNamespace,
-  AppService,
-  AppWorkload,
-} from '../../../../../protocol/application.ts';
-import { nameInKey, namespaceInKey } from './keys.ts';
+import type { AppNamespace, AppService, AppWorkload } from '../../../../../protocol/application.ts';
+import { nameInKey } from './keys.ts';
 
-/** What is drawn in one cell: Services with the workloads that they select, or stand-ins. */
+/** What is drawn in one cell: Services with the workloads that they select. */
 export interface Unit {
   readonly services: readonly AppService[];
   readonly workloads: readonly AppWorkload[];
-  /** The keys of callers and Services that are drawn elsewhere. */
-  readonly standIns: readonly string[];
   /** The rules of routes lead to it from the left, so it is in the first column that calls allow. */
   readonly isRouted?: boolean;
 }
 
 export function unitKeys(unit: Unit): string[] {
-  return [...unit.services, ...unit.workloads].map((o) => o.key).concat(unit.standIns);
+  return [...unit.services, ...unit.workloads].map((o) => o.key);
 }
-
-export const standIns = (keys: readonly string[]): Unit => ({
-  services: [],
-  workloads: [],
-  standIns: keys,
-});
 
 /** A Service without a uid does not exist: an Ingress or a route only names it. */
 export function missingService(key: string): AppService {
@@ -62,7 +49,7 @@ export function unitsOf(ns: AppNamespace, named: Iterable<string>): Unit[] {
   };
   for (const w of ns.workloads) unitOf(w.key).workloads.push(w);
   for (const s of services) unitOf(s.key).services.push(s);
-  return [...units.values()].map((unit) => ({ ...unit, standIns: [] }));
+  return [...units.values()];
 }
 
 /** Puts a Service that selects nothing above the last card that has none, so that it stays there while its selector is written. */
@@ -79,39 +66,11 @@ export function withWaitingService(units: readonly Unit[]): readonly Unit[] {
     .map((unit) => (unit === bare ? { ...bare, services: waiting.services } : unit));
 }
 
-/** Puts the units that rules lead to first, in the order of the rules, with a stand-in for each Service elsewhere. */
-export function withBackends(
-  ns: string,
-  units: readonly Unit[],
-  backends: readonly string[],
-): Unit[] {
-  const unitOf = (key: string): Unit[] => {
-    const unit = units.find((u) => unitKeys(u).includes(key));
-    return unit ? [unit] : namespaceInKey(key) === ns ? [] : [standIns([key])];
-  };
-  const routed = new Set(backends.flatMap(unitOf));
+/** Puts the units that rules lead to first, in the order of the rules. */
+export function withBackends(units: readonly Unit[], backends: readonly string[]): Unit[] {
+  const routed = new Set(
+    backends.flatMap((key) => units.find((unit) => unitKeys(unit).includes(key)) ?? []),
+  );
   const others = units.filter((unit) => !routed.has(unit));
   return [...[...routed].map((unit) => ({ ...unit, isRouted: true })), ...others];
-}
-
-/** Returns the far ends of the calls that enter and leave some units. */
-export function neighboursOf(units: readonly Unit[], calls: readonly AppCall[]) {
-  const own = new Set(units.flatMap(unitKeys));
-  const entering = calls.filter((c) => own.has(c.service) && !own.has(c.from));
-  const leaving = calls.filter((c) => own.has(c.from) && !own.has(c.service));
-  return {
-    callers: [...new Set(entering.map((c) => c.from))],
-    called: [...new Set(leaving.map((c) => c.service))],
-  };
-}
-
-/** Returns a stand-in for each end of a call that lies in another Namespace. */
-export function foreignUnits(
-  ns: string,
-  units: readonly Unit[],
-  calls: readonly AppCall[],
-): Unit[] {
-  const { callers, called } = neighboursOf(units, calls);
-  const foreign = [...callers, ...called].filter((key) => namespaceInKey(key) !== ns);
-  return foreign.map((key) => standIns([key]));
 }

@@ -1,11 +1,7 @@
-import type { Application } from '../../../../../protocol/application.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { withGonePods, workloadsOf } from '../../diagram/changes/withGonePods.ts';
-import { openByThemselves } from './openByThemselves.ts';
 import type { Setting } from '../../diagram/layout/Drawing.ts';
 import { drawFrame } from '../../diagram/layout/frames.ts';
-import { drawFolded } from '../../diagram/layout/heads.ts';
-import { namespaceInKey } from '../../diagram/layout/keys.ts';
 import { type Placed, stack } from '../../diagram/layout/places.ts';
 import { Reserved } from '../../diagram/layout/Reserved.ts';
 import { Slots } from '../../diagram/layout/Slots.ts';
@@ -28,43 +24,24 @@ function slotsOf(stills: Stills, { states, brevity }: Cut): Setting['slots'][] {
   });
 }
 
-/** Returns the names of the Namespaces that are open. */
-function openIn(stills: Stills, states: readonly Application[]): ReadonlySet<string> {
-  const troubled = stills.states.flatMap(({ findings }) => findings.map(({ at }) => at));
-  const keys = [...stills.subject, ...stills.focus, ...troubled];
-  return new Set([
-    stills.namespace,
-    ...keys.map(namespaceInKey),
-    ...(stills.ruleRoom?.framed ?? []),
-    ...states.flatMap(({ namespaces }) => openByThemselves(namespaces, keys)),
-  ]);
-}
-
 /** Lays the states of a cut out in a room. */
 export class StateDrawer {
   readonly #stills: Stills;
   readonly #cut: Cut;
-  readonly #open: ReadonlySet<string>;
   readonly #settings: readonly Omit<Setting, keyof Size | 'reserved'>[];
 
   constructor(stills: Stills, cut: Cut, look: Wording & Pick<Setting, 'stacked'>) {
     const { states, brevity } = cut;
-    const { opened, ruleRoom, subject } = stills;
+    const { ruleRoom } = stills;
     const slots = slotsOf(stills, cut);
     const settled = unitedCalls(...states.map(({ calls }) => calls));
-    // Small cards only count their shelf, which would hide a subject that is on it.
-    const shelves = states
-      .flatMap(({ namespaces }) => namespaces)
-      .flatMap(({ name, shelf }) => (shelf.some(({ key }) => subject.includes(key)) ? name : []));
     this.#stills = stills;
     this.#cut = cut;
-    this.#open = openIn(stills, states);
     this.#settings = stills.states.map(({ findings, changes, rules }, i) => ({
       ...look,
       settled,
       findings,
       changes,
-      opened,
       ruleRoom,
       brevity,
       calls: states[i]!.calls,
@@ -74,7 +51,6 @@ export class StateDrawer {
       hasPathRule: rulingsOf(rules)[0]?.rule === 'path',
       isSlide: true,
       reached: undefined,
-      shelves,
     }));
   }
 
@@ -93,10 +69,6 @@ export class StateDrawer {
     const { states } = this.#cut;
     const setting = { ...this.#settings[i]!, ...room, reserved };
     const all = namespacesAmong(states[i]!, states, this.#stills.ruleRoom?.framed);
-    return stack(
-      all.map((ns) =>
-        (ns.complete && this.#open.has(ns.name) ? drawFrame : drawFolded)(ns, setting),
-      ),
-    );
+    return stack(all.map((ns) => drawFrame(ns, setting)));
   }
 }

@@ -24,8 +24,8 @@ export interface Stills {
   readonly focus: readonly string[];
   /** A Namespace that is open in any case, or ''. */
   readonly namespace: string;
-  /** The key of the small card that is shown at full size, or ''. */
-  readonly opened: string;
+  /** The keys of what the picture points at. */
+  readonly lit: readonly string[];
   /** A request comes from the browser. */
   readonly hasBrowser: boolean;
   /** A card has the bar of a rollout above it. */

@@ -1,6 +1,5 @@
 import { equalJson } from '../../../../../go/json/jsonValue.ts';
 import type {
-  AppCall,
   AppEntrance,
   Application,
   AppNamespace,
@@ -10,8 +9,13 @@ import type {
 import { kindAndName, parseKey } from '../../../../../protocol/keys.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
 import type { Brevity } from '../../diagram/layout/Drawing.ts';
+import { COLUMNS_MAX } from '../../diagram/layout/frames.ts';
 import { namespaceInKey } from '../../diagram/layout/keys.ts';
+import { unitedApplication } from '../../diagram/layout/united.ts';
 import { isOpenToOutside } from '../../diagram/layout/units.ts';
+import { endsOf, type Focus, focusOf, homeFor, withinFocus } from '../../focus/Focus.ts';
+import type { Graph } from '../../overview/Graph.ts';
+import { graphOf } from '../../overview/graphOf.ts';
 import { stopKeys } from '../applicationQuestions.ts';
 import { connectedKeys, narrowedApplication } from '../focusedApplication.ts';
 import type { Stills, StillState } from './Stills.ts';
@@ -22,12 +26,15 @@ export interface Cut {
   readonly brevity?: Brevity;
   /** Details that are unrelated to the subject are left out, such as images and ports. */
   readonly lacksDetails?: boolean;
+  /** The states have only this part of a graph, and its neighbors get cards. */
+  readonly part?: { readonly focus: Focus; readonly graph: Graph };
 }
 
-/** The numbers of workloads that a summary tries. */
-const WORKLOAD_COUNTS = [16, 10, 6, 4, 2, 1];
-/** More cards do not fit even without their details. */
-const BARE_MAX = 3;
+/** Counts the workloads of all states. Those of a Namespace that was not read are too many. */
+export function workloadCount(states: readonly Application[]): number {
+  const all = unitedApplication(states);
+  return all.namespaces.every(({ complete }) => complete) ? workloadsOf(all).length : Infinity;
+}
 
 /** Returns the keys that are connected to some others in any state. */
 function connectedInAll(
@@ -46,8 +53,6 @@ function connectedInAll(
   return found;
 }
 
-const isFailed = (pod: AppWorkload['pods'][number]): boolean => pod.class === 'failed';
-
 const PART = /^(?:ConfigMap|Secret|PersistentVolumeClaim|NetworkPolicy)\//;
 
 function withoutDetails(ns: AppNamespace, related: ReadonlySet<string>): AppNamespace {
@@ -63,9 +68,6 @@ function withWorkloads(state: Application, change: (w: AppWorkload) => AppWorklo
   const namespaces = state.namespaces.map((ns) => ({ ...ns, workloads: ns.workloads.map(change) }));
   return { ...state, namespaces };
 }
-
-const withoutPods = (state: Application, small: ReadonlySet<string>): Application =>
-  withWorkloads(state, (w) => (small.has(w.key) ? { ...w, pods: [] } : w));
 
 /** Drops the ConfigMaps and Secrets that workloads use, unless they are the subject. */
 function withoutShelf(state: Application, subject: readonly string[]): Application {
@@ -84,24 +86,11 @@ function withoutShelf(state: Application, subject: readonly string[]): Applicati
   };
 }
 
-/** Drops the calls to other Namespaces that a request draws itself. Each would draw both of its ends twice. */
-function withoutTracedCalls(state: Application, route: readonly string[]): Application {
-  const callers = workloadsOf(state).filter(({ pods }) =>
-    pods.some(({ key }) => route.includes(key)),
-  );
-  const isTraced = ({ from, service }: AppCall): boolean =>
-    namespaceInKey(from) !== namespaceInKey(service) &&
-    route.includes(service) &&
-    callers.some(({ key }) => key === from);
-  return { ...state, calls: state.calls.filter((call) => !isTraced(call)) };
-}
-
 /** Returns the states without system Namespaces that are not meant, and with only what the picture focuses on. */
-function widest({ states, subject, focus, namespace, ruleRoom }: Stills): Application[] {
+export function widest({ states, subject, focus, namespace, ruleRoom }: Stills): Application[] {
   const named = new Set([namespace, ...[...subject, ...focus].map(namespaceInKey)]);
-  const route = stopKeys(states.at(-1)!.journey).filter((key) => subject.includes(key));
   const all = states.map(({ facts }) => ({
-    ...withoutTracedCalls(facts, route),
+    ...facts,
     namespaces: facts.namespaces.filter(({ name, system }) => !system || named.has(name)),
   }));
   const kept = connectedInAll(all, focus, 'all');
@@ -153,7 +142,7 @@ function bareCut(stills: Stills, states: readonly Application[], tiled: readonly
       workloads: ns.workloads.map(bare),
     })),
   }));
-  const brevity = { small: new Set<string>(), tiled: new Set(tiled), isBare: true };
+  const brevity = { tiled: new Set(tiled), isBare: true };
   return { states: less, brevity, lacksDetails: !equalJson(less, states) };
 }
 
@@ -165,7 +154,7 @@ function* routeCutsOf(stills: Stills, all: readonly Application[]) {
   const taken = all.map((state) => withTakenRules(state, route));
   const kept = connectedInAll(taken, keys, 'near');
   const states = taken.map((state) => withoutShelf(narrowedApplication(state, kept), keys));
-  yield { states, brevity: { small: new Set<string>(), tiled: new Set(route) } };
+  yield { states, brevity: { tiled: new Set(route) } };
   yield bareCut(stills, states, route);
   yield bareCut(stills, states, []);
 }
@@ -173,6 +162,27 @@ function* routeCutsOf(stills: Stills, all: readonly Application[]) {
 /** After a rollout, the old and the new Pods are too many for a card, and say no more than its changed field. */
 function hasRolled({ changes }: StillState): boolean {
   return [...changes.objects.values()].filter(({ is }) => is === 'replaced').length > 1;
+}
+
+/** Yields the cuts with one card in detail between its neighbors, if that card has all of the subject. */
+function* focusCutsOf(stills: Stills, all: readonly Application[]): Generator<Cut> {
+  const mapped = { all: unitedApplication(all), graph: graphOf(all) };
+  const { graph } = mapped;
+  const keys = stills.subject.filter((key) => key.includes('/'));
+  const focus = focusOf(mapped, keys[0] ?? '');
+  const stack = focus?.stack;
+  // Rules lie on a frame, which a focus lacks.
+  if (!focus || !stack || stills.ruleRoom?.framed.length) return;
+  if (keys.some((key) => homeFor(mapped, key)?.stack !== stack)) return;
+  const hasNeighbors = graph.links.some(({ from, to }) =>
+    to === stack.id ? graph.homeOf(from) : graph.homeOf(from)?.stack === stack,
+  );
+  if (!hasNeighbors) return;
+  const [part, endsAt] = [{ focus, graph }, endsOf(focus, graph)];
+  const brevity = endsAt ? { endsAt } : {};
+  const states = all.map((state) => withinFocus(state, focus));
+  yield { states, part, brevity };
+  yield { states: states.map((state) => withoutShelf(state, keys)), part, brevity };
 }
 
 /** Yields ever less of the states, alike for all of them. The subject stays, and of a request at least its route. */
@@ -195,18 +205,14 @@ export function* cutsOf(stills: Stills): Generator<Cut> {
     namespaces: state.namespaces.map((ns) => withoutDetails(ns, related)),
   }));
   yield { states: plain, lacksDetails: others.length > 0 };
-  const small = new Set(others);
-  const named = new Set([...related, ...others]);
-  if (small.size > 0)
-    yield {
-      states: plain.map((state) => withoutPods(narrowedApplication(state, named), small)),
-      brevity: { small },
-    };
   yield { states: all.map((state) => narrowedApplication(state, related)) };
+  // The details of what an entrance leads to say more than its cards.
+  if (workloadCount(all) > COLUMNS_MAX)
+    yield* [...focusCutsOf(stills, all)].filter(({ brevity }) => !brevity!.endsAt);
   const core = connectedInAll(all, subject, 'near');
   const least = all.map((state) => withoutShelf(narrowedApplication(state, core), subject));
   yield { states: least };
-  const brevity = { small: new Set<string>(), tiled: new Set(subject) };
+  const brevity = { tiled: new Set(subject) };
   yield { states: least, brevity };
   if (stills.states.at(-1)!.journey) yield* routeCutsOf(stills, all);
   // An Ingress adds a row to its Services and their cards.
@@ -238,7 +244,7 @@ function withLastRoute(stills: Stills, { states }: Cut): readonly Application[] 
 /** Returns the least that still shows a cut's subject, for a place that is low and narrow. */
 export function lowestCut(stills: Stills, cut: Cut): Cut {
   const [route] = stills.states.at(-1)!.journey ? routeCutsOf(stills, widest(stills)) : [];
-  // A call to another Namespace draws both of its ends twice.
+  // A call to another Namespace would add a note to its Service.
   const states = (route ? withLastRoute(stills, route) : cut.states).map(
     ({ namespaces, calls }) => ({
       namespaces,
@@ -246,7 +252,7 @@ export function lowestCut(stills: Stills, cut: Cut): Cut {
     }),
   );
   if (route) return bareCut(stills, states, [...route.brevity!.tiled!]);
-  return { states, brevity: { small: new Set(), tiled: new Set(stills.subject), isBare: true } };
+  return { states, brevity: { tiled: new Set(stills.subject), isBare: true } };
 }
 
 const ENTRANCE = /^(?:Ingress|Gateway|HTTPRoute)\//;
@@ -273,47 +279,25 @@ export function entranceCutsOf({ subject, states }: Stills, cut: Cut): Cut[] {
       })),
       calls: [],
     })),
-    brevity: { small: new Set(), isBare: true, endsAt },
+    brevity: { isBare: true, endsAt },
   });
   const needsServices = subject.some((key) => key.startsWith('Service/'));
   return needsServices ? [upTo('services')] : [upTo('services'), upTo('entrances')];
 }
 
-/**
- * Yields ever fewer workloads of a cut that is illegible. Those of the subject and those that fail
- * go last. If not even one card fits, a picture without a subject has only names.
- */
-export function* summariesOf(stills: Stills, cut: Cut): Generator<Cut> {
+/** Yields the last cuts before the overview. Only the overview lacks callouts, so the first problem is worth the rest of the subject. */
+export function* lastCutsOf(stills: Stills, cut: Cut): Generator<Cut> {
   const { subject } = stills;
-  const states = cut.states.map((state) => withoutShelf(state, subject));
-  const workloads = states.flatMap(workloadsOf);
-  const all = new Set(workloads.map(({ key }) => key));
-  const ranked = new Set([
-    ...subject.flatMap((key) => [...connectedInAll(states, [key], 'near')]),
-    ...workloads.filter(({ pods }) => pods.some(isFailed)).map(({ key }) => key),
-    ...all,
-  ]);
-  const keys = [...ranked].filter((key) => all.has(key));
-  const others = subject.filter((key) => !all.has(key) && !key.startsWith('Pod/')).slice(0, 1);
-  const narrowed = (kept: ReadonlySet<string>) => states.map((s) => narrowedApplication(s, kept));
-  const asCards = (count: number): Cut => ({
-    states: narrowed(connectedInAll(states, [...others, ...keys.slice(0, count)], 'near')),
-    brevity: { small: new Set(), tiled: new Set(subject) },
-  });
-  const asNames = (count: number): Cut => {
-    const small = new Set(keys.slice(0, count));
-    return { states: narrowed(small).map((s) => withoutPods(s, small)), brevity: { small } };
-  };
-  const counts = [keys.length, ...WORKLOAD_COUNTS].filter((n) => n > 0 && n <= keys.length);
-  const tried = [...new Set(counts)].filter((count) => count <= WORKLOAD_COUNTS[0]!);
-  for (const count of tried) {
-    const cards = asCards(count);
-    yield cards;
-    if (subject.length === 0 || count > BARE_MAX) continue;
-    yield bareCut(stills, cards.states, subject);
-    if (count > 1) yield { ...cards, brevity: { small: new Set(), hasSmallCards: true } };
+  const all = cut.states.map((state) => withoutShelf(state, subject));
+  const first = stills.states.findLast(({ findings }) => findings[0])?.findings[0];
+  const kept = connectedInAll(all, first && subject[0] ? [first.at] : [], 'near');
+  const troubled = kept.size > 0 ? [all.map((state) => narrowedApplication(state, kept))] : [];
+  for (const states of [all, ...troubled]) {
+    if (workloadCount(states) > COLUMNS_MAX) continue;
+    yield { states, brevity: { tiled: new Set(subject) } };
+    if (subject.length > 0) yield bareCut(stills, states, subject);
   }
-  if (subject.length === 0) yield* tried.map(asNames);
+  yield* focusCutsOf(stills, widest(stills));
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

@@ -7,13 +7,16 @@ import {
   type Size,
 } from '../../../../base/kit/geometry.ts';
 import { type Placed, placesOf } from '../../diagram/layout/places.ts';
-import { BROWSER } from '../../Places.ts';
+import type { Surroundings } from '../../focus/surround.ts';
+import { BROWSER, type Places } from '../../Places.ts';
 import { trailBoxes } from '../../request/trail.ts';
 import { workloadOf } from '../../request/workloadOf.ts';
 import type { Stills, StillState } from './Stills.ts';
 
 /** The room around the things for sockets, fences and the marks of a request. */
 const MARGIN = { x: 24, y: 14 };
+/** The room around a neighbor for its disc and its number. */
+const CARD_MARGIN = 12;
 /** The room above a workload for the bar of its rollout. */
 const BAR_HEIGHT = 30;
 /** The room beside the name of an empty frame for the tab of its rule. */
@@ -61,6 +64,12 @@ export function browserOf(frames: readonly Placed[], { hasBrowser }: Stills): Re
     : rectAround([x - beside / 2, y], beside);
 }
 
+/** Returns the boxes of the cards and labels around a focus, and that of its globe. */
+function besideOf({ cards, labels, places }: Surroundings): Rect[] {
+  const boxes = [...cards, ...labels].map(({ box }) => box);
+  return [...boxes, places.box(BROWSER) ?? []].flat().map((box) => boundsOf([box], CARD_MARGIN));
+}
+
 /** Returns whether a drawing has room below an entrance for the rule of a path. */
 export function hasRoomForPath(frames: readonly Placed[], bounds: Rect): boolean {
   return frames.some(({ sheet: { things }, top }) =>
@@ -89,17 +98,27 @@ export function hasRoomBeside(
 }
 
 /** Returns the boxes that a state's request draws into. It can leave the wires, and a sketch has none. */
-function trailOf(frames: readonly Placed[], { journey, facts }: StillState): Rect[] {
+function trailOf(
+  frames: readonly Placed[],
+  { journey, facts }: StillState,
+  places?: Places,
+): Rect[] {
   if (!journey || frames.some(({ sheet }) => sheet.setting.isSketch)) return [];
-  return trailBoxes(journey, placesOf(frames), (key) => workloadOf(key, facts));
+  return trailBoxes(journey, places ?? placesOf(frames), (key) => workloadOf(key, facts));
 }
 
-/** Returns what must be in view of the frames of the last states. */
-export function extentOf(states: readonly (readonly Placed[])[], stills: Stills): Extent {
+/** Returns what must be in view of the frames of the last states, and of their `neighbors`. */
+export function extentOf(
+  states: readonly (readonly Placed[])[],
+  stills: Stills,
+  neighbors?: readonly Surroundings[],
+): Extent {
   const all = states.flat();
   const isEmpty = all.every(({ sheet }) => sheet.things.length === 1);
   const isFramed =
-    all.some(({ sheet }) => sheet.ns.name !== 'default') ||
+    (neighbors
+      ? states.some((frames) => frames.length > 1)
+      : all.some(({ sheet }) => sheet.ns.name !== 'default')) ||
     isEmpty ||
     (stills.ruleRoom?.framed.length ?? 0) > 0;
   const above = stills.hasRollouts ? BAR_HEIGHT : 0;
@@ -110,12 +129,14 @@ export function extentOf(states: readonly (readonly Placed[])[], stills: Stills)
     content.x + content.w + (isEmpty && stills.ruleRoom?.framed.length ? TAB_WIDTH : 0),
   );
   const bottom = Math.max(0, ...all.map(({ sheet, top }) => top + sheet.height));
-  const browsers = states.flatMap((frames) => browserOf(frames, stills) ?? []);
+  const beside = neighbors
+    ? neighbors.flatMap(besideOf)
+    : states.flatMap((frames) => browserOf(frames, stills) ?? []);
   const trails = states.flatMap((frames, i) =>
-    trailOf(frames, stills.states.at(i - states.length)!),
+    trailOf(frames, stills.states.at(i - states.length)!, neighbors?.[i]!.places),
   );
   return {
-    bounds: boundsOf([isFramed ? rectAt(0, 0, right, bottom) : content, ...browsers, ...trails]),
+    bounds: boundsOf([isFramed ? rectAt(0, 0, right, bottom) : content, ...beside, ...trails]),
     frameRight: isFramed ? right : undefined,
   };
 }

@@ -1,8 +1,11 @@
 import type { Size } from '../../../../base/kit/geometry.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
-import { cutsOf, droppedNames } from './cuts.ts';
+import { facesInOrder } from '../../overview/Overview.ts';
+import { droppedNames, widest } from './cuts.ts';
 import { extentOf } from './extentOf.ts';
-import { layOutStills, SMALLEST_TEXT, type Surroundings } from './layOutStills.ts';
+import { type Host, legibleScale } from './Host.ts';
+import { layOutDetails } from './layOutDetails.ts';
+import { layOutOverview } from './layOutOverview.ts';
 import type { Stills } from './Stills.ts';
 
 /** A diagram that is to be drawn, among the states that share its layout. */
@@ -20,8 +23,8 @@ const SPAN_MIN = 0.7;
 const united = (lists: readonly (readonly string[])[]): string[] => [...new Set(lists.flat())];
 
 /** Returns what must be the same on slides that share a layout, because it is drawn on all of them. */
-function settingOf({ stills: { namespace, opened, ruleRoom }, hasRequest }: ShownStill): string {
-  return JSON.stringify([namespace, opened, ruleRoom?.framed, hasRequest]);
+function settingOf({ stills: { namespace, ruleRoom }, hasRequest }: ShownStill): string {
+  return JSON.stringify([namespace, ruleRoom?.framed, hasRequest]);
 }
 
 /** Returns the states of consecutive slides, beginning with the one that the first is compared with. */
@@ -33,6 +36,7 @@ function joined(slides: readonly ShownStill[]): Stills {
     states: [...first.states, ...all.slice(1).map(({ states }) => states.at(-1)!)],
     subject: united(all.map(({ subject }) => subject)),
     focus: all.every(({ focus }) => focus.length > 0) ? united(all.map(({ focus }) => focus)) : [],
+    lit: united(all.map(({ lit }) => lit)),
     hasBrowser: all.some(({ hasBrowser }) => hasBrowser),
     hasRollouts: all.some(({ hasRollouts }) => hasRollouts),
     ruleRoom: first.ruleRoom && {
@@ -47,8 +51,7 @@ const spanOf = (size: Size, box: Size): number =>
 
 /** Returns what the last state of a diagram leaves out in any room. */
 function unfocused(stills: Stills): string {
-  const [widest] = cutsOf(stills);
-  return droppedNames(stills.states.at(-1)!.facts, widest!.states.at(-1)!).join();
+  return droppedNames(stills.states.at(-1)!.facts, widest(stills).at(-1)!).join();
 }
 
 /** Returns whether a slide goes on with the example and the focus of the previous one. It lays nothing out, which is slow. */
@@ -67,14 +70,27 @@ function contentOf(frames: readonly Placed[]): string[] {
 }
 
 /** Returns what each state shows, and the shares of the legible size and of the least span that it reaches. */
-function looksOf(stills: Stills, around: Surroundings) {
-  const { states, lacksDetails, bounds, box } = layOutStills(stills, around);
+function looksOf(stills: Stills, host: Host) {
+  const details = layOutDetails(stills, host);
+  if (!details) {
+    const { states, share } = layOutOverview(stills, host);
+    return states.map((state) => ({
+      content: facesInOrder(state)
+        .flatMap(({ own }) => own.map(({ card }) => card.key))
+        .sort()
+        .join(),
+      size: Math.min(1, share),
+      span: 1,
+    }));
+  }
+  const { states, neighbors, lacksDetails, bounds, box } = details;
   const scale = 1 / spanOf({ width: bounds.w, height: bounds.h }, box);
   return states.map((frames, i) => {
-    const { w, h } = extentOf([frames], { ...stills, states: [stills.states[i]!] }).bounds;
+    const own = { ...stills, states: [stills.states[i]!] };
+    const { w, h } = extentOf([frames], own, neighbors?.slice(i, i + 1)).bounds;
     return {
-      content: JSON.stringify([contentOf(frames), lacksDetails]),
-      size: Math.min(1, (scale * SMALLEST_TEXT) / around.place.leastText),
+      content: JSON.stringify([contentOf(frames), neighbors?.[i]!.cards.length, lacksDetails]),
+      size: Math.min(1, scale / legibleScale(host.place)),
       span: Math.min(1, (scale * spanOf({ width: w, height: h }, box)) / SPAN_MIN),
     };
   });
@@ -87,15 +103,15 @@ function looksOf(stills: Stills, around: Surroundings) {
 export function sharedStills(
   slides: readonly ShownStill[],
   index: number,
-  around: Surroundings,
+  host: Host,
 ): Pick<ShownStill, 'stills' | 'shown'> {
   const alone: ReturnType<typeof looksOf> = [];
   const mayShare = (from: number, to: number): boolean => {
     const some = slides.slice(from, to + 1);
     if (!continues(slides[to - 1]!, slides[to]!)) return false;
-    const looks = looksOf(joined(some), around).slice(-some.length);
+    const looks = looksOf(joined(some), host).slice(-some.length);
     return some.every(({ stills }, i) => {
-      const own = (alone[from + i] ??= looksOf(stills, around).at(-1)!);
+      const own = (alone[from + i] ??= looksOf(stills, host).at(-1)!);
       const { content, size, span } = looks[i]!;
       return content === own.content && size >= own.size && span >= own.span;
     });

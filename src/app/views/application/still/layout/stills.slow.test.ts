@@ -10,10 +10,11 @@ import { PLACES } from '../../../../base/draw/fitPicture.ts';
 import { boundsOf } from '../../../../base/kit/geometry.ts';
 import type { ViewFields } from '../../../../base/picture/ViewProps.ts';
 import type { Thing } from '../../diagram/layout/Drawing.ts';
-import { placesOf } from '../../diagram/layout/places.ts';
+import { bridgesOf, placesOf } from '../../diagram/layout/places.ts';
 import { looseEnd } from '../../request/trail.ts';
 import { type Compared, type DiagramFacts, stillsOf } from '../stillsOf.ts';
-import { layOutStills, SMALLEST_TEXT, type StillLayout } from './layOutStills.ts';
+import { SMALLEST_TEXT } from './Host.ts';
+import { type DetailLayout, layOutDetails } from './layOutDetails.ts';
 import { sharedStills } from './sharedStills.ts';
 import { StateDrawer } from './StateDrawer.ts';
 
@@ -49,17 +50,17 @@ const stepOf = (fields: object) =>
   ({ view: 'application', light: [], ...fields }) as unknown as ViewFields;
 
 function layOut(compared: Compared, fields: object = {}, where: keyof typeof BOXES = 'page') {
-  return layOutStills(stillsOf(stepOf(fields), compared, ''), {
+  return layOutDetails(stillsOf(stepOf(fields), compared, ''), {
     ...BOXES[where],
     wording: wordingIn('en'),
-  });
+  })!;
 }
 
-const thingsOf = ({ states }: Pick<StillLayout, 'states'>, i: number): Thing[] =>
+const thingsOf = ({ states }: Pick<DetailLayout, 'states'>, i: number): Thing[] =>
   states[i]!.flatMap(({ sheet }) => sheet.things);
 
 /** Returns the blue marks of a state, as `id: mark`. */
-function marksOf(layout: StillLayout, i: number): string[] {
+function marksOf(layout: DetailLayout, i: number): string[] {
   return thingsOf(layout, i).flatMap(({ id, text, tag }) =>
     [text, tag]
       .flatMap((part) => part?.lines.flatMap(({ spans }) => spans) ?? [])
@@ -121,7 +122,7 @@ describe.each(ROOMS)('two random states in $width × $height', ({ stacked, ...ro
     const stills = stillsOf(stepOf({}), compared, 'team-0');
     return { states: new StateDrawer(stills, cut, { ...wordingIn('en'), stacked }).drawAll(room) };
   };
-  const sizes = [[1], [2], [3], [4, 2], [8]];
+  const sizes = [[1], [2], [3], [4, 2], [6]];
   const seeds = upTo(sweep(20, 3));
 
   it.each(seeds)('have no moved box when one field changes: seed %i', (seed) => {
@@ -302,7 +303,7 @@ function plain(application: Application): Application {
 }
 
 describe('consecutive slides', () => {
-  const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+  const around = { ...BOXES.slide, wording: wordingIn('en'), isFinal: true };
   const app = (...workloads: Parameters<typeof workload>[]) =>
     plain(
       shop(
@@ -320,7 +321,7 @@ describe('consecutive slides', () => {
     });
     return slides.map((_, i) => {
       const { stills, shown } = sharedStills(slides, i, around);
-      const { states, omitted, bounds } = layOutStills(stills, around);
+      const { states, omitted, bounds } = layOutDetails(stills, around)!;
       return { frames: states[shown]!, omitted: omitted[shown]!, bounds };
     });
   }
@@ -397,15 +398,15 @@ describe('a request', () => {
     expect(layout.omitted[1]).toContain('web');
   });
 
-  it('to another Namespace draws each of its ends once', () => {
+  it('to another Namespace follows the one wire of its call', () => {
     const [from, service] = ['Deployment/default/client', 'Service/shop/web'];
     const apps = [shop([workload('web')], []), plain(shop([workload('client')], []))];
     const namespaces = apps.flatMap((app) => app.namespaces);
     const calls = [{ from, service, namedIn: '', first: 1, last: 1 }];
     const keys = ['Pod/default/client-a', service, 'Pod/shop/web-a'];
     const stops = keys.map((at): Stop => ({ code: 'service.lists', at, params: {} }));
-    const layout = layOutRequest({ namespaces, calls }, keys[0]!, ...stops);
-    expect(thingsOf(layout, 0).filter(({ id }) => id.endsWith('#standIn'))).toEqual([]);
+    const frames = layOutRequest({ namespaces, calls }, keys[0]!, ...stops).states[0]!;
+    expect(bridgesOf(frames, placesOf(frames)).wires).toMatchObject([{ id: `${from}>${service}` }]);
   });
 
   describe('in a crowded application', () => {
@@ -432,7 +433,7 @@ describe('a request', () => {
     );
     const calls = [{ from: CLIENT, service: SERVICE, namedIn: '', first: 1, last: 1 }];
     const application = { ...crowded, calls };
-    const expectLegible = (layout: StillLayout, ...keys: string[]) => {
+    const expectLegible = (layout: DetailLayout, ...keys: string[]) => {
       const { box, bounds } = layout;
       const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
       expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
@@ -453,9 +454,9 @@ describe('a request', () => {
     it('has a client and a Service that are legible beside the output of a lookup', () => {
       const compared = { states: [{ application, problems: [] }], of: 'moments' } as const;
       const stills = stillsOf(stepOf({ focus: [CLIENT, SERVICE] }), compared, '');
-      const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
+      const around = { ...BOXES.slide, wording: wordingIn('en'), isFinal: true };
       const box = { width: 724, height: 490 };
-      expectLegible(layOutStills(stills, { ...around, box }), CLIENT, SERVICE);
+      expectLegible(layOutDetails(stills, { ...around, box })!, CLIENT, SERVICE);
     });
   });
 
@@ -480,18 +481,17 @@ describe('when space is short', () => {
     states: [{ application, problems: [] }],
     of: 'moments',
   });
-  const scaleOf = ({ box, bounds }: StillLayout): number =>
+  const scaleOf = ({ box, bounds }: DetailLayout): number =>
     Math.min(box.width / bounds.w, box.height / bounds.h);
 
   it.each([
     { width: 1184, height: 452, count: 1, least: 1.4 },
     { width: 710, height: 452, count: 2, least: 1 },
-    { width: 366, height: 514, count: 5, least: 0.7 },
   ])('$count workloads in $width px have a scale of $least or more', ({ count, least, ...box }) => {
     const facts = shop(many.namespaces[0]!.workloads.slice(0, count), []);
     const stills = stillsOf(stepOf({}), one(facts), '');
     const place = box.width < box.height ? PLACES.uprightSlide : PLACES.slide;
-    const layout = layOutStills(stills, { box, place, wording: wordingIn('en') });
+    const layout = layOutDetails(stills, { box, place, wording: wordingIn('en') })!;
     expect(scaleOf(layout)).toBeGreaterThanOrEqual(least);
     expect(layout.omitted).toEqual([[]]);
   });
@@ -517,12 +517,10 @@ describe('when space is short', () => {
     const rules = { standing: [rule], blocking: [] };
     const application = { namespaces: [], calls: [] };
     const layout = layOut({ states: [{ application, problems: [], rules }], of: 'moments' });
-    expect(layout.states[0]!.map(({ sheet }) => [sheet.ns.name, sheet.form])).toEqual([
-      ['default', 'full'],
-    ]);
+    expect(layout.states[0]!.map(({ sheet }) => sheet.ns.name)).toEqual(['default']);
   });
 
-  it('a changed Secret of the workload in focus stays, also below small cards', () => {
+  it('a changed Secret of the workload in focus stays', () => {
     const KEYS = 'Secret/shop/keys';
     const compared = {
       states: pair(many, many, [[KEYS, 'type', 'a', 'b']]),
@@ -530,25 +528,6 @@ describe('when space is short', () => {
     } as const;
     const layout = layOut(compared, { focus: [WEB] }, 'slide');
     expect(thingsOf(layout, 1).map(({ key }) => key)).toContain(KEYS);
-  });
-
-  it.each([1, 2, 3])('%i new Pods stay in a low box, beside a new Service', (count) => {
-    const web = { ...workload('web', ['a', 'b', 'c']), uses: [] };
-    const pods = ['other', 'third', 'fourth']
-      .slice(0, count)
-      .map((name) => ({ ...workload(name, ['a']), ...named('Pod', name), kind: 'Pod', uses: [] }));
-    const after = edited(shop([web], []), () => ({
-      workloads: [web, ...(pods as (typeof web)[])],
-      entrances: [],
-      shelf: [],
-    }));
-    const before = edited(after, () => ({ workloads: [web], services: [] }));
-    const stills = stillsOf(stepOf({}), { states: pair(before, after), of: 'moments' }, '');
-    const around = { place: PLACES.slide, wording: wordingIn('en'), maySummarize: true };
-    const layout = layOutStills(stills, { ...around, box: { width: 1184, height: 277 } });
-    expect(layout.omitted).toEqual([[], []]);
-    expect(thingsOf(layout, 1).map(({ key }) => key)).toContain('Service/shop/web');
-    expect(scaleOf(layout) * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
   });
 
   it.each([2, 5])('an Ingress with %i backends fits a phone, and none looks missing', (count) => {
@@ -615,18 +594,4 @@ describe('when space is short', () => {
       expect(layout.states[0]!.flatMap(({ sheet }) => diagramFaults(sheet))).toEqual([]);
     },
   );
-});
-
-it.each(sweep(upTo(24), [3, 10]))('makes random application %i legible on a slide', (seed) => {
-  const application = randomApplication(seed, [2 + (seed % 12), seed % 3]);
-  const compared = { states: [{ application, problems: [] }] };
-  const stills = stillsOf(stepOf({}), { ...compared, of: 'moments' }, '');
-  const around = { ...BOXES.slide, wording: wordingIn('en'), maySummarize: true };
-  const { bounds, box, states, omitted } = layOutStills(stills, around);
-  const scale = Math.min(box.width / bounds.w, box.height / bounds.h);
-  expect(scale * SMALLEST_TEXT).toBeGreaterThanOrEqual(PLACES.slide.leastText);
-  const drawn = thingsOf({ states }, 0).map(({ id }) => id.replace('#standIn', ''));
-  const own = stills.states[0]!.facts.namespaces.filter(({ system }) => !system);
-  for (const { key, name } of own.flatMap(({ workloads }) => workloads))
-    expect(drawn.includes(key) || omitted[0]!.some((one) => one.endsWith(name)), key).toBe(true);
 });

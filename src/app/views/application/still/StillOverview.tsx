@@ -1,0 +1,52 @@
+import { use, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { PictureFrame } from '../../../base/draw/PictureFrame.tsx';
+import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { can } from '../../../base/stores/permissions.ts';
+import { LoadLayer } from '../load/LoadLayer.tsx';
+import { OverviewDrawing, OverviewList } from '../overview/OverviewDrawing.tsx';
+import { overviewPlaces } from '../overview/overviewPlaces.ts';
+import { usePath } from '../overview/usePath.ts';
+import { RequestLayer } from '../request/RequestLayer.tsx';
+import { largestScale, SMALLEST_TEXT } from './layout/Host.ts';
+import { NAME_SIZE, type OverviewLayout, PLAN_MARGIN } from './layout/layOutOverview.ts';
+
+interface Props {
+  readonly layout: OverviewLayout;
+  /** The index of the state that is drawn. */
+  readonly shown: number;
+  /** The keys of what the picture points at. */
+  readonly lit: readonly string[];
+}
+
+/** One state of an overview, with its request and its load. */
+export function StillOverview({ layout, shown, lit }: Props) {
+  const { t } = useTranslation('diagram');
+  const { width, height, box, isList } = layout;
+  const overview = layout.states[shown]!;
+  const { graph, plan } = overview;
+  const places = useMemo(() => overviewPlaces(plan, graph, NAME_SIZE), [plan, graph]);
+  const chosen = lit.map((key) => graph.homeOf(key)?.card.key);
+  const attention = { chosen, path: usePath(graph, true) };
+  const scaleMax = largestScale(use(PicturePlace));
+  return (
+    <PictureFrame box={box} layouts={[{ width, height, smallestText: SMALLEST_TEXT, scaleMax }]}>
+      <div
+        className="dg-content ov-drawing"
+        style={
+          isList ? { width } : { width: places.width, height: places.height, margin: PLAN_MARGIN }
+        }
+      >
+        <div role="tree" aria-label={t('name')}>
+          {isList ? (
+            <OverviewList {...{ overview, attention }} />
+          ) : (
+            <OverviewDrawing {...{ overview, attention }} size={NAME_SIZE} />
+          )}
+        </div>
+        {!isList && <LoadLayer places={places} />}
+        {!isList && can('request') && <RequestLayer places={places} />}
+      </div>
+    </PictureFrame>
+  );
+}
