@@ -69,7 +69,8 @@ export class PageModel {
       one ? `${(one as Request).place} ${one.way} ${one.isLookup} ${(one as Request).fails}` : '';
     const tasks = this.tasks.map((task) => [named(task.move), task.steps]);
     const moves = [named(move), named(next), move && from];
-    return JSON.stringify({ ...this, open, moves, tasks });
+    const { stored, playing, isUrlLocked, reached } = this;
+    return JSON.stringify([open, moves, tasks, stored, playing, isUrlLocked, reached]);
   }
 
   request(place: Place, way: Way, { isLookup = way === 'lookup', fails = false } = {}): void {

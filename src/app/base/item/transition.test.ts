@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { hidesFrame, isInFrame } from './OpenItem.ts';
 import { PLACES } from '../../../testing/moveActions.ts';
 import { PageModel } from '../../../testing/PageModel.ts';
 import type { Move } from './OpenItem.ts';

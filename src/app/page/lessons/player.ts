@@ -33,14 +33,14 @@ import { useWork } from '../../base/stores/workStore.ts';
 import { showTask, arrangeLesson, showTaskView, unfoldSubject, visitAfter } from './showTask.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { addressWith } from '../curriculum/coursePage.ts';
-import { DRAFT, listCourseOf, parametersOf, taskKeys } from '../curriculum/catalogue.ts';
+import { listCourseOf, parametersOf } from '../curriculum/catalogue.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { inLessonCluster, leaveLessonCluster, PORT, startLessonCluster } from './lessonCluster.ts';
 import { closeLessonFiles } from './lessonFiles.ts';
 import { readOwnScreen, showOwnScreen } from './ownScreen.ts';
 import { NO_OBJECTS } from '../../base/screen/screenFields.ts';
 import { skipLongWaits } from './skipLongWaits.ts';
-import { lessonKey } from './lessonKey.ts';
+import { recordDone } from './recordDone.ts';
 import { loadShellFor } from './loadShellFor.ts';
 import { putOwnFilesAside, takeOwnFilesBack } from './ownFiles.ts';
 import {
@@ -49,7 +49,6 @@ import {
   chooseLesson,
   endAttempt,
   endSolving,
-  passExamTask,
   readSaved,
   recordGuess,
   recordHelp,
@@ -74,7 +73,7 @@ import {
   noteLeft,
   takeWorkBack,
 } from './unfinished.ts';
-import { addProgress, useProgress } from '../curriculum/progress.ts';
+import { useProgress } from '../curriculum/progress.ts';
 import { replaceUrl } from '../../base/link/writeUrl.ts';
 import { followTask } from './project/followTask.ts';
 import { keepProject, saveOpenProject, stopKeepingProject } from './project/keepProject.ts';
@@ -122,18 +121,6 @@ function reportOpened(): void {
 function setAddress(parameters: Readonly<Record<string, string>>): void {
   replaceUrl(addressWith(parameters));
   if (visitId()) followLink();
-}
-
-function recordDone(entry: Entry, { index, observed }: TaskStatus): void {
-  const { exam, helped, firstGuesses } = usePlayer.getState();
-  const chosen = firstGuesses[index];
-  const question = `${lessonKey(entry)}.${entry.lesson.tasks[index]!.id}`;
-  const guesses =
-    chosen === undefined ? {} : { [question]: { chosen, result: observed || undefined } };
-  const done = [taskKeys(entry)[index]!];
-  if (exam) passExamTask(exam, entry.lesson.id);
-  else if (entry.course !== DRAFT)
-    addProgress({ done, helped: helped.includes(index) ? done : [], guesses });
 }
 
 /**

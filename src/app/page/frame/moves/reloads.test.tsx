@@ -46,17 +46,20 @@ function titleOf({ actions, cut, isBegun }: Sequence): string {
 
 const SEEDS = sweep(
   Array.from({ length: 56 }, (_, seed) => seed),
-  [1, 2, 4, 5, 6, 15, 17, 28, 30, 53],
+  [1, 2, 4, 5, 6, 15, 17, 30],
 );
 
-/** A reload while a lesson is left has the most to lose. */
-const LEAVING: readonly Sequence[] = [
+/** A reload while a lesson is left or entered has the most to lose. */
+const RISKY: readonly Sequence[] = [
   { actions: ['lesson', 'playground'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
   { actions: ['lesson', 'experiment'], cut: { after: 1, stops: 'receiving' }, isBegun: false },
   { actions: ['lesson', 'experiment'], cut: { after: 3, stops: 'receiving' }, isBegun: true },
+  { actions: ['playground', 'lesson'], cut: { after: 0, stops: 'storing' }, isBegun: false },
+  { actions: ['lesson', 'exam'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
+  { actions: ['exam', 'slides'], cut: { after: 0, stops: 'receiving' }, isBegun: false },
 ];
 
-for (const sequence of [...LEAVING, ...SEEDS.map(drawSequence)])
+for (const sequence of [...RISKY, ...SEEDS.map(drawSequence)])
   it(titleOf(sequence), async () => {
     const { actions, cut, isBegun } = sequence;
     const learner = await Learner.begin();
