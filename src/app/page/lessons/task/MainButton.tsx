@@ -10,7 +10,7 @@ import { useNext } from '../../curriculum/bar/useNext.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
-import { editLesson } from '../../curriculum/draft/draft.ts';
+import { openInEditor } from './openInEditor.ts';
 import { finishExam, openExamTask } from '../exam.ts';
 import { lessonKey } from '../lessonKey.ts';
 import { fastForward, nextTask } from '../player.ts';
@@ -35,7 +35,7 @@ function lessonAction({ entry, status, onSolve }: Props, next: Next | undefined)
   const reset: Action = status.hasOwnFiles ? ['reference', resetToReference] : ['reset', resetTask];
   if (phase !== 'done') return wayOn(status) === 'reset' ? reset : ['forward', fastForward];
   if (tasks[index + 1]) return ['continue', nextTask];
-  if (entry.course === DRAFT) return ['back', () => editLesson()];
+  if (entry.course === DRAFT) return ['back', () => openInEditor()];
   return next ? ['next', next.open] : ['all', () => showIndex('')];
 }
 

@@ -12,7 +12,7 @@ import { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { showIndex } from '../../curriculum/coursePage.ts';
-import { editLesson } from '../../curriculum/draft/draft.ts';
+import { openInEditor } from './openInEditor.ts';
 import { finishExam } from '../exam.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { lessonKey } from '../lessonKey.ts';
@@ -83,7 +83,7 @@ function TaskMenu({ entry }: { entry: Entry }) {
           item('restart', () => openLesson(entry)),
           ...(entry.lesson.project ? [item('download', () => downloadFiles(entry))] : []),
           item('index', () => showIndex(entry.course.startsWith(OWN) ? entry.course : '')),
-          item('edit', () => editLesson(entry.course === DRAFT ? undefined : entry.source)),
+          item('edit', () => openInEditor(entry.course === DRAFT ? undefined : entry.source)),
         ];
   return (
     <div className="task-menu">
