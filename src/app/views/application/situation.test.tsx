@@ -8,7 +8,7 @@ import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/pag
 
 it('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo', async () => {
   const { kubarium } = await openPage(
-    '/?lang=en&seed=1&details=0&view=application&paused=1&pace=1',
+    '/?lang=en&seed=1&details=0&view=application&paused=1',
     {
       stored: PLAIN_TERMINAL,
     },
@@ -21,6 +21,8 @@ it('Application folds a finished rollout, copies a Pod’s name, presents its st
     await kubarium.kubectl(line);
     await kubarium.advance(time);
   }
+  // A hop that is drawn only after Present has begun would count as the presenter's first step.
+  await kubarium.advance('1s');
   await expectId('button/unfold-rollout').toHaveTextContent(/Rollout web\s*done/);
   await clickId('button/unfold-rollout');
   await expectCount(byId('button/roll-back'), 1);
