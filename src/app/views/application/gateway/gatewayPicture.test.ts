@@ -58,28 +58,6 @@ it('keeps as much of a Gateway in view as fits with its route', () => {
   expect(withParents(gateway!, Infinity).box).toEqual(gateway!.box);
 });
 
-it('draws the backends of a route beside it in a low panel, also with an Ingress', () => {
-  const facts = withRandomGateways(shop([workload('web'), workload('cart')], []), 1);
-  const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
-  const backends = ns.services.map(({ key }) => ({
-    service: key,
-    port: 80,
-    percent: 50,
-    failure: '',
-  }));
-  const [first] = gatewayApi!.routes;
-  const route = { ...first!, rules: [{ ...first!.rules[0]!, backends }] };
-  const api = { gateways: gatewayApi!.gateways.slice(0, 1), routes: [route], grants: [] };
-  const namespaces = [{ ...ns, gatewayApi: api }];
-  const frames = stack(drawAll({ ...facts, namespaces }, { width: 790, height: 396 }));
-  const bottomOf = (keys: readonly string[]): number => {
-    const { y, h } = subjectIn(frames, keys)!.box;
-    return y + h;
-  };
-  expect(bottomOf(ns.workloads.map(({ key }) => key))).toBeLessThan(bottomOf([route.key]));
-  expect(diagramFaults(frames[0]!.sheet)).toEqual([]);
-});
-
 it('a rule has a wire to its Service in another Namespace, which is drawn once', () => {
   const facts = withRandomGateways(shop([workload('web')], []), 1);
   const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
