@@ -82,7 +82,7 @@ function calloutsAround(stills: Stills, states: DetailLayout['states'], bounds: 
   const isPathOnly = ({ rules, findings }: StillState): boolean =>
     openCount(rules, findings) === Number(rulingsOf(rules)[0]?.rule === 'path');
   const fitsInside = stills.states.every(isPathOnly) && hasRoomForPath(states.at(-1)!, bounds);
-  // The route of a request cannot be summarized, but often leaves the corner below its entrance free.
+  // The route of a request cannot be shortened, but often leaves the corner below its entrance free.
   const {
     journey,
     findings: [finding],
