@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Application } from '../../../../protocol/application.ts';
+import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import { diagramFaults, drawAll, wordingIn } from '../../../../testing/diagramFaults.ts';
 import { layeredApplication } from '../../../../testing/layeredApplication.ts';
 import { randomApplication } from '../../../../testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../testing/randomGateways.ts';
 import { shop, workload } from '../../../../testing/shopApplication.ts';
 import { sweep } from '../../../../testing/sweep.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
@@ -15,20 +16,26 @@ import { endsOf, focusOf, withinFocus } from './Focus.ts';
 import { neighborsOf } from './neighborsOf.ts';
 import { surround } from './surround.ts';
 
-function draw(all: Application, key: string, width = 1400) {
-  const graph = graphOf([all]);
+function draw(all: Application, key: string, width = 1400, reached?: ReadonlySet<string>) {
+  const graph = graphOf([all], { reached });
   const state = {
     ...wordingIn('en'),
     facts: all,
     findings: [],
     changes: NO_CHANGES,
-    reached: undefined,
+    reached,
   };
-  const focus = focusOf({ all, graph }, key)!;
+  const focus = focusOf({ all, graph }, key, { hidesUses: !!reached })!;
   const endsAt = endsOf(focus, graph);
   const brevity = endsAt && { small: new Set<string>(), endsAt };
   const frames = stack(
-    drawAll(withinFocus(all, focus), { width: 520, height: 420, staysFull: true, brevity }),
+    drawAll(withinFocus(all, focus), {
+      width: 520,
+      height: 420,
+      staysFull: true,
+      brevity,
+      reached,
+    }),
   );
   const neighbors = neighborsOf({ graph, state, faces: new Faces(graph, state) }, focus, width);
   return {
@@ -127,4 +134,27 @@ it('a call between two Namespaces of a small application is one wire, without st
   expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toEqual([
     `${across.from}>${across.service}`,
   ]);
+});
+
+it('while causes are hidden, a broken application has the cards and the focuses of a sound one', () => {
+  const sound = withRandomGateways(shop([workload('web'), workload('a')], [call('web', 'a')]), 1);
+  const [ns] = sound.namespaces as [AppNamespace];
+  const parents = [{ gateway: 'Gateway/shop/typo', listeners: [], failure: 'NoGateway' }];
+  const api = ns.gatewayApi!;
+  const wrong = {
+    ...ns,
+    services: ns.services.map((one) => ({ ...one, selector: ['app=typo'], workloads: [] })),
+    workloads: ns.workloads.map((one) => ({ ...one, image: 'typo', uses: [] })),
+    gatewayApi: { ...api, routes: api.routes.map((route) => ({ ...route, parents })) },
+  };
+  const broken = { namespaces: sound.namespaces.with(0, wrong), calls: [call('web', 'typo')] };
+  const reached = new Set<string>();
+  const seen = (facts: Application) =>
+    graphOf([facts], { reached }).cards.map(({ key }) => {
+      const { frames, cards, lines } = draw(facts, key, 1400, reached);
+      const sheets = frames.map(({ sheet: { things, wires, signs } }) => [things, wires, signs]);
+      return { key, sheets, cards, lines };
+    });
+  expect(seen(sound).map(({ key }) => key)).toContain(api.routes[0]!.key);
+  expect(seen(broken)).toEqual(seen(sound));
 });

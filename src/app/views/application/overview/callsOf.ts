@@ -2,6 +2,7 @@ import type { Application, AppNamespace } from '../../../../protocol/application
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { nameInKey } from '../diagram/layout/keys.ts';
 import { shownCalls } from '../diagram/layout/spoken.ts';
+import { symptomsOf } from '../diagram/layout/symptoms.ts';
 import { isOpenToOutside } from '../diagram/layout/units.ts';
 import { BROWSER } from '../Places.ts';
 import type { Call } from './Graph.ts';
@@ -44,7 +45,9 @@ export function callsOf({ namespaces, calls }: Application, reached: Setting['re
     !reached || (reached.has(to) && reached.has(from));
   return [
     ...namespaces.flatMap((ns) => waysIn(ns, reached !== undefined)),
-    ...namespaces.flatMap(forwarded).filter(gotThrough),
+    ...namespaces
+      .flatMap((ns) => forwarded(reached ? symptomsOf(ns, reached) : ns))
+      .filter(gotThrough),
     ...shownCalls({ calls, reached })
       .filter(({ missing }) => missing?.isCalled !== false)
       .map(({ from, service, first, dropped, namedIn }) => ({

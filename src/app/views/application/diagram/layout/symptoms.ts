@@ -1,4 +1,5 @@
 import type { AppNamespace, AppService, AppWorkload } from '../../../../../protocol/application.ts';
+import { gatewaySymptoms } from '../../gateway/symptoms.ts';
 
 function service(s: AppService, reached: ReadonlySet<string>): AppService {
   const workloads = reached.has(s.key) ? s.workloads.filter((key) => reached.has(key)) : [];
@@ -18,5 +19,6 @@ export function symptomsOf(ns: AppNamespace, reached: ReadonlySet<string>): AppN
     services: ns.services.map((s) => service(s, reached)),
     workloads: ns.workloads.map(workload),
     shelf: ns.shelf.map((item) => ({ ...item, keys: [] })),
+    ...(ns.gatewayApi && { gatewayApi: gatewaySymptoms(ns.gatewayApi, reached) }),
   };
 }
