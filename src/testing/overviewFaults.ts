@@ -50,13 +50,15 @@ export function drawOverview(
   };
 }
 
-function isCut({ card, lines, marks, count, note, icons, problem, h }: Face, box: Rect): boolean {
+function isCut(face: Face, box: Rect): boolean {
+  const { card, lines, marks, count, note, keepsNote, icons, problem, h } = face;
   const name =
     Math.max(...lines.map((line) => textWidth(line, 1))) +
     (card.workload ? BESIDE.name : BESIDE.icon);
   const usual = marks.length * MARK_W + smallWidth(count + note) + icons.length * ICON_W;
   const status =
-    (problem ? smallWidth(problem.reason) : usual) + (card.workload ? BESIDE.status : BESIDE.icon);
+    (problem ? smallWidth(problem.reason + (keepsNote ? note : '')) : usual) +
+    (card.workload ? BESIDE.status : BESIDE.icon);
   return lines.join('') !== card.name || Math.max(name, status) > box.w + 0.001 || h > box.h;
 }
 

@@ -59,11 +59,14 @@ interface Props {
 }
 
 function Status({ face, isRow }: { face: Face; isRow: boolean }) {
-  const { problem, marks, count, note, icons, calls } = face;
+  const { problem, marks, count, note, keepsNote, icons, calls } = face;
   return (
     <p className="ov-status">
       {problem ? (
-        <small>{problem.reason}</small>
+        <>
+          <small>{problem.reason}</small>
+          {keepsNote && <small className="ov-note">{note}</small>}
+        </>
       ) : (
         <>
           {[...marks.entries()].map(([i, mark]) => (

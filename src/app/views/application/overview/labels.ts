@@ -30,6 +30,8 @@ export type CardIcon = 'clock' | 'node' | 'disk' | 'fence';
 export interface Label {
   readonly lines: readonly string[];
   readonly note: string;
+  /** The note is about its calls or its place, so it stays beside the reason of a problem. */
+  readonly keepsNote: boolean;
   readonly icons: readonly CardIcon[];
   readonly w: number;
   readonly h: number;
@@ -75,14 +77,19 @@ export function cardLabel(card: Card, t: Setting['t'], remark = ''): Label {
   const lines = name.lines.map(({ spans }) => spans[0]!.text);
   const [note, icons] = [remark || ownNote(card, t), iconsOf(card)];
   const h = CARD_H + Math.max(0, lines.length - 1) * LINE_H;
+  const label = { lines, note, icons, h, keepsNote: remark !== '' };
+  const troubled = STATUS_W.usual + (remark ? NOTE_GAP + smallWidth(remark) : 0);
   if (!card.workload) {
     const below = smallWidth(note) + (card.totals ? ICON_W : 0);
-    return { lines, note, icons, h, w: BESIDE.icon + Math.max(name.w / em, below, STATUS_W.usual) };
+    return { ...label, w: BESIDE.icon + Math.max(name.w / em, below, troubled) };
   }
   const pods = card.workload.schedule ? 0 : STATUS_W.least;
   const texts = note ? pods + NOTE_GAP + smallWidth(note) : 0;
   // A claim of a StatefulSet comes with its first Pod, which must not change the layout.
   const isDiskAwaited = card.workload.kind === 'StatefulSet' && !icons.includes('disk');
   const status = Math.max(STATUS_W.usual, texts) + (icons.length + Number(isDiskAwaited)) * ICON_W;
-  return { lines, note, icons, h, w: Math.max(BESIDE.name + name.w / em, BESIDE.status + status) };
+  return {
+    ...label,
+    w: Math.max(BESIDE.name + name.w / em, BESIDE.status + Math.max(status, troubled)),
+  };
 }

@@ -1,3 +1,5 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { AppCall, Application, AppNamespace } from '../../../../protocol/application.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
@@ -6,6 +8,7 @@ import { named, shop, workload } from '../../../../testing/shopApplication.ts';
 import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
+import { CardView } from './CardView.tsx';
 import { smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
@@ -91,6 +94,18 @@ it('a card with more than six callers counts them in place of their lines', () =
     '7 callers',
   ]);
   expect(overviewFaults(many)).toEqual([]);
+});
+
+it('a broken card still counts its callers', () => {
+  const callers = 'a b c d e f web'.split(' ');
+  const facts = appOf(
+    `${callers.join(' ')} db`,
+    callers.map((name) => call(name, 'db')),
+  );
+  const overview = drawOverview(facts, { findings: [problem('certificate-expired', key('db'))] });
+  const card = createElement(CardView, { face: faceOf(overview, 'db'), attention: {} });
+  expect(renderToStaticMarkup(card)).toMatch(/>certificate<.*>7 callers</);
+  expect(overviewFaults(overview)).toEqual([]);
 });
 
 it('a Namespace that is only called stands at the right', () => {
