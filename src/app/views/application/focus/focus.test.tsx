@@ -54,4 +54,13 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectCount(byRole('treeitem', /^Service a6/), 1);
   await currentUser().keyboard('{Escape}');
   await expectCount(bySelector('.present .ov-card'), 7);
+
+  await pressOn(byId(key('a6')), 'n');
+  await expectFocus('a6');
+  await run('scale deployment/a1 --replicas=2');
+  await expectCount(byRole('treeitem', /^Pod a1-/), 2);
+  await clickId('button/leave');
+  await expectCount(bySelector('.present'), 0);
+  await expectCount(byRole('treeitem', /^Pod a1-/), 2);
+  await expectFocus('a1');
 });

@@ -19,6 +19,9 @@ import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 /** So many objects tell whether a change is about one workload. */
 const TOUCHED_MAX = 40;
 
+/** The visits to problems that the focus has followed. They outlast the diagram, which a subview or Present replaces. */
+const followed = new WeakSet<object>();
+
 /** Calls back when a value has changed, and for the first one if `isDue`. */
 function useOnChange(value: unknown, act: () => void, isDue = false): void {
   const last = useRef(isDue ? undefined : value);
@@ -68,7 +71,14 @@ function useFollowing(
   const visited = visit.isUnasked
     ? undefined
     : now.findings.find((one) => problemKey(one) === visit.key);
-  useOnChange(visit, () => follow(visited?.at ?? ''), true);
+  useOnChange(
+    visit,
+    () => {
+      followed.add(visit);
+      follow(visited?.at ?? '');
+    },
+    !followed.has(visit),
+  );
 
   const caret = useMatches((s) => s.object);
   useOnChange(caret, () => focus && follow(caret));
