@@ -67,6 +67,7 @@ function screenOfTask(
   const { show, subject = '' } = oneSpelling(task);
   return {
     ...viewOfTask(attempt, index),
+    focus: '',
     ...(show && { view: 'application', show, subject: fill(subject, vars), select: '' }),
   };
 }
