@@ -31,22 +31,22 @@ export function homeFor({ all, graph }: Mapped, key: string): Home | undefined {
 interface Choices {
   /** While causes are hidden, the whole shelf is drawn, because it must not tell what a workload uses. */
   readonly hidesUses?: boolean;
-  /** The Namespaces that have rules. Their frames can show what these have refused. */
-  readonly framed?: readonly string[];
+  /** The keys of what a Namespace's frame shows: its rules, and what these have refused. */
+  readonly onFrames?: readonly string[];
 }
 
 /** Returns the focus that shows an object, if there is one. */
 export function focusOf(
   mapped: Mapped,
   key: string,
-  { hidesUses, framed = [] }: Choices = {},
+  { hidesUses, onFrames = [] }: Choices = {},
 ): Focus | undefined {
   const home = homeFor(mapped, key);
   const name = namespaceInKey(key);
   const { shelf = [], gatewayApi } = mapped.all.namespaces.find((ns) => ns.name === name) ?? {};
   if (!home) {
     const isDrawn =
-      framed.includes(name) ||
+      onFrames.includes(key) ||
       [...shelf, ...(gatewayApi?.grants ?? [])].some((item) => item.key === key);
     return isDrawn ? { key, stack: undefined, kept: new Set([key]) } : undefined;
   }

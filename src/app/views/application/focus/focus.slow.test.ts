@@ -8,10 +8,12 @@ import { shop, workload } from '../../../../testing/shopApplication.ts';
 import { sweep } from '../../../../testing/sweep.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
+import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { NO_CHANGES } from '../diagram/layout/Changes.ts';
 import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { Faces } from '../overview/faces.ts';
 import { graphOf } from '../overview/graphOf.ts';
+import { keysOnFrames } from '../rules/diagramRules.ts';
 import { endsOf, focusOf, withinFocus } from './Focus.ts';
 import { neighborsOf } from './neighborsOf.ts';
 import { surround } from './surround.ts';
@@ -61,6 +63,16 @@ const SHOP = shop(
 it('a Pod, its Service and its ReplicaSet have the focus of their workload', () => {
   for (const key of ['Pod/shop/b-a', 'Service/shop/b', 'ReplicaSet/shop/b-7d9c'])
     expect(draw(SHOP, key).focus.key).toBe('Deployment/shop/b');
+});
+
+it('a rule has a focus, but a mistyped name in its Namespace has none', () => {
+  const quota = { place: 'Namespace/shop', source: 'ResourceQuota/shop/pods' };
+  const onFrames = keysOnFrames({ standing: [quota as RuleFacts['standing'][0]], blocking: [] });
+  const find = (key: string) => focusOf({ all: SHOP, graph: graphOf([SHOP]) }, key, { onFrames });
+  expect([find(quota.source)?.key, find('Deployment/shop/typo')]).toEqual([
+    quota.source,
+    undefined,
+  ]);
 });
 
 it('shows five neighbors a side, each once, and counts the others', () => {

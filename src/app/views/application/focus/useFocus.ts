@@ -13,6 +13,7 @@ import type { States } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
 import { useCurrentProblem } from '../problems/currentProblem.ts';
 import { useRequest } from '../request/requestStore.ts';
+import { keysOnFrames } from '../rules/diagramRules.ts';
 import { type Focus, focusOf, homeFor } from './Focus.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
@@ -143,10 +144,10 @@ function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined
 /** Returns the open focus. It keeps its identity while its objects stay. */
 export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus | undefined {
   const key = useApplication((s) => s.focus);
-  const { framed } = (states.drafting?.draft ?? states.now).ruleRoom;
+  const onFrames = keysOnFrames((states.drafting?.draft ?? states.now).rules);
   const hidesUses = shown.state.reached !== undefined;
   const find = (of: string): Focus | undefined =>
-    canFocus && of !== '' ? focusOf(shown, of, { hidesUses, framed }) : undefined;
+    canFocus && of !== '' ? focusOf(shown, of, { hidesUses, onFrames }) : undefined;
   const found = find(key);
   const text = found && JSON.stringify([found.key, found.stack?.id, ...found.kept]);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text has all that matters of it

@@ -115,6 +115,13 @@ export function ruleRoomOf(...states: readonly RuleFacts[]): RuleRoom {
   return { framed: [...new Set(framed)].sort(), refused: [...new Set(refused)].sort() };
 }
 
+/** Returns the keys of what the frames of Namespaces show: their rules, and what these have decided on. */
+export function keysOnFrames(facts: RuleFacts): string[] {
+  return [...facts.standing, ...rulingsOf(facts)]
+    .filter(({ place }) => place.startsWith('Namespace/'))
+    .flatMap((one) => [one.place, one.source, ...('subject' in one ? [one.subject.workload] : [])]);
+}
+
 /** Returns whether a problem says what a decision shows. */
 export function isCausedBy({ id, at, object }: Finding, ruling: Ruling): boolean {
   const { rule, outcome, subject, source, place } = ruling;
