@@ -63,4 +63,8 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectCount(bySelector('.present'), 0);
   await expectCount(byRole('treeitem', /^Pod a1-/), 2);
   await expectFocus('a1');
+
+  await run('delete deployment a1');
+  await run('create serviceaccount robot');
+  await expectFocus('');
 });

@@ -17,6 +17,8 @@ import { keysOnFrames } from '../rules/diagramRules.ts';
 import { type Focus, focusOf, homeFor } from './Focus.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
+type Finder = (key: string) => Focus | undefined;
+
 /** So many objects tell whether a change is about one workload. */
 const TOUCHED_MAX = 40;
 
@@ -53,7 +55,7 @@ function useFollowing(
   { now, drafting }: States,
   shown: Shown,
   focus: Focus | undefined,
-  find: (key: string) => Focus | undefined,
+  find: Finder,
 ) {
   /** Returns the different subjects of some objects. A folded Namespace must open before its card is known. */
   const subjectsOf = (keys: readonly string[]): string[] => {
@@ -118,20 +120,21 @@ function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): 
 }
 
 /** In Present, a key opens the focus on what the caption is about, and closes it. */
-function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined): void {
+function useFocusKey({ now }: States, shown: Shown, focus: Focus | undefined, find: Finder): void {
   const presenting = useView((s) => s.presenting);
   const toggle = useEffectEvent((event: KeyboardEvent) => {
     if (keyIn('application', event) !== 'focus' || meantFor(event)) return;
     if (focus) return leaveFocus();
     const { journey, stop } = useRequest.getState();
-    const reached = state.reached
+    const reached = shown.state.reached
       ? undefined
       : journey?.stops.slice(0, stop + 1).findLast(({ at }) => at)?.at;
     const problem = now.findings.find(
       (one) => problemKey(one) === useCurrentProblem.getState().key,
     );
     const card = document.activeElement?.closest<HTMLElement>('.ov-card')?.dataset['id'];
-    openFocus(reached ?? problem?.at ?? card ?? now.findings[0]?.at ?? now.subject[0] ?? '');
+    const keys = [reached, problem?.at, card, now.findings[0]?.at, now.subject[0]];
+    openFocus(keys.find((key) => key && (find(key) ?? homeFor(shown, key))) ?? '');
   });
   useEffect(() => {
     if (!presenting) return undefined;
@@ -141,14 +144,24 @@ function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined
   }, [presenting]);
 }
 
+/** Forgets the key of a subject that is gone. One that was never there may be that of a link, whose objects are still to come. */
+function useForgetting(key: string, exists: boolean): void {
+  const existing = useRef('');
+  useEffect(() => {
+    if (!exists && key !== '' && existing.current === key) closeFocus();
+    existing.current = exists ? key : '';
+  }, [key, exists]);
+}
+
 /** Returns the open focus. It keeps its identity while its objects stay. */
 export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus | undefined {
   const key = useApplication((s) => s.focus);
   const onFrames = keysOnFrames((states.drafting?.draft ?? states.now).rules);
   const hidesUses = shown.state.reached !== undefined;
-  const find = (of: string): Focus | undefined =>
-    canFocus && of !== '' ? focusOf(shown, of, { hidesUses, onFrames }) : undefined;
-  const found = find(key);
+  const find: Finder = (of) =>
+    of !== '' ? focusOf(shown, of, { hidesUses, onFrames }) : undefined;
+  const named = find(key);
+  const found = canFocus ? named : undefined;
   const text = found && JSON.stringify([found.key, found.stack?.id, ...found.kept]);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text has all that matters of it
   const focus = useMemo(() => found, [text]);
@@ -157,8 +170,9 @@ export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus
     return () => allowFocus(false);
   }, [canFocus]);
   useShownChoice('card', focus?.key ?? '');
-  useFollowing(states, shown, focus, find);
+  useFollowing(states, shown, focus, (of) => (canFocus ? find(of) : undefined));
+  useForgetting(key, named !== undefined);
   useRoomForRequests(shown, focus);
-  useFocusKey(states, shown, focus);
+  useFocusKey(states, shown, focus, find);
   return focus;
 }
