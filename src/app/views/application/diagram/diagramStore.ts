@@ -3,6 +3,8 @@ import { createPinnable } from '../../../base/kit/pinnable.ts';
 interface DiagramState {
   /** The name or label that the user looks for. */
   readonly query: string;
+  /** Find has the keyboard's focus, or is about to get it. */
+  readonly isFinding: boolean;
   /** The key of the thing that should take the keyboard's focus once it is drawn, or ''. */
   readonly sought: string;
   /** The application is too large to be drawn in detail as a whole. */
@@ -13,6 +15,7 @@ interface DiagramState {
 
 export const useDiagram = createPinnable<DiagramState>(() => ({
   query: '',
+  isFinding: false,
   sought: '',
   canFocus: false,
   refits: 0,
@@ -36,4 +39,9 @@ export function refit(): void {
 /** Sets the name or label that the user looks for. */
 export function findInDiagram(query: string): void {
   useDiagram.setState({ query });
+}
+
+/** Keeps Find in view, or lets it give way again. */
+export function setFinding(isFinding: boolean): void {
+  useDiagram.setState({ isFinding });
 }

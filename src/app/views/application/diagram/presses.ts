@@ -10,7 +10,7 @@ import { nextProblem } from '../problems/currentProblem.ts';
 import { closeFocus, openFocus } from '../focus/openFocus.ts';
 import { RELEASE_LABEL } from '../overview/folded.ts';
 import type { Card } from '../overview/Graph.ts';
-import { findInDiagram, seek } from './diagramStore.ts';
+import { findInDiagram, seek, setFinding } from './diagramStore.ts';
 import type { Action, Thing } from './layout/Drawing.ts';
 import { namespaceInKey, namespaceKey } from './layout/keys.ts';
 import type { Placed } from './layout/places.ts';
@@ -42,13 +42,17 @@ const ACTIONS: Readonly<Record<Action['do'], (target: string) => void>> = {
   go: goTo,
 };
 
+function focusFind(): void {
+  flushSync(() => setFinding(true));
+  document.querySelector<HTMLElement>('[data-id="diagram/find"]')?.focus();
+}
+
 /** Opens a card of the overview. Find reaches what a folded one holds. Without a card, the key is that of a region. */
 function pressCard(key: string, card: Card | undefined): void {
   if (card?.key !== key) return fold(namespaceInKey(key));
   if (card.form === 'namespace') return goTo(key);
   if (card.form === 'release') return findInDiagram(RELEASE_LABEL + card.name);
-  if (card.form === 'rest')
-    return document.querySelector<HTMLElement>('[data-id="diagram/find"]')?.focus();
+  if (card.form === 'rest') return focusFind();
   revealLine(key);
   openFocus(key);
 }
