@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import { diagramFaults, drawAll, wordingIn } from '../../../../testing/diagramFaults.ts';
 import { layeredApplication } from '../../../../testing/layeredApplication.ts';
@@ -83,6 +83,20 @@ it('shows five neighbors a side, each once, and counts the others', () => {
   ]);
   expect(labels.at(-1)!.text).toBe('+2 more');
   expect(lines.map(({ isMutual }) => isMutual).indexOf(true)).toBe(1);
+});
+
+it('makes faces only for the callers that it shows', () => {
+  const callers = Array.from({ length: 40 }, (_, i) => `c${i}`);
+  const hub = shop(
+    ['db', ...callers].map((name) => workload(name)),
+    callers.map((name) => call(name, 'db')),
+  );
+  const made = vi.spyOn(Faces.prototype, 'of');
+  const { cards } = draw(hub, 'Deployment/shop/db');
+  expect(new Set(made.mock.calls.map(([key]) => key))).toEqual(
+    new Set(cards.map(({ key }) => key)),
+  );
+  made.mockRestore();
 });
 
 it('gives up its labels in a narrow room, and then puts its neighbors below', () => {

@@ -75,7 +75,7 @@ export function linksAround({ graph, faces }: Drawn, { stack }: Focus) {
   const callers = new Map(entering.map((link) => [link.from, link]));
   const side = (all: readonly (readonly [string, Link])[]) => {
     const troubled = (key: string): number =>
-      Number(all.length > SIDE_MAX && faces.of(key)?.problem !== undefined);
+      Number(all.length > SIDE_MAX && faces.hasProblem(key));
     const shown = all.toSorted(([a], [b]) => troubled(b) - troubled(a)).slice(0, SIDE_MAX);
     return { shown: new Map(shown), more: all.length - shown.length };
   };

@@ -160,6 +160,10 @@ export class Faces {
       .join(', ');
   }
 
+  hasProblem(key: string): boolean {
+    return this.#problems.has(key);
+  }
+
   /** Returns the face of a card, unless only another state has it. `remark` replaces its note. */
   of(key: string, remark = ''): Face | undefined {
     const { t, chip, language, findings, changes } = this.#state;
