@@ -192,7 +192,7 @@ export class Faces {
       problem: first && {
         n: findings.indexOf(first) + 1,
         tone: first.tone,
-        reason: t(`reason.${shortReason(first.id, workload)}`),
+        reason: t(`reason.${shortReason(first.id)}`),
       },
       spoken: this.#spoken(home, label.note, calls),
       description: [

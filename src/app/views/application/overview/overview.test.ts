@@ -211,6 +211,16 @@ it('a problem is on the card of its Service, and that of a shared Secret on each
   expect(faceOf(overview, 'db').description).toBe('It is wrong.');
 });
 
+it.each([
+  ['service-no-endpoints', '0 replicas'],
+  ['load-balancer-no-address', 'no IP'],
+  ['ingress-rewrites-path', 'bad path'],
+  ['ingress-no-rule', 'no route'],
+] as const)('a card says of %s: %s', (id, reason) => {
+  const overview = drawOverview(SHOP, { findings: [problem(id, 'Service/shop/db')] });
+  expect(faceOf(overview, 'db').problem?.reason).toBe(reason);
+});
+
 it('every reason fits the narrowest card', () => {
   const reasons = [EN, KO].flatMap((texts) =>
     Object.entries(texts).filter(([id]) => id.startsWith('reason.')),
