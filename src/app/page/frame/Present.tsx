@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isApplyStarting, untilApplyShows } from '../../panels/editor/apply/awaitApply.ts';
+import { useDiagram } from '../../views/application/diagram/diagramStore.ts';
 import { LateApplicationView } from '../../views/application/LateApplicationView.ts';
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
@@ -92,9 +93,9 @@ function PresentBar(props: { presenter: Presenter; status: ReactNode; children: 
 }
 
 /** Names an action with the first of its keys that works where the focus is. */
-function PresentKey({ id }: { id: (typeof NAMED)[number] }) {
+function PresentKey({ id }: { id: (typeof NAMED)[number] | 'focus' }) {
   const { t } = useTranslation('presenter');
-  const key = useKeyName(KEYS.presenter[id]);
+  const key = useKeyName(id === 'focus' ? KEYS.application.focus : KEYS.presenter[id]);
   return (
     key && (
       <span>
@@ -105,11 +106,13 @@ function PresentKey({ id }: { id: (typeof NAMED)[number] }) {
 }
 
 function PresentKeys() {
+  const canFocus = useDiagram((s) => s.form !== 'whole');
   return (
     <span className="keys flex-wrap">
       {NAMED.map((id) => (
         <PresentKey key={id} id={id} />
       ))}
+      {canFocus && <PresentKey id="focus" />}
     </span>
   );
 }

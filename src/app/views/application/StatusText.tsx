@@ -6,8 +6,9 @@ import { RichText } from '../../base/kit/RichText.tsx';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { rejectionCaption, useRejections } from '../../base/stores/rejections.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
-import { applicationStatus, isLarge } from './applicationStatus.ts';
+import { applicationStatus } from './applicationStatus.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
+import { useDiagram } from './diagram/diagramStore.ts';
 import { statusSentence } from './statusSentence.ts';
 import { useReplaying } from '../../panels/share/useReplaying.ts';
 
@@ -18,6 +19,7 @@ export function StatusText({ facts }: { facts: Application }) {
   const problems = useProblems((all) => all.length);
   const hasDiagram = useApplication((s) => s.shows === 'diagram' && s.rollout === '');
   const hasFocus = useApplication((s) => s.focus !== '');
+  const isOverview = useDiagram((s) => s.form === 'overview') && !hasFocus;
   const isApplying = useApplying((s) => s.pending);
   const isReplaying = useReplaying();
   const shownFile = useEditor((s) => activeFile(s).name);
@@ -32,7 +34,7 @@ export function StatusText({ facts }: { facts: Application }) {
   if (isReplaying) return <RichText text={t('status.replaying')} />;
   if (isApplying && status.state === 'empty') return <RichText text={t('status.applying')} />;
   const invites = hasDiagram && problems === 0 && status.state === 'up' && status.services > 0;
-  const tool = isLarge(facts) && !hasFocus ? 'card' : status.isExposed ? 'browser' : 'service';
+  const tool = isOverview ? 'card' : status.isExposed ? 'browser' : 'service';
   const hint = invites ? ` ${t(`hint.${tool}`)}` : '';
   return <RichText text={statusSentence(status, problems) + hint} />;
 }

@@ -3,8 +3,10 @@ import { type ComponentProps, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../base/kit/Button.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
+import { useApplication } from '../../base/stores/applicationStore.ts';
 import { InViewBar } from '../../base/stores/InViewBar.tsx';
 import { setRestingCaption } from '../../base/stores/restingCaption.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import { leaveSubview } from './leaveSubview.ts';
 
 interface PageProps {
@@ -23,7 +25,10 @@ function takeFocus(root: HTMLElement | null): void {
 
 function PageParts({ path, name, caption }: PageProps) {
   const { t } = useTranslation('application');
-  useEscape(leaveSubview, 'view');
+  const presenting = useView((s) => s.presenting);
+  const isInFocus = useApplication((s) => s.focus !== '');
+  // Escape leaves a focus before it leaves Present, and so also what was opened in the focus.
+  useEscape(leaveSubview, presenting && isInFocus ? 'presentation' : 'view');
   useEffect(() => {
     setRestingCaption(caption);
     return () => setRestingCaption('');

@@ -78,7 +78,7 @@ const Drawing = memo(function Drawing({ now, drafting, panel, slot }: DrawingPro
     panel,
     now.ruleRoom.framed.length > 0 || (named !== '' && !shown.graph.homeOf(namespaceKey(named))),
   );
-  const focus = useFocus(states, shown, form !== 'whole');
+  const focus = useFocus(states, shown, form);
   if (focus)
     return (
       <FocusFrame {...{ shown, focus, slot }}>

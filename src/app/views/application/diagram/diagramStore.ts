@@ -1,5 +1,8 @@
 import { createPinnable } from '../../../base/kit/pinnable.ts';
 
+/** In detail, or as the overview. A `cramped` application is drawn in detail, but its room cannot hold all of it. */
+export type DiagramForm = 'whole' | 'cramped' | 'overview';
+
 interface DiagramState {
   /** The name or label that the user looks for. */
   readonly query: string;
@@ -7,8 +10,8 @@ interface DiagramState {
   readonly isFinding: boolean;
   /** The key of the thing that should take the keyboard's focus once it is drawn, or ''. */
   readonly sought: string;
-  /** The application is too large to be drawn in detail as a whole. */
-  readonly canFocus: boolean;
+  /** How the whole application is drawn. Unless it is `whole`, a part of it can get a focus. */
+  readonly form: DiagramForm;
   /** How often the user has pressed Fit, which forgets the layout. */
   readonly refits: number;
 }
@@ -17,7 +20,7 @@ export const useDiagram = createPinnable<DiagramState>(() => ({
   query: '',
   isFinding: false,
   sought: '',
-  canFocus: false,
+  form: 'whole',
   refits: 0,
 }));
 
@@ -26,9 +29,9 @@ export function seek(sought: string): void {
   useDiagram.setState({ sought });
 }
 
-/** Records whether a part of the drawn application can get a focus. */
-export function allowFocus(canFocus: boolean): void {
-  useDiagram.setState({ canFocus });
+/** Records how the application is drawn. */
+export function setForm(form: DiagramForm): void {
+  useDiagram.setState({ form });
 }
 
 /** Lays the diagram out afresh. */

@@ -127,7 +127,7 @@ export function pressKey(e: KeyboardEvent<HTMLElement>, walked: Walked): void {
   if (meant === 'send' && thing) send(root, frames, thing);
   else if (meant === 'open' && thing) press(thing);
   // A card has its button for sending in its focus.
-  else if (meant === 'open' || meant === 'send') pressCard(spot.id, card);
+  else if (meant === 'open' || (meant === 'send' && card && !card.totals)) pressCard(spot.id, card);
   else if (meant === 'logs') showLogs(workloads, thing?.key ?? spot.id);
   else if (meant === 'problem') nextProblem();
   else if (meant === 'address') {

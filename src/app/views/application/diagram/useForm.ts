@@ -1,9 +1,11 @@
 import { use, useMemo } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
 import { PicturePlace } from '../../../base/draw/useFit.ts';
+import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
+import type { DiagramForm } from './diagramStore.ts';
 import { wholeShare, withoutPods } from './wholeShare.ts';
 import { COLUMNS_MAX } from './layout/frames.ts';
 import type { Panel } from './states.ts';
@@ -13,21 +15,18 @@ import { WORKLOADS_MAX } from '../applicationStatus.ts';
 /** The shares of the legible scale from which the details fit, and from which most of them are in view. */
 const SHARE = { whole: 0.995, cramped: 0.72 };
 
-/**
- * Returns how the whole application is drawn: in detail, or as the overview. A `cramped` one is drawn in detail
- * too, but a lesson's pane cannot hold all of it. `hasFrames`: an empty Namespace must be drawn.
- */
+/** Returns how the whole application is drawn. `hasFrames`: an empty Namespace must be drawn. */
 export function useForm(
   { all, open, graph, wording, state: { reached } }: Shown,
   { room, scales }: Panel,
   hasFrames: boolean,
-) {
+): DiagramForm {
   const savesHeight = !useCan('growTall');
   const isInLesson = !use(PicturePlace).scrolls;
   const namespaces = all.namespaces.filter(({ name }) => open.has(name));
-  const count = namespaces.reduce((sum, { workloads }) => sum + workloads.length, 0);
-  const isLarge = count > WORKLOADS_MAX || graph.stacks.length > 2 * WORKLOADS_MAX;
-  const isInDoubt = !isLarge && room.height < Infinity && count > (isInLesson ? 1 : COLUMNS_MAX);
+  const count = sumOf(namespaces.map(({ workloads }) => workloads.length));
+  const isTooMany = count > WORKLOADS_MAX || graph.stacks.length > 2 * WORKLOADS_MAX;
+  const isInDoubt = !isTooMany && room.height < Infinity && count > (isInLesson ? 1 : COLUMNS_MAX);
   const text = isInDoubt ? JSON.stringify(withoutPods({ ...all, namespaces })) : '';
   const share = useMemo(() => {
     const look = { ...wording, reached, savesHeight };
@@ -36,12 +35,12 @@ export function useForm(
   const fits = share >= SHARE.whole;
   const isMostlyOutside = isInDoubt && count === COLUMNS_MAX && share < SHARE.cramped;
   const isAllFolded = open.size === 0 && graph.stacks.length > 0 && !hasFrames;
-  const isOverview = isLarge || isAllFolded || isMostlyOutside || (count > COLUMNS_MAX && !fits);
+  const isOverview = isTooMany || isAllFolded || isMostlyOutside || (count > COLUMNS_MAX && !fits);
   const form = isOverview ? 'overview' : isInDoubt && !fits ? 'cramped' : 'whole';
   // The calls that a request reveals must not change the form under its dot.
   const held = useHeld(
     form,
     useApplication((s) => s.holding),
   );
-  return isLarge || graph.stacks.length === 0 ? form : held;
+  return isTooMany || graph.stacks.length === 0 ? form : held;
 }

@@ -50,7 +50,8 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
 
   await clickId('button/present');
   await expectCount(bySelector('.present .ov-card'), 7);
-  await currentUser().keyboard('z');
+  await expectCount(bySelector('.present .keys kbd'), 5);
+  await currentUser().keyboard('{z>2/}');
   await expectCount(byRole('treeitem', /^Service a6/), 1);
   await currentUser().keyboard('{Escape}');
   await expectCount(bySelector('.present .ov-card'), 7);
@@ -59,6 +60,11 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectFocus('a6');
   await run('scale deployment/a1 --replicas=2');
   await expectCount(byRole('treeitem', /^Pod a1-/), 2);
+  await pressOn(bySelector('[data-thing^="Pod/default/a1-"]'), '{Enter}');
+  await expectCount(bySelector('.present [data-subview]'), 1);
+  await currentUser().keyboard('{Escape}');
+  await expectCount(bySelector('.present .focus'), 1);
+  await expectFocus('a1');
   await clickId('button/leave');
   await expectCount(bySelector('.present'), 0);
   await expectCount(byRole('treeitem', /^Pod a1-/), 2);

@@ -12,7 +12,7 @@ function isInDrawing(): boolean {
 
 /** Shows an object in detail, unless the whole application is drawn that way. */
 export function openFocus(key: string): void {
-  if (key === '' || !useDiagram.getState().canFocus) return;
+  if (key === '' || useDiagram.getState().form === 'whole') return;
   if (isInDrawing()) seek(key);
   setFocus(key);
 }

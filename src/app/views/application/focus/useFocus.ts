@@ -8,7 +8,7 @@ import { useCan } from '../../../base/stores/permissions.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { allowFocus } from '../diagram/diagramStore.ts';
+import { type DiagramForm, setForm } from '../diagram/diagramStore.ts';
 import type { States } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
 import { useCurrentProblem } from '../problems/currentProblem.ts';
@@ -123,7 +123,7 @@ function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): 
 function useFocusKey({ now }: States, shown: Shown, focus: Focus | undefined, find: Finder): void {
   const presenting = useView((s) => s.presenting);
   const toggle = useEffectEvent((event: KeyboardEvent) => {
-    if (keyIn('application', event) !== 'focus' || meantFor(event)) return;
+    if (keyIn('application', event) !== 'focus' || event.repeat || meantFor(event)) return;
     if (focus) return leaveFocus();
     const { journey, stop } = useRequest.getState();
     const reached = shown.state.reached
@@ -154,7 +154,8 @@ function useForgetting(key: string, exists: boolean): void {
 }
 
 /** Returns the open focus. It keeps its identity while its objects stay. */
-export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus | undefined {
+export function useFocus(states: States, shown: Shown, form: DiagramForm): Focus | undefined {
+  const canFocus = form !== 'whole';
   const key = useApplication((s) => s.focus);
   const onFrames = keysOnFrames((states.drafting?.draft ?? states.now).rules);
   const hidesUses = shown.state.reached !== undefined;
@@ -166,9 +167,9 @@ export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text has all that matters of it
   const focus = useMemo(() => found, [text]);
   useEffect(() => {
-    allowFocus(canFocus);
-    return () => allowFocus(false);
-  }, [canFocus]);
+    setForm(form);
+    return () => setForm('whole');
+  }, [form]);
   useShownChoice('card', focus?.key ?? '');
   useFollowing(states, shown, focus, (of) => (canFocus ? find(of) : undefined));
   useForgetting(key, named !== undefined);
