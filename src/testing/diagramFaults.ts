@@ -57,7 +57,6 @@ export function drawAll(facts: Application, chosen: Partial<Setting> = {}): Shee
     findings: [],
     reached: undefined,
     slots: (w) => w.pods.map((pod) => pod.key),
-
     earlier: [],
     later: [],
     reserved: new Reserved(),

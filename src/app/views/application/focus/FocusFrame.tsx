@@ -4,6 +4,7 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
+import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useView, select } from '../../../base/stores/viewStore.ts';
 import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
@@ -46,7 +47,7 @@ function Rest({ shown, focus }: Pick<Props, 'shown' | 'focus'>) {
   const rest = graph.cards.filter(
     ({ key, form }) => (form === 'workload' || form === 'namespace') && !isDrawn(key),
   );
-  const names = rest.slice(0, NAMES_MAX).map(({ name }) => name);
+  const names = rest.slice(0, NAMES_MAX).map((card) => graph.nameOf(card));
   if (rest.length > NAMES_MAX) names.push(`+${rest.length - NAMES_MAX}`);
   const count = state.findings.filter(
     ({ at, component }) => !component && !isDrawn(at) && !isDrawn(graph.homeOf(at)?.card.key),
@@ -68,9 +69,10 @@ export function FocusFrame({ shown, focus, slot, children }: Props) {
   const presenting = useView((s) => s.presenting);
   const isInspected = useView((s) => s.selected !== '') && !presenting;
   useEscape(isInspected ? () => select('') : leaveFocus, presenting ? 'presentation' : 'view');
-  const count = shown.all.namespaces.reduce(
-    (sum, ns) => sum + (!ns.system || shown.open.has(ns.name) ? ns.totals.workloads : 0),
-    0,
+  const count = sumOf(
+    shown.all.namespaces.map((ns) =>
+      !ns.system || shown.open.has(ns.name) ? ns.totals.workloads : 0,
+    ),
   );
   const back = (
     <div className="focus-back" data-no-picture>

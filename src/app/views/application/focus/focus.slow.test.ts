@@ -104,7 +104,7 @@ it('gives up its labels in a narrow room, and then puts its neighbors below', ()
   expect([at(900).left < 0, at(400).left, at(400).cards]).toMatchObject([
     true,
     0,
-    [{ side: 'below', face: { note: 'calls it' } }],
+    [{ side: 'below', face: { note: 'caller' } }],
   ]);
   const labelled = (width: number) =>
     draw(SHOP, 'Deployment/shop/web', width).labels.some(({ isCode }) => isCode);

@@ -1,3 +1,4 @@
+import { sumOf } from '../../../base/kit/sumOf.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
 import { type Point, type Rect, rectAt } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
@@ -92,7 +93,7 @@ class Surrounder {
     const levels = shown.map(
       ({ link }, i) => this.#inside(side, ends[i]!, link!.call.to).at(-1)?.[1] ?? 0,
     );
-    const height = shown.reduce((sum, { face }) => sum + face.h * NAME_PX + GAP.side, -GAP.side);
+    const height = sumOf(shown.map(({ face }) => face.h * NAME_PX + GAP.side)) - GAP.side;
     let y = Math.max(
       TOP_FREE + GAP.below,
       (Math.min(...levels) + Math.max(...levels) - height) / 2,

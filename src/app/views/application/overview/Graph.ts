@@ -1,5 +1,6 @@
 import type { AppNamespace, AppWorkload } from '../../../../protocol/application.ts';
 import { objectOfRow } from '../../../../protocol/gateways.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { namespaceInKey, namespaceKey } from '../diagram/layout/keys.ts';
 import { withoutGate } from '../Places.ts';
 
@@ -58,6 +59,7 @@ export class Graph {
   readonly calls: readonly Call[];
   readonly links: readonly Link[];
   readonly #homes = new Map<string, Home>();
+  readonly #namesakes: ReadonlyMap<string, readonly Card[]>;
 
   constructor(stacks: readonly Stack[], calls: readonly Call[]) {
     const homes = stacks.flatMap((stack) => stack.cards.map((card) => ({ card, stack })));
@@ -66,6 +68,7 @@ export class Graph {
       for (const key of [...home.stack.services, ...home.card.parts])
         if (!this.#homes.has(key)) this.#homes.set(key, home);
     this.stacks = stacks;
+    this.#namesakes = groupedBy(this.cards, ({ name }) => name);
     this.calls = calls;
     this.links = this.linksOf(calls);
   }
@@ -78,6 +81,13 @@ export class Graph {
   homeOf(key: string): Home | undefined {
     const own = this.#homes.get(objectOfRow(withoutGate(key)));
     return own ?? this.#homes.get(namespaceKey(namespaceInKey(withoutGate(key))));
+  }
+
+  /** Returns a card's name for a list: `data/redis` if another Namespace has one of that name too. */
+  nameOf({ key, name, totals }: Card): string {
+    const namespace = namespaceInKey(key);
+    const isForeign = (other: Card) => !other.totals && namespaceInKey(other.key) !== namespace;
+    return !totals && this.#namesakes.get(name)!.some(isForeign) ? `${namespace}/${name}` : name;
   }
 
   /** Returns the links for the calls of one state. */

@@ -1,6 +1,7 @@
 import { use, useEffect, useMemo, useRef } from 'react';
 import { PicturePlace } from '../../../base/draw/useFit.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
+import { sumOf } from '../../../base/kit/sumOf.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
 import { can, useCan } from '../../../base/stores/permissions.ts';
@@ -61,9 +62,8 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
   const { at } = states.now;
   const plan = useMemo(() => {
     const room = hasOwnRoom ? { width, height, leastName: NAME_LEAST } : STAGE;
-    const objects = graph.stacks.reduce(
-      (sum, { cards, services }) => sum + cards.length + services.length,
-      0,
+    const objects = sumOf(
+      graph.stacks.map(({ cards, services }) => cards.length + services.length),
     );
     return planner.planFor(shapeOf(graph, t), room, { at, objects, fresh });
   }, [planner, graph, t, hasOwnRoom, width, height, at, fresh]);

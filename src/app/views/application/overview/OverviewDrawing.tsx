@@ -4,7 +4,7 @@ import { namespaceKey } from '../diagram/layout/keys.ts';
 import { CallLines, type DrawnLine } from './CallLines.tsx';
 import { type CardAttention, CardView } from './CardView.tsx';
 import type { Face } from './faces.ts';
-import { hubsOf, smallWidth } from './labels.ts';
+import { fitsKind, hubsOf } from './labels.ts';
 import { hasLine } from './layout/Shape.ts';
 import { lineOf } from './lines.ts';
 import { scaledPoints, scaledRect } from './overviewPlaces.ts';
@@ -91,6 +91,7 @@ export function OverviewDrawing({
     groups.flatMap(({ own }) => own),
     size,
   );
+  const hasKind = fitsKind(plan.regions, size);
   const [origin] = plan.origin ? scaledPoints([plan.origin], size) : [];
   return (
     <>
@@ -119,7 +120,7 @@ export function OverviewDrawing({
             <RegionName
               key={name}
               {...{ name, attention }}
-              hasKind={smallWidth(`Namespace ${name}`) <= label.w}
+              hasKind={hasKind}
               style={
                 { ...rectStyle(scaledRect(label, size)), '--name': `${size}px` } as CSSProperties
               }

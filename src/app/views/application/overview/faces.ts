@@ -133,7 +133,9 @@ export class Faces {
   }
 
   #nameOf(key: string): string {
-    return key === BROWSER ? this.#state.t('browser') : this.#graph.homeOf(key)!.card.name;
+    return key === BROWSER
+      ? this.#state.t('browser')
+      : this.#graph.nameOf(this.#graph.homeOf(key)!.card);
   }
 
   #spoken({ card, stack }: Home, note: string, calls: readonly string[]): string {

@@ -1,4 +1,5 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { type Card, Graph, type Stack } from './Graph.ts';
 import { alone, foldedNamespace } from './graphOf.ts';
@@ -10,18 +11,6 @@ const REGIONS_MAX = 6;
 export const RELEASE_LABEL = 'app.kubernetes.io/instance=';
 
 const cardsIn = (stacks: readonly Stack[]): Card[] => stacks.flatMap(({ cards }) => cards);
-
-function groupsOf(
-  stacks: readonly Stack[],
-  nameOf: (stack: Stack) => string,
-): Map<string, Stack[]> {
-  const groups = new Map<string, Stack[]>();
-  for (const stack of stacks) {
-    const name = nameOf(stack);
-    if (!groups.get(name)?.push(stack)) groups.set(name, [stack]);
-  }
-  return groups;
-}
 
 /** Returns one card in place of some stacks of a region. */
 function merged(stacks: readonly Stack[], card: Pick<Card, 'key' | 'name' | 'form'>): Stack {
@@ -45,7 +34,7 @@ function withFewerNamespaces(
   namespaces: readonly AppNamespace[],
   wanted: readonly string[],
 ): Stack[] {
-  const open = groupsOf(stacks, ({ region }) => region);
+  const open = groupedBy(stacks, ({ region }) => region);
   const closed = open.get('') ?? [];
   open.delete('');
   const names = [...new Set(wanted.map(namespaceInKey))].filter((name) => open.has(name));
@@ -64,7 +53,7 @@ function withFewerNamespaces(
 }
 
 function withFewerReleases(stacks: readonly Stack[], wanted: ReadonlySet<Stack>): readonly Stack[] {
-  const releases = groupsOf(stacks, ({ region, cards }) => {
+  const releases = groupedBy(stacks, ({ region, cards }) => {
     const label = cards[0]!.workload?.labels.find((one) => one.startsWith(RELEASE_LABEL));
     return label ? `${region}/${label.slice(RELEASE_LABEL.length)}` : '';
   });
@@ -89,7 +78,7 @@ function withRest(stacks: readonly Stack[], weightOf: (stack: Stack) => number):
     regions.add(stack.region);
     dropped.add(stack);
   }
-  const rests = [...groupsOf([...dropped], ({ region }) => region)].map(([region, own]) =>
+  const rests = [...groupedBy([...dropped], ({ region }) => region)].map(([region, own]) =>
     own.length === 1 && own[0]!.cards.length === 1
       ? own[0]!
       : merged(own, { key: `rest/${region}/`, name: `+${cardsIn(own).length}`, form: 'rest' }),

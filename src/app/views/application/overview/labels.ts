@@ -1,9 +1,11 @@
 import { parseKey } from '../../../../protocol/keys.ts';
+import { clamp } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { fontSizeOf, span, wrap } from '../diagram/layout/text.ts';
 import { BROWSER } from '../Places.ts';
 import type { Card, Link } from './Graph.ts';
+import type { Plan } from './layout/Plan.ts';
 
 // All lengths of the overview are in em of a card's name, as in `overview.css`.
 
@@ -20,6 +22,9 @@ export const BESIDE = { name: 1.7, status: 1.45, icon: 3 };
 export const STATUS_W = { usual: 4.75, least: 3.45 };
 export const ICON_W = 0.95;
 const NOTE_GAP = 0.3;
+
+/** The usual size of a region's name, and its least size beside a large name. */
+const REGION_NAME = { px: 12, least: 0.7 };
 
 /** A card with more callers counts them, and has no lines from them. */
 const CALLERS_MAX = 6;
@@ -38,6 +43,14 @@ export interface Label {
 }
 
 export const smallWidth = (text: string): number => textWidth(text, SMALL, 'bold');
+
+/** Returns whether all regions have room for the word Namespace, beside cards whose names have `size` px. */
+export function fitsKind(regions: Plan['regions'], size: number): boolean {
+  const share = clamp(REGION_NAME.px / size, REGION_NAME.least, SMALL);
+  return regions.every(
+    ({ name, label }) => textWidth(`Namespace ${name}`, share, 'bold') <= label.w,
+  );
+}
 
 /** Returns the number of callers of each stack that has too many to draw. */
 export function hubsOf(links: readonly Link[]): Map<string, number> {

@@ -9,7 +9,7 @@ import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
 import { CardView } from './CardView.tsx';
-import { smallWidth, STATUS_W } from './labels.ts';
+import { fitsKind, smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
 import { facesInOrder, type Overview } from './Overview.ts';
@@ -124,6 +124,20 @@ it('a Namespace that is only called stands at the right', () => {
     calls: [...own.calls, ...calls],
   });
   expect(plan.right).toEqual(['data']);
+  expect(fitsKind(plan.regions, STAGE.leastName)).toBe(true);
+});
+
+it('equal names in two Namespaces are told apart', () => {
+  const other = JSON.parse(JSON.stringify(appOf('db')).replaceAll('shop', 'data')) as Application;
+  const overview = drawOverview({
+    namespaces: [NS, ...other.namespaces],
+    calls: [
+      call('web', 'cart'),
+      call('web', 'db'),
+      { ...call('web', ''), service: 'Service/data/db' },
+    ],
+  });
+  expect(faceOf(overview, 'web').calls).toEqual(['cart', 'shop/db', 'data/db']);
 });
 
 describe('a Service', () => {

@@ -78,7 +78,6 @@ export function drawFolded(ns: AppNamespace, setting: Setting): Sheet {
     shape: 'folded',
     icon: 'fold',
     mark: ns.totals.ready === ns.totals.pods ? 'ready' : 'notready',
-
     label: `Namespace ${ns.name}, ${totals.text}`,
     level: 1,
     column: 0,

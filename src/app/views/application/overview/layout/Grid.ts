@@ -1,3 +1,4 @@
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { BROWSER } from '../../Places.ts';
 import type { Columns } from './columns.ts';
@@ -27,8 +28,6 @@ export interface Item {
   /** Its middle. While a column is ordered, this is its share of the column's height. */
   y: number;
 }
-
-export const sumOf = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** The blocks and lanes of each column, and the room that they need. */
 export class Grid {

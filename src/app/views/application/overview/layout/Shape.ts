@@ -1,3 +1,4 @@
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import type { Setting } from '../../diagram/layout/Drawing.ts';
 import { BROWSER } from '../../Places.ts';
@@ -51,7 +52,7 @@ export function shapeOf(graph: Graph, t: Setting['t']): Shape {
       region,
       name: cards[0]!.name,
       w: Math.max(...labels.map(({ w }) => w)),
-      h: labels.reduce((sum, { h }) => sum + h + STACK_GAP, -STACK_GAP),
+      h: sumOf(labels.map(({ h }) => h + STACK_GAP)) - STACK_GAP,
       cards: cards.map(({ key }, i) => ({ key, h: labels[i]!.h })),
     };
   });

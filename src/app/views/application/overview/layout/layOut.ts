@@ -1,8 +1,9 @@
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 import { clamp, type Rect, rectAt, type Size } from '../../../../base/kit/geometry.ts';
 import { BROWSER } from '../../Places.ts';
 import { freshColumns, keptColumns } from './columns.ts';
 import { Flow } from './Flow.ts';
-import { Grid, MARGIN, REGION, sumOf } from './Grid.ts';
+import { Grid, MARGIN, REGION } from './Grid.ts';
 import { orderColumns } from './orderColumns.ts';
 import { type Band, placeRows } from './placeRows.ts';
 import { type PlacedStack, type Plan, type Region, TRUNK_X } from './Plan.ts';

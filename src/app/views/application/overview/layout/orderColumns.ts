@@ -1,5 +1,6 @@
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 import { byName } from './columns.ts';
-import { type Grid, type Item, sumOf } from './Grid.ts';
+import type { Grid, Item } from './Grid.ts';
 import type { Plan } from './Plan.ts';
 
 const SWEEPS = 8;

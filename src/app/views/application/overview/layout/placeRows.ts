@@ -1,5 +1,6 @@
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 import { clamp } from '../../../../base/kit/geometry.ts';
-import { type Item, sumOf } from './Grid.ts';
+import type { Item } from './Grid.ts';
 
 const ROUNDS = { pulling: 24, levelling: 4 };
 /** A line whose ends are nearer than this becomes level. */
