@@ -137,6 +137,8 @@ export interface AppWorkload extends Named {
   readonly ready: number;
   /** A CronJob's schedule, or ''. */
   readonly schedule: string;
+  /** Its next run, unless it is suspended: `03:00` or `2026-02-01`. */
+  readonly nextRun?: string;
   readonly job?: JobProgress;
   readonly pods: readonly AppPod[];
   readonly uses: readonly AppUse[];

@@ -1,5 +1,6 @@
 import type { StatefulSet } from '../../../engine/api/apps/statefulset/fields.ts';
 import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
+import type { CronJob } from '../../../engine/api/batch/cronjob/fields.ts';
 import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import { WORKLOAD_RESOURCES } from '../../../engine/api/helpers/podTemplate.ts';
 import { isPlayed } from '../../../engine/runtime/isPlayed.ts';
@@ -11,6 +12,7 @@ import { podState } from '../../rows/podRow.ts';
 import { calledAddresses } from './calledAddresses.ts';
 import { gatesIn } from './gatesIn.ts';
 import { gaugeOf } from './gaugeOf.ts';
+import { nextRunOf } from './nextRunOf.ts';
 import { podVersions } from './podVersions.ts';
 import { usesOf } from './usesOf.ts';
 import type { Workload } from '../../read/Workload.ts';
@@ -90,6 +92,7 @@ export function workloadFacts(
     const pods = podsOf(index, workload);
     const [first] = template.spec?.containers ?? [];
     const built = index.internals?.images.builtOf(first?.image ?? '', pods[0]?.node);
+    const nextRun = object.kind === 'CronJob' && nextRunOf(object as CronJob);
     const scaler = scalers.find(({ spec }) => {
       const { kind, name } = spec?.scaleTargetRef ?? {};
       return `${kind}/${namespace}/${name}` === key;
@@ -101,6 +104,7 @@ export function workloadFacts(
       ...(first && isPlayed(first, template, built) && { isPlayed: true }),
       labels: labelTexts(template.metadata?.labels),
       ...countsOf(workload, pods),
+      ...(nextRun && { nextRun }),
       pods,
       uses: usesOf(template.spec ?? {}, namespace),
       ...(scaler && { gauge: gaugeOf(scaler) }),

@@ -59,12 +59,6 @@ export function hubsOf(links: readonly Link[]): Map<string, number> {
   return new Map([...counts].filter(([, count]) => count > CALLERS_MAX));
 }
 
-/** Returns `03:00` for a schedule that runs every day at that time, or else the schedule. */
-function shortSchedule(schedule: string): string {
-  const [, minute, hour] = /^(\d+) (\d+) \* \* \*$/.exec(schedule) ?? [];
-  return minute && hour ? `${hour.padStart(2, '0')}:${minute.padStart(2, '0')}` : schedule;
-}
-
 function iconsOf({ workload }: Card): CardIcon[] {
   if (!workload) return [];
   const { kind, uses, pods, ingress, egress } = workload;
@@ -78,7 +72,7 @@ function iconsOf({ workload }: Card): CardIcon[] {
 }
 
 function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string {
-  if (workload) return shortSchedule(workload.schedule);
+  if (workload) return workload.nextRun ?? workload.schedule;
   if (totals) return t('workloads', { count: totals.workloads });
   return form === 'missing' ? t('loose.missing') : parseKey(key).kind;
 }

@@ -194,7 +194,7 @@ it('kinds, claims and policies have icons, and many Pods are counted', () => {
     { ...workload('web', 'abcdefg'.split('')), kind: 'DaemonSet' },
     { ...workload('cart'), kind: 'Job', ready: 1 },
     { ...workload('db', 'abcdef'.split('')), uses: [disk], ingress: gate },
-    { ...workload('backup'), kind: 'CronJob', schedule: '0 3 * * *' },
+    { ...workload('backup'), kind: 'CronJob', schedule: '0 3 * * *', nextRun: '03:00' },
   ];
   const overview = drawOverview({
     ...withOwn({ workloads }),
