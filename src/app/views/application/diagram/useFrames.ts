@@ -5,6 +5,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { useHeld } from '../../../base/kit/useHeld.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useView } from '../../../base/stores/viewStore.ts';
 import { SUBJECT_W } from '../focus/neighborsOf.ts';
 import { withGonePods } from './changes/withGonePods.ts';
 import type { Brevity, Setting } from './layout/Drawing.ts';
@@ -168,12 +169,22 @@ export function useFrames(
   const height = each.height + (part && now.ruleRoom.framed.length === 0 ? TOP_FREE : 0);
   const stacked = panel.room.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
+  const isPresented = useView((s) => s.presenting) && !part;
   const setting = useMemo(() => {
     const brevity = endsAt && { small: new Set<string>(), endsAt };
     const savesHeight = own.savesHeight || isPart;
-    const whole = { ...own, width, height, stacked, brevity, savesHeight, ...(chip && { chip }) };
+    const whole = {
+      ...own,
+      width,
+      height,
+      stacked,
+      brevity,
+      savesHeight,
+      isPresented,
+      ...(chip && { chip }),
+    };
     return draft ? withRoomFor(whole, draft) : whole;
-  }, [own, width, height, stacked, endsAt, isPart, draft, chip]);
+  }, [own, width, height, stacked, endsAt, isPart, isPresented, draft, chip]);
   const sheets = useMemo(() => new Sheets(setting), [setting]);
   const roomHeight = Math.floor(panel.room.height / scale);
   const layout = useMemo(() => {

@@ -90,6 +90,8 @@ export class Sheet {
   isFlat = false;
   /** Items leave out keys that need further lines, unless they have a change or a problem. */
   omitsKeys = false;
+  /** Notes on calls, selectors, an autoscaler's range and the shelf's details are drawn only if they are wrong or changed. */
+  isTerse = false;
   /** The tiles that each card keeps room for. */
   kept = 0;
   /** The Namespace in each state that shares the layout, and the union of these. */

@@ -65,6 +65,25 @@ it('leaves out a long list of keys before the text shrinks, unless its object ha
   );
 });
 
+it('gives up secondary text in Present before its shelf is out of view', () => {
+  const room = { width: 850, height: 390, stacked: false, savesHeight: false };
+  const { sheet, thing } = draw(shopWith(CLAIM), { ...room, isPresented: true });
+  expect(draw(shopWith(CLAIM), room).sheet.height).toBeGreaterThan(390);
+  expect(sheet.height).toBeLessThanOrEqual(390);
+  expect([textOf(thing(CLAIM.key)), thing(CLAIM.key).label]).toEqual([
+    'cart',
+    'cart, PVC · 1Gi · Bound',
+  ]);
+  const pending = draw(shopWith({ ...CLAIM, phase: 'Pending' }), { ...room, isPresented: true });
+  expect(textOf(pending.thing(CLAIM.key))).toContain('Pending');
+  for (let seed = 1; seed <= 12; seed++) {
+    const facts = randomApplication(seed, [1 + (seed % 3)]);
+    expect([seed, ...diagramFaults(draw(facts, { ...room, isPresented: true }).sheet)]).toEqual([
+      seed,
+    ]);
+  }
+});
+
 it('saves height without an overlap or a missing object', () => {
   for (let seed = 1; seed <= 12; seed++)
     expect(diagramFaults(draw(randomApplication(seed, [1 + (seed % 3)])).sheet)).toEqual([]);

@@ -91,9 +91,12 @@ function gaugeOf(sheet: Sheet, g: AppGauge, width: number) {
   const target = t('gauge.target', { target: g.target });
   const isOver = (g.ratio ?? 0) > 1;
   const value = span(`${now} · `, isOver ? 'strong' : 'plain', isOver ? 'amber' : undefined);
+  const name = span('HPA ', 'strong');
+  const brief = [name, value, span(target, 'dim')];
+  const isBrief = sheet.isTerse && !sheet.setting.changes.objects.has(g.key);
   return {
-    text: wrap([[span('HPA ', 'strong'), span(keeps, 'dim')]], width),
-    aside: wrap([[value, span(target, 'dim')]], width),
+    text: wrap([isBrief ? brief : [name, span(keeps, 'dim')]], width),
+    aside: wrap(isBrief ? [] : [[value, span(target, 'dim')]], width),
     label: `HorizontalPodAutoscaler ${g.name}, ${keeps}, ${now}, ${target}`,
   };
 }

@@ -198,6 +198,7 @@ function full(frame: Frame, plan: FullPlan & { readonly isTrial?: true }): Sheet
   return drawn(frame, 'full', plan, (sheet, cells) => {
     sheet.isFlat = plan.isFlat;
     sheet.omitsKeys = plan.omitsKeys ?? false;
+    sheet.isTerse = plan.isTerse ?? false;
     sheet.kept = plan.kept;
     const last = plan.columns.at(-1)!;
     sheet.width = Math.max(sheet.width, last.x + last.w + 8);
@@ -232,8 +233,13 @@ function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
     if (sheet.height + above <= frame.setting.height) return sheet;
     if (kept > 1) continue;
     // The grid was chosen for the cards alone, without the shelf below them.
-    const isLowered = frame.setting.savesHeight && frame.united.shelf.length > 0;
-    return isLowered ? full(frame, { ...plan, isFlat: true, omitsKeys: true }) : sheet;
+    const { savesHeight, isPresented, height } = frame.setting;
+    if (!(savesHeight || isPresented) || frame.united.shelf.length === 0) return sheet;
+    const low = { ...plan, isFlat: true, omitsKeys: true };
+    const lowered = full(frame, low);
+    return isPresented && lowered.height + above > height
+      ? full(frame, { ...low, isTerse: true })
+      : lowered;
   }
 }
 

@@ -31,6 +31,7 @@ const BELOW_PILL = { outside: 14, dangling: 32 };
 const ENTRANCE_ROOM = { usual: 88, flat: 56 };
 /** The height of a Service with one port, with its note and its selector. */
 const SERVICE_ROOM = { usual: 100, flat: 88 };
+const BELOW_SHELF = { usual: 15, terse: 10 };
 const STAND_IN_GAP = 12;
 const LANES_BETWEEN_ROWS = 3;
 
@@ -46,6 +47,7 @@ export interface FullPlan {
   readonly isWhole: boolean;
   readonly isFlat: boolean;
   readonly omitsKeys?: boolean;
+  readonly isTerse?: boolean;
   /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
   /** Where the first cards leave room for an entrance and a Service. It is `beside` the card of a pair. */
@@ -182,7 +184,7 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
     sheet.setting.settled.some(({ service }) => service === unit.services[0]?.key),
   );
   const isFromAbove = sheet.ns.entrances.length > 0 || (plan.isSingle && isCalled);
-  const least = sheet.setting.isSlide && !isFromAbove ? 0 : CALL_NOTE.h;
+  const least = sheet.isTerse || (sheet.setting.isSlide && !isFromAbove) ? 0 : CALL_NOTE.h;
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
     return service
@@ -255,5 +257,5 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
     drawStraightShelf(sheet, items, users, y) ??
     drawShelf(sheet, items, placed, { columns: wide, top: y, indent });
   sheet.streets.push(y + 7);
-  sheet.height = y + 15;
+  sheet.height = y + BELOW_SHELF[sheet.isTerse ? 'terse' : 'usual'];
 }

@@ -60,6 +60,7 @@ function callNote(sheet: Sheet, s: AppService, calls: readonly AppCall[], width:
   if (!named || brevity?.isBare) return [];
   const dropped = dropNote(own, sheet.setting);
   if (dropped) return [span(dropped, 'plain')];
+  if (sheet.isTerse) return [];
   if (seen.length === 0) {
     const values = { name: nameInKey(named.from), where: nameInKey(named.namedIn) };
     const usual = rich(t('namedIn', values), 'dim');
@@ -151,7 +152,7 @@ function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
   const tone = s.workloads.length === 0 ? toneOf(sheet.findingsAt(s.key)) : undefined;
   const changed = sheet.fieldsOf(s.key).filter(({ path }) => path.startsWith('spec.selector'));
   const isWrong = s.workloads.length === 0 && !sheet.vacant.has(s.key);
-  if (brevity?.isBare && !isWrong && changed.length === 0) return [];
+  if ((sheet.isTerse || brevity?.isBare) && !isWrong && changed.length === 0) return [];
   const tags = s.selector.flatMap((label) => {
     const field = changed.find((one) => `${one.name}=${ownValue(one, sheet.setting)}` === label);
     const mark = field && valueSpan(field, sheet.setting);

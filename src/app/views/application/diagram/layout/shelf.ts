@@ -20,8 +20,8 @@ const LABELS_MAX = 3;
 const BESIDE_TEXT = 52;
 /** The x of a tether in a card, and in the item below it. */
 export const TETHER_X = 24;
-/** The width and height of an item whose text fits, and what the paddings add to a longer text. */
-export const ITEM = { w: 182, h: 48, aroundText: 14 };
+/** The width and height of an item whose text fits, and what the paddings add to a longer text and to a name alone. */
+export const ITEM = { w: 182, h: 48, aroundText: 14, aroundName: 9 };
 /** The room between a tether and its label. */
 export const LABEL_X = 8;
 /** The height of an item right below its card. */
@@ -116,8 +116,10 @@ export function itemThing(
     changes.objects.has(key) || findings.some((f) => f.at === key || f.other === key);
   const isBrief = sheet.omitsKeys && !isSubject && widthOf(...about) > room;
   const shown = isBrief ? aboutItem(sheet, { ...item, keys: [] }) : about;
+  const isOutline = !uid || (kind === CLAIM && phase !== 'Bound');
+  const isNameOnly = sheet.isTerse && !isSubject && !isOutline && !item.isTerminating;
   const text = wrap(
-    [[span(name, 'label')], shown, ...notes.map((note) => [span(note, 'dim')])],
+    [[span(name, 'label')], isNameOnly ? [] : shown, ...notes.map((note) => [span(note, 'dim')])],
     room,
   );
   const named = findings.filter((f) => f.other === key && (!uid || f.id === 'env-outdated'));
@@ -128,10 +130,14 @@ export function itemThing(
     uid,
     shape: 'item',
     icon: kind === 'Secret' || kind === 'ConfigMap' ? kind : 'disk',
-    look: !uid || (kind === CLAIM && phase !== 'Bound') ? 'outline' : '',
+    look: isOutline ? 'outline' : '',
     tone: toneOf([...sheet.findingsAt(key), ...named]),
     label: [name, about.map((s) => s.text).join(''), ...notes].join(', '),
-    box: { ...at, w, h: Math.max(ITEM.h, text.h + ITEM.aroundText) },
+    box: {
+      ...at,
+      w,
+      h: isNameOnly ? text.h + ITEM.aroundName : Math.max(ITEM.h, text.h + ITEM.aroundText),
+    },
     text,
   } satisfies Partial<Thing>;
 }
@@ -209,7 +215,10 @@ export function drawShelf(
     const free = sheet.gap(y, Math.min(4, Math.max(1, aside.length))) + 4;
     const labels = row.map((cell) => {
       const width = columns[cell.column]!.w - indent - TETHER_X - LABEL_X;
-      return wrap(cell.users.length > 0 ? useLines(sheet, cell.item.key, cell.users) : [], width);
+      return wrap(
+        cell.users.length > 0 && !sheet.isTerse ? useLines(sheet, cell.item.key, cell.users) : [],
+        width,
+      );
     });
     const least = free + Math.max(12, ...labels.map((label) => label.h));
     const at = sheet.held(`shelf ${row[0]!.row}`, least);

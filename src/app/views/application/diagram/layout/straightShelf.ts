@@ -35,7 +35,7 @@ interface Stretch {
 }
 
 const labelOf = (sheet: Sheet, user: AppWorkload, item: AppShelfItem, width: number): Text =>
-  wrap([rich(howUsed(sheet, usesOf(user, item.key)), 'dim')], width);
+  wrap(sheet.isTerse ? [] : [rich(howUsed(sheet, usesOf(user, item.key)), 'dim')], width);
 
 /** Puts the items into one row, each under all of its users, or returns undefined if they do not fit. */
 function stretch(sheet: Sheet, items: readonly AppShelfItem[], all: readonly User[], w: number) {
