@@ -89,6 +89,15 @@ export function kindsRead(checks: readonly (Check | undefined)[]): readonly stri
   return [...new Set(targets.map((t) => kindNamed(t.split('/')[0]!).kind))];
 }
 
+/** Returns the keys of the objects in Namespaces that some checks name, unless that would give an answer away. */
+export function keysNamed(checks: readonly Check[], vars: CheckContext['vars']): string[] {
+  return checks.flatMap(({ get, ready, namespace = 'default', spoiler }) => {
+    const [type = '', name] = fill(get ?? ready ?? '', vars).split('/');
+    const kind = name && !spoiler ? kindNamed(type) : undefined;
+    return kind?.namespaced ? `${kind.kind}/${namespace}/${name}` : [];
+  });
+}
+
 function readObjects(target: string, check: Check, { scene, vars }: CheckContext): Source {
   const [type = '', name] = fill(target, vars).split('/');
   const { kind, namespaced } = kindNamed(type);

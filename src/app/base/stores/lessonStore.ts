@@ -20,6 +20,14 @@ export function setNamedNamespace(name: string): void {
   useNamedNamespace.setState(name, true);
 }
 
+/** The keys of the objects that the task is about. Each task has a new list. */
+export const useTaskObjects = create<readonly string[]>(() => []);
+
+/** Records the objects of the task that begins. */
+export function setTaskObjects(keys: readonly string[]): void {
+  useTaskObjects.setState(keys, true);
+}
+
 /** The element over the live cluster in which a finished task draws Before and After. */
 export const useResultPlace = create<HTMLElement | null>(() => null);
 

@@ -18,7 +18,11 @@ import { resetUnfolded, setOpenedRollout } from '../../base/stores/applicationSt
 import { readCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
 import { director } from '../../base/stores/Director.ts';
-import { LESSON_PROFILE, setNamedNamespace } from '../../base/stores/lessonStore.ts';
+import {
+  LESSON_PROFILE,
+  setNamedNamespace,
+  setTaskObjects,
+} from '../../base/stores/lessonStore.ts';
 import { isOpen, send } from '../../base/item/itemStore.ts';
 import { beginWith, type Tool, usePanes } from '../../base/stores/paneStore.ts';
 import { readTime } from '../../base/stores/timeStore.ts';
@@ -362,6 +366,7 @@ function closeTask(type: 'lessonSuspended' | 'lessonEnded'): void {
   replaceAttempt(undefined);
   endAttempt();
   setNamedNamespace('');
+  setTaskObjects([]);
   void send({ type });
 }
 

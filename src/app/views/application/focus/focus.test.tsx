@@ -56,18 +56,19 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await currentUser().keyboard('{Escape}');
   await expectCount(bySelector('.present .ov-card'), 7);
 
+  await clickId('button/leave');
+  await expectCount(bySelector('.present'), 0);
   await pressOn(byId(key('a6')), 'n');
   await expectFocus('a6');
   await run('scale deployment/a1 --replicas=2');
-  await expectCount(byRole('treeitem', /^Pod a1-/), 2);
-  await pressOn(bySelector('[data-thing^="Pod/default/a1-"]'), '{Enter}');
+  await expectFocus('a1');
+  await clickId('button/present');
+  await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
+  await pressOn(bySelector('.present .dg-tile'), '{Enter}');
   await expectCount(bySelector('.present [data-subview]'), 1);
   await currentUser().keyboard('{Escape}');
-  await expectCount(bySelector('.present .focus'), 1);
-  await expectFocus('a1');
+  await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
   await clickId('button/leave');
-  await expectCount(bySelector('.present'), 0);
-  await expectCount(byRole('treeitem', /^Pod a1-/), 2);
   await expectFocus('a1');
 
   await run('delete deployment a1');

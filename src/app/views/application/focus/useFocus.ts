@@ -3,6 +3,7 @@ import type { Effects } from '../../../../protocol/effects.ts';
 import { keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useTaskObjects } from '../../../base/stores/lessonStore.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
@@ -22,7 +23,7 @@ type Finder = (key: string) => Focus | undefined;
 /** So many objects tell whether a change is about one workload. */
 const TOUCHED_MAX = 40;
 
-/** The visits to problems that the focus has followed. They outlast the diagram, which a subview or Present replaces. */
+/** The visits to problems, and the tasks, that the focus has followed. They outlast the diagram, which a subview or Present replaces. */
 const followed = new WeakSet<object>();
 
 /** Calls back when a value has changed, and for the first one if `isDue`. */
@@ -103,6 +104,20 @@ function useFollowing(
   });
 }
 
+/** Opens the focus on the subject of a task, if the lesson's pane cannot hold the whole application. */
+function useTaskSubject(form: DiagramForm, find: Finder): void {
+  const objects = useTaskObjects();
+  // While causes are hidden, what a task checks may be the broken object.
+  const isWanted = useCan('seeCauses') && form === 'cramped';
+  const subjects = new Set(isWanted ? objects.flatMap((key) => find(key)?.stack?.id ?? []) : []);
+  const [subject] = subjects.size === 1 ? subjects : [];
+  useEffect(() => {
+    if (!subject || followed.has(objects)) return;
+    followed.add(objects);
+    openFocus(subject);
+  }, [objects, subject]);
+}
+
 /** Leaves the focus for a request that passes more than its subject and their neighbors. */
 function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): void {
   const journey = useRequest((s) => s.journey);
@@ -171,6 +186,7 @@ export function useFocus(states: States, shown: Shown, form: DiagramForm): Focus
     return () => setForm('whole');
   }, [form]);
   useShownChoice('card', focus?.key ?? '');
+  useTaskSubject(form, find);
   useFollowing(states, shown, focus, (of) => (canFocus ? find(of) : undefined));
   useForgetting(key, named !== undefined);
   useRoomForRequests(shown, focus);
