@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chainedWorkloads } from '../../../../testing/chainedWorkloads.ts';
-import { clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
+import { click, clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
 import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
@@ -64,7 +64,7 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectFocus('a1');
   await clickId('button/present');
   await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
-  await pressOn(bySelector('.present .dg-tile'), '{Enter}');
+  await click(() => bySelector('.present .dg-tile')().slice(0, 1));
   await expectCount(bySelector('.present [data-subview]'), 1);
   await currentUser().keyboard('{Escape}');
   await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
