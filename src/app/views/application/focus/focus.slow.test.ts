@@ -1,33 +1,38 @@
-import { expect, it } from 'vitest';
-import type { Application } from '../../../../protocol/application.ts';
+import { expect, it, vi } from 'vitest';
+import type { Application, AppNamespace } from '../../../../protocol/application.ts';
 import { diagramFaults, drawAll, wordingIn } from '../../../../testing/diagramFaults.ts';
 import { layeredApplication } from '../../../../testing/layeredApplication.ts';
 import { randomApplication } from '../../../../testing/randomApplication.ts';
+import { withRandomGateways } from '../../../../testing/randomGateways.ts';
 import { shop, workload } from '../../../../testing/shopApplication.ts';
 import { sweep } from '../../../../testing/sweep.ts';
 import { overlaps } from '../../../base/kit/geometry.ts';
 import { segmentsOf } from '../../../base/kit/polyline.ts';
+import type { RuleFacts } from '../../../base/stores/ruleStore.ts';
 import { NO_CHANGES } from '../diagram/layout/Changes.ts';
 import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { Faces } from '../overview/faces.ts';
 import { graphOf } from '../overview/graphOf.ts';
+import { keysOnFrames } from '../rules/diagramRules.ts';
 import { endsOf, focusOf, withinFocus } from './Focus.ts';
 import { neighborsOf } from './neighborsOf.ts';
 import { surround } from './surround.ts';
 
-function draw(all: Application, key: string, width = 1400) {
-  const graph = graphOf([all]);
+function draw(all: Application, key: string, width = 1400, reached?: ReadonlySet<string>) {
+  const graph = graphOf([all], { reached });
   const state = {
     ...wordingIn('en'),
     facts: all,
     findings: [],
     changes: NO_CHANGES,
-    reached: undefined,
+    reached,
   };
-  const focus = focusOf({ all, graph }, key)!;
+  const focus = focusOf({ all, graph }, key, { hidesUses: !!reached })!;
   const endsAt = endsOf(focus, graph);
   const brevity = endsAt && { endsAt };
-  const frames = stack(drawAll(withinFocus(all, focus), { width: 520, height: 420, brevity }));
+  const frames = stack(
+    drawAll(withinFocus(all, focus), { width: 520, height: 420, brevity, reached }),
+  );
   const neighbors = neighborsOf({ graph, state, faces: new Faces(graph, state) }, focus, width);
   return {
     focus,
@@ -54,6 +59,16 @@ it('a Pod, its Service and its ReplicaSet have the focus of their workload', () 
     expect(draw(SHOP, key).focus.key).toBe('Deployment/shop/b');
 });
 
+it('a rule has a focus, but a mistyped name in its Namespace has none', () => {
+  const quota = { place: 'Namespace/shop', source: 'ResourceQuota/shop/pods' };
+  const onFrames = keysOnFrames({ standing: [quota as RuleFacts['standing'][0]], blocking: [] });
+  const find = (key: string) => focusOf({ all: SHOP, graph: graphOf([SHOP]) }, key, { onFrames });
+  expect([find(quota.source)?.key, find('Deployment/shop/typo')]).toEqual([
+    quota.source,
+    undefined,
+  ]);
+});
+
 it('shows five neighbors a side, each once, and counts the others', () => {
   const { cards, labels, lines } = draw(SHOP, 'Deployment/shop/web');
   expect(cards.map(({ side, face }) => `${side} ${face.card.name}`)).toEqual([
@@ -64,12 +79,26 @@ it('shows five neighbors a side, each once, and counts the others', () => {
   expect(lines.map(({ isMutual }) => isMutual).indexOf(true)).toBe(1);
 });
 
+it('makes faces only for the callers that it shows', () => {
+  const callers = Array.from({ length: 40 }, (_, i) => `c${i}`);
+  const hub = shop(
+    ['db', ...callers].map((name) => workload(name)),
+    callers.map((name) => call(name, 'db')),
+  );
+  const made = vi.spyOn(Faces.prototype, 'of');
+  const { cards } = draw(hub, 'Deployment/shop/db');
+  expect(new Set(made.mock.calls.map(([key]) => key))).toEqual(
+    new Set(cards.map(({ key }) => key)),
+  );
+  made.mockRestore();
+});
+
 it('gives up its labels in a narrow room, and then puts its neighbors below', () => {
   const at = (width: number) => draw(SHOP, 'Deployment/shop/b', width);
   expect([at(900).left < 0, at(400).left, at(400).cards]).toMatchObject([
     true,
     0,
-    [{ side: 'below', face: { note: 'calls it' } }],
+    [{ side: 'below', face: { note: 'caller' } }],
   ]);
   const labelled = (width: number) =>
     draw(SHOP, 'Deployment/shop/web', width).labels.some(({ isCode }) => isCode);
@@ -120,4 +149,27 @@ it('a call between two Namespaces of a small application is one wire', () => {
   expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toEqual([
     `${across.from}>${across.service}`,
   ]);
+});
+
+it('while causes are hidden, a broken application has the cards and the focuses of a sound one', () => {
+  const sound = withRandomGateways(shop([workload('web'), workload('a')], [call('web', 'a')]), 1);
+  const [ns] = sound.namespaces as [AppNamespace];
+  const parents = [{ gateway: 'Gateway/shop/typo', listeners: [], failure: 'NoGateway' }];
+  const api = ns.gatewayApi!;
+  const wrong = {
+    ...ns,
+    services: ns.services.map((one) => ({ ...one, selector: ['app=typo'], workloads: [] })),
+    workloads: ns.workloads.map((one) => ({ ...one, image: 'typo', uses: [] })),
+    gatewayApi: { ...api, routes: api.routes.map((route) => ({ ...route, parents })) },
+  };
+  const broken = { namespaces: sound.namespaces.with(0, wrong), calls: [call('web', 'typo')] };
+  const reached = new Set<string>();
+  const seen = (facts: Application) =>
+    graphOf([facts], { reached }).cards.map(({ key }) => {
+      const { frames, cards, lines } = draw(facts, key, 1400, reached);
+      const sheets = frames.map(({ sheet: { things, wires, signs } }) => [things, wires, signs]);
+      return { key, sheets, cards, lines };
+    });
+  expect(seen(sound).map(({ key }) => key)).toContain(api.routes[0]!.key);
+  expect(seen(broken)).toEqual(seen(sound));
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chainedWorkloads } from '../../../../testing/chainedWorkloads.ts';
-import { clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
+import { click, clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
 import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
@@ -50,8 +50,28 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
 
   await clickId('button/present');
   await expectCount(bySelector('.present .ov-card'), 7);
-  await currentUser().keyboard('z');
+  await expectCount(bySelector('.present .keys kbd'), 5);
+  await currentUser().keyboard('{z>2/}');
   await expectCount(byRole('treeitem', /^Service a6/), 1);
   await currentUser().keyboard('{Escape}');
   await expectCount(bySelector('.present .ov-card'), 7);
+
+  await clickId('button/leave');
+  await expectCount(bySelector('.present'), 0);
+  await pressOn(byId(key('a6')), 'n');
+  await expectFocus('a6');
+  await run('scale deployment/a1 --replicas=2');
+  await expectFocus('a1');
+  await clickId('button/present');
+  await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
+  await click(() => bySelector('.present .dg-tile')().slice(0, 1));
+  await expectCount(bySelector('.present [data-subview]'), 1);
+  await currentUser().keyboard('{Escape}');
+  await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
+  await clickId('button/leave');
+  await expectFocus('a1');
+
+  await run('delete deployment a1');
+  await run('create serviceaccount robot');
+  await expectFocus('');
 });

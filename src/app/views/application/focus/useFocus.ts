@@ -3,21 +3,28 @@ import type { Effects } from '../../../../protocol/effects.ts';
 import { keyIn, meantFor } from '../../../base/kit/keys.ts';
 import { useShownChoice } from '../../../base/screen/shownChoices.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
+import { useTaskObjects } from '../../../base/stores/lessonStore.ts';
 import { useMatches } from '../../../base/stores/matchStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
-import { allowFocus } from '../diagram/diagramStore.ts';
+import { type DiagramForm, setForm } from '../diagram/diagramStore.ts';
 import type { States } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
 import { useCurrentProblem } from '../problems/currentProblem.ts';
 import { useRequest } from '../request/requestStore.ts';
+import { keysOnFrames } from '../rules/diagramRules.ts';
 import { type Focus, focusOf, homeFor } from './Focus.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
+type Finder = (key: string) => Focus | undefined;
+
 /** So many objects tell whether a change is about one workload. */
 const TOUCHED_MAX = 40;
+
+/** The visits to problems, and the tasks, that the focus has followed. They outlast the diagram, which a subview or Present replaces. */
+const followed = new WeakSet<object>();
 
 /** Calls back when a value has changed, and for the first one if `isDue`. */
 function useOnChange(value: unknown, act: () => void, isDue = false): void {
@@ -49,7 +56,7 @@ function useFollowing(
   { now, drafting }: States,
   shown: Shown,
   focus: Focus | undefined,
-  find: (key: string) => Focus | undefined,
+  find: Finder,
 ) {
   /** Returns the different subjects of some objects. A folded Namespace must open before its card is known. */
   const subjectsOf = (keys: readonly string[]): string[] => {
@@ -68,7 +75,14 @@ function useFollowing(
   const visited = visit.isUnasked
     ? undefined
     : now.findings.find((one) => problemKey(one) === visit.key);
-  useOnChange(visit, () => follow(visited?.at ?? ''), true);
+  useOnChange(
+    visit,
+    () => {
+      followed.add(visit);
+      follow(visited?.at ?? '');
+    },
+    !followed.has(visit),
+  );
 
   const caret = useMatches((s) => s.object);
   useOnChange(caret, () => focus && follow(caret));
@@ -90,6 +104,20 @@ function useFollowing(
   });
 }
 
+/** Opens the focus on the subject of a task, if the lesson's pane cannot hold the whole application. */
+function useTaskSubject(form: DiagramForm, find: Finder): void {
+  const objects = useTaskObjects();
+  // While causes are hidden, what a task checks may be the broken object.
+  const isWanted = useCan('seeCauses') && form === 'cramped';
+  const subjects = new Set(isWanted ? objects.flatMap((key) => find(key)?.stack?.id ?? []) : []);
+  const [subject] = subjects.size === 1 ? subjects : [];
+  useEffect(() => {
+    if (!subject || followed.has(objects)) return;
+    followed.add(objects);
+    openFocus(subject);
+  }, [objects, subject]);
+}
+
 /** Leaves the focus for a request that passes more than its subject and their neighbors. */
 function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): void {
   const journey = useRequest((s) => s.journey);
@@ -107,20 +135,21 @@ function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): 
 }
 
 /** In Present, a key opens the focus on what the caption is about, and closes it. */
-function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined): void {
+function useFocusKey({ now }: States, shown: Shown, focus: Focus | undefined, find: Finder): void {
   const presenting = useView((s) => s.presenting);
   const toggle = useEffectEvent((event: KeyboardEvent) => {
-    if (keyIn('application', event) !== 'focus' || meantFor(event)) return;
+    if (keyIn('application', event) !== 'focus' || event.repeat || meantFor(event)) return;
     if (focus) return leaveFocus();
     const { journey, stop } = useRequest.getState();
-    const reached = state.reached
+    const reached = shown.state.reached
       ? undefined
       : journey?.stops.slice(0, stop + 1).findLast(({ at }) => at)?.at;
     const problem = now.findings.find(
       (one) => problemKey(one) === useCurrentProblem.getState().key,
     );
     const card = document.activeElement?.closest<HTMLElement>('.ov-card')?.dataset['id'];
-    openFocus(reached ?? problem?.at ?? card ?? now.findings[0]?.at ?? now.subject[0] ?? '');
+    const keys = [reached, problem?.at, card, now.findings[0]?.at, now.subject[0]];
+    openFocus(keys.find((key) => key && (find(key) ?? homeFor(shown, key))) ?? '');
   });
   useEffect(() => {
     if (!presenting) return undefined;
@@ -130,24 +159,37 @@ function useFocusKey({ now }: States, { state }: Shown, focus: Focus | undefined
   }, [presenting]);
 }
 
+/** Forgets the key of a subject that is gone. One that was never there may be that of a link, whose objects are still to come. */
+function useForgetting(key: string, exists: boolean): void {
+  const existing = useRef('');
+  useEffect(() => {
+    if (!exists && key !== '' && existing.current === key) closeFocus();
+    existing.current = exists ? key : '';
+  }, [key, exists]);
+}
+
 /** Returns the open focus. It keeps its identity while its objects stay. */
-export function useFocus(states: States, shown: Shown, canFocus: boolean): Focus | undefined {
+export function useFocus(states: States, shown: Shown, form: DiagramForm): Focus | undefined {
+  const canFocus = form !== 'whole';
   const key = useApplication((s) => s.focus);
-  const { framed } = (states.drafting?.draft ?? states.now).ruleRoom;
+  const onFrames = keysOnFrames((states.drafting?.draft ?? states.now).rules);
   const hidesUses = shown.state.reached !== undefined;
-  const find = (of: string): Focus | undefined =>
-    canFocus && of !== '' ? focusOf(shown, of, { hidesUses, framed }) : undefined;
-  const found = find(key);
+  const find: Finder = (of) =>
+    of !== '' ? focusOf(shown, of, { hidesUses, onFrames }) : undefined;
+  const named = find(key);
+  const found = canFocus ? named : undefined;
   const text = found && JSON.stringify([found.key, found.stack?.id, ...found.kept]);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the text has all that matters of it
   const focus = useMemo(() => found, [text]);
   useEffect(() => {
-    allowFocus(canFocus);
-    return () => allowFocus(false);
-  }, [canFocus]);
+    setForm(form);
+    return () => setForm('whole');
+  }, [form]);
   useShownChoice('card', focus?.key ?? '');
-  useFollowing(states, shown, focus, find);
+  useTaskSubject(form, find);
+  useFollowing(states, shown, focus, (of) => (canFocus ? find(of) : undefined));
+  useForgetting(key, named !== undefined);
   useRoomForRequests(shown, focus);
-  useFocusKey(states, shown, focus);
+  useFocusKey(states, shown, focus, find);
   return focus;
 }

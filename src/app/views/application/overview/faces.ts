@@ -133,7 +133,9 @@ export class Faces {
   }
 
   #nameOf(key: string): string {
-    return key === BROWSER ? this.#state.t('browser') : this.#graph.homeOf(key)!.card.name;
+    return key === BROWSER
+      ? this.#state.t('browser')
+      : this.#graph.nameOf(this.#graph.homeOf(key)!.card);
   }
 
   #spoken({ card, stack }: Home, note: string, calls: readonly string[]): string {
@@ -158,6 +160,10 @@ export class Faces {
     ]
       .filter(Boolean)
       .join(', ');
+  }
+
+  hasProblem(key: string): boolean {
+    return this.#problems.has(key);
   }
 
   /** Returns the face of a card, unless only another state has it. `remark` replaces its note. */
@@ -188,7 +194,7 @@ export class Faces {
       problem: first && {
         n: findings.indexOf(first) + 1,
         tone: first.tone,
-        reason: t(`reason.${shortReason(first.id, workload)}`),
+        reason: t(`reason.${shortReason(first.id)}`),
       },
       spoken: this.#spoken(home, label.note, calls),
       description: [

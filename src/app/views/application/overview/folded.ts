@@ -1,4 +1,5 @@
 import type { AppNamespace } from '../../../../protocol/application.ts';
+import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import { type Card, Graph, type Stack } from './Graph.ts';
 import { alone, foldedNamespace } from './graphOf.ts';
@@ -10,18 +11,6 @@ const REGIONS_MAX = 6;
 export const RELEASE_LABEL = 'app.kubernetes.io/instance=';
 
 const cardsIn = (stacks: readonly Stack[]): Card[] => stacks.flatMap(({ cards }) => cards);
-
-function groupsOf(
-  stacks: readonly Stack[],
-  nameOf: (stack: Stack) => string,
-): Map<string, Stack[]> {
-  const groups = new Map<string, Stack[]>();
-  for (const stack of stacks) {
-    const name = nameOf(stack);
-    if (!groups.get(name)?.push(stack)) groups.set(name, [stack]);
-  }
-  return groups;
-}
 
 /** Returns one card in place of some stacks of a region. */
 function merged(stacks: readonly Stack[], card: Pick<Card, 'key' | 'name' | 'form'>): Stack {
@@ -46,7 +35,7 @@ function withFewerNamespaces(
   wanted: readonly string[],
   limit: number,
 ): Stack[] {
-  const open = groupsOf(stacks, ({ region }) => region);
+  const open = groupedBy(stacks, ({ region }) => region);
   const closed = open.get('') ?? [];
   open.delete('');
   const names = [...new Set(wanted.map(namespaceInKey))].filter((name) => open.has(name));
@@ -69,7 +58,7 @@ function withFewerReleases(
   wanted: ReadonlySet<Stack>,
   limit: number,
 ): readonly Stack[] {
-  const releases = groupsOf(stacks, ({ region, cards }) => {
+  const releases = groupedBy(stacks, ({ region, cards }) => {
     const label = cards[0]!.workload?.labels.find((one) => one.startsWith(RELEASE_LABEL));
     return label ? `${region}/${label.slice(RELEASE_LABEL.length)}` : '';
   });
@@ -98,7 +87,7 @@ function withRest(
     regions.add(stack.region);
     dropped.add(stack);
   }
-  const rests = [...groupsOf([...dropped], ({ region }) => region)].map(([region, own]) =>
+  const rests = [...groupedBy([...dropped], ({ region }) => region)].map(([region, own]) =>
     own.length === 1 && own[0]!.cards.length === 1
       ? own[0]!
       : merged(own, { key: `rest/${region}/`, name: `+${cardsIn(own).length}`, form: 'rest' }),

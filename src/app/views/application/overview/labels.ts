@@ -1,9 +1,11 @@
 import { parseKey } from '../../../../protocol/keys.ts';
+import { clamp } from '../../../base/kit/geometry.ts';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
 import { fontSizeOf, span, wrap } from '../diagram/layout/text.ts';
 import { BROWSER } from '../Places.ts';
 import type { Card, Link } from './Graph.ts';
+import type { Plan } from './layout/Plan.ts';
 
 // All lengths of the overview are in em of a card's name, as in `overview.css`.
 
@@ -21,6 +23,9 @@ export const STATUS_W = { usual: 4.75, least: 3.45 };
 export const ICON_W = 0.95;
 const NOTE_GAP = 0.3;
 
+/** The usual size of a region's name, and its least size beside a large name. */
+const REGION_NAME = { px: 12, least: 0.7 };
+
 /** A card with more callers counts them, and has no lines from them. */
 const CALLERS_MAX = 6;
 
@@ -30,6 +35,8 @@ export type CardIcon = 'clock' | 'node' | 'disk' | 'fence';
 export interface Label {
   readonly lines: readonly string[];
   readonly note: string;
+  /** The note is about its calls or its place, so it stays beside the reason of a problem. */
+  readonly keepsNote: boolean;
   readonly icons: readonly CardIcon[];
   readonly w: number;
   readonly h: number;
@@ -37,17 +44,19 @@ export interface Label {
 
 export const smallWidth = (text: string): number => textWidth(text, SMALL, 'bold');
 
+/** Returns whether all regions have room for the word Namespace, beside cards whose names have `size` px. */
+export function fitsKind(regions: Plan['regions'], size: number): boolean {
+  const share = clamp(REGION_NAME.px / size, REGION_NAME.least, SMALL);
+  return regions.every(
+    ({ name, label }) => textWidth(`Namespace ${name}`, share, 'bold') <= label.w,
+  );
+}
+
 /** Returns the number of callers of each stack that has too many to draw. */
 export function hubsOf(links: readonly Link[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const { from, to } of links) if (from !== BROWSER) counts.set(to, (counts.get(to) ?? 0) + 1);
   return new Map([...counts].filter(([, count]) => count > CALLERS_MAX));
-}
-
-/** Returns `03:00` for a schedule that runs every day at that time, or else the schedule. */
-function shortSchedule(schedule: string): string {
-  const [, minute, hour] = /^(\d+) (\d+) \* \* \*$/.exec(schedule) ?? [];
-  return minute && hour ? `${hour.padStart(2, '0')}:${minute.padStart(2, '0')}` : schedule;
 }
 
 function iconsOf({ workload }: Card): CardIcon[] {
@@ -63,7 +72,7 @@ function iconsOf({ workload }: Card): CardIcon[] {
 }
 
 function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string {
-  if (workload) return shortSchedule(workload.schedule);
+  if (workload) return workload.nextRun ?? workload.schedule;
   if (totals) return t('workloads', { count: totals.workloads });
   return form === 'missing' ? t('loose.missing') : parseKey(key).kind;
 }
@@ -75,14 +84,19 @@ export function cardLabel(card: Card, t: Setting['t'], remark = ''): Label {
   const lines = name.lines.map(({ spans }) => spans[0]!.text);
   const [note, icons] = [remark || ownNote(card, t), iconsOf(card)];
   const h = CARD_H + Math.max(0, lines.length - 1) * LINE_H;
+  const label = { lines, note, icons, h, keepsNote: remark !== '' };
+  const troubled = STATUS_W.usual + (remark ? NOTE_GAP + smallWidth(remark) : 0);
   if (!card.workload) {
     const below = smallWidth(note) + (card.totals ? ICON_W : 0);
-    return { lines, note, icons, h, w: BESIDE.icon + Math.max(name.w / em, below, STATUS_W.usual) };
+    return { ...label, w: BESIDE.icon + Math.max(name.w / em, below, troubled) };
   }
   const pods = card.workload.schedule ? 0 : STATUS_W.least;
   const texts = note ? pods + NOTE_GAP + smallWidth(note) : 0;
   // A claim of a StatefulSet comes with its first Pod, which must not change the layout.
   const isDiskAwaited = card.workload.kind === 'StatefulSet' && !icons.includes('disk');
   const status = Math.max(STATUS_W.usual, texts) + (icons.length + Number(isDiskAwaited)) * ICON_W;
-  return { lines, note, icons, h, w: Math.max(BESIDE.name + name.w / em, BESIDE.status + status) };
+  return {
+    ...label,
+    w: Math.max(BESIDE.name + name.w / em, BESIDE.status + Math.max(status, troubled)),
+  };
 }

@@ -1,3 +1,5 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import type { AppCall, Application, AppNamespace } from '../../../../protocol/application.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
@@ -6,7 +8,8 @@ import { named, shop, workload } from '../../../../testing/shopApplication.ts';
 import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
-import { smallWidth, STATUS_W } from './labels.ts';
+import { CardView } from './CardView.tsx';
+import { fitsKind, smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
 import { facesInOrder, type Overview } from './Overview.ts';
@@ -93,6 +96,18 @@ it('a card with more than six callers counts them in place of their lines', () =
   expect(overviewFaults(many)).toEqual([]);
 });
 
+it('a broken card still counts its callers', () => {
+  const callers = 'a b c d e f web'.split(' ');
+  const facts = appOf(
+    `${callers.join(' ')} db`,
+    callers.map((name) => call(name, 'db')),
+  );
+  const overview = drawOverview(facts, { findings: [problem('certificate-expired', key('db'))] });
+  const card = createElement(CardView, { face: faceOf(overview, 'db'), attention: {} });
+  expect(renderToStaticMarkup(card)).toMatch(/>certificate<.*>7 callers</);
+  expect(overviewFaults(overview)).toEqual([]);
+});
+
 it('a Namespace that is only called stands at the right', () => {
   const data = JSON.parse(
     JSON.stringify(appOf('p q r s').namespaces[0]).replaceAll('shop', 'data'),
@@ -109,6 +124,20 @@ it('a Namespace that is only called stands at the right', () => {
     calls: [...own.calls, ...calls],
   });
   expect(plan.right).toEqual(['data']);
+  expect(fitsKind(plan.regions, STAGE.leastName)).toBe(true);
+});
+
+it('equal names in two Namespaces are told apart', () => {
+  const other = JSON.parse(JSON.stringify(appOf('db')).replaceAll('shop', 'data')) as Application;
+  const overview = drawOverview({
+    namespaces: [NS, ...other.namespaces],
+    calls: [
+      call('web', 'cart'),
+      call('web', 'db'),
+      { ...call('web', ''), service: 'Service/data/db' },
+    ],
+  });
+  expect(faceOf(overview, 'web').calls).toEqual(['cart', 'shop/db', 'data/db']);
 });
 
 describe('a Service', () => {
@@ -165,7 +194,7 @@ it('kinds, claims and policies have icons, and many Pods are counted', () => {
     { ...workload('web', 'abcdefg'.split('')), kind: 'DaemonSet' },
     { ...workload('cart'), kind: 'Job', ready: 1 },
     { ...workload('db', 'abcdef'.split('')), uses: [disk], ingress: gate },
-    { ...workload('backup'), kind: 'CronJob', schedule: '0 3 * * *' },
+    { ...workload('backup'), kind: 'CronJob', schedule: '0 3 * * *', nextRun: '03:00' },
   ];
   const overview = drawOverview({
     ...withOwn({ workloads }),
@@ -194,6 +223,16 @@ it('a problem is on the card of its Service, and that of a shared Secret on each
     { n: 2, reason: 'config' },
   ]);
   expect(faceOf(overview, 'db').description).toBe('It is wrong.');
+});
+
+it.each([
+  ['service-no-endpoints', '0 replicas'],
+  ['load-balancer-no-address', 'no IP'],
+  ['ingress-rewrites-path', 'bad path'],
+  ['ingress-no-rule', 'no route'],
+] as const)('a card says of %s: %s', (id, reason) => {
+  const overview = drawOverview(SHOP, { findings: [problem(id, 'Service/shop/db')] });
+  expect(faceOf(overview, 'db').problem?.reason).toBe(reason);
 });
 
 it('every reason fits the narrowest card', () => {
