@@ -7,12 +7,9 @@ import { byId, byRole, bySelector, byText, nth } from '../../../testing/page/que
 import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
 
 it('Application folds a finished rollout, copies a Pod’s name, presents its state and names an Undo', async () => {
-  const { kubarium } = await openPage(
-    '/?lang=en&seed=1&details=0&view=application&paused=1',
-    {
-      stored: PLAIN_TERMINAL,
-    },
-  );
+  const { kubarium } = await openPage('/?lang=en&seed=1&details=0&view=application&paused=1', {
+    stored: PLAIN_TERMINAL,
+  });
   for (const [line, time] of [
     ['create deployment web --image=nginx:1.27 --replicas=2', '20s'],
     ['expose deployment web --port=80', '1s'],

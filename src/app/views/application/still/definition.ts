@@ -26,9 +26,9 @@ const DIAGRAM = shownAt(
 
 /** Returns the subject of the diagram's focus, or else what Find has found. */
 function soughtKeys(focus: string): string[] | undefined {
-  const { canFocus, query } = useDiagram.getState();
+  const { form, query } = useDiagram.getState();
   const { facts } = useApplication.getState();
-  const isDrawnWhole = facts !== undefined && !canFocus;
+  const isDrawnWhole = facts !== undefined && form === 'whole';
   const keys = focus && !isDrawnWhole ? [focus] : facts && matchesOf(facts, query);
   return keys?.length ? keys : undefined;
 }
