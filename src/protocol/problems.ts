@@ -172,6 +172,8 @@ export interface Finding extends Pick<Problem, 'id' | 'object'> {
   readonly symptom?: string;
   /** The drawn thing that has the mark: an entrance, a route, a Service, a workload or an item of the shelf. */
   readonly at: string;
+  /** The other drawn things that have the same problem, such as workloads that miss the same Secret. */
+  readonly alsoAt?: readonly string[];
   /** The other end, if the problem is about a call, a route or a use: a key, or a name that does not resolve. */
   readonly other: string;
   /** The selector of a Service that matches no Pod. */

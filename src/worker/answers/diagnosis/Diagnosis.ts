@@ -16,21 +16,29 @@ import { Sources } from './Sources.ts';
 /** A problem is shown if it also existed this long ago. */
 const LASTED_US = 3 * SECOND;
 
-/** A finding lists at most this many Pods. */
-const PODS_MAX = 200;
+/** A finding lists at most this many Pods, and as many places. */
+const KEYS_MAX = 200;
 
 /** Joins the candidates that have the same identity. The first one with a remedy gives the sentence and the place. */
 function merged(candidates: readonly Candidate[]): readonly Finding[] {
   const hasRemedy = (f: Finding): boolean => f.remedy !== GO_TO_LINE.remedy;
-  const groups = new Map<string, { readonly first: Finding; readonly pods: Set<string> }>();
+  const groups = new Map<string, { first: Finding; pods: Set<string>; places: Set<string> }>();
   for (const { identity, finding } of candidates) {
-    const { first = finding, pods = new Set<string>() } = groups.get(identity) ?? {};
+    const {
+      first = finding,
+      pods = new Set<string>(),
+      places = new Set<string>(),
+    } = groups.get(identity) ?? {};
     const leads = hasRemedy(finding) && !hasRemedy(first);
     if (leads) groups.delete(identity);
-    groups.set(identity, { first: leads ? finding : first, pods });
-    for (const pod of finding.pods) if (pods.size < PODS_MAX) pods.add(pod);
+    groups.set(identity, { first: leads ? finding : first, pods, places });
+    for (const pod of finding.pods) if (pods.size < KEYS_MAX) pods.add(pod);
+    if (places.size < KEYS_MAX) places.add(finding.at);
   }
-  return [...groups.values()].map(({ first, pods }) => ({ ...first, pods: [...pods] }));
+  return [...groups.values()].map(({ first, pods, places }) => {
+    places.delete(first.at);
+    return { ...first, pods: [...pods], ...(places.size > 0 && { alsoAt: [...places] }) };
+  });
 }
 
 /**

@@ -10,6 +10,7 @@ import { endsOf, type Focus } from '../focus/Focus.ts';
 import { NeighborCards } from '../focus/NeighborCards.tsx';
 import { neighborsOf, sidesWidth } from '../focus/neighborsOf.ts';
 import { surround } from '../focus/surround.ts';
+import { affectedBy } from '../problems/affectedBy.ts';
 import { withTagsOn } from '../rules/anchors.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { useOpenRule } from '../rules/useOpenRule.ts';
@@ -80,7 +81,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
     attention.hovered?.id,
   );
   const hasFrames = !focus || frames.length > 1 || ruleRoom.framed.length > 0 || !focus.stack;
-  const hasCallouts = findings.some(({ at }) => focus?.kept.has(at));
+  const hasCallouts = findings.flatMap(affectedBy).some((key) => focus?.kept.has(key));
   const around = useMemo(
     () =>
       surround(frames, neighbors, {

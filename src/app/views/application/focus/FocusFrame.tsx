@@ -10,6 +10,7 @@ import { useView, select } from '../../../base/stores/viewStore.ts';
 import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
 import type { Panel } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
+import { affectedBy } from '../problems/affectedBy.ts';
 import type { Focus } from './Focus.ts';
 import { linksAround } from './neighborsOf.ts';
 import { leaveFocus } from './openFocus.ts';
@@ -50,7 +51,9 @@ function Rest({ shown, focus }: Pick<Props, 'shown' | 'focus'>) {
   const names = rest.slice(0, NAMES_MAX).map((card) => graph.nameOf(card));
   if (rest.length > NAMES_MAX) names.push(`+${rest.length - NAMES_MAX}`);
   const count = state.findings.filter(
-    ({ at, component }) => !component && !isDrawn(at) && !isDrawn(graph.homeOf(at)?.card.key),
+    (problem) =>
+      !problem.component &&
+      !affectedBy(problem).some((key) => isDrawn(key) || isDrawn(graph.homeOf(key)?.card.key)),
   ).length;
   const note = names.length > 0 ? t('notShown', { names: names.join(', ') }) : '';
   return (

@@ -9,6 +9,7 @@ import type { Setting } from '../diagram/layout/Drawing.ts';
 import { countOf } from '../diagram/layout/spoken.ts';
 import { isTroubled } from '../diagram/layout/tiles.ts';
 import { BROWSER } from '../Places.ts';
+import { affectedBy } from '../problems/affectedBy.ts';
 import { callsOf } from './callsOf.ts';
 import type { Card, Graph, Home, Link } from './Graph.ts';
 import { type Label, cardLabel, smallWidth, STATUS_W } from './labels.ts';
@@ -104,12 +105,13 @@ export class Faces {
   }
 
   /** Returns the keys of the cards that show a problem. A shared ConfigMap has it on every card whose Pods suffer. */
-  #troubledBy({ at, pods, other, id }: Finding): Set<string> {
+  #troubledBy(problem: Finding): Set<string> {
+    const { at, pods, other, id } = problem;
     const home = this.#graph.homeOf(at);
     const isOwn = home?.card.key === at || home?.stack.services.includes(at);
     const named = id === 'name-not-resolved' ? `Service/${parseKey(at).namespace}/${other}` : other;
     const stub = this.#graph.homeOf(named)?.card.form === 'missing' ? [named] : [];
-    const keys = stub[0] ? stub : isOwn ? [at] : [at, ...pods];
+    const keys = stub[0] ? stub : [...affectedBy(problem), ...(isOwn ? [] : pods)];
     return new Set(keys.flatMap((key) => this.#graph.homeOf(key)?.card.key ?? []));
   }
 

@@ -225,6 +225,13 @@ it('a problem is on the card of its Service, and that of a shared Secret on each
   expect(faceOf(overview, 'db').description).toBe('It is wrong.');
 });
 
+it('workloads that miss the same Secret show one problem with one number', () => {
+  const findings = [problem('config-missing', key('web'), { alsoAt: [key('db')] })];
+  const overview = drawOverview(SHOP, { findings });
+  const numbers = ['web', 'cart', 'db'].map((name) => faceOf(overview, name).problem?.n);
+  expect(numbers).toEqual([1, undefined, 1]);
+});
+
 it.each([
   ['service-no-endpoints', '0 replicas'],
   ['load-balancer-no-address', 'no IP'],

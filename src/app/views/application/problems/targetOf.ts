@@ -4,6 +4,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { boundsOf, overlaps, type Point, type Rect } from '../../../base/kit/geometry.ts';
 import { gateKey, type Places } from '../Places.ts';
+import { affectedBy } from './affectedBy.ts';
 import type { Wish } from './placeCallouts.ts';
 
 /** What callouts need of a drawing. */
@@ -59,13 +60,14 @@ export function targetOf(
   places: Drawn,
   namespaces: readonly AppNamespace[] = [],
 ): Target | undefined {
-  const { id, at, object, field, other } = problem;
+  const { id, object, field, other } = problem;
+  const at = affectedBy(problem).find((key) => places.box(key)) ?? problem.at;
   const name = parseKey(at).namespace;
   const namespace = namespaces.find((each) => each.name === name);
   const loose = id === 'name-not-resolved' ? places.row(`Service/${name}/${other}`) : undefined;
   const rule = field[1] === 'rules' ? places.row(rowKey(at, field[2] ?? '')) : loose;
   const isPolicy = object.startsWith('NetworkPolicy/');
-  const pods = rule || isPolicy ? undefined : podTarget(problem, places, namespace);
+  const pods = rule || isPolicy ? undefined : podTarget({ ...problem, at }, places, namespace);
   if (pods) return pods;
   const gate = gateKey(at, field[1] === 'egress' ? 'egress' : 'ingress');
   const cards = namespace?.services.find(({ key }) => key === at)?.workloads ?? [];
