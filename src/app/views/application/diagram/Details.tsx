@@ -22,20 +22,26 @@ import { LiveFrame } from './LiveFrame.tsx';
 import { CARDS, type Spot, thingAt } from './moves.ts';
 import { ScrolledIntoView } from './ScrolledIntoView.tsx';
 import type { DraftState, Panel, States } from './states.ts';
-import { subjectIn } from './subjectIn.ts';
+import { asManyAsFit, subjectIn } from './subjectIn.ts';
 import { useFrames } from './useFrames.ts';
 import { useNarrowed } from './useNarrowed.ts';
 import type { Shown } from './useShown.ts';
 import { useAttention, useTree } from './useTree.ts';
 
-/** Returns the lower edge of a drawing with what is docked below it, and the function that takes those boxes. */
-function useBottom(height: number) {
-  const [end, setEnd] = useState(0);
-  const take = useCallback(
-    (boxes: readonly Rect[]) => setEnd(Math.max(0, ...boxes.map(({ y, h }) => y + h))),
-    [],
-  );
-  return [Math.max(height, end), take] as const;
+/** Returns the boxes of the open rules and callouts, and the function that takes them. They keep their identity while they stay. */
+function usePlaced() {
+  const [text, setText] = useState('[]');
+  const take = useCallback((boxes: readonly Rect[]) => setText(JSON.stringify(boxes)), []);
+  return [useMemo(() => JSON.parse(text) as Rect[], [text]), take] as const;
+}
+
+/** Returns what the camera keeps in view of a focus, the most important first. */
+function partsInView(frames: readonly Placed[], { key, stack }: Focus, placed: readonly Rect[]) {
+  return [
+    subjectIn(frames, stack?.cards.map((card) => card.key) ?? [key]),
+    ...placed.map((box) => ({ id: `${box.x},${box.y}`, box })),
+    subjectIn(frames, stack?.services ?? []),
+  ];
 }
 
 /** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */
@@ -95,7 +101,8 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const leftovers = useLeftovers();
   const places = useMemo(() => withTagsOn(around.own, leftovers), [around, leftovers]);
   const [rule, onOpened] = useOpenRule(makeWay);
-  const [bottom, onPlaced] = useBottom(around.places.height);
+  const [placed, onPlaced] = usePlaced();
+  const bottom = Math.max(around.places.height, ...placed.map(({ y, h }) => y + h));
   const walked = { frames, cards: around.cards, links: [], graph };
   const tree = useTree(walked, attention, (key) => {
     const card = around.cards.find((one) => one.key === key);
@@ -159,7 +166,12 @@ export function Details({ shown, panel, focus, ...props }: Props) {
     </div>
   );
   if (scrolls) return content;
-  const inView = chosen ?? written ?? acted ?? (focus && subjectIn(frames, [...focus.kept]));
+  const inView = focus
+    ? asManyAsFit(
+        [chosen ?? written, ...partsInView(frames, focus, placed), acted],
+        panel.height / panel.scales.least,
+      )
+    : (chosen ?? written ?? acted);
   return (
     <FittedView
       {...{ panel, rule, canGrow }}

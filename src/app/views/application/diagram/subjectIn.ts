@@ -33,6 +33,15 @@ export function withRule(subject: Subject | undefined, rule: Subject | undefined
   return { id: `${rule.id} ${subject?.id}`, box: both.h > height ? rule.box : both };
 }
 
+/** Returns as many subjects together as fit a height. The first is always among them. */
+export function asManyAsFit(subjects: readonly (Subject | undefined)[], height: number) {
+  return subjects.reduce((all, next) => {
+    if (!all || !next) return all ?? next;
+    const box = boundsOf([all.box, next.box]);
+    return box.h > height ? all : { id: `${all.id} ${next.id}`, box };
+  }, undefined);
+}
+
 /** A NetworkPolicy is drawn as a plate on each gate, which has the gate's ID. */
 const objectOf = ({ id, shape, key = id }: Thing): string => (shape === 'gate' ? key : id);
 

@@ -28,6 +28,13 @@ export function homeFor({ all, graph }: Mapped, key: string): Home | undefined {
   return graph.homeOf(graph.links.find(({ to }) => to === home.stack.id)?.from ?? '');
 }
 
+/** Returns the IDs of all stacks that use an object, such as a Secret or a NetworkPolicy. */
+export function stacksUsing({ stacks }: Graph, key: string): string[] {
+  return stacks.flatMap(({ id, cards }) =>
+    cards.some(({ parts }) => parts.includes(key)) ? id : [],
+  );
+}
+
 interface Choices {
   /** While causes are hidden, the whole shelf is drawn, because it must not tell what a workload uses. */
   readonly hidesUses?: boolean;

@@ -14,7 +14,7 @@ import { bridgesOf, placesOf, stack } from '../diagram/layout/places.ts';
 import { Faces } from '../overview/faces.ts';
 import { graphOf } from '../overview/graphOf.ts';
 import { keysOnFrames } from '../rules/diagramRules.ts';
-import { endsOf, focusOf, withinFocus } from './Focus.ts';
+import { endsOf, focusOf, stacksUsing, withinFocus } from './Focus.ts';
 import { neighborsOf } from './neighborsOf.ts';
 import { surround } from './surround.ts';
 
@@ -63,6 +63,14 @@ const SHOP = shop(
 it('a Pod, its Service and its ReplicaSet have the focus of their workload', () => {
   for (const key of ['Pod/shop/b-a', 'Service/shop/b', 'ReplicaSet/shop/b-7d9c'])
     expect(draw(SHOP, key).focus.key).toBe('Deployment/shop/b');
+});
+
+it('a Secret concerns every workload that uses it', () => {
+  const graph = graphOf([shop([workload('a'), { ...workload('b'), uses: [] }, workload('c')], [])]);
+  expect(stacksUsing(graph, 'Secret/shop/keys')).toEqual([
+    'Deployment/shop/a',
+    'Deployment/shop/c',
+  ]);
 });
 
 it('a rule has a focus, but a mistyped name in its Namespace has none', () => {

@@ -15,7 +15,7 @@ import type { Shown } from '../diagram/useShown.ts';
 import { useCurrentProblem } from '../problems/currentProblem.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { keysOnFrames } from '../rules/diagramRules.ts';
-import { type Focus, focusOf, homeFor } from './Focus.ts';
+import { type Focus, focusOf, homeFor, stacksUsing } from './Focus.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
 type Finder = (key: string) => Focus | undefined;
@@ -65,6 +65,11 @@ function useFollowing(
     );
     return [...new Set(all)];
   };
+  /** Returns the subjects that a change concerns. An object that several workloads use concerns them all. */
+  const concernedBy = (keys: readonly string[]): string[] =>
+    subjectsOf(
+      keys.slice(0, TOUCHED_MAX).flatMap((key) => [key, ...stacksUsing(shown.graph, key)]),
+    );
   const follow = (key: string): void => {
     if (!focus?.kept.has(key)) openFocus(subjectsOf([key])[0] ?? '');
   };
@@ -88,7 +93,7 @@ function useFollowing(
   useOnChange(caret, () => focus && follow(caret));
 
   const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
-  const edited = draft ? subjectsOf([...draft.changes.objects.keys()].slice(0, TOUCHED_MAX)) : [];
+  const edited = draft ? concernedBy([...draft.changes.objects.keys()]) : [];
   useOnChange(edited.join(), () => edited.length === 1 && follow(edited[0]!));
 
   // While causes are hidden, the last action may be the one that has set the fault.
@@ -96,7 +101,7 @@ function useFollowing(
   const effects = useApplication((s) => (showsCauses ? s.action?.effects : undefined));
   const [before] = useState(effects?.at);
   const touched = effects && effects.at !== before ? changedBy(effects) : [];
-  const changed = subjectsOf(touched.slice(0, TOUCHED_MAX));
+  const changed = concernedBy(touched);
   useOnChange(`${effects?.at} ${Math.min(2, changed.length)}`, () => {
     // A first Apply marks no changes. It may be that of a link, which names its focus.
     if (changed.length > 1 && now.changes.objects.size > 0) closeFocus();
