@@ -111,6 +111,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       : (spotIn(frames, key) ?? spotIn(frames, frames[0]?.sheet.things[0]?.id ?? ''));
   });
   const scrolls = panel.height === Infinity;
+  const end = around.top + room.height;
   const written = subjectIn(frames, [useWritten(draft)]);
   const acted = subjectIn(frames, subject);
   const chosen = subjectIn(frames, [keyOfSelection(selected)]);
@@ -158,7 +159,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       <RulesAndCallouts
         {...{ frames, places, onPlaced, onOpened }}
         facts={rules}
-        height={scrolls ? 0 : room.height}
+        height={scrolls ? 0 : end}
         isDraft={draft !== undefined}
       />
       {draft && code && <code.DraftNumbers {...{ draft, places }} />}
@@ -177,7 +178,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       {...{ panel, rule, canGrow }}
       origin={[around.left, around.top]}
       width={places.width - around.left}
-      height={(focus && !hasCallouts ? bottom : Math.max(bottom, room.height)) - around.top}
+      height={(focus && !hasCallouts ? bottom : Math.max(bottom, end)) - around.top}
       least={panel.scales.least}
       most={focus ? scale : panel.scales.most}
       subject={inView}

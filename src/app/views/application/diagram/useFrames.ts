@@ -169,7 +169,8 @@ export function useFrames(
   const height = each.height + (part && now.ruleRoom.framed.length === 0 ? TOP_FREE : 0);
   const stacked = panel.room.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
-  const isPresented = useView((s) => s.presenting) && !part;
+  // A lesson's text refers to the selectors and notes in its pane.
+  const dropsNotes = useView((s) => s.presenting) || (isPart && !own.savesHeight);
   const setting = useMemo(() => {
     const brevity = endsAt && { small: new Set<string>(), endsAt };
     const savesHeight = own.savesHeight || isPart;
@@ -180,11 +181,11 @@ export function useFrames(
       stacked,
       brevity,
       savesHeight,
-      isPresented,
+      dropsNotes,
       ...(chip && { chip }),
     };
     return draft ? withRoomFor(whole, draft) : whole;
-  }, [own, width, height, stacked, endsAt, isPart, isPresented, draft, chip]);
+  }, [own, width, height, stacked, endsAt, isPart, dropsNotes, draft, chip]);
   const sheets = useMemo(() => new Sheets(setting), [setting]);
   const roomHeight = Math.floor(panel.room.height / scale);
   const layout = useMemo(() => {

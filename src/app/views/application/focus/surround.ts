@@ -182,7 +182,13 @@ export function surround(
     ...inner,
     ...size,
     box: (key) => (isInside(key) ? inner.box(key) : undefined),
-    taken: [...inner.taken, ...boxes, ...lines.flatMap(({ pieces }) => pieces.flatMap(segmentsOf))],
+    taken: [
+      ...inner.taken,
+      ...boxes,
+      ...lines.flatMap(({ pieces }) => pieces.flatMap(segmentsOf)),
+      // A callout must stay out of what is cropped.
+      ...(top > 0 ? [rectAt(0, 0, size.width, top)] : []),
+    ],
   };
   const places: Places = {
     ...own,

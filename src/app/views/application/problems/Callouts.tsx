@@ -10,7 +10,7 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { Reveal } from '../Reveal.ts';
 import { goToProblem, leaveProblem, useCurrentProblem } from './currentProblem.ts';
 import type { Spot } from './placeCallouts.ts';
-import { placeBelow, placeWidening } from './placeCallouts.ts';
+import { placeBelow, placeInView, placeWidening } from './placeCallouts.ts';
 import { ProblemText } from './ProblemText.tsx';
 import { setSpareCallouts } from './SpareCallouts.tsx';
 import { SpareHistory } from './SpareHistory.ts';
@@ -117,8 +117,10 @@ export function Callouts({ places, height, spareWidth = 0, replaced, onPlaced }:
     }));
     const area = { width: places.width, height: Math.max(places.height, height) };
     const below = rectAt(FRAME_X, places.height, area.width - FRAME_X, area.height - places.height);
+    const inView =
+      height < area.height ? placeInView(wishes, places.taken, { ...area, height }) : undefined;
     const found = placeBelow(
-      placeWidening(wishes, places.taken, area, spareWidth),
+      inView ?? placeWidening(wishes, places.taken, area, spareWidth),
       wishes.map((w) => w.sizes[0]!),
       below,
     );

@@ -219,6 +219,12 @@ export function placeWidening(
   return pointers(wider) > pointers(usual) ? wider : usual;
 }
 
+/** Places callouts above the height at which the panel ends. Is undefined unless all get a pointer there. */
+export function placeInView(wishes: readonly Wish[], taken: readonly Rect[], panel: Size) {
+  const spots = placeCallouts(wishes, taken, panel);
+  return spots.every((spot) => spot?.line[0] && !spot.covers) ? spots : undefined;
+}
+
 /** Puts the callouts without a spot in a row below all else, while there is room. They have no pointer. */
 export function placeBelow(
   placed: readonly (Spot | undefined)[],

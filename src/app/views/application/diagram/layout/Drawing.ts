@@ -202,8 +202,8 @@ export interface Setting {
   readonly staysFull?: boolean;
   /** All of it must be in view, so it gives up details before its text shrinks. */
   readonly savesHeight?: boolean;
-  /** Nobody pans in a presentation, so a frame whose shelf would be out of view gives up its secondary text. */
-  readonly isPresented?: boolean;
+  /** A presentation and a focus are read without panning, so a frame whose shelf would be out of view gives up its secondary text. */
+  readonly dropsNotes?: boolean;
   /** A slide cannot scroll, so it saves height: an Ingress may stand at the left, and a single column may be flat. */
   readonly isSlide?: boolean;
   readonly t: (

@@ -67,20 +67,35 @@ it('leaves out a long list of keys before the text shrinks, unless its object ha
 
 it('gives up secondary text in Present before its shelf is out of view', () => {
   const room = { width: 850, height: 390, stacked: false, savesHeight: false };
-  const { sheet, thing } = draw(shopWith(CLAIM), { ...room, isPresented: true });
+  const { sheet, thing } = draw(shopWith(CLAIM), { ...room, dropsNotes: true });
   expect(draw(shopWith(CLAIM), room).sheet.height).toBeGreaterThan(390);
   expect(sheet.height).toBeLessThanOrEqual(390);
   expect([textOf(thing(CLAIM.key)), thing(CLAIM.key).label]).toEqual([
     'cart',
     'cart, PVC · 1Gi · Bound',
   ]);
-  const pending = draw(shopWith({ ...CLAIM, phase: 'Pending' }), { ...room, isPresented: true });
+  const pending = draw(shopWith({ ...CLAIM, phase: 'Pending' }), { ...room, dropsNotes: true });
   expect(textOf(pending.thing(CLAIM.key))).toContain('Pending');
   for (let seed = 1; seed <= 12; seed++) {
     const facts = randomApplication(seed, [1 + (seed % 3)]);
-    expect([seed, ...diagramFaults(draw(facts, { ...room, isPresented: true }).sheet)]).toEqual([
+    expect([seed, ...diagramFaults(draw(facts, { ...room, dropsNotes: true }).sheet)]).toEqual([
       seed,
     ]);
+  }
+});
+
+it('lists the shelf of a single workload, and then only its names, before any of it is out of view', () => {
+  const shelf = ['a', 'b', 'c', 'd'].map((name) => item('ConfigMap', name));
+  const web = workload('web', ['a']);
+  const uses = shelf.map(({ key }) => ({ ...web.uses[0]!, object: key }));
+  const [ns] = shop([{ ...web, uses }], []).namespaces;
+  const facts = { namespaces: [{ ...ns!, entrances: [], shelf }], calls: [] };
+  for (const height of [460, 400]) {
+    const room = { width: 470, height, stacked: false };
+    const { sheet, thing } = draw(facts, { ...room, dropsNotes: true });
+    expect(draw(facts, room).sheet.height).toBeGreaterThan(height);
+    expect(sheet.height).toBeLessThanOrEqual(height);
+    expect([textOf(thing(shelf[3]!.key))[0], ...diagramFaults(sheet)]).toEqual(['d']);
   }
 });
 

@@ -233,13 +233,15 @@ function fitted(frame: Frame, grid: Grid, isWhole: boolean): Sheet {
     if (sheet.height + above <= frame.setting.height) return sheet;
     if (kept > 1) continue;
     // The grid was chosen for the cards alone, without the shelf below them.
-    const { savesHeight, isPresented, height } = frame.setting;
-    if (!(savesHeight || isPresented) || frame.united.shelf.length === 0) return sheet;
+    const { savesHeight, dropsNotes, height } = frame.setting;
+    if (!(savesHeight || dropsNotes) || frame.united.shelf.length === 0) return sheet;
     const low = { ...plan, isFlat: true, omitsKeys: true };
-    const lowered = full(frame, low);
-    return isPresented && lowered.height + above > height
-      ? full(frame, { ...low, isTerse: true })
-      : lowered;
+    const listsShelf = frame.united.workloads.length === 1;
+    const cuts = [...(listsShelf ? [{ listsShelf }] : []), { listsShelf, isTerse: true }];
+    return (dropsNotes ? cuts : []).reduce(
+      (last, cut) => (last.height + above > height ? full(frame, { ...low, ...cut }) : last),
+      full(frame, low),
+    );
   }
 }
 

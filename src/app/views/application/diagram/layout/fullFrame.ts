@@ -48,6 +48,8 @@ export interface FullPlan {
   readonly isFlat: boolean;
   readonly omitsKeys?: boolean;
   readonly isTerse?: boolean;
+  /** The shelf is a list right below the card, as in a single column. */
+  readonly listsShelf?: boolean;
   /** A unit in a column of twice the width: its card is beside its Service, or its two cards are side by side. */
   readonly pair?: Unit | undefined;
   /** Where the first cards leave room for an entrance and a Service. It is `beside` the card of a pair. */
@@ -139,7 +141,7 @@ function drawCards(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
     drawSockets(sheet, card, trunks);
     addCallers(sheet, card, column);
     end = card.end + (plates.length > 0 ? FENCE_GAP + 2 : 0);
-    if (plan.isSingle) end = drawOwnShelf(sheet, card, end);
+    if (plan.isSingle || plan.listsShelf) end = drawOwnShelf(sheet, card, end);
     users.push(userOf(card, column, end, i === unit.workloads.length - 1));
     return card;
   });

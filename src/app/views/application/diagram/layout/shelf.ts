@@ -266,15 +266,17 @@ export function drawOwnShelf(sheet: Sheet, card: Card, top: number): number {
     const how = rich(howUsed(sheet, usesOf(workload, item.key)), 'dim');
     const about = item.uid && item.kind !== CLAIM ? [] : aboutItem(sheet, item);
     const text = wrap([[span(item.name, 'label')], about, how], above.w - TETHER_X - BESIDE_TEXT);
-    const box = { ...thing.box, w: above.w - TETHER_X, h: Math.max(OWN_ITEM_H, text.h + 10) };
-    sheet.put({ ...thing, id, box, text, column: 0 });
+    const h = sheet.isTerse ? thing.box.h : Math.max(OWN_ITEM_H, text.h + 10);
+    const box = { ...thing.box, w: above.w - TETHER_X, h };
+    sheet.put({ ...thing, id, box, text: sheet.isTerse ? thing.text : text, column: 0 });
     y = box.y + box.h;
     if (usesOf(workload, item.key).length === 0) continue;
     const x = above.x + TETHER_X / 2;
+    const level = box.y + Math.min(OWN_ITEM_H, h) / 2;
     const points: Wire['points'] = [
       [x, above.y + above.h],
-      [x, box.y + OWN_ITEM_H / 2],
-      [box.x, box.y + OWN_ITEM_H / 2],
+      [x, level],
+      [box.x, level],
     ];
     sheet.wires.push({
       id,
