@@ -18,6 +18,25 @@ function selectorFor({ selector }: ServiceSubject, { labels, object }: WorkloadS
   return (object.spec?.selector as { matchLabels?: Labels } | undefined)?.matchLabels ?? labels;
 }
 
+/** Returns the labels that are not among some others, as in a selector. */
+function without(labels: Labels, others: Labels): string {
+  const known = labelTexts(others);
+  return labelTexts(labels)
+    .filter((label) => !known.includes(label))
+    .join(',');
+}
+
+/** Words a selector that is partly right by the labels that differ. Other Pods may have those, so it counts none. */
+function difference(name: string, wrong: string, right: string) {
+  const has = right
+    ? { en: `has ${code(right)}`, ko: `의 레이블은 ${code(right)}입니다` }
+    : { en: 'lacks that label', ko: '에는 그 레이블이 없습니다' };
+  return {
+    en: `**0 Pods match because of ${code(wrong)};** ${name} ${has.en}.`,
+    ko: `**${code(wrong)} 때문에 일치하는 Pod가 없습니다.** ${name}${has.ko}.`,
+  };
+}
+
 /** Names the labels of one or two workloads without a Service. They may need none, so there is no button. */
 function labelsNearby(service: ServiceSubject) {
   const free = freeWorkloads(service);
@@ -41,16 +60,22 @@ export const selectorMatchesNothing: Rule<'service'> = {
       return selectedElsewhere(service) ? [] : [{ field, says, selector: service.selector }];
     }
     const selector = selectorFor(service, meant);
-    const right = plain(labelTexts(selector).join(','));
+    const missed = without(service.selector, meant.labels);
+    const right = plain(without(selector, service.selector));
     const pods = [...meant.pods, ...meant.oldPods].filter((pod) =>
       hasLabels(selector, pod.metadata?.labels),
     );
     const n = pods.length;
-    const says = {
-      en: `**0 Pods match ${wrong};** ${n || meant.name} ${n > 1 ? 'have' : 'has'} ${code(right)}.`,
-      ko: `**${wrong}인 Pod는 0개,** ${n ? `${code(right)}인 Pod는 ${n}개` : `${meant.name}의 레이블은 ${code(right)}`}입니다.`,
-    };
-    const button = { en: `Select ${right}`, ko: `${right}[으로/로] 바꾸기` };
+    const says =
+      missed !== labelTexts(service.selector).join(',')
+        ? difference(meant.name, missed, right)
+        : {
+            en: `**0 Pods match ${wrong};** ${n || meant.name} ${n > 1 ? 'have' : 'has'} ${code(right)}.`,
+            ko: `**${wrong}인 Pod는 0개,** ${n ? `${code(right)}인 Pod는 ${n}개` : `${meant.name}의 레이블은 ${code(right)}`}입니다.`,
+          };
+    const button = right
+      ? { en: `Select ${right}`, ko: `${right}[으로/로] 바꾸기` }
+      : { en: `Remove ${plain(missed)}`, ko: `${plain(missed)} 지우기` };
     const action = setField(button, service.key, field, selector);
     return [{ field, says, other: meant.key, pods, action, selector: service.selector }];
   },

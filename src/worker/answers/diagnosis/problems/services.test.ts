@@ -86,6 +86,14 @@ describeRule('selector-matches-nothing', {
   },
   reports: {
     'a wrong value, and keeps the keys': [[MISTYPED, workload({ labels: FRONT })]],
+    'only the label that differs': [
+      [selecting({ ...FRONT, app: 'wbe' }), workload({ labels: FRONT })],
+      {
+        says: '0 Pods match because of app=wbe; web has app=web.',
+        korean: 'app=wbe 때문에',
+        fix: 'Select app=web: set {"app":"web","tier":"front"}',
+      },
+    ],
     'the Pods of all revisions with those labels': [
       [MISTYPED, workload({ oldPods: [{}, { metadata: { labels: { app: 'old' } } }] })],
       { says: '0 Pods match app=wbe; 2 have app=web.', pods: 'web-0 web-old-0' },
@@ -99,7 +107,10 @@ describeRule('selector-matches-nothing', {
         selecting({ app: 'web', role: 'front' }),
         workload({ labels: FRONT, patch: { spec: { selector: { matchLabels: { tier: null } } } } }),
       ],
-      { says: '0 Pods match app=web,role=front; 1 has app=web.' },
+      {
+        says: '0 Pods match because of role=front; web lacks that label.',
+        fix: 'Remove role=front: set {"app":"web"}',
+      },
     ],
     'all labels of a bare Pod': [
       [selecting({ run: 'web' }), workload({ kind: 'Pod', labels: FRONT })],

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Application, AppShelfItem } from '../../../../../protocol/application.ts';
+import type { Finding } from '../../../../../protocol/problems.ts';
 import { diagramFaults, drawAll } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
@@ -97,6 +98,30 @@ it('lists the shelf of a single workload, and then only its names, before any of
     expect(sheet.height).toBeLessThanOrEqual(height);
     expect([textOf(thing(shelf[3]!.key))[0], ...diagramFaults(sheet)]).toEqual(['d']);
   }
+});
+
+it('outlines only the label of a selector that the workload lacks', () => {
+  const web = { ...workload('web'), labels: ['app=web', 'tier=front'] };
+  const [ns] = shop([web], []).namespaces;
+  const service = {
+    ...ns!.services[0]!,
+    selector: ['app=wbe', 'tier=front'],
+    workloads: [],
+    endpoints: [],
+  };
+  const finding: Partial<Finding> = {
+    at: service.key,
+    other: web.key,
+    selector: {},
+    field: [],
+    pods: [],
+    tone: 'red',
+    says: { en: '', ko: '' },
+  };
+  const facts = { namespaces: [{ ...ns!, services: [service] }], calls: [] };
+  const { text } = draw(facts, { findings: [finding as Finding] }).thing(`${service.key}#selector`);
+  const tags = text!.lines.flatMap(({ spans }) => spans.filter(({ part }) => part));
+  expect(tags.map(({ tone }) => tone)).toEqual(['red', undefined]);
 });
 
 it('saves height without an overlap or a missing object', () => {

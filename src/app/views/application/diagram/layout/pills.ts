@@ -153,16 +153,28 @@ function selectorLine(sheet: Sheet, s: AppService, width: number): Span[] {
   const changed = sheet.fieldsOf(s.key).filter(({ path }) => path.startsWith('spec.selector'));
   const isWrong = s.workloads.length === 0 && !sheet.vacant.has(s.key);
   if ((sheet.isTerse || brevity?.isBare) && !isWrong && changed.length === 0) return [];
-  const tags = s.selector.flatMap((label) => {
+  const meant = sheet.findingsAt(s.key).find(({ selector }) => selector)?.other;
+  const matched = sheet.ns.workloads.find(({ key }) => key === meant)?.labels ?? [];
+  const missed = s.selector.filter((label) => !matched.includes(label));
+  const shown = sheet.isTerse && missed.length > 0 ? missed : s.selector;
+  const tags = shown.flatMap((label) => {
     const field = changed.find((one) => `${one.name}=${ownValue(one, sheet.setting)}` === label);
     const mark = field && valueSpan(field, sheet.setting);
     const part = { key: s.key, is: 'selector', text: label } as const;
     if (!mark || widthOf(mark) > width)
-      return [span(' ', 'dim'), { ...span(label, 'tag', tone), part }];
+      return [
+        span(' ', 'dim'),
+        { ...span(label, 'tag', missed.includes(label) ? tone : undefined), part },
+      ];
     sheet.marked.add(field);
     return [span(' ', 'dim'), span(`${field.name}=`, 'code'), { ...mark, part }];
   });
-  return [span(t('selects'), 'dim'), ...tags];
+  const n = s.selector.length - shown.length;
+  return [
+    span(t('selects'), 'dim'),
+    ...tags,
+    ...(n > 0 ? [span(` ${t('more', { n })}`, 'dim')] : []),
+  ];
 }
 
 /** Returns what a Service has in common at every size. */
