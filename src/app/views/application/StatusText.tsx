@@ -9,7 +9,7 @@ import { useProblems } from '../../base/stores/problemStore.ts';
 import { applicationStatus } from './applicationStatus.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
 import { useDiagram } from './diagram/diagramStore.ts';
-import { statusSentence } from './statusSentence.ts';
+import { overviewHint, statusSentence } from './statusSentence.ts';
 import { useReplaying } from '../../panels/share/useReplaying.ts';
 
 /** The caption of the view while no story is read: the state of the application, and what to try. */
@@ -34,7 +34,7 @@ export function StatusText({ facts }: { facts: Application }) {
   if (isReplaying) return <RichText text={t('status.replaying')} />;
   if (isApplying && status.state === 'empty') return <RichText text={t('status.applying')} />;
   const invites = hasDiagram && problems === 0 && status.state === 'up' && status.services > 0;
-  const tool = isOverview ? 'card' : status.isExposed ? 'browser' : 'service';
+  const tool = isOverview ? overviewHint(facts.calls) : status.isExposed ? 'browser' : 'service';
   const hint = invites ? ` ${t(`hint.${tool}`)}` : '';
   return <RichText text={statusSentence(status, problems) + hint} />;
 }

@@ -1,3 +1,4 @@
+import type { AppCall } from '../../../protocol/application.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { translate } from '../../base/kit/translate.ts';
@@ -10,6 +11,13 @@ export function batchSentence({ name, schedule, job, wanted, ready }: Batch): st
   const progress = translate(`application:batch.${job.state}`, values);
   if (job.failed === 0) return progress;
   return `${progress} ${translate('application:batch.failedPods', { count: job.failed })}`;
+}
+
+/** Returns the hint for the overview, which explains missing or dotted lines first. */
+export function overviewHint(calls: readonly Pick<AppCall, 'first' | 'missing'>[]) {
+  const drawn = calls.filter(({ missing }) => !missing);
+  if (drawn.length === 0) return 'noCalls';
+  return drawn.every(({ first }) => first > 0) ? 'card' : 'named';
 }
 
 /** Returns the caption about the state of an application that has this number of problems. */

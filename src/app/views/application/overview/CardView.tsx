@@ -120,6 +120,7 @@ export function CardView({ face, attention, place, level = 1 }: Props) {
       data-tone={problem?.tone}
       data-change={change}
       data-detached={disc?.isDetached || undefined}
+      data-shared={(disc && place && 2 * (place.discY ?? 0) > place.box.h + 1) || undefined}
       data-chosen={chosen?.includes(key) || undefined}
       data-dimmed={(found && !found.has(key)) || undefined}
       data-path={path && (stop < 0 ? 'off' : stop < path.reached ? 'reached' : 'ahead')}

@@ -8,6 +8,7 @@ import { named, shop, workload } from '../../../../testing/shopApplication.ts';
 import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
+import { overviewHint } from '../statusSentence.ts';
 import { CardView } from './CardView.tsx';
 import { fitsKind, smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
@@ -64,6 +65,11 @@ it('a workload and its Service are one card, and calls run from left to right', 
     disc: { count: 1, isDetached: false },
   });
   expect(overview.plan.regions).toEqual([]);
+});
+
+it('the hint says why there are no lines, or why some are dotted', () => {
+  const hints = [[], SHOP.calls, [call('web', 'cart')]].map(overviewHint);
+  expect(hints).toEqual(['noCalls', 'named', 'card']);
 });
 
 it('workloads without calls form an alphabetical grid', () => {
