@@ -163,7 +163,9 @@ describe('several faults', () => {
 
   it('are one problem when two workloads miss the same ConfigMap', async () => {
     const lab = await started(HEALTHY_APP.slice(HEALTHY_APP.indexOf('---')));
-    expect(lab.findings()).toMatchObject([{ id: 'config-missing', pods: { length: 3 } }]);
+    expect(lab.findings()).toMatchObject([
+      { id: 'config-missing', pods: { length: 3 }, alsoAt: { length: 1 } },
+    ]);
   });
 });
 

@@ -2,6 +2,7 @@ import type { AppNamespace } from '../../../../../protocol/application.ts';
 import { plainText } from '../../../../../protocol/markup.ts';
 import type { Finding } from '../../../../../protocol/problems.ts';
 import type { Point, Rect } from '../../../../base/kit/geometry.ts';
+import { affectedBy } from '../../problems/affectedBy.ts';
 import type { FieldChange } from './Changes.ts';
 import type { Form, GridPlace, Setting, Sign, Thing, Wire } from './Drawing.ts';
 import { namespaceKey } from './keys.ts';
@@ -133,7 +134,7 @@ export class Sheet {
   }
 
   findingsAt(key: string): Finding[] {
-    return this.setting.findings.filter((f) => f.at === key);
+    return this.setting.findings.filter((f) => affectedBy(f).includes(key));
   }
 
   fieldsOf(key: string): readonly FieldChange[] {

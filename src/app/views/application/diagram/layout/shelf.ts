@@ -162,10 +162,9 @@ function useLines(sheet: Sheet, key: string, users: readonly User[]): Span[][] {
 }
 
 export function tetherTone(sheet: Sheet, from: string, to: string): Tone | undefined {
-  const isAbout = (at: string, other: string): boolean => at === from && other === to;
-  return toneOf(
-    sheet.setting.findings.filter((f) => isAbout(f.at, f.other) || isAbout(f.other, f.at)),
-  );
+  const between = (at: string, other: string) =>
+    sheet.findingsAt(at).filter((f) => f.other === other);
+  return toneOf([...between(from, to), ...between(to, from)]);
 }
 
 /** Gives each item the free cell that is nearest to its first user, row by row. */

@@ -159,7 +159,7 @@ export function pitchOf(sheet: Sheet, w: AppWorkload, width: number): number {
 }
 
 function podThing(sheet: Sheet, pod: AppPod, w: AppWorkload) {
-  const findings = sheet.setting.findings.filter((f) => f.pods.includes(pod.key) && f.at === w.key);
+  const findings = sheet.findingsAt(w.key).filter((f) => f.pods.includes(pod.key));
   return {
     id: pod.key,
     key: pod.key,
