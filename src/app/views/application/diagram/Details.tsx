@@ -35,6 +35,18 @@ function usePlaced() {
   return [useMemo(() => JSON.parse(text) as Rect[], [text]), take] as const;
 }
 
+/** The height of a card's − and +, with the gap below them. */
+const REPLICAS_H = 36;
+
+/** Returns where the cards have their − and +, which a focus shows from the start. */
+function aboveCards(frames: readonly Placed[]): Rect[] {
+  return frames.flatMap(({ sheet, top }) =>
+    sheet.things.flatMap(({ shape, box }) =>
+      shape === 'card' ? { ...box, y: top + box.y - REPLICAS_H, h: REPLICAS_H } : [],
+    ),
+  );
+}
+
 /** Returns what the camera keeps in view of a focus, the most important first. */
 function partsInView(frames: readonly Placed[], { key, stack }: Focus, placed: readonly Rect[]) {
   return [
@@ -101,6 +113,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const leftovers = useLeftovers();
   const places = useMemo(() => withTagsOn(around.own, leftovers), [around, leftovers]);
   const [rule, onOpened] = useOpenRule(makeWay);
+  const keptFree = useMemo(() => focus && aboveCards(frames), [focus, frames]);
   const [placed, onPlaced] = usePlaced();
   const bottom = Math.max(around.places.height, ...placed.map(({ y, h }) => y + h));
   const walked = { frames, cards: around.cards, links: [], graph };
@@ -157,7 +170,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       </div>
       <Layers {...{ frames, hasLead }} places={around.places} />
       <RulesAndCallouts
-        {...{ frames, places, onPlaced, onOpened }}
+        {...{ frames, places, keptFree, onPlaced, onOpened }}
         facts={rules}
         height={scrolls ? 0 : end}
         isDraft={draft !== undefined}

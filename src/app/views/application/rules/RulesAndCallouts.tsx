@@ -98,6 +98,8 @@ interface Props extends Omit<ComponentProps<typeof Callouts>, 'places' | 'replac
   readonly frames: readonly Placed[];
   readonly places: Places;
   readonly facts: RuleFacts;
+  /** Room that callouts leave free, although nothing is laid out there. */
+  readonly keptFree?: readonly Rect[] | undefined;
   /** A draft has no callouts, buttons or server messages, because the editor's list has those. */
   readonly isDraft?: boolean;
   /** Gets the open rule whenever the rules have been placed. */
@@ -109,6 +111,7 @@ export function RulesAndCallouts({
   frames,
   places,
   facts,
+  keptFree,
   onPlaced,
   onOpened,
   isDraft = false,
@@ -160,8 +163,8 @@ export function RulesAndCallouts({
   const hasRules = isDraft || rules.length > 0 || facts.blocking.length > 0;
   const boxes = useMemo(() => (hasRules ? spots?.map(({ box }) => box) : []), [hasRules, spots]);
   const around = useMemo(
-    () => ({ ...places, taken: [...places.taken, ...(boxes ?? [])] }),
-    [places, boxes],
+    () => ({ ...places, taken: [...places.taken, ...(boxes ?? []), ...(keptFree ?? [])] }),
+    [places, boxes, keptFree],
   );
   const report = useCallback(
     (own: readonly Rect[]) => boxes && onPlaced?.([...boxes, ...own]),
