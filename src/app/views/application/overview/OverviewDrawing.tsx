@@ -147,11 +147,19 @@ export function OverviewDrawing({
 
 /** The same cards as a list, for a phone. Calls are text, and a request has numbered stops. */
 export function OverviewList({ overview, attention }: Props) {
+  const { graph, faces } = overview;
+  // A list has no stacks, so each row repeats the disc that it shares.
+  const discOf = ({ card }: Face) => faces.of(graph.homeOf(card.key)!.stack.id)?.disc;
   return facesInOrder(overview, false).map(({ name, own }) => (
     <div key={name ?? ''} className="ov-rows" data-region={name === undefined ? undefined : ''}>
       {name && <RegionName {...{ name, attention }} hasKind />}
       {own.map((face) => (
-        <CardView key={face.card.key} {...{ face, attention }} level={name ? 2 : 1} />
+        <CardView
+          key={face.card.key}
+          face={{ ...face, disc: discOf(face) }}
+          attention={attention}
+          level={name ? 2 : 1}
+        />
       ))}
     </div>
   ));
