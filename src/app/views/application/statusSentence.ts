@@ -13,11 +13,11 @@ export function batchSentence({ name, schedule, job, wanted, ready }: Batch): st
   return `${progress} ${translate('application:batch.failedPods', { count: job.failed })}`;
 }
 
-/** Returns the hint for the overview, which explains missing or dotted lines first. */
-export function overviewHint(calls: readonly Pick<AppCall, 'first' | 'missing'>[]) {
+/** Returns the hint for the overview, which explains missing or dotted lines first. A phone's list has no lines. */
+export function overviewHint(calls: readonly Pick<AppCall, 'first' | 'missing'>[], isList = false) {
   const drawn = calls.filter(({ missing }) => !missing);
   if (drawn.length === 0) return 'noCalls';
-  return drawn.every(({ first }) => first > 0) ? 'card' : 'named';
+  return isList || drawn.every(({ first }) => first > 0) ? 'card' : 'named';
 }
 
 /** Returns the caption about the state of an application that has this number of problems. */

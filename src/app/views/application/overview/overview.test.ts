@@ -68,7 +68,7 @@ it('a workload and its Service are one card, and calls run from left to right', 
 });
 
 it('the hint says why there are no lines, or why some are dotted', () => {
-  const hints = [[], SHOP.calls, [call('web', 'cart')]].map(overviewHint);
+  const hints = [[], SHOP.calls, [call('web', 'cart')]].map((calls) => overviewHint(calls));
   expect(hints).toEqual(['noCalls', 'named', 'card']);
 });
 
