@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Application } from '../../../protocol/application.ts';
 import { useApplying } from '../../panels/editor/apply/applying.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
-import { useMedia } from '../../base/kit/useMedia.ts';
+import { NARROW, useMedia } from '../../base/kit/useMedia.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
 import { rejectionCaption, useRejections } from '../../base/stores/rejections.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -21,7 +21,7 @@ export function StatusText({ facts }: { facts: Application }) {
   const hasDiagram = useApplication((s) => s.shows === 'diagram' && s.rollout === '');
   const hasFocus = useApplication((s) => s.focus !== '');
   const isOverview = useDiagram((s) => s.form === 'overview') && !hasFocus;
-  const isPhone = useMedia('(max-width: 700px)');
+  const isPhone = useMedia(NARROW);
   const isApplying = useApplying((s) => s.pending);
   const isReplaying = useReplaying();
   const shownFile = useEditor((s) => activeFile(s).name);
