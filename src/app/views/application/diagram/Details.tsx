@@ -10,6 +10,7 @@ import { endsOf, type Focus } from '../focus/Focus.ts';
 import { NeighborCards } from '../focus/NeighborCards.tsx';
 import { neighborsOf, sidesWidth } from '../focus/neighborsOf.ts';
 import { surround } from '../focus/surround.ts';
+import { affectedBy } from '../problems/affectedBy.ts';
 import { withTagsOn } from '../rules/anchors.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { useOpenRule } from '../rules/useOpenRule.ts';
@@ -21,20 +22,38 @@ import { LiveFrame } from './LiveFrame.tsx';
 import { CARDS, type Spot, thingAt } from './moves.ts';
 import { ScrolledIntoView } from './ScrolledIntoView.tsx';
 import type { DraftState, Panel, States } from './states.ts';
-import { subjectIn } from './subjectIn.ts';
+import { asManyAsFit, subjectIn } from './subjectIn.ts';
 import { useFrames } from './useFrames.ts';
 import { useNarrowed } from './useNarrowed.ts';
 import type { Shown } from './useShown.ts';
 import { useAttention, useTree } from './useTree.ts';
 
-/** Returns the lower edge of a drawing with what is docked below it, and the function that takes those boxes. */
-function useBottom(height: number) {
-  const [end, setEnd] = useState(0);
-  const take = useCallback(
-    (boxes: readonly Rect[]) => setEnd(Math.max(0, ...boxes.map(({ y, h }) => y + h))),
-    [],
+/** Returns the boxes of the open rules and callouts, and the function that takes them. They keep their identity while they stay. */
+function usePlaced() {
+  const [text, setText] = useState('[]');
+  const take = useCallback((boxes: readonly Rect[]) => setText(JSON.stringify(boxes)), []);
+  return [useMemo(() => JSON.parse(text) as Rect[], [text]), take] as const;
+}
+
+/** The height of a card's − and +, with the gap below them. */
+const REPLICAS_H = 36;
+
+/** Returns where the cards have their − and +, which a focus shows from the start. */
+function aboveCards(frames: readonly Placed[]): Rect[] {
+  return frames.flatMap(({ sheet, top }) =>
+    sheet.things.flatMap(({ shape, box }) =>
+      shape === 'card' ? { ...box, y: top + box.y - REPLICAS_H, h: REPLICAS_H } : [],
+    ),
   );
-  return [Math.max(height, end), take] as const;
+}
+
+/** Returns what the camera keeps in view of a focus, the most important first. */
+function partsInView(frames: readonly Placed[], { key, stack }: Focus, placed: readonly Rect[]) {
+  return [
+    subjectIn(frames, stack?.cards.map((card) => card.key) ?? [key]),
+    ...placed.map((box) => ({ id: `${box.x},${box.y}`, box })),
+    subjectIn(frames, stack?.services ?? []),
+  ];
 }
 
 /** Returns what the camera keeps in view of a draft: the caret's object if it changes, or the place of its problem. */
@@ -80,7 +99,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
     attention.hovered?.id,
   );
   const hasFrames = !focus || frames.length > 1 || ruleRoom.framed.length > 0 || !focus.stack;
-  const hasCallouts = findings.some(({ at }) => focus?.kept.has(at));
+  const hasCallouts = findings.flatMap(affectedBy).some((key) => focus?.kept.has(key));
   const around = useMemo(
     () =>
       surround(frames, neighbors, {
@@ -94,7 +113,9 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const leftovers = useLeftovers();
   const places = useMemo(() => withTagsOn(around.own, leftovers), [around, leftovers]);
   const [rule, onOpened] = useOpenRule(makeWay);
-  const [bottom, onPlaced] = useBottom(around.places.height);
+  const keptFree = useMemo(() => focus && aboveCards(frames), [focus, frames]);
+  const [placed, onPlaced] = usePlaced();
+  const bottom = Math.max(around.places.height, ...placed.map(({ y, h }) => y + h));
   const walked = { frames, cards: around.cards, links: [], graph };
   const tree = useTree(walked, attention, (key) => {
     const card = around.cards.find((one) => one.key === key);
@@ -103,6 +124,7 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       : (spotIn(frames, key) ?? spotIn(frames, frames[0]?.sheet.things[0]?.id ?? ''));
   });
   const scrolls = panel.height === Infinity;
+  const end = around.top + room.height;
   const written = subjectIn(frames, [useWritten(draft)]);
   const acted = subjectIn(frames, subject);
   const chosen = subjectIn(frames, [keyOfSelection(selected)]);
@@ -148,9 +170,9 @@ export function Details({ shown, panel, focus, ...props }: Props) {
       </div>
       <Layers {...{ frames, hasLead }} places={around.places} />
       <RulesAndCallouts
-        {...{ frames, places, onPlaced, onOpened }}
+        {...{ frames, places, keptFree, onPlaced, onOpened }}
         facts={rules}
-        height={scrolls ? 0 : room.height}
+        height={scrolls ? 0 : end}
         isDraft={draft !== undefined}
       />
       {draft && code && <code.DraftNumbers {...{ draft, places }} />}
@@ -158,13 +180,18 @@ export function Details({ shown, panel, focus, ...props }: Props) {
     </div>
   );
   if (scrolls) return content;
-  const inView = chosen ?? written ?? acted ?? (focus && subjectIn(frames, [...focus.kept]));
+  const inView = focus
+    ? asManyAsFit(
+        [chosen ?? written, ...partsInView(frames, focus, placed), acted],
+        panel.height / panel.scales.least,
+      )
+    : (chosen ?? written ?? acted);
   return (
     <FittedView
       {...{ panel, rule, canGrow }}
       origin={[around.left, around.top]}
       width={places.width - around.left}
-      height={(focus && !hasCallouts ? bottom : Math.max(bottom, room.height)) - around.top}
+      height={(focus && !hasCallouts ? bottom : Math.max(bottom, end)) - around.top}
       least={panel.scales.least}
       most={focus ? scale : panel.scales.most}
       subject={inView}

@@ -8,6 +8,7 @@ import { named, shop, workload } from '../../../../testing/shopApplication.ts';
 import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
+import { overviewHint } from '../statusSentence.ts';
 import { CardView } from './CardView.tsx';
 import { fitsKind, smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
@@ -64,6 +65,11 @@ it('a workload and its Service are one card, and calls run from left to right', 
     disc: { count: 1, isDetached: false },
   });
   expect(overview.plan.regions).toEqual([]);
+});
+
+it('the hint says why there are no lines, or why some are dotted', () => {
+  const hints = [[], SHOP.calls, [call('web', 'cart')]].map((calls) => overviewHint(calls));
+  expect(hints).toEqual(['noCalls', 'named', 'card']);
 });
 
 it('workloads without calls form an alphabetical grid', () => {
@@ -223,6 +229,13 @@ it('a problem is on the card of its Service, and that of a shared Secret on each
     { n: 2, reason: 'config' },
   ]);
   expect(faceOf(overview, 'db').description).toBe('It is wrong.');
+});
+
+it('workloads that miss the same Secret show one problem with one number', () => {
+  const findings = [problem('config-missing', key('web'), { alsoAt: [key('db')] })];
+  const overview = drawOverview(SHOP, { findings });
+  const numbers = ['web', 'cart', 'db'].map((name) => faceOf(overview, name).problem?.n);
+  expect(numbers).toEqual([1, undefined, 1]);
 });
 
 it.each([

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Application, AppShelfItem } from '../../../../../protocol/application.ts';
+import type { Finding } from '../../../../../protocol/problems.ts';
 import { diagramFaults, drawAll } from '../../../../../testing/diagramFaults.ts';
 import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { named, shop, workload } from '../../../../../testing/shopApplication.ts';
@@ -65,21 +66,60 @@ it('leaves out a long list of keys before the text shrinks, unless its object ha
 
 it('gives up secondary text in Present before its shelf is out of view', () => {
   const room = { width: 850, height: 390, stacked: false, savesHeight: false };
-  const { sheet, thing } = draw(shopWith(CLAIM), { ...room, isPresented: true });
+  const { sheet, thing } = draw(shopWith(CLAIM), { ...room, dropsNotes: true });
   expect(draw(shopWith(CLAIM), room).sheet.height).toBeGreaterThan(390);
   expect(sheet.height).toBeLessThanOrEqual(390);
   expect([textOf(thing(CLAIM.key)), thing(CLAIM.key).label]).toEqual([
     'cart',
     'cart, PVC · 1Gi · Bound',
   ]);
-  const pending = draw(shopWith({ ...CLAIM, phase: 'Pending' }), { ...room, isPresented: true });
+  const pending = draw(shopWith({ ...CLAIM, phase: 'Pending' }), { ...room, dropsNotes: true });
   expect(textOf(pending.thing(CLAIM.key))).toContain('Pending');
   for (let seed = 1; seed <= 12; seed++) {
     const facts = randomApplication(seed, [1 + (seed % 3)]);
-    expect([seed, ...diagramFaults(draw(facts, { ...room, isPresented: true }).sheet)]).toEqual([
+    expect([seed, ...diagramFaults(draw(facts, { ...room, dropsNotes: true }).sheet)]).toEqual([
       seed,
     ]);
   }
+});
+
+it('lists the shelf of a single workload, and then only its names, before any of it is out of view', () => {
+  const shelf = ['a', 'b', 'c', 'd'].map((name) => item('ConfigMap', name));
+  const web = workload('web', ['a']);
+  const uses = shelf.map(({ key }) => ({ ...web.uses[0]!, object: key }));
+  const [ns] = shop([{ ...web, uses }], []).namespaces;
+  const facts = { namespaces: [{ ...ns!, entrances: [], shelf }], calls: [] };
+  for (const height of [460, 400]) {
+    const room = { width: 470, height, stacked: false };
+    const { sheet, thing } = draw(facts, { ...room, dropsNotes: true });
+    expect(draw(facts, room).sheet.height).toBeGreaterThan(height);
+    expect(sheet.height).toBeLessThanOrEqual(height);
+    expect([textOf(thing(shelf[3]!.key))[0], ...diagramFaults(sheet)]).toEqual(['d']);
+  }
+});
+
+it('outlines only the label of a selector that the workload lacks', () => {
+  const web = { ...workload('web'), labels: ['app=web', 'tier=front'] };
+  const [ns] = shop([web], []).namespaces;
+  const service = {
+    ...ns!.services[0]!,
+    selector: ['app=wbe', 'tier=front'],
+    workloads: [],
+    endpoints: [],
+  };
+  const finding: Partial<Finding> = {
+    at: service.key,
+    other: web.key,
+    selector: {},
+    field: [],
+    pods: [],
+    tone: 'red',
+    says: { en: '', ko: '' },
+  };
+  const facts = { namespaces: [{ ...ns!, services: [service] }], calls: [] };
+  const { text } = draw(facts, { findings: [finding as Finding] }).thing(`${service.key}#selector`);
+  const tags = text!.lines.flatMap(({ spans }) => spans.filter(({ part }) => part));
+  expect(tags.map(({ tone }) => tone)).toEqual(['red', undefined]);
 });
 
 it('saves height without an overlap or a missing object', () => {
