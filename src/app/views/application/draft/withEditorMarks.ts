@@ -119,7 +119,7 @@ export function withEditorMarks(
     if (!key) return thing;
     const own = leftovers.includes(key) ? asLeftover(thing, sheet.setting.t('leftover')) : thing;
     if (key === object) return { ...own, hasCaret: true };
-    // A box that does not show the value, such as a small card, is marked as a whole.
+    // A box that does not show the value, such as an overview card, is marked as a whole.
     return !shown.has(key) && parts.some((part) => part.key === key)
       ? { ...own, isMatch: true }
       : own;

@@ -82,7 +82,7 @@ function shifted(points: readonly Point[], px: number, fixed: number): readonly 
   });
 }
 
-/** In a small card the Service is a disc on its edge, and a ribbon from there would cover the chip. */
+/** In an overview card the Service is a disc on its edge, and a ribbon from there would cover the chip. */
 function liesOnCard(points: readonly Point[]): boolean {
   return points.length === 2 && Math.abs(points[1]![0] - points[0]![0]) < 3 * LOAD_PX;
 }
@@ -93,7 +93,7 @@ function beforeEnd(points: readonly Point[]): Point {
   return [end[0] - dx * CROSS_BEFORE_PX, end[1] - dy * CROSS_BEFORE_PX];
 }
 
-/** Joins the branches that have the same way, as the Pods of a small card do. */
+/** Joins the branches that have the same way, as the Pods of an overview card do. */
 function lanesOf(
   branches: readonly Branch[],
   wayTo: (key: string) => readonly Point[] | undefined,

@@ -219,7 +219,7 @@ export function placeWidening(
   return pointers(wider) > pointers(usual) ? wider : usual;
 }
 
-/** Places callouts above the height at which the panel ends. Is undefined unless all get a pointer there. */
+/** Places callouts above the height at which the panel ends. Returns undefined unless all get a pointer there. */
 export function placeInView(wishes: readonly Wish[], taken: readonly Rect[], panel: Size) {
   const spots = placeCallouts(wishes, taken, panel);
   return spots.every((spot) => spot?.line[0] && !spot.covers) ? spots : undefined;

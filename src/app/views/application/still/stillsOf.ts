@@ -128,9 +128,12 @@ export function stillsOf(step: DiagramFields, compared: Compared, namespace: str
     ...(step.focus ? changed.filter((key) => isUsed(key, states.at(-1)!, named)) : changed),
   ];
   const card = step.choices?.card;
+  // A chosen card must not push a request or a problem out of the picture.
+  const needsAll = stills.some(({ journey, findings }) => journey || findings.length > 0);
+  const keys = card ? [card, ...(needsAll ? subject : [])] : step.whole ? [] : subject;
   return {
     states: stills,
-    subject: card ? [card] : step.whole ? [] : [...new Set(subject)],
+    subject: [...new Set(keys)],
     focus: step.focus ? [...new Set(named)] : [],
     namespace,
     ruleRoom: ruleRoomOf(...stills.map(({ rules }) => rules)),

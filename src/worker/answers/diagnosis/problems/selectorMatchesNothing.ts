@@ -9,13 +9,13 @@ import type { WorkloadSubject } from '../WorkloadSubject.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Returns a workload's values for the selector's keys, or else the labels by which it selects. */
+/** Returns a workload's values for the selector's keys. If it lacks one, the labels by which it selects are added. */
 function selectorFor({ selector }: ServiceSubject, { labels, object }: WorkloadSubject): Labels {
-  const keys = Object.keys(selector);
-  if (keys.every((key) => Object.hasOwn(labels, key))) {
-    return Object.fromEntries(keys.map((key) => [key, labels[key]!]));
-  }
-  return (object.spec?.selector as { matchLabels?: Labels } | undefined)?.matchLabels ?? labels;
+  const keys = Object.keys(selector).filter((key) => Object.hasOwn(labels, key));
+  const values = Object.fromEntries(keys.map((key) => [key, labels[key]!]));
+  if (keys.length === Object.keys(selector).length) return values;
+  const own = (object.spec?.selector as { matchLabels?: Labels } | undefined)?.matchLabels;
+  return { ...values, ...(own ?? labels) };
 }
 
 /** Returns the labels that are not among some others, as in a selector. */
@@ -32,7 +32,7 @@ function difference(name: string, wrong: string, right: string) {
     ? { en: `has ${code(right)}`, ko: `의 레이블은 ${code(right)}입니다` }
     : { en: 'lacks that label', ko: '에는 그 레이블이 없습니다' };
   return {
-    en: `**0 Pods match because of ${code(wrong)};** ${name} ${has.en}.`,
+    en: `**No Pod matches, because of ${code(wrong)};** ${name} ${has.en}.`,
     ko: `**${code(wrong)} 때문에 일치하는 Pod가 없습니다.** ${name}${has.ko}.`,
   };
 }

@@ -89,7 +89,7 @@ describeRule('selector-matches-nothing', {
     'only the label that differs': [
       [selecting({ ...FRONT, app: 'wbe' }), workload({ labels: FRONT })],
       {
-        says: '0 Pods match because of app=wbe; web has app=web.',
+        says: 'No Pod matches, because of app=wbe; web has app=web.',
         korean: 'app=wbe 때문에',
         fix: 'Select app=web: set {"app":"web","tier":"front"}',
       },
@@ -108,8 +108,18 @@ describeRule('selector-matches-nothing', {
         workload({ labels: FRONT, patch: { spec: { selector: { matchLabels: { tier: null } } } } }),
       ],
       {
-        says: '0 Pods match because of role=front; web lacks that label.',
+        says: 'No Pod matches, because of role=front; web lacks that label.',
         fix: 'Remove role=front: set {"app":"web"}',
+      },
+    ],
+    'a surplus label, and keeps the others': [
+      [
+        selecting({ ...FRONT, role: 'front' }),
+        workload({ labels: FRONT, patch: { spec: { selector: { matchLabels: { tier: null } } } } }),
+      ],
+      {
+        says: 'No Pod matches, because of role=front; web lacks that label.',
+        fix: 'Remove role=front: set {"app":"web","tier":"front"}',
       },
     ],
     'all labels of a bare Pod': [

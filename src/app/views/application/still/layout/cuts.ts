@@ -285,7 +285,7 @@ export function entranceCutsOf({ subject, states }: Stills, cut: Cut): Cut[] {
   return needsServices ? [upTo('services')] : [upTo('services'), upTo('entrances')];
 }
 
-/** Yields the last cuts before the overview. Only the overview lacks callouts, so the first problem is worth the rest of the subject. */
+/** Yields the last cuts before the overview. That has no callouts, so one cut drops the rest of the subject to keep the first problem's. */
 export function* lastCutsOf(stills: Stills, cut: Cut): Generator<Cut> {
   const { subject } = stills;
   const all = cut.states.map((state) => withoutShelf(state, subject));

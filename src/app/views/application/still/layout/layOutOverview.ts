@@ -93,7 +93,7 @@ function layoutOf(
   return { ...size, states, isList, share, omitted, box };
 }
 
-/** Lays all states out as one overview. Where no more room can be had, it folds cards until the text is legible. */
+/** Lays all states out as one overview. If the picture cannot get more room, it folds cards until the text is legible. */
 export function layOutOverview(stills: Stills, host: Host): OverviewLayout {
   const cut = widest(stills);
   let best: OverviewLayout | undefined;
