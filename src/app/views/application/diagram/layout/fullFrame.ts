@@ -179,6 +179,8 @@ function drawPair(sheet: Sheet, cell: Started, top: number, plan: FullPlan) {
 
 function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan) {
   const columnOf = (cell: Cell): Column => plan.columns[cell.column]!;
+  const pillsColumn = (cell: Cell): Column =>
+    cell.unit === plan.pair ? halfOf(columnOf(cell), 0) : columnOf(cell);
   // No call can add a note to a still, but a wire from above needs that room.
   const isCalled = row.some(({ unit }) =>
     sheet.setting.settled.some(({ service }) => service === unit.services[0]?.key),
@@ -188,14 +190,13 @@ function drawRow(sheet: Sheet, row: readonly Cell[], top: number, plan: FullPlan
   const notes = row.flatMap((cell) => {
     const [service] = cell.unit.services;
     return service
-      ? [Math.max(least, noteOf(sheet, service, columnOf(cell).w).h) + CALL_NOTE.gap]
+      ? [Math.max(least, noteOf(sheet, service, pillsColumn(cell).w).h) + CALL_NOTE.gap]
       : [];
   });
   const y = sheet.held(`pills ${row[0]!.row}`, top + Math.max(0, ...notes));
   const started = row.map((cell): Started => {
     const column = columnOf(cell);
-    const own = cell.unit === plan.pair ? halfOf(column, 0) : column;
-    const pills = drawPills(sheet, cell.unit, own, { top, y });
+    const pills = drawPills(sheet, cell.unit, pillsColumn(cell), { top, y });
     const isLevel = notes.length > 0 && isClient(sheet, cell.unit);
     return { unit: cell.unit, column, ...pills, isClient: isLevel };
   });
