@@ -88,6 +88,8 @@ it('two clicks lead to a request, and four more to four times', async () => {
   await click(button('About DNAT'));
   await expectId('path/term').toHaveTextContent('changes a packet’s destination');
   await user.keyboard('{Escape}');
+  // The focus returns in a later task, which would close a menu that has opened meanwhile.
+  await expectOne(button('About DNAT')).toHaveFocus();
   await clickId('path/scheduler');
   await clickId('scheduler/sh');
   await expectHop('sh scheduler hashes the client’s address');
