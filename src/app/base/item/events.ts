@@ -1,4 +1,7 @@
-import type { Move, OpenItem } from './OpenItem.ts';
+import type { ItemName, Move, OpenItem } from './OpenItem.ts';
+import { isInFrame, isLecture } from './OpenItem.ts';
+
+type Restored = Pick<OpenItem, 'cluster' | 'lesson'>;
 
 /** What happens to a move. All but the first are the results of its effects. */
 export type MoveEvent = { readonly move: Move } & (
@@ -15,31 +18,34 @@ export type MoveEvent = { readonly move: Move } & (
         | 'abandoned';
     }
   /** The cluster has started, with what the last page left. `hasItem` is false if the item's download has failed. */
-  | ({ readonly type: 'restored'; readonly hasItem: boolean } & Pick<
-      OpenItem,
-      'cluster' | 'lesson'
-    >)
+  | ({ readonly type: 'restored'; readonly hasItem: boolean } & Restored)
 );
 
-/** What the players and the worker have done, in a move or at the user's request. */
-export type Report =
-  | { readonly type: 'clusterOpened'; readonly cluster: OpenItem['cluster'] }
-  | {
-      readonly type:
-        | 'lessonFound'
-        | 'lessonOpened'
-        | 'examOpened'
-        | 'lessonSuspended'
-        | 'lessonEnded'
-        | 'lectureOpened'
-        | 'wentLive'
-        | 'articleOpened'
-        | 'articleEnlarged'
-        | 'articleClosed'
-        | 'lectureEnded';
-    };
+/** A lesson is also opened and closed behind a lecture. */
+const framed = (open: OpenItem, item: ItemName) => (isInFrame(open.item) ? { item } : {});
 
-export type ItemEvent = MoveEvent | Report;
+/** What the players report, in a move or at the user's request, and what that changes. */
+export const REPORTS = {
+  lessonFound: () => ({ lesson: 'lesson' }),
+  lessonOpened: (open) => ({ ...framed(open, 'lesson'), lesson: 'lesson' }),
+  examOpened: (open) => ({ ...framed(open, 'lesson'), lesson: 'exam' }),
+  lessonSuspended: (open) => framed(open, 'playground'),
+  lessonEnded: (open) => ({
+    ...framed(open, 'playground'),
+    lesson: open.cluster === 'lesson' ? 'left' : 'none',
+  }),
+  lectureOpened: ({ item }) => ({ item: item === 'article' ? item : 'slides', isLive: false }),
+  wentLive: () => ({ isLive: true }),
+  articleOpened: () => ({ item: 'article', isRead: true }),
+  articleEnlarged: () => ({ item: 'slides' }),
+  articleClosed: ({ item }) => ({ item: item === 'article' ? 'slides' : item, isRead: false }),
+  lectureEnded: ({ item }) => ({ item: isLecture(item) ? 'playground' : item, isLive: false }),
+} satisfies Record<string, (open: OpenItem) => Partial<OpenItem>>;
+
+export type ItemEvent =
+  | MoveEvent
+  | { readonly type: keyof typeof REPORTS }
+  | { readonly type: 'clusterOpened'; readonly cluster: OpenItem['cluster'] };
 
 /** What the page does next. `page/frame/moves/effects.ts` describes each. */
 export type Effect =

@@ -1,4 +1,5 @@
-import type { Effect, ItemEvent, MoveEvent, Report } from './events.ts';
+import type { Effect, ItemEvent, MoveEvent } from './events.ts';
+import { REPORTS } from './events.ts';
 import type { Move, OpenItem } from './OpenItem.ts';
 import { isInFrame, isLecture, isMoving } from './OpenItem.ts';
 
@@ -110,43 +111,13 @@ function followCluster(open: OpenItem, cluster: OpenItem['cluster']): Transition
   return [{ ...open, cluster, lesson: isHome ? 'none' : open.lesson }];
 }
 
-function followReport(open: OpenItem, report: Report): Transition {
-  const { item } = open;
-  // A lesson is also opened and closed behind a lecture.
-  const inFront = (name: OpenItem['item']) => (isInFrame(item) ? name : item);
-  switch (report.type) {
-    case 'clusterOpened':
-      return followCluster(open, report.cluster);
-    case 'lessonFound':
-      return [{ ...open, lesson: 'lesson' }];
-    case 'lessonOpened':
-      return [{ ...open, item: inFront('lesson'), lesson: 'lesson' }];
-    case 'examOpened':
-      return [{ ...open, item: inFront('lesson'), lesson: 'exam' }];
-    case 'lessonSuspended':
-      return [{ ...open, item: inFront('playground') }];
-    case 'lessonEnded': {
-      const lesson = open.cluster === 'lesson' ? 'left' : 'none';
-      return [{ ...open, item: inFront('playground'), lesson }];
-    }
-    case 'lectureOpened':
-      return [{ ...open, item: item === 'article' ? item : 'slides', isLive: false }];
-    case 'wentLive':
-      return [{ ...open, isLive: true }];
-    case 'articleOpened':
-      return [{ ...open, item: 'article', isRead: true }];
-    case 'articleEnlarged':
-      return [{ ...open, item: 'slides' }];
-    case 'articleClosed':
-      return [{ ...open, item: item === 'article' ? 'slides' : item, isRead: false }];
-    case 'lectureEnded':
-      return uncover({ ...open, item: isLecture(item) ? 'playground' : item, isLive: false });
-  }
-}
-
 /** Returns what is open after an event, and what the page must do for that. */
 export function transition(open: OpenItem, event: ItemEvent): Transition {
-  if (!('move' in event)) return followReport(open, event);
+  if (event.type === 'clusterOpened') return followCluster(open, event.cluster);
+  if (!('move' in event)) {
+    const changed = { ...open, ...REPORTS[event.type](open) };
+    return event.type === 'lectureEnded' ? uncover(changed) : [changed];
+  }
   const { type, move } = event;
   if (type === 'requested' && move.way === 'load') return load(open, move);
   // After Back, the browser has changed the URL already, and the old item must not write to it.

@@ -14,9 +14,7 @@ const CODE: Readonly<
 };
 
 /** An item, and what releases it. */
-export interface Prepared extends Item {
-  readonly held: AbortController;
-}
+export type Prepared = Item & { readonly held: AbortController };
 
 /** Downloads the item of a URL. Rejects if that fails. */
 export async function prepareItem(url: URL, isFirst: boolean): Promise<Prepared> {

@@ -37,10 +37,10 @@ export async function openPage(settings: Settings, texts: Promise<void>): Promis
   const isTextFirst = isPage && !needsCluster;
   const show = async (): Promise<Prepared> => {
     await texts;
-    const item = await prepareItem(url, true);
-    replaceItem(item);
-    await item.show?.();
-    return item;
+    const prepared = await prepareItem(url, true);
+    replaceItem(prepared);
+    await prepared.show?.();
+    return prepared;
   };
   window.addEventListener('hashchange', followFragment);
   if (destination === 'experiment')
@@ -49,10 +49,8 @@ export async function openPage(settings: Settings, texts: Promise<void>): Promis
   const shown = isTextFirst ? await fetchLate(() => show()).catch(() => undefined) : undefined;
   // An embed must be drawn before its item asks for a panel.
   const turn = destination === 'course' && !isPage ? session.started : requestBoots(settings);
-  items.set(
-    move,
-    turn.then(() => shown ?? fetchClicked(show)),
-  );
+  const item = turn.then(() => shown ?? fetchClicked(show));
+  items.set(move, item);
   setPage({ settings });
   const entered = send({ type: 'requested', move });
   // An item can then be left without the server.
