@@ -6,7 +6,7 @@ import type { Place } from './moveActions.ts';
 
 type Profile = Exclude<OpenItem['cluster'], 'none'>;
 
-/** What outlasts a reload. */
+/** The state that is kept across a reload. */
 interface Stored {
   profile: Profile;
   /** The profile to which a lecture returns. */

@@ -21,7 +21,7 @@ const OWN_TEXT = '# my notes';
 /** A link to one of these takes the place of an exam. */
 const END_EXAM: ReadonlySet<Action> = new Set(['playground', 'lesson', 'exam'] as const);
 
-/** What goes on at the URL of another place, if it is under way. */
+/** By the place that a URL names, the open items that a reload resumes instead. */
 const RESUMED: Partial<Record<Place, readonly Place[]>> = {
   playground: ['lesson', 'exam'],
   lesson: ['exam'],

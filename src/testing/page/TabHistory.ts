@@ -4,7 +4,7 @@ export interface HistoryEntry {
   readonly state: unknown;
 }
 
-/** Replaces `history`. Happy DOM's cannot outlast its window, and its `replaceState` drops the entries ahead. */
+/** Replaces `history`. Happy DOM's is lost with its window, and its `replaceState` drops the entries ahead. */
 export class TabHistory {
   readonly #own = window.history;
   readonly #entries: HistoryEntry[];

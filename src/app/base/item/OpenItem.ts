@@ -55,6 +55,7 @@ export const NOTHING_OPEN: OpenItem = {
   phase: 'shown',
 };
 
+/** Returns whether a destination is one of the two forms of a lecture. */
 export const isLecture = (name: DestinationName): name is 'article' | 'slides' =>
   name === 'article' || name === 'slides';
 

@@ -42,6 +42,7 @@ export const REPORTS = {
   lectureEnded: ({ item }) => ({ item: isLecture(item) ? 'playground' : item, isLive: false }),
 } satisfies Record<string, (open: OpenItem) => Partial<OpenItem>>;
 
+/** Anything that can change the open item. */
 export type ItemEvent =
   | MoveEvent
   | { readonly type: keyof typeof REPORTS }

@@ -4,8 +4,10 @@ import type { Move, OpenItem } from './OpenItem.ts';
 import { isLecture, NOTHING_OPEN } from './OpenItem.ts';
 import { transition } from './transition.ts';
 
+/** The open item. Only `send` changes it. */
 export const useOpenItem = create<OpenItem>(() => NOTHING_OPEN);
 
+/** Returns the open item outside of React. */
 export const readOpenItem = (): OpenItem => useOpenItem.getState();
 
 /** What the page asks about the open item. */
@@ -19,8 +21,10 @@ const OPEN = {
   slidesOfArticle: ({ item, isRead }) => item === 'slides' && isRead,
 } satisfies Record<string, (open: OpenItem) => boolean>;
 
+/** Returns whether something is open now. */
 export const isOpen = (what: keyof typeof OPEN): boolean => OPEN[what](readOpenItem());
 
+/** Returns whether something is open, and renders again when that changes. */
 export const useIsOpen = (what: keyof typeof OPEN): boolean => useOpenItem(OPEN[what]);
 
 /** Carries out an effect. One that ends a step of its move returns the event for that. */

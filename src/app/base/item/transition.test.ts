@@ -24,7 +24,7 @@ const MOVES: readonly Change[] = [
   ['back fails', (page) => page.request('lesson', 'history', { fails: true })],
 ];
 
-/** A move has no effect before it is its turn, so a few stand for all while another one is under way. */
+/** A move that is requested during another one only waits, so three examples are enough. */
 const HURRIED = MOVES.filter(([name]) =>
   /^(open slides|back to playground|back fails)$/.test(name),
 );

@@ -9,6 +9,7 @@ interface Drawing {
   readonly obstacles: number;
 }
 
+/** What the page is still waiting for. */
 export const useDrawing = create<Drawing>(() => ({ waiting: 0, obstacles: 0 }));
 
 function count(name: keyof Drawing): () => void {

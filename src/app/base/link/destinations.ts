@@ -101,6 +101,7 @@ function isOnlyCoursePage(query: URLSearchParams): boolean {
   );
 }
 
+/** Returns what a URL asks the page to open. One that names nothing leads to the playground. */
 export function classifyUrl({ search, hash }: Address): Target {
   const [query, fragment] = [queryParameters(search), fragmentParameters(hash)];
   const destination = (Object.keys(DESTINATIONS) as DestinationName[])

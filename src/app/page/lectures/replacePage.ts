@@ -17,6 +17,7 @@ let release: (() => void) | undefined;
 /** The place of the Next button that has begun the change. */
 let pressed: DOMRect | undefined;
 
+/** Undoes `holdPage` or `hidePage`. */
 export const releasePage = (): void => release?.();
 
 /** Covers the page until it is shown, something needs the user, or too much time has passed. */

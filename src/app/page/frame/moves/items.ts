@@ -34,5 +34,7 @@ export function replaceItem(next: Prepared): void {
   open = next;
 }
 
+/** Loads the code that opens and ends lectures. */
 export const loadLecture = () => import('../../lectures/openLectureLink.ts');
+/** Loads the code that opens, resumes and ends lessons. */
 export const loadLesson = () => import('../../lessons/openLink.ts');

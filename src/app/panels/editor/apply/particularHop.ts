@@ -9,6 +9,7 @@ import type { Info } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { placementRules } from '../../../../protocol/placementRules.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import type { Hop } from '../../../base/story/Hop.ts';
+import { sumOf } from '../../../base/kit/sumOf.ts';
 
 /** Many charts have this selector, and every node matches it. */
 const ANY_NODE = /^(?:beta\.)?kubernetes\.io\/os=linux$/;
@@ -77,7 +78,6 @@ function freeRoom({ nodes, pods }: ClusterView): readonly Amounts[] {
 
 /** Returns whether some of the Pods will have to wait, wherever the scheduler puts the others. */
 function lacksRoom(wanted: readonly Wanted[], room: readonly Amounts[]): boolean {
-  const sum = (amounts: readonly number[]): number => amounts.reduce((x, y) => x + y, 0);
   const asked = wanted.map(({ spec, count }) => {
     const requests = requestsOf(spec);
     const isRare = Object.keys(requests).some((name) => !COMMON_RESOURCES.has(name));
@@ -88,10 +88,10 @@ function lacksRoom(wanted: readonly Wanted[], room: readonly Amounts[]): boolean
     Math.min(...RESOURCES.map((name) => (pod[name] > 0 ? free[name] / pod[name] : Infinity)));
   return (
     asked.some(
-      (pod) => pod.isRare || sum(room.map((free) => Math.floor(fitting(pod, free)))) < pod.count,
+      (pod) => pod.isRare || sumOf(room.map((free) => Math.floor(fitting(pod, free)))) < pod.count,
     ) ||
     RESOURCES.some(
-      (name) => sum(asked.map((pod) => pod[name] * pod.count)) > sum(room.map((f) => f[name])),
+      (name) => sumOf(asked.map((pod) => pod[name] * pod.count)) > sumOf(room.map((f) => f[name])),
     )
   );
 }

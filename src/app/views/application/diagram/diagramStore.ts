@@ -34,7 +34,7 @@ export function setForm(form: DiagramForm): void {
   useDiagram.setState({ form });
 }
 
-/** Lays the diagram out afresh. */
+/** Discards the diagram's layout, so that it is computed again. */
 export function refit(): void {
   useDiagram.setState(({ refits }) => ({ refits: refits + 1 }));
 }

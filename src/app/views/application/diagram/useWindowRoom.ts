@@ -5,7 +5,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 
 /**
  * Returns a measured size as it was before the inspector or the dock took a part of it. It follows the window,
- * and starts afresh with another `reason`. A lesson's panes count as its window.
+ * and is reset when `reason` changes. A lesson's panes count as its window.
  */
 export function useWindowRoom<Room extends Size>(measured: Room, reason = ''): Room {
   const hasDock = use(PicturePlace).scrolls;

@@ -78,7 +78,7 @@ export function withinFocus(state: Application, { kept, stack }: Focus): Applica
   };
 }
 
-/** Returns where the details end if cards stand for what lies behind the subject. */
+/** Returns where the details end if the objects behind the subject are drawn as cards. */
 export function endsOf({ stack }: Focus, { links }: Graph): Brevity['endsAt'] {
   const { form, key } = stack?.cards[0] ?? {};
   if (form === 'entrance') return 'entrances';

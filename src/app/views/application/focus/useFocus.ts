@@ -23,7 +23,7 @@ type Finder = (key: string) => Focus | undefined;
 /** So many objects tell whether a change is about one workload. */
 const TOUCHED_MAX = 40;
 
-/** The visits to problems, and the tasks, that the focus has followed. They outlast the diagram, which a subview or Present replaces. */
+/** The visits to problems, and the tasks, that the focus has followed. They are kept here because a subview or Present unmounts the diagram. */
 const followed = new WeakSet<object>();
 
 /** Calls back when a value has changed, and for the first one if `isDue`. */

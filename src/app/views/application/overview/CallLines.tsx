@@ -60,7 +60,7 @@ interface Props {
   readonly lines: readonly DrawnLine[];
   /** The size of a card's name, px. */
   readonly size: number;
-  /** The place of a globe that stands for the browser. */
+  /** The place of the globe icon that represents the browser. */
   readonly globe?: Point | undefined;
 }
 

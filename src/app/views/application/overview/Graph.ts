@@ -11,7 +11,7 @@ export interface Card {
   readonly name: string;
   /** `missing` is a name without a Service. A `namespace`, a `release` and the `rest` are folded cards. */
   readonly form: 'workload' | 'entrance' | 'service' | 'missing' | 'namespace' | 'release' | 'rest';
-  /** The keys of what it stands for besides its object, such as Pods, routes and ConfigMaps. */
+  /** The keys of the other objects that it represents, such as Pods, routes and ConfigMaps. */
   readonly parts: readonly string[];
   readonly workload?: AppWorkload;
   /** Set for a folded card. */

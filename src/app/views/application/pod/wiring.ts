@@ -1,5 +1,6 @@
 import type { InsideContainer, InsideVolume } from '../../../../protocol/podInside.ts';
 import { clamp } from '../../../base/kit/geometry.ts';
+import { sumOf } from '../../../base/kit/sumOf.ts';
 
 /** Measures in px. The room beside the containers, and between them: */
 export const PADDING = 24;
@@ -45,7 +46,6 @@ export interface Wiring {
 type Lane = Omit<Tether, 'x'>;
 type Box = Span & { readonly row: number };
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 const laneWidth = ({ path }: Lane): number => Math.min(path.length, PATH_MAX) * CHARACTER + 24;
 
 /** Orders a container's mounts so that shared volumes face their other users, and deep ones lie outside. */
@@ -120,21 +120,21 @@ export function wire(
   const names = containers.map((c) => c.name);
   const lanes = names.map((_, i) => lanesOf(i, names, volumes));
   const least = containers.map((c, i) =>
-    Math.max(c.probes.length > 0 ? PROBED_MIN : CONTAINER_MIN, sum(lanes[i]!.map(laneWidth))),
+    Math.max(c.probes.length > 0 ? PROBED_MIN : CONTAINER_MIN, sumOf(lanes[i]!.map(laneWidth))),
   );
   const around = 2 * PADDING + GAP * (names.length - 1);
-  const spare = available - around - sum(least);
+  const spare = available - around - sumOf(least);
   if (spare < 0 || available < VOLUME_MIN + 2 * PADDING) return undefined;
   const most = Math.max(CONTAINER_USUAL, (SHARE_MIN * available - around) / names.length);
   const widths = least.map((w) => Math.floor(clamp(w + spare / names.length, w, most)));
-  const width = around + sum(widths);
+  const width = around + sumOf(widths);
   const tethers = lanes.flatMap((own, i) => {
-    const start = PADDING + sum(widths.slice(0, i)) + GAP * i;
+    const start = PADDING + sumOf(widths.slice(0, i)) + GAP * i;
     const sizes = own.map(laneWidth);
-    const scale = widths[i]! / sum(sizes);
+    const scale = widths[i]! / sumOf(sizes);
     return own.map((lane, k) => ({
       ...lane,
-      x: Math.round(start + (sum(sizes.slice(0, k)) + sizes[k]! / 2) * scale),
+      x: Math.round(start + (sumOf(sizes.slice(0, k)) + sizes[k]! / 2) * scale),
     }));
   });
   const boxes = new Map<string, Box>();

@@ -3,6 +3,7 @@ import type { Fit, Place } from '../../../../base/draw/fitPicture.ts';
 import type { FramedLayout } from '../../../../base/draw/PictureFrame.tsx';
 import type { Point, Rect, Size } from '../../../../base/kit/geometry.ts';
 import { clamp, rectAt } from '../../../../base/kit/geometry.ts';
+import { sumOf } from '../../../../base/kit/sumOf.ts';
 
 /** One Pod, or several in the same state if there is no room for each. */
 export interface PodGroup {
@@ -65,8 +66,6 @@ const FORMS: readonly ((pod: RolloutPod) => boolean)[] = [
   () => true,
 ];
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
-
 /** Pods read from left to right as they are replaced: terminating, ready, starting. */
 const rankOf = (pod: RolloutPod): number =>
   pod.class === 'leaving' ? 0 : pod.class === 'good' ? 1 : 2;
@@ -120,7 +119,9 @@ function measure({ sets, service }: Rollout, upright: boolean, isLow = false) {
   const widthOf = (form: (typeof forms)[number], card = CARD.least): number => {
     const widths = form.map((groups) => setWidth(groups, card));
     return (
-      left + MARGIN + (upright ? Math.max(0, ...widths) : sum(widths) + SET_GAP * (sets.length - 1))
+      left +
+      MARGIN +
+      (upright ? Math.max(0, ...widths) : sumOf(widths) + SET_GAP * (sets.length - 1))
     );
   };
   const title = TITLE_HEIGHT[isLow ? 'low' : 'usual'];
@@ -170,7 +171,7 @@ export function layOutRollout(rollout: Rollout, { room, layout }: Fit<RolloutFor
   const placed = sets.map((set, i) => {
     const rect = upright
       ? rectAt(left, top + i * (SET.height + GAP), width - left - MARGIN, SET.height)
-      : rectAt(left + sum(widths.slice(0, i)) + i * SET_GAP, top, widths[i]!, SET.height);
+      : rectAt(left + sumOf(widths.slice(0, i)) + i * SET_GAP, top, widths[i]!, SET.height);
     return { set, rect, cards: placeCards(form[i]!, rect) };
   });
 

@@ -26,7 +26,7 @@ function wantedKeys({ states, subject, lit, namespace }: Stills, graph: Graph): 
 }
 
 /**
- * Yields graphs of some states with ever fewer cards. Nobody can unfold a still, so the largest Namespace stays open
+ * Yields graphs of some states with ever fewer cards. A still picture cannot be unfolded, so the largest Namespace stays open
  * unless another is wanted. A request keeps all its stops.
  */
 export function* foldingsOf(stills: Stills, states: readonly Application[]): Generator<Graph> {

@@ -14,7 +14,7 @@ import { foldingsOf } from './foldings.ts';
 import { boxAboveNote, type Host, legibleScale, SMALLEST_TEXT } from './Host.ts';
 import type { Stills, StillState } from './Stills.ts';
 
-/** The size of a name at which the other text of a card has the diagram's smallest, px. */
+/** The font size of a name at which a card's other text reaches the minimum size, px. */
 export const NAME_SIZE = SMALLEST_TEXT / SMALL;
 /** The room around the plan for the rings and numbers of its cards. */
 export const PLAN_MARGIN = 5;
