@@ -21,6 +21,7 @@ import { previewPlugin } from './src/build/previewPlugin.ts';
 import { standalonePlugin } from './src/build/standalonePlugin.ts';
 import { lateFilesPlugin } from './src/build/lateFilesPlugin.ts';
 import { importHelperPlugin } from './src/build/importHelperPlugin.ts';
+import { importListsPlugin } from './src/build/importListsPlugin.ts';
 import { revisionPlugin } from './src/build/revisionPlugin.ts';
 import { schemaPlugin } from './src/build/reference/schemaPlugin.ts';
 import { searchPlugin } from './src/build/search/searchPlugin.ts';
@@ -140,6 +141,7 @@ const configFor = ({ isSsrBuild, mode }: ConfigEnv): ViteUserConfig => ({
           standalonePlugin(),
           newerApisPlugin(),
           importHelperPlugin(),
+          importListsPlugin(),
           textsPlugin(),
           trimFlowPlugin(),
         ],
