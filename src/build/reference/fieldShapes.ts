@@ -1,39 +1,29 @@
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
 import { apiVersionOf, type Kind } from '../../engine/api/Kind.ts';
 
-type Shape = Record<string, number>;
-
-const UNKNOWN = -1;
+const UNKNOWN = ':-1';
 
 /**
- * Returns the module `virtual:kubernetes-shapes`, whose declaration explains it. The page's first
+ * Returns the text of `virtual:kubernetes-shapes`, which `readShapes.ts` explains. The page's first
  * download includes it, so it leaves out what is inside a status or a field that is not modelled.
  */
-export function fieldShapes(kinds: readonly Kind[]) {
-  const shapes: Shape[] = [];
-  const indexes = new Map<Struct | string, number>();
-  const indexOf = (identity: Struct | string, describe: () => Shape): number => {
-    if (!indexes.has(identity)) {
-      // A struct can contain itself, so it gets its index before its fields.
-      const index = shapes.push({}) - 1;
-      indexes.set(identity, index);
-      shapes[index] = describe();
-    }
-    return indexes.get(identity)!;
+export function fieldShapes(kinds: readonly Kind[]): string {
+  const indexes = new Map<Struct, number>();
+  let last = 0;
+  const ofStruct = (struct: Struct): string => {
+    if (indexes.has(struct)) return `:${indexes.get(struct)}`;
+    // A struct can contain itself, so it gets its index before its fields.
+    indexes.set(struct, ++last);
+    const keys = Object.entries(struct.fields).map(([name, field]) => name + ofField(field, name));
+    if (struct.others) keys.push(`*${UNKNOWN}`);
+    return `(${keys.join()})`;
   };
-  const ofStruct = (struct: Struct): number =>
-    indexOf(struct, () => ({
-      ...Object.fromEntries(
-        Object.entries(struct.fields).map(([name, field]) => [name, ofField(field, name)]),
-      ),
-      ...(struct.others && { '*': UNKNOWN }),
-    }));
-  const ofField = ({ type, struct, of, notModelled }: Field, name = ''): number => {
+  const ofField = ({ type, struct, of, notModelled }: Field, name = ''): string => {
     if (type === 'any') return UNKNOWN;
     if (struct) return name === 'status' || notModelled === true ? UNKNOWN : ofStruct(struct());
-    const shape: Shape = of ? { [type === 'list' ? '-' : '*']: ofField(of) } : {};
-    return indexOf(JSON.stringify(shape), () => shape);
+    if (!of) return '';
+    last++;
+    return `(${type === 'list' ? '-' : '*'}${ofField(of)})`;
   };
-  const roots = kinds.map((kind) => [`${apiVersionOf(kind)} ${kind.kind}`, ofStruct(kind.fields)]);
-  return { kinds: Object.fromEntries(roots), shapes };
+  return kinds.map((kind) => `${apiVersionOf(kind)} ${kind.kind}${ofStruct(kind.fields)}`).join();
 }

@@ -1,7 +1,6 @@
 import nesting from 'virtual:kubernetes-shapes';
+import { readShapes, type Shape } from './readShapes.ts';
 import { ITEM, scalarAt, type YamlEntry } from './scanYaml.ts';
-
-type Shape = (typeof nesting.shapes)[number];
 
 /** Whether a line can begin in a level: by the kind's fields, for all that is known, or not even in YAML. */
 export type Fit = 'known' | 'possible' | 'unknownField' | 'invalid';
@@ -17,7 +16,7 @@ export interface LineStart {
 
 const ANY_KEY = '*';
 
-const { kinds, shapes } = nesting;
+const { kinds, shapes } = readShapes(nesting);
 
 /** The fields that objects of other kinds are likely to have. */
 const OTHER_KIND: Shape = {
