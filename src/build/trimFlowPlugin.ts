@@ -7,9 +7,14 @@ const FLOW_EDITS: Edits = [
   // These assignments and calls would keep every component, such as the minimap.
   [/^\w+\.displayName = .*$/gm, ''],
   [/\b(memo|fixedForwardRef|create\w+Edge)\((?<=^(const|var) .*)/gm, '/* @__PURE__ */ $&'],
-  [/\bjsx\((EdgeRenderer|ConnectionLineWrapper|NodesSelection),/g, 'false && $&'],
+  [/\bjsx\((EdgeRenderer|ConnectionLineWrapper|NodesSelection|UserSelection),/g, 'false && $&'],
   [/\b(Input|Default|Output)Node,$/gm, 'GroupNode,'],
   [/\bxyDrag\.current = XYDrag\(/g, 'if (false) $&'],
+  // `CameraView.tsx` turns these off at run time, which the bundler cannot see.
+  [/\b(const is(SelectionEnabled|Draggable|Selectable|Focusable) =) .*;$/gm, '$1 false;'],
+  [/\b(const moveSelectedNodes =) useMoveSelectedNodes\(\)/g, '$1 undefined'],
+  [/\b(const dragging =) (?=useDrag\()/g, '$1 false && '],
+  [/^ +useGlobalKeyHandler\(.*$/gm, ''],
 ];
 
 /** The camera's transitions animate only numbers, so D3 needs no colors, styles or texts for them. */
@@ -25,7 +30,7 @@ function editsOf(id: string): Edits {
 }
 
 /**
- * Removes React Flow's edges, handles, built-in nodes and dragging of nodes from the first download.
+ * Removes React Flow's edges, handles, built-in nodes, selection, keys and dragging of nodes from the first download.
  * `CameraView.tsx` uses it only to place, pan and zoom. The development server's dependency optimizer
  * also runs this plugin, so that nothing works there that the build removes.
  */

@@ -10,7 +10,7 @@ export type ViewCamera = Pick<Camera, 'start' | 'setFlow'> & Partial<Camera>;
 
 /**
  * A picture that is dragged and zoomed. React Flow does nothing else: no selection, and no keys.
- * The build removes its edges and the dragging of nodes (`trimFlowPlugin.ts`).
+ * The build removes those, its edges and the dragging of nodes (`trimFlowPlugin.ts`).
  */
 export function CameraView({ camera, ...rest }: { camera: ViewCamera } & ReactFlowProps) {
   const { start, setFlow, onMove, onMoveEnd } = camera;
