@@ -28,13 +28,16 @@ const clock = new HandClock();
 let shown: readonly string[];
 let stop: () => void;
 
-beforeEach(() => {
-  useEditor.setState({ files: [{ id: 1, name: 'web.yaml', text: '' }], active: 1, verdicts: {} });
-  finishTyping();
-  stop = followText(
+const follow = (): (() => void) =>
+  followText(
     clock,
     ({ mistakes }) => (shown = mistakes.map(({ line, code }) => `${line} ${code}`)),
   );
+
+beforeEach(() => {
+  useEditor.setState({ files: [{ id: 1, name: 'web.yaml', text: '' }], active: 1, verdicts: {} });
+  finishTyping();
+  stop = follow();
 });
 afterEach(() => stop());
 
@@ -76,6 +79,15 @@ it.each([
   expect(marks()).toEqual([]);
   leave();
   expect(marks()).toEqual(['6 required']);
+});
+
+it('judges the last line of a file that was applied before the checks had loaded', () => {
+  stop();
+  type(`${POD}    imag: nginx`);
+  setVerdicts(1, []);
+  setVerdicts(1, [{ ok: false, line: 7, verb: 'failed', message: 'unknown field' }]);
+  stop = follow();
+  expect(marks()).toEqual(['7 slip']);
 });
 
 it('waits for a volume only while the caret is at the end', () => {

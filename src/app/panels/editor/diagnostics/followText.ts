@@ -14,7 +14,7 @@ import { activeFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 import { isNamedByKustomization } from '../change/findObject.ts';
 import { appliedWith } from '../files/projectFolder.ts';
-import { finishTyping, useCaret } from '../text/caret.ts';
+import { useCaret } from '../text/caret.ts';
 
 /** A file with its mistakes. */
 export interface CheckedFile {
@@ -143,12 +143,7 @@ export function followText(clock: Clock, onChecked: (checked: CheckedText) => vo
     () => timer.clear(),
     useCaret.subscribe(checkSoon),
     useProject.subscribe(checkSoon),
-    useEditor.subscribe((now, was) => {
-      // An Apply begins with no results. Those that follow must not interrupt the next edit.
-      const isApplied = now.verdicts[now.active]?.length === 0 && now.verdicts !== was.verdicts;
-      if (isApplied || now.active !== was.active) finishTyping();
-      checkSoon();
-    }),
+    useEditor.subscribe(checkSoon),
   ];
   checkSoon();
   return () => stops.forEach((stop) => stop());

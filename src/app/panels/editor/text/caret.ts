@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { useEditor } from '../../../base/stores/editorStore.ts';
 
 /** Where the user is in the active file. Lines count from 1, and 0 is none. */
 interface Caret {
@@ -38,3 +39,10 @@ export function settleLine(): void {
 export function finishTyping(): void {
   useCaret.setState({ written: 0, settled: undefined });
 }
+
+// The checks load late, so they could miss an Apply that comes right after the first keys.
+useEditor.subscribe((now, was) => {
+  // An Apply begins with no results. Those that follow must not interrupt the next edit.
+  const isApplied = now.verdicts[now.active]?.length === 0 && now.verdicts !== was.verdicts;
+  if (isApplied || now.active !== was.active) finishTyping();
+});
