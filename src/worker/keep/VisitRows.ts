@@ -139,7 +139,8 @@ function ofAnotherEngine(saved: RunRecord, state: number): RunRecord {
   });
   const present = (k: KeyframeAt): KeyframeAt => {
     const cluster = presentState(k.cluster, state);
-    return { ...k, cluster: new Run(run.config, { cluster, commands: [] }).cluster.save() };
+    const { cluster: migrated } = new Run(run.config, { cluster, commands: [] });
+    return { ...k, cluster: migrated.save(), calls: undefined };
   };
   return withKeyframes({ ...run, branches }, present);
 }

@@ -284,8 +284,8 @@ export class Run {
 
   #keyframe(stamp: Stamp): KeyframeAt {
     const marks = this.cluster.sim.trace.marks();
-    CallLog.of(this.cluster).keep(stamp);
-    return { stamp, cluster: this.cluster.keyframe(), marks, commands: this.#next };
+    const calls = CallLog.of(this.cluster).save();
+    return { stamp, cluster: this.cluster.keyframe(), marks, calls, commands: this.#next };
   }
 
   /** Returns the current moment, and keeps it so that `withPastUntil` needs no replay to reach it. */
@@ -368,7 +368,7 @@ export class Run {
     run.#branch = { ...this.#branch, commands, keyframes, until };
     run.#next = frame.commands;
     copyTrace(trace, run.cluster.sim.trace, frame.marks);
-    CallLog.of(run.cluster).rewind(frame.stamp);
+    CallLog.of(run.cluster).load(frame.calls);
     return run;
   }
 
@@ -485,7 +485,7 @@ export class Run {
   #load(frame: KeyframeAt): void {
     continueFrom(this.cluster, frame.cluster);
     this.cluster.sim.trace.rewind(frame.marks);
-    CallLog.of(this.cluster).rewind(frame.stamp);
+    CallLog.of(this.cluster).load(frame.calls);
     RecentCalls.of(this.cluster).clear();
     this.cluster.sim.faults.length = 0;
     this.#next = frame.commands;

@@ -1,4 +1,3 @@
-import type { Stamp } from '../../engine/api/ClusterCommand.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { ClientListener, IngressRoute } from '../../engine/network/client/ClientListener.ts';
 import type { Finding, NetTask } from '../../engine/network/client/NetTask.ts';
@@ -24,6 +23,14 @@ type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
 /** The calls of one Pod to one destination, by their end; the latest is first. */
 type Calls = readonly ObservedCall[];
 
+/** The log at one moment, as plain data. */
+export interface SavedCalls {
+  readonly calls: PMapRoot<string, Calls>;
+  readonly unrouted: Unrouted | undefined;
+  readonly last: LastRequests;
+  readonly refused: readonly RefusedCall[];
+}
+
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
 const PAIRS_MAX = 4000;
 
@@ -48,17 +55,12 @@ export function answeredName({ asked }: NetTask): string {
 
 /**
  * Records the connections and DNS lookups of Pods. It is not part of the state: a `Run` keeps it
- * beside each keyframe, and it starts empty at a keyframe that was stored or made elsewhere.
+ * in each keyframe, and it starts empty from a snapshot.
  */
 export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
-  /** Runs that share a keyframe share its calls. */
-  static readonly #kept = new WeakMap<
-    Stamp,
-    readonly [PMapRoot<string, Calls>, Unrouted | undefined, LastRequests, readonly RefusedCall[]]
-  >();
   #unrouted: Unrouted | undefined;
   #last: LastRequests = {};
   #refused: readonly RefusedCall[] = [];
@@ -101,13 +103,12 @@ export class CallLog implements ClientListener, ObservedCalls {
     return this.#calls.values().flat();
   }
 
-  /** Saves the log for the keyframe that has this stamp. */
-  keep(stamp: Stamp): void {
-    CallLog.#kept.set(stamp, [this.#calls.snap(), this.#unrouted, this.#last, this.#refused]);
+  save(): SavedCalls {
+    const calls = this.#calls.snap();
+    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused };
   }
 
-  rewind(stamp: Stamp): void {
-    const [calls, unrouted, last = {}, refused = []] = CallLog.#kept.get(stamp) ?? [];
+  load({ calls, unrouted, last = {}, refused = [] }: Partial<SavedCalls> = {}): void {
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;

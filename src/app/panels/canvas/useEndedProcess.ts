@@ -14,6 +14,7 @@ export function useEndedProcess(hop: Hop | undefined): void {
     const card = pod && document.querySelector(`[data-id="${CSS.escape(`Pod/${pod}`)}"] > button`);
     if (!card) return;
     card.setAttribute('data-ended', label);
-    return () => card.removeAttribute('data-ended');
+    card.setAttribute('data-code', /\d+/.exec(label)?.[0] ?? '×');
+    return () => ['data-ended', 'data-code'].forEach((name) => card.removeAttribute(name));
   }, [pod, label]);
 }

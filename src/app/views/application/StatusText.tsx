@@ -37,7 +37,7 @@ export function StatusText({ facts }: { facts: Application }) {
   if (isApplying && status.state === 'empty') return <RichText text={t('status.applying')} />;
   const invites = hasDiagram && problems === 0 && status.state === 'up' && status.services > 0;
   const tool = isOverview
-    ? overviewHint(facts.calls, isPhone)
+    ? overviewHint(facts, isPhone)
     : status.isExposed
       ? 'browser'
       : 'service';

@@ -1,4 +1,4 @@
-import type { AppCall } from '../../../protocol/application.ts';
+import type { Application } from '../../../protocol/application.ts';
 import { literals } from '../../../protocol/markup.ts';
 import { formatNumber } from '../../base/kit/formatNumber.ts';
 import { translate } from '../../base/kit/translate.ts';
@@ -14,9 +14,10 @@ export function batchSentence({ name, schedule, job, wanted, ready }: Batch): st
 }
 
 /** Returns the hint for the overview, which explains missing or dotted lines first. A phone's list has no lines. */
-export function overviewHint(calls: readonly Pick<AppCall, 'first' | 'missing'>[], isList = false) {
+export function overviewHint({ namespaces, calls }: Application, isList = false) {
   const drawn = calls.filter(({ missing }) => !missing);
-  if (drawn.length === 0) return 'noCalls';
+  const hasRoutes = namespaces.some((ns) => ns.entrances[0] ?? ns.gatewayApi?.routes[0]);
+  if (drawn.length === 0) return hasRoutes ? 'onlyRoutes' : 'noCalls';
   return isList || drawn.every(({ first }) => first > 0) ? 'card' : 'named';
 }
 

@@ -50,6 +50,39 @@ describe('[KU92] a named host', () => {
     [{ CORS_ORIGIN: 'http://db:5432', VITE_API: 'http://localhost:5432', HOSTNAME: 'db' }, ''],
   ])('%j: %s', (env, verdict) => expect(judged({ env })).toBe(verdict));
 
+  describe('in a ConfigMap that several workloads take whole', () => {
+    const whole = { envFrom: [{ configMapRef: { name: 'urls' } }] };
+    const cartAndDb = { CART_ADDR: 'cart:8080', DB_HOST: 'db' };
+    const all = { ...cartAndDb, API_ADDR: 'api:8080' };
+    const among = (data: object, more: object = whole) => [
+      { kind: 'ConfigMap', metadata: { name: 'urls', namespace: 'default' }, data },
+      ...ownObjects('web', { more }),
+      ...ownObjects('cart'),
+      ...DB,
+    ];
+
+    it('is no call of a workload that is listed too, unless it is a database', () => {
+      expect(judged({ more: whole }, among(all))).toBe('db:5432');
+      expect(judged({ more: whole, port: 6379 }, among(all))).toBe('');
+    });
+
+    it('is a call of a workload that is not listed, is the only user, or picks the key', () => {
+      const valueFrom = { configMapKeyRef: { name: 'urls', key: 'CART_ADDR' } };
+      const picking = { ...whole, env: [{ name: 'CART_ADDR', valueFrom }] };
+      expect([
+        judged({ more: whole }, among(cartAndDb)),
+        judged({ more: whole }, among(all, {})),
+        judged({ more: picking }, among(all)),
+      ]).toEqual(['cart:8080, db:5432', 'cart:8080, db:5432, api not called', 'cart:8080, db:5432']);
+    });
+
+    it('is still reported if it is misspelled', () => {
+      expect(judged({ more: whole }, among({ ...all, CART_ADDR: 'cartt:8080' }))).toBe(
+        'cartt:8080 means service cart, db:5432',
+      );
+    });
+  });
+
   it('means a workload without a Service', () => {
     expect(judged({ env: { DB_HOST: 'postgres' } }, DB.slice(0, 1))).toBe(
       'postgres:80 means workload db',

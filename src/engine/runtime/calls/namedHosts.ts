@@ -8,6 +8,7 @@ import type { Mention } from './mentions.ts';
 import { isLocalhost, mentionsOf } from './mentions.ts';
 import type { ObjectLookup } from './ObjectLookup.ts';
 import { SERVICE_SUFFIX, serviceNamed } from './serviceNamed.ts';
+import { withoutPeers } from './withoutPeers.ts';
 
 /** A host of the cluster that a Pod names. */
 export interface NamedHost extends Mention {
@@ -79,12 +80,19 @@ export function judgeHost(caller: Caller, m: Mention): NamedHost | undefined {
     : undefined;
 }
 
+/** Judges all hosts in a Pod's configuration. */
+export function judgeHosts(caller: Caller, mentions: readonly Mention[]): readonly NamedHost[] {
+  return withoutPeers(
+    caller,
+    mentions.flatMap((m) => judgeHost(caller, m) ?? []),
+  );
+}
+
 /** Returns the hosts of the cluster that a Pod or its template names. */
 export function namedHosts(
   objects: ObjectLookup,
   namespace: string,
   template: PodTemplate,
 ): readonly NamedHost[] {
-  const caller = { objects, namespace, template };
-  return mentionsOf(objects, namespace, template).flatMap((m) => judgeHost(caller, m) ?? []);
+  return judgeHosts({ objects, namespace, template }, mentionsOf(objects, namespace, template));
 }

@@ -5,7 +5,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { Mention } from '../calls/mentions.ts';
 import { mentionsOf } from '../calls/mentions.ts';
 import type { NamedHost } from '../calls/namedHosts.ts';
-import { judgeHost } from '../calls/namedHosts.ts';
+import { judgeHosts } from '../calls/namedHosts.ts';
 import type { ObjectLookup } from '../calls/ObjectLookup.ts';
 import { isHttp } from '../calls/protocols.ts';
 import { headerOf } from './common.ts';
@@ -93,9 +93,7 @@ function callsOf(
       metadata: { labels: spec.labels },
     };
     const caller = { objects, namespace: podKey.split('/')[0]!, template };
-    const all: Call[] = settings.mentions
-      .flatMap((m) => judgeHost(caller, m) ?? [])
-      .filter((c) => c.calledPort > 0);
+    const all: Call[] = judgeHosts(caller, settings.mentions).filter((c) => c.calledPort > 0);
     const { required } = settings;
     if (required && !all.some(({ where }) => where === required.where)) all.push(required);
     known.set(

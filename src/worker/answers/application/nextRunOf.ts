@@ -6,14 +6,16 @@ import { MINUTE } from '../../../engine/sim/time.ts';
 
 const DAY = 24 * 60 * MINUTE;
 
-/** Returns the run that follows a CronJob's last one, in its time zone: `03:00`, or a date if it is over a day later. */
-export function nextRunOf(cronJob: CronJob): string | undefined {
+/** Returns a CronJob's next scheduled run, in its time zone: `03:00`, or a date if it is over a day later. */
+export function nextRunOf(cronJob: CronJob, now: number): string | undefined {
   const { metadata, spec, status } = cronJob;
   const calendar = calendarOf(cronJob);
   const last = parseRfc3339(status?.lastScheduleTime ?? metadata?.creationTimestamp ?? '');
   if (spec?.suspend || !calendar || last === undefined) return undefined;
-  const next = nextTime(calendar.schedule, last, calendar.offset);
+  // A run that was delayed or skipped leaves the last one behind.
+  const from = Math.max(last, now);
+  const next = nextTime(calendar.schedule, from, calendar.offset);
   if (next === undefined) return undefined;
   const [date, time] = zonedTime(next, calendar.offset).split('T');
-  return next - last > DAY ? date : time!.slice(0, 5);
+  return next - from > DAY ? date : time!.slice(0, 5);
 }

@@ -92,7 +92,7 @@ export function workloadFacts(
     const pods = podsOf(index, workload);
     const [first] = template.spec?.containers ?? [];
     const built = index.internals?.images.builtOf(first?.image ?? '', pods[0]?.node);
-    const nextRun = object.kind === 'CronJob' && nextRunOf(object as CronJob);
+    const nextRun = object.kind === 'CronJob' && nextRunOf(object as CronJob, index.source.now);
     const scaler = scalers.find(({ spec }) => {
       const { kind, name } = spec?.scaleTargetRef ?? {};
       return `${kind}/${namespace}/${name}` === key;

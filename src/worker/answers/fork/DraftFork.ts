@@ -22,9 +22,7 @@ export class DraftFork extends Fork {
   constructor(of: Cluster, open: readonly string[]) {
     super(of);
     this.cluster.sim.trace.level = 'caused';
-    const stamp = { at: of.sim.now, seq: of.sim.seq, step: of.sim.steps };
-    CallLog.of(of).keep(stamp);
-    CallLog.of(this.cluster).rewind(stamp);
+    CallLog.of(this.cluster).load(CallLog.of(of).save());
     this.#open = open;
     this.#before = factsOf(this.cluster, open);
   }

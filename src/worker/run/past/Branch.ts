@@ -1,12 +1,15 @@
 import type { RecordedCommand, Stamp } from '../../../engine/api/ClusterCommand.ts';
 import type { ClusterKeyframe } from '../../../engine/Cluster.ts';
 import type { TraceMarks } from '../../../engine/sim/Trace.ts';
+import type { SavedCalls } from '../../simulated/CallLog.ts';
 
 /** A saved moment that can be restored. */
 export interface KeyframeAt {
   readonly stamp: Stamp;
   readonly cluster: ClusterKeyframe;
   readonly marks: TraceMarks;
+  /** The calls that were observed before it. A keyframe of another engine has none. */
+  readonly calls?: SavedCalls | undefined;
   /** Number of commands before it. */
   readonly commands: number;
 }

@@ -9,6 +9,8 @@ export interface DrawnLine extends Line, Pick<Link, 'isSolid' | 'isBlocked'> {
   readonly isNear?: boolean;
   readonly isDrafted?: boolean;
   readonly isMutual?: boolean;
+  /** Its caller's color, by which it is followed through crossings. */
+  readonly hue?: number | undefined;
 }
 
 /** A later look covers an earlier one where lines share a piece. */
@@ -26,28 +28,43 @@ function tipAt([x, y]: Point, length: number, size: number): string {
   return `M${x} ${y}l${-length} ${-TIP.half * size}v${2 * TIP.half * size}z`;
 }
 
-/** Returns the path data of each look, with each piece and each tip once. */
+interface Ink {
+  readonly look: number;
+  readonly hue: number | undefined;
+}
+
+/** Returns the path data of each look and color, with each piece and each tip once. What several colors share has none. */
 function pathsOf(lines: readonly DrawnLine[], size: number) {
-  const [strokes, tips] = [new Map<string, number>(), new Map<string, number>()];
+  const [strokes, tips] = [new Map<string, Ink>(), new Map<string, Ink>()];
   for (const line of lines.toSorted((a, b) => lookOf(a) - lookOf(b))) {
-    const { pieces, isTurned, isMutual } = line;
+    const { pieces, isTurned, isMutual, hue } = line;
     const length = TIP.length * size * (isTurned ? -1 : 1);
+    const add = (all: Map<string, Ink>, path: string): void => {
+      const isOwn = !all.has(path) || all.get(path)!.hue === hue;
+      all.set(path, { look: lookOf(line), hue: isOwn ? hue : undefined });
+    };
     for (const piece of pieces) {
       const shown =
         piece === pieces.at(-1) ? partOf(piece, 0, lengthOf(piece) - Math.abs(length) / 2) : piece;
-      strokes.set(lineThrough(shown, size / 2), lookOf(line));
+      add(strokes, lineThrough(shown, size / 2));
     }
-    tips.set(tipAt(pieces.at(-1)!.at(-1)!, length, size), lookOf(line));
-    if (isMutual) tips.set(tipAt(pieces[0]![0]!, -length, size), lookOf(line));
+    add(tips, tipAt(pieces.at(-1)!.at(-1)!, length, size));
+    if (isMutual) add(tips, tipAt(pieces[0]![0]!, -length, size));
   }
-  const joined = (all: Map<string, number>, look: number): string =>
-    [...all].flatMap(([path, own]) => (own === look ? path : [])).join('');
-  return LOOKS.map((look, i) => ({ look, stroke: joined(strokes, i), tips: joined(tips, i) }));
+  const hues = [...new Set([...lines.map(({ hue }) => hue), undefined])];
+  const joined = (all: Map<string, Ink>, { look, hue }: Ink): string =>
+    [...all].flatMap(([path, own]) => (own.look === look && own.hue === hue ? path : [])).join('');
+  return LOOKS.flatMap((name, look) =>
+    hues.map((hue) => {
+      const ink = { look, hue };
+      return { look: name, hue, stroke: joined(strokes, ink), tips: joined(tips, ink) };
+    }),
+  ).filter((one) => one.stroke || one.tips);
 }
 
 function Cross({ line, size }: { line: DrawnLine; size: number }) {
-  const piece = line.pieces.at(-1)!;
-  const [x, y] = partOf(piece, 0, lengthOf(piece) - CROSS_BEFORE * size).at(-1)!;
+  const way = line.pieces.flat();
+  const [x, y] = partOf(way, 0, lengthOf(way) - CROSS_BEFORE * size).at(-1)!;
   return (
     <g className="ov-cross" transform={`translate(${x} ${y}) scale(${size / 24})`}>
       <circle r="10" />
@@ -69,8 +86,8 @@ export function CallLines({ lines, size, globe }: Props) {
   return (
     <>
       <svg className="dg-ink ov-lines" style={{ fontSize: size }} aria-hidden="true">
-        {pathsOf(lines, size).map(({ look, stroke, tips }) => (
-          <g key={look} data-look={look}>
+        {pathsOf(lines, size).map(({ look, hue, stroke, tips }) => (
+          <g key={`${look} ${hue}`} data-look={look} data-hue={hue}>
             <path className="ov-line" d={stroke} />
             <path d={tips} />
           </g>

@@ -17,7 +17,7 @@ import { Mark } from '../../../base/kit/Mark.tsx';
 import { ProblemNumber } from '../../../base/kit/ProblemNumber.tsx';
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import type { Face } from './faces.ts';
-import { BESIDE } from './labels.ts';
+import { BESIDE, smallWidth } from './labels.ts';
 import './overview.css';
 
 const ICONS = {
@@ -48,6 +48,10 @@ export interface CardAttention {
   readonly found?: ReadonlySet<string> | undefined;
   /** The cards that a request passes, and how many of them it has reached. */
   readonly path?: { readonly keys: readonly string[]; readonly reached: number } | undefined;
+  /** The card that the open rule is about, with the rule's limit, or '' if it has none. */
+  readonly rule?:
+    | { readonly key: string; readonly number: string; readonly spoken: string }
+    | undefined;
 }
 
 interface Props {
@@ -58,7 +62,7 @@ interface Props {
   readonly level?: number;
 }
 
-function Status({ face, isRow }: { face: Face; isRow: boolean }) {
+function Status({ face, isRow, limit }: { face: Face; isRow: boolean; limit: string }) {
   const { problem, marks, count, note, keepsNote, icons, calls } = face;
   return (
     <p className="ov-status">
@@ -67,6 +71,8 @@ function Status({ face, isRow }: { face: Face; isRow: boolean }) {
           <small>{problem.reason}</small>
           {keepsNote && <small className="ov-note">{note}</small>}
         </>
+      ) : limit ? (
+        <small className="ov-limit">{limit}</small>
       ) : (
         <>
           {[...marks.entries()].map(([i, mark]) => (
@@ -99,6 +105,10 @@ export function CardView({ face, attention, place, level = 1 }: Props) {
   const stop = path ? path.keys.indexOf(key) : -1;
   const Icon = key.startsWith('Gateway/') ? DoorOpen : ICONS[form];
   const named = textWidth(lines[0] ?? '', 1) + (Icon ? BESIDE.icon : BESIDE.name) + NUMBER_W;
+  const rule = attention.rule?.key === key ? attention.rule : undefined;
+  const room = place ? place.box.w / place.size - BESIDE[Icon ? 'icon' : 'status'] : Infinity;
+  const limit = rule && smallWidth(rule.number) <= room ? rule.number : '';
+  const description = [face.description, rule?.spoken].filter(Boolean).join(' ');
   const style = {
     ...(place && { ...rectStyle(place.box), fontSize: place.size }),
     ...(place?.discY && { '--disc-y': `${place.discY}px` }),
@@ -111,14 +121,14 @@ export function CardView({ face, attention, place, level = 1 }: Props) {
       role="treeitem"
       tabIndex={key === current ? 0 : -1}
       aria-label={face.spoken}
-      {...(face.description && { 'aria-description': face.description })}
+      {...(description && { 'aria-description': description })}
       aria-level={level}
       aria-selected={key === selected}
       data-thing={key}
       data-id={key}
       data-form={form}
       data-tone={problem?.tone}
-      data-change={change}
+      data-change={change ?? (rule && 'changed')}
       data-detached={disc?.isDetached || undefined}
       data-shared={(disc && place && 2 * (place.discY ?? 0) > place.box.h + 1) || undefined}
       data-chosen={chosen?.includes(key) || undefined}
@@ -134,7 +144,7 @@ export function CardView({ face, attention, place, level = 1 }: Props) {
       <b className="ov-name" translate="no">
         {place ? lines.join('\n') : card.name}
       </b>
-      <Status face={face} isRow={!place} />
+      <Status face={face} isRow={!place} limit={limit} />
       {disc && (
         <span className="ov-disc centring">
           {disc.count > 1 ? <small>{disc.count}</small> : <Split />}

@@ -29,6 +29,7 @@ import { overviewPlaces } from './overviewPlaces.ts';
 import type { Planner } from './Planner.ts';
 import { facesInOrder, LIST_BELOW, type Overview } from './Overview.ts';
 import { usePath } from './usePath.ts';
+import { useRuleNumber } from './useRuleNumber.ts';
 
 /** The least size of a name outside of Present, px. */
 const NAME_LEAST = 12;
@@ -70,12 +71,12 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
 /** Returns what the arrow keys walk: the names of the regions and the cards, in a list one below the other. */
 function walkedCards(overview: Overview, isList: boolean): WalkedCard[] {
   const { regions, cards } = overview.plan;
-  return facesInOrder(overview)
+  return facesInOrder(overview, !isList)
     .flatMap(({ name, own }, i) => [
-      ...(name ? [{ key: namespaceKey(name), box: regions[i]!.label }] : []),
-      ...own.map(({ card: { key } }) => ({ key, box: cards.get(key)! })),
+      ...(name ? [{ key: namespaceKey(name), box: regions[i]?.label }] : []),
+      ...own.map(({ card: { key } }) => ({ key, box: cards.get(key) })),
     ])
-    .map((card, i) => (isList ? { ...card, box: rectAt(0, i, 1, 1) } : card));
+    .map(({ key, box }, i) => ({ key, box: isList ? rectAt(0, i, 1, 1) : box! }));
 }
 
 /** The overview of the running cluster or its draft, with the request and the load on it. */
@@ -105,6 +106,7 @@ export function LiveOverview(props: Props) {
     found: shown.found && new Set(shown.found.flatMap((key) => cardOf(key) ?? [])),
     selected,
     path,
+    rule: useRuleNumber(graph, (isDraft ? states.drafting.draft : states.now).rules),
   };
   const troubled = cardOf(shown.state.findings[0]?.at);
   const subject =

@@ -24,14 +24,22 @@ export function facesInOrder({ graph, plan, faces, t }: Overview, hasLines = tru
     hasLines && hubs.has(id)
       ? faces.links.filter(({ from, to }) => to === id && from !== BROWSER).length
       : 0;
-  const names = plan.regions.length > 0 ? plan.regions.map(({ name }) => name) : [undefined];
   const stacks = [...plan.stacks.keys()].map((id) => graph.homeOf(id)!.stack);
+  // A list has room for the regions that a plan has given up.
+  const regions = new Set([
+    ...plan.regions.map(({ name }) => name),
+    ...(hasLines ? [] : stacks.map(({ region }) => region)),
+  ]);
+  const names = regions.size > 1 ? [...regions] : [undefined];
   return names.map((name) => ({
     name,
     own: stacks
       .filter(({ region }) => name === undefined || region === name)
-      .flatMap(({ cards }) =>
-        cards.flatMap(({ key }): Face | [] => faces.of(key, callersNote(callers(key), t)) ?? []),
-      ),
+      .flatMap(({ id, region, cards }) => {
+        const namespace = hasLines && plan.noted.has(id) ? region : '';
+        return cards.flatMap(
+          ({ key }): Face | [] => faces.of(key, callersNote(callers(key), t), namespace) ?? [],
+        );
+      }),
   }));
 }

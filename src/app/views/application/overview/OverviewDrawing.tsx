@@ -53,7 +53,7 @@ function RegionName({
 
 function linesOf(
   { graph, plan, faces }: Overview,
-  { chosen = [] }: CardAttention,
+  { chosen = [], path }: CardAttention,
   drawn: readonly Face[],
   size: number,
 ) {
@@ -62,6 +62,8 @@ function linesOf(
   const drafted = new Set(
     drawn.flatMap(({ card, change }) => (change === 'drafted' ? card.key : [])),
   );
+  // A request takes the colors from all that is off its path.
+  const hues = new Map(path ? [] : drawn.map(({ card, hue }) => [card.key, hue]));
   return faces.links
     .filter((link) => hasLine(link, hubs) || near.has(hubs.has(link.to) ? link.to : link.from))
     .map((link): DrawnLine => {
@@ -69,6 +71,7 @@ function linesOf(
       return {
         ...link,
         isTurned,
+        hue: hues.get(link.from),
         pieces: pieces.map((piece) => scaledPoints(piece, size)),
         isNear: near.has(link.to) || chosen.includes(link.from),
         isDrafted: drafted.has(link.from) || drafted.has(link.to),
@@ -147,16 +150,13 @@ export function OverviewDrawing({
 
 /** The same cards as a list, for a phone. Calls are text, and a request has numbered stops. */
 export function OverviewList({ overview, attention }: Props) {
-  const { graph, faces } = overview;
-  // A list has no stacks, so each row repeats the disc that it shares.
-  const discOf = ({ card }: Face) => faces.of(graph.homeOf(card.key)!.stack.id)?.disc;
   return facesInOrder(overview, false).map(({ name, own }) => (
     <div key={name ?? ''} className="ov-rows" data-region={name === undefined ? undefined : ''}>
       {name && <RegionName {...{ name, attention }} hasKind />}
       {own.map((face) => (
         <CardView
           key={face.card.key}
-          face={{ ...face, disc: discOf(face) }}
+          face={{ ...face, disc: overview.faces.discOfRow(face.card.key) }}
           attention={attention}
           level={name ? 2 : 1}
         />

@@ -127,9 +127,9 @@ export class Faces {
     return isRolling || isChanged ? 'changed' : undefined;
   }
 
-  #discOf({ card, stack }: Home): Face['disc'] {
-    const own = stack.services.flatMap((key) => this.#services.get(key) ?? []);
-    if (card.key !== stack.id || own.length === 0) return undefined;
+  #discOf(services: readonly string[]): Face['disc'] {
+    const own = services.flatMap((key) => this.#services.get(key) ?? []);
+    if (own.length === 0) return undefined;
     const isDetached = !this.#state.reached && own.every(({ workloads }) => workloads.length === 0);
     return { count: own.length, isDetached };
   }
@@ -164,19 +164,30 @@ export class Faces {
       .join(', ');
   }
 
+  /** Returns the disc of a card in a list, which has no stacks: the Services that select this card. */
+  discOfRow(key: string): Face['disc'] {
+    const { stack } = this.#graph.homeOf(key)!;
+    const services = stack.services.filter((one) => {
+      const selected = this.#state.reached ? [] : (this.#services.get(one)?.workloads ?? []);
+      if (selected.length > 0) return selected.includes(key);
+      return stack.cards.length === 1 || parseKey(one).name === parseKey(key).name;
+    });
+    return this.#discOf(services);
+  }
+
   hasProblem(key: string): boolean {
     return this.#problems.has(key);
   }
 
-  /** Returns the face of a card, unless only another state has it. `remark` replaces its note. */
-  of(key: string, remark = ''): Face | undefined {
+  /** Returns the face of a card, unless only another state has it. `remark` replaces its note, and `namespace` is said in place of none. */
+  of(key: string, remark = '', namespace = ''): Face | undefined {
     const { t, chip, language, findings, changes } = this.#state;
     const home = this.#graph.homeOf(key)!;
     const change = this.#changeOf(home);
     if (change === 'absent') return undefined;
     const workload = this.#workloads.get(key);
     const card = workload ? { ...home.card, workload } : home.card;
-    const label = cardLabel(card, t, remark);
+    const label = cardLabel(card, t, remark, namespace);
     const problems = this.#problems.get(key) ?? [];
     const [first] = problems;
     const calls = this.links.flatMap(({ from, to }) => (from === key ? this.#nameOf(to) : []));
@@ -186,13 +197,13 @@ export class Faces {
     return {
       ...label,
       ...(workload
-        ? podsOf(workload, STATUS_W[remark ? 'least' : 'usual'], t)
+        ? podsOf(workload, STATUS_W[label.note ? 'least' : 'usual'], t)
         : { marks, count: '' }),
       card,
       change,
       calls,
       hue: card.workload && chip(home.stack.region, card.name).hue,
-      disc: this.#discOf(home),
+      disc: key === home.stack.id ? this.#discOf(home.stack.services) : undefined,
       problem: first && {
         n: findings.indexOf(first) + 1,
         tone: first.tone,

@@ -77,12 +77,12 @@ function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string
   return form === 'missing' ? t('loose.missing') : parseKey(key).kind;
 }
 
-/** Returns a card's label. `remark` replaces its own note. */
-export function cardLabel(card: Card, t: Setting['t'], remark = ''): Label {
+/** Returns a card's label. `remark` replaces its own note, and `namespace` is said in place of none. */
+export function cardLabel(card: Card, t: Setting['t'], remark = '', namespace = ''): Label {
   const em = fontSizeOf('title');
   const name = wrap([[span(card.name, 'title')]], NAME_MAX * em);
   const lines = name.lines.map(({ spans }) => spans[0]!.text);
-  const [note, icons] = [remark || ownNote(card, t), iconsOf(card)];
+  const [note, icons] = [remark || ownNote(card, t) || namespace, iconsOf(card)];
   const h = CARD_H + Math.max(0, lines.length - 1) * LINE_H;
   const label = { lines, note, icons, h, keepsNote: remark !== '' };
   const troubled = STATUS_W.usual + (remark ? NOTE_GAP + smallWidth(remark) : 0);

@@ -9,7 +9,9 @@ export const DISC = { radius: 0.62, out: 0.04 };
 const TURNED_RISE = 0.42;
 /** How far a call between two cards of one column swings out. */
 const SWING = 0.75;
-const CURVE_STEPS = 12;
+const CURVE_STEPS = 16;
+/** The share of its width over which a curve bends at each end. Rounder ones are steep in the middle, and run into each other there. */
+const BEND = 0.24;
 
 /** A link's line. Lines that share an end have equal pieces. */
 export interface Line {
@@ -27,7 +29,8 @@ export function curve([x, y]: Point, [u, v]: Point): Point[] {
     ];
   return Array.from({ length: CURVE_STEPS + 1 }, (_, i): Point => {
     const t = i / CURVE_STEPS;
-    return [x + (u - x) * (1.5 * t * (1 - t) + t ** 3), y + (v - y) * t * t * (3 - 2 * t)];
+    const along = 3 * t * (1 - t) * (BEND * (1 - t) + (1 - BEND) * t) + t ** 3;
+    return [x + (u - x) * along, y + (v - y) * t * t * (3 - 2 * t)];
   });
 }
 
@@ -68,7 +71,7 @@ function across(
     const next: Point = i < lanes.length ? [x + w, y] : end;
     // The browser's wire comes down the margin.
     const way: Point[] = span[0] + i < 0 ? [at, [TRUNK_X, y], inlet] : curve(at, inlet);
-    pieces.push([...way, next]);
+    pieces.push(way, [inlet, next]);
     at = next;
   }
   return pieces;

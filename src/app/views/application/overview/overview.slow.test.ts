@@ -7,6 +7,7 @@ import { sweep } from '../../../../testing/sweep.ts';
 import { narrowedApplication } from '../still/focusedApplication.ts';
 import { nameSizeIn, STAGE } from './layout/layOut.ts';
 import type { Plan } from './layout/Plan.ts';
+import { facesInOrder } from './Overview.ts';
 
 const upTo = (count: number, step = 1): number[] =>
   Array.from({ length: Math.ceil(count / step) }, (_, i) => count - i * step);
@@ -43,27 +44,47 @@ describe('no text is cut or covered, no line crosses a card, and only a cycle ru
   });
 });
 
-it('25 workloads in chains of six fit whole at 1280 × 720, with names of 16 px', () => {
-  for (const seed of sweep(upTo(120), upTo(12))) {
-    const { plan } = drawOverview(layeredApplication(seed, 25, { depth: 6 - (seed % 5) }));
-    const size = nameSizeIn(plan, STAGE);
-    expect([
-      seed,
-      plan.width * size < STAGE.width + 0.5,
-      plan.height * size < STAGE.height + 0.5,
-    ]).toEqual([seed, true, true]);
-  }
-});
+it.each([1, 2, 3])(
+  '25 workloads in chains of six and %i Namespaces fit whole at 1280 × 720, with names of 16 px',
+  (namespaces) => {
+    for (const seed of sweep(upTo(120), upTo(10))) {
+      const overview = drawOverview(
+        layeredApplication(seed, 25, { depth: 6 - (seed % 5), namespaces }),
+      );
+      const { width, height } = overview.plan;
+      expect([
+        seed,
+        width * 16 < STAGE.width + 0.5,
+        height * 16 < STAGE.height + 0.5,
+        ...overviewFaults(overview),
+      ]).toEqual([seed, true, true]);
+    }
+  },
+);
 
-it('so do 18 in three Namespaces', () => {
+it('18 in three Namespaces fit with their regions', () => {
   for (const seed of sweep(upTo(60), upTo(6))) {
     const { plan } = drawOverview(layeredApplication(seed, 18, { depth: 4, namespaces: 3 }));
     expect([
       seed,
+      plan.regions.length,
       plan.width * 16 < STAGE.width + 0.5,
       plan.height * 16 < STAGE.height + 0.5,
-    ]).toEqual([seed, true, true]);
+    ]).toEqual([seed, 3, true, true]);
   }
+});
+
+it('where the regions give way, the cards name their Namespace, and a list keeps its headings', () => {
+  const overview = upTo(6)
+    .map((seed) => drawOverview(layeredApplication(seed, 25, { depth: 4, namespaces: 3 })))
+    .find(({ plan }) => plan.regions.length === 0)!;
+  const workloads = facesInOrder(overview)[0]!.own.filter(({ card }) => card.workload);
+  expect(workloads.map(({ note }) => note)).toEqual(
+    workloads.map(({ card }) => card.key.split('/')[1]),
+  );
+  expect(new Set(facesInOrder(overview, false).map(({ name }) => name))).toEqual(
+    new Set(['shop', 'team-0', 'team-1']),
+  );
 });
 
 it('a larger application keeps its least size, and is panned', () => {

@@ -4,16 +4,18 @@ import { describe, expect, it } from 'vitest';
 import type { AppCall, Application, AppNamespace } from '../../../../protocol/application.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { drawOverview, overviewFaults } from '../../../../testing/overviewFaults.ts';
+import { withRandomGateways } from '../../../../testing/randomGateways.ts';
 import { named, shop, workload } from '../../../../testing/shopApplication.ts';
 import EN from '../diagram/diagram.en.json' with { type: 'json' };
 import KO from '../diagram/diagram.ko.json' with { type: 'json' };
 import { CARDS, type Direction, walk } from '../diagram/moves.ts';
 import { overviewHint } from '../statusSentence.ts';
-import { CardView } from './CardView.tsx';
+import { type CardAttention, CardView } from './CardView.tsx';
 import { fitsKind, smallWidth, STATUS_W } from './labels.ts';
 import { STAGE } from './layout/layOut.ts';
 import { shapeOf } from './layout/Shape.ts';
 import { facesInOrder, type Overview } from './Overview.ts';
+import { OverviewDrawing } from './OverviewDrawing.tsx';
 import { Planner } from './Planner.ts';
 
 const key = (name: string): string => `Deployment/shop/${name}`;
@@ -68,8 +70,21 @@ it('a workload and its Service are one card, and calls run from left to right', 
 });
 
 it('the hint says why there are no lines, or why some are dotted', () => {
-  const hints = [[], SHOP.calls, [call('web', 'cart')]].map((calls) => overviewHint(calls));
-  expect(hints).toEqual(['noCalls', 'named', 'card']);
+  const hints = [[], SHOP.calls, [call('web', 'cart')]].map((calls) =>
+    overviewHint({ ...SHOP, calls }),
+  );
+  expect(hints).toEqual(['onlyRoutes', 'named', 'card']);
+  expect(overviewHint(withOwn({ entrances: [] }, appOf('web db')))).toBe('noCalls');
+});
+
+it('a line has the color of its caller, except where callers share it, and during a request', () => {
+  const overview = drawOverview(appOf('web a b db', [call('a', 'db'), call('b', 'db')]));
+  const hues = (attention: CardAttention) =>
+    renderToStaticMarkup(createElement(OverviewDrawing, { overview, attention, size: 16 }))
+      .match(/(?<=data-hue=")\d(?="><path class="ov-line" d="M[^"]+"><\/path><path d="">)/g)
+      ?.map(Number);
+  expect(hues({})).toEqual(['a', 'b'].map((name) => faceOf(overview, name).hue));
+  expect(hues({ path: { keys: [], reached: 0 } })).toBeUndefined();
 });
 
 it('workloads without calls form an alphabetical grid', () => {
@@ -100,6 +115,11 @@ it('a card with more than six callers counts them in place of their lines', () =
     '7 callers',
   ]);
   expect(overviewFaults(many)).toEqual([]);
+  const hasNear = (chosen: string[]) =>
+    renderToStaticMarkup(
+      createElement(OverviewDrawing, { overview: many, attention: { chosen }, size: 16 }),
+    ).includes('solid near');
+  expect([hasNear([key('a')]), hasNear([key('db')])]).toEqual([false, true]);
 });
 
 it('a broken card still counts its callers', () => {
@@ -172,6 +192,36 @@ describe('a Service', () => {
       faceOf(draw(cart!, db!, { ...db!, ...named('Service', 'metrics') }), 'db').disc?.count,
     ).toBe(2);
   });
+
+  it('is counted in a list only on the rows that it selects', () => {
+    const { faces } = draw(cart!, { ...db!, workloads: [key('cart'), key('db')] });
+    expect(['cart', 'db'].map((name) => faces.discOfRow(key(name))?.count)).toEqual([2, 1]);
+  });
+});
+
+it('an Ingress or a Gateway is one card, which holds its routes', () => {
+  const facts = withRandomGateways(SHOP, 1);
+  const { gateways, routes } = facts.namespaces[0]!.gatewayApi!;
+  const { graph } = drawOverview(facts);
+  const attached = routes.filter(({ parents }) => parents[0]?.gateway === gateways[0]!.key);
+  expect(graph.homeOf('Ingress/shop/shop')!.card.form).toBe('entrance');
+  expect(new Set(attached.map((route) => graph.homeOf(route.key)!.card.key))).toEqual(
+    new Set([gateways[0]!.key]),
+  );
+});
+
+it('a ConfigMap or a Secret has no card and no icon, and belongs to what uses it', () => {
+  const uses = ['ConfigMap/shop/settings', 'Secret/shop/keys'].map(
+    (object) => ({ object, how: 'env', path: '', optional: false }) as const,
+  );
+  const overview = drawOverview(
+    withOwn({ workloads: NS.workloads.with(1, { ...workload('cart'), uses }) }),
+  );
+  expect([overview.graph.cards.length, faceOf(overview, 'cart').icons]).toEqual([4, []]);
+  expect(uses.map(({ object }) => overview.graph.homeOf(object)!.card.name)).toEqual([
+    'cart',
+    'cart',
+  ]);
 });
 
 it('an unknown host has a red stub only if it is called', () => {

@@ -222,13 +222,14 @@ export function bridgesOf(frames: readonly Placed[], places: Places) {
   const attached = frames
     .flatMap(({ sheet }) => sheet.routed)
     .filter(({ from, to }) => from.startsWith('Gateway/') || !places.omits(to));
-  for (const { from, to, look, tone, isCut } of [...attached, ...callsAcross(frames)]) {
+  for (const wire of [...attached, ...callsAcross(frames)]) {
+    const { from, to, look, tone, isCut } = wire;
     const isBridge = namespaceInKey(from) !== namespaceInKey(to);
     const points = isBridge ? places.way(from, to) : undefined;
     if (!points) continue;
     const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
     // Where they share the margin, a working wire lies on top.
-    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone });
+    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone, ...(wire.width && { width: wire.width }) });
     if (isCut) signs.push({ id, shape: 'cross', at: [x - 12, y], tone });
     else signs.push({ id, shape: 'tip', at: [x, y], tone: look === 'off' ? 'pale' : tone });
   }

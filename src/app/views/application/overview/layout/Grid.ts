@@ -9,7 +9,7 @@ import { type Block, regionNameWidth } from './Shape.ts';
 /** The height that a line takes where it passes a column. */
 const LANE_H = 0.42;
 /** The room between two columns: the least, the usual, what each further line adds, and the most. */
-const GUTTER = { least: 2.35, usual: 2.7, line: 0.3, most: 6 };
+const GUTTER = { least: 2.35, usual: 2.7, line: 0.4, most: 7.5 };
 /** The room in a region above and below its cards, and that between two regions. */
 export const REGION = { head: 1.45, foot: 0.45, gap: 0.55 };
 /** The room before the first column, for its discs, and after the last. Regions and the browser's wire add theirs. */

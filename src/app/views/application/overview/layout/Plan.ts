@@ -27,8 +27,10 @@ export interface Plan {
   readonly stacks: ReadonlyMap<string, PlacedStack>;
   readonly cards: ReadonlyMap<string, Rect>;
   readonly columns: readonly Pick<Rect, 'x' | 'w'>[];
-  /** A single Namespace has none. */
+  /** There are none for a single Namespace, or if the cards fit only without them. */
   readonly regions: readonly Region[];
+  /** The stacks that name their Namespace, because it has no region. */
+  readonly noted: ReadonlySet<string>;
   /** By link, the y at which it passes each column between its ends, from left to right. */
   readonly lanes: ReadonlyMap<string, readonly number[]>;
   /** The Namespaces that stand at the right of the others. */

@@ -14,6 +14,8 @@ export interface Block {
   readonly region: string;
   readonly name: string;
   readonly w: number;
+  /** Its width if its cards name their Namespace. */
+  readonly notedW: number;
   readonly h: number;
   readonly cards: readonly { readonly key: string; readonly h: number }[];
 }
@@ -46,12 +48,15 @@ export function callersNote(count: number | undefined, t: Setting['t']): string 
 export function shapeOf(graph: Graph, t: Setting['t']): Shape {
   const hubs = hubsOf(graph.links);
   const blocks = graph.stacks.map(({ id, region, cards }): Block => {
-    const labels = cards.map((card) => cardLabel(card, t, callersNote(hubs.get(card.key), t)));
+    const labelsWith = (namespace: string) =>
+      cards.map((card) => cardLabel(card, t, callersNote(hubs.get(card.key), t), namespace));
+    const labels = labelsWith('');
     return {
       id,
       region,
       name: cards[0]!.name,
       w: Math.max(...labels.map(({ w }) => w)),
+      notedW: Math.max(...labelsWith(region).map(({ w }) => w)),
       h: sumOf(labels.map(({ h }) => h + STACK_GAP)) - STACK_GAP,
       cards: cards.map(({ key }, i) => ({ key, h: labels[i]!.h })),
     };

@@ -7,7 +7,7 @@ import { Grid, MARGIN, REGION } from './Grid.ts';
 import { orderColumns } from './orderColumns.ts';
 import { type Band, placeRows } from './placeRows.ts';
 import { type PlacedStack, type Plan, type Region, TRUNK_X } from './Plan.ts';
-import { type Shape, STACK_GAP } from './Shape.ts';
+import { type Block, type Shape, STACK_GAP } from './Shape.ts';
 
 /** A room in px, with the least size of a name in it. */
 export interface Room extends Size {
@@ -92,7 +92,7 @@ function regionsIn(grid: Grid, columns: Plan['columns'], { width, height }: Size
   });
 }
 
-function planOf(grid: Grid, room: Room): Plan {
+function planOf(grid: Grid, room: Room): Omit<Plan, 'noted'> {
   const size = clamp(nameSize(grid, room), room.leastName, NAME_MAX);
   const columns = columnsOf(grid, room.width / size);
   const needed = grid.sizeWith('least').height;
@@ -150,17 +150,46 @@ function keptGrid(shape: Shape, room: Room, former: Plan, fresh: Grid): Grid | u
   return losesLegibility ? undefined : grid;
 }
 
-/** Returns the plan with the largest names in a room. The stacks of a `former` plan keep their order. The shape must have a block. */
-export function layOut(shape: Shape, room = STAGE, former?: Plan): Plan {
+/** A shape with its best grid, and the blocks that name their Namespace. */
+interface Attempt {
+  readonly shape: Shape;
+  readonly fresh: Grid;
+  readonly noted: readonly Block[];
+}
+
+function attempt(shape: Shape, room: Room, noted: readonly Block[] = []): Attempt {
   const flow = new Flow(shape);
   const regions = regionsOf(flow, undefined);
-  const fresh = bestGrid(
-    freshColumns(flow).map((columns) => new Grid(flow, columns, regions)),
-    room,
+  const grids = freshColumns(flow).map((columns) => new Grid(flow, columns, regions));
+  return { shape, fresh: bestGrid(grids, room), noted };
+}
+
+/** Gives up the regions if only that lets everything fit. Then all cards name their Namespace, or at least those with equal names. */
+function bestAttempt(shape: Shape, room: Room): Attempt {
+  const { blocks } = shape;
+  const fits = ({ fresh }: Attempt): boolean => nameSize(fresh, room) >= room.leastName;
+  const withoutRegions = (noted: readonly Block[]): Attempt => {
+    const mixed = blocks.map((one) => ({
+      ...one,
+      region: '',
+      w: noted.includes(one) ? one.notedW : one.w,
+    }));
+    return attempt({ ...shape, blocks: mixed }, room, noted);
+  };
+  const usual = attempt(shape, room);
+  if (fits(usual) || !usual.fresh.hasRegions) return usual;
+  const bare = withoutRegions(
+    blocks.filter((a) => blocks.some((b) => a.name === b.name && a.region !== b.region)),
   );
+  return fits(bare) ? ([withoutRegions(blocks)].find(fits) ?? bare) : usual;
+}
+
+/** Returns the plan with the largest names in a room. The stacks of a `former` plan keep their order. The shape must have a block. */
+export function layOut(wanted: Shape, room = STAGE, former?: Plan): Plan {
+  const { shape, fresh, noted } = bestAttempt(wanted, room);
   const kept = former && keptGrid(shape, room, former, fresh);
   orderColumns(kept ?? fresh, kept && former);
-  return planOf(kept ?? fresh, room);
+  return { ...planOf(kept ?? fresh, room), noted: new Set(noted.map(({ id }) => id)) };
 }
 
 /** Returns the size of a name at which a plan fills a panel, px. At the least size, the rest is reached by panning. */
