@@ -43,7 +43,7 @@ import { PresenterBar } from '../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
 import { TOUCH } from '../presenter/screens.ts';
 import type { Presenter } from '../presenter/usePresenter.ts';
-import { actionOf, usePresenter, usePresenterKeys } from '../presenter/usePresenter.ts';
+import { actionOf, offered, usePresenter, usePresenterKeys } from '../presenter/usePresenter.ts';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
@@ -105,11 +105,11 @@ function PresentKey({ id }: { id: (typeof NAMED)[number] | 'focus' }) {
   );
 }
 
-function PresentKeys() {
+function PresentKeys({ presenter }: { presenter: Presenter }) {
   const canFocus = useDiagram((s) => s.form !== 'whole');
   return (
     <span className="keys flex-wrap">
-      {NAMED.map((id) => (
+      {offered(NAMED, presenter).map((id) => (
         <PresentKey key={id} id={id} />
       ))}
       {canFocus && <PresentKey id="focus" />}
@@ -162,7 +162,8 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   const lit = useCaptionHop();
   const hop = isPast ? 'now' : lit;
   const view = useRef<HTMLDivElement>(null);
-  const presenter = usePresenter(PRESENT_ACTIONS);
+  const subject = useView(useShallow(subjectOf));
+  const presenter = usePresenter(PRESENT_ACTIONS, subject.view === 'cluster');
   useEscape(leavePresent, 'presentation');
   usePresenterKeys(presenter, (event) =>
     // Escape goes to the stack of open things, which closes whatever is in front first.
@@ -171,7 +172,6 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   const [began] = useState(() => pageClock.now());
   const [isRecording, setRecording] = useState(false);
   const preparing = usePreparing();
-  const subject = useView(useShallow(subjectOf));
   useEffect(() => {
     void whilePreparing(begin);
   }, []);
@@ -213,7 +213,7 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
               {subject.view !== 'traffic' && !isPast && <HopBar />}
               <BeatDashes />
               <Clock />
-              <PresentKeys />
+              <PresentKeys presenter={presenter} />
             </>
           }
         >

@@ -34,7 +34,7 @@ import {
   useView,
 } from '../../base/stores/viewStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
-import { showTask, arrangeLesson, showTaskView, unfoldSubject, visitAfter } from './showTask.ts';
+import { showTask, arrangeLesson, showSubject, showTaskView, visitAfter } from './showTask.ts';
 import type { Entry } from '../curriculum/catalogue.ts';
 import { addressWith } from '../curriculum/coursePage.ts';
 import { listCourseOf, parametersOf } from '../curriculum/catalogue.ts';
@@ -332,10 +332,10 @@ export function resumeLesson(): boolean {
       return;
     }
     if (await attempt.catchUp()) director.play();
-    const { index } = show(attempt, await attempt.unchecked());
+    const { index, vars } = show(attempt, await attempt.unchecked());
     if (attempt !== current) return;
     if (useView.getState().inPlace !== 'lessons' && !hasScreen) showTaskView(attempt, index);
-    unfoldSubject(entry.lesson, index);
+    showSubject(entry.lesson, { index, vars });
     void watch(attempt);
   });
   return true;

@@ -73,8 +73,13 @@ function screenOfTask(
   };
 }
 
-/** Gives the diagram to the Namespace that a task or an earlier one names. */
-export function unfoldSubject({ tasks }: Lesson, index: number): void {
+/** Tells the diagram the objects of a task, and the Namespace that it or an earlier one names. */
+export function showSubject(
+  { tasks }: Lesson,
+  { index, vars }: Pick<TaskStatus, 'index' | 'vars'>,
+): void {
+  const { select, check } = tasks[index]!;
+  setTaskObjects(select ? [fill(select, vars)] : keysNamed(check, vars));
   const named = tasks.slice(0, index + 1).findLast((task) => task.namespace)?.namespace;
   setNamedNamespace(named ?? '');
   if (named) resetUnfolded({ default: false, [named]: true });
@@ -129,10 +134,9 @@ async function learnersFile(lesson: Lesson, index: number): Promise<string> {
 /** Opens the view, the file and the tool of a task, and selects its object. */
 export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { lesson, records } = attempt;
-  const { open, line, check, select = '' } = lesson.tasks[index]!;
+  const { open, line, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
-  unfoldSubject(lesson, index);
-  setTaskObjects(select ? [fill(select, vars)] : keysNamed(check, vars));
+  showSubject(lesson, { index, vars });
   if (open && isInFolder(open, lesson.project))
     activateFileNamed(await learnersFile(lesson, index));
   else if (open) {

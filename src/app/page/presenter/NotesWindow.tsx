@@ -8,7 +8,7 @@ import { Mirror } from '../../base/kit/Mirror.tsx';
 import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { OwnNotes } from './OwnNotes.tsx';
 import { SecondWindow } from '../../base/kit/SecondWindow.tsx';
-import type { Presenter } from './usePresenter.ts';
+import { offered, type Presenter } from './usePresenter.ts';
 
 interface Props {
   readonly presenter: Presenter;
@@ -53,7 +53,7 @@ export function NotesWindow({ presenter, heading, began, view, caption, children
             {t('forward')} <ChevronRight size={16} strokeWidth={1.75} aria-hidden />
           </Button>
           <span className="grow" />
-          {(['blank', 'spot'] as const).map((name) => (
+          {offered(['blank', 'spot'] as const, presenter).map((name) => (
             <Button key={name} aria-pressed={presenter[name]} onClick={actions[name]}>
               {t(name)} <SwitchKey keys={KEYS.presenter[name]} where={notes} />
             </Button>

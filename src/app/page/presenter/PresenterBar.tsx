@@ -17,7 +17,7 @@ import { KEYS } from '../../base/kit/keys.ts';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
 import { COMPACT } from './screens.ts';
-import type { Presenter } from './usePresenter.ts';
+import { offered, type Presenter } from './usePresenter.ts';
 
 /** A button of the bar. On a small screen it is an entry of the bar's menu. */
 export interface Tool {
@@ -101,7 +101,7 @@ export function PresenterBar(props: Props) {
   const all = [
     ...tools,
     ...(document.fullscreenEnabled ? [tool('fullScreen')] : []),
-    ...SWITCHES.map((name, index) => ({
+    ...offered(SWITCHES, presenter).map((name, index) => ({
       ...tool(name),
       checked: Boolean(presenter[name]),
       apart: index === 0,

@@ -19,6 +19,8 @@ export type Moves = Pick<Actions<'presenter'>, 'step' | 'stepBack' | 'first' | '
 export interface Presenter {
   readonly blank: boolean;
   readonly spot: boolean;
+  /** The picture has a spotlight. */
+  readonly hasSpot: boolean;
   readonly notesHere: boolean;
   /** The window of the notes, while it is open. */
   readonly notes: Window | undefined;
@@ -28,7 +30,7 @@ export interface Presenter {
 }
 
 /** Holds the presenter's switches. */
-export function usePresenter(moves: Moves): Presenter {
+export function usePresenter(moves: Moves, hasSpot = true): Presenter {
   const { t } = useTranslation('notes');
   const [blank, setBlank] = useState(false);
   const [spot, setSpot] = useState(true);
@@ -39,7 +41,7 @@ export function usePresenter(moves: Moves): Presenter {
   const actions = {
     ...moves,
     blank: () => setBlank((on) => !on),
-    spot: () => setSpot((on) => !on),
+    spot: () => hasSpot && setSpot((on) => !on),
     notesHere: () => setNotesHere((on) => !on),
     notes() {
       const opened = notes ? undefined : openWindow('kubarium-notes', t('title'));
@@ -49,7 +51,15 @@ export function usePresenter(moves: Moves): Presenter {
     },
     fullScreen: () => setFullScreen(!document.fullscreenElement),
   };
-  return { blank, spot, notesHere, notes, actions, unblank, closeNotes };
+  return { blank, spot, hasSpot, notesHere, notes, actions, unblank, closeNotes };
+}
+
+/** Returns those of some actions that the picture has. */
+export function offered<Name extends string>(
+  names: readonly Name[],
+  { hasSpot }: Presenter,
+): Name[] {
+  return names.filter((name) => hasSpot || name !== 'spot');
 }
 
 /** Returns the action of a key: a shared one, or one that only Present or only a lecture has. */

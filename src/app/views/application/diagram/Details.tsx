@@ -8,7 +8,7 @@ import { useView } from '../../../base/stores/viewStore.ts';
 import { useDraftCode } from '../draft/useDraftCode.ts';
 import { endsOf, type Focus } from '../focus/Focus.ts';
 import { NeighborCards } from '../focus/NeighborCards.tsx';
-import { neighborsOf, sidesWidth } from '../focus/neighborsOf.ts';
+import { type Neighbors, sidesWidth } from '../focus/neighborsOf.ts';
 import { surround } from '../focus/surround.ts';
 import { affectedBy } from '../problems/affectedBy.ts';
 import { withTagsOn } from '../rules/anchors.ts';
@@ -36,7 +36,7 @@ function usePlaced() {
 }
 
 /** The height of a card's − and +, with the gap below them. */
-const REPLICAS_H = 36;
+const REPLICAS_H = 38;
 
 /** Returns where the cards have their − and +, which a focus shows from the start. */
 function aboveCards(frames: readonly Placed[]): Rect[] {
@@ -78,10 +78,11 @@ interface Props {
   readonly panel: Panel;
   /** Without one, all open Namespaces are drawn. */
   readonly focus: Focus | undefined;
+  readonly neighbors: Neighbors;
 }
 
 /** Workloads in detail, with cards for their neighbors or for the folded Namespaces. */
-export function Details({ shown, panel, focus, ...props }: Props) {
+export function Details({ shown, panel, focus, neighbors, ...props }: Props) {
   const { graph, found } = shown;
   const states = useNarrowed(props.states, shown, focus);
   const draft = states.drafting?.is === 'shown' ? states.drafting.draft : undefined;
@@ -89,8 +90,6 @@ export function Details({ shown, panel, focus, ...props }: Props) {
   const code = useDraftCode(draft !== undefined);
   const attention = useAttention();
   const selected = useView((s) => s.selected);
-  const width = panel.room.height === Infinity ? 0 : panel.room.width / panel.scales.least;
-  const neighbors = useMemo(() => neighborsOf(shown, focus, width), [shown, focus, width]);
   const part = focus && { beside: sidesWidth(neighbors), endsAt: endsOf(focus, graph) };
   const { frames, room, scale, subject, makeWay, canGrow } = useFrames(
     states,

@@ -10,7 +10,8 @@ import { useApplication } from '../../../base/stores/applicationStore.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { FocusFrame, withoutRow } from '../focus/FocusFrame.tsx';
-import { useFocus } from '../focus/useFocus.ts';
+import { neighborsOf } from '../focus/neighborsOf.ts';
+import { useFocus, useRoomForRequests } from '../focus/useFocus.ts';
 import { LiveOverview } from '../overview/LiveOverview.tsx';
 import { Planner } from '../overview/Planner.ts';
 import { awaitsCall, useRequest } from '../request/requestStore.ts';
@@ -79,18 +80,25 @@ const Drawing = memo(function Drawing({ now, drafting, panel, slot }: DrawingPro
     now.ruleRoom.framed.length > 0 || (named !== '' && !shown.graph.homeOf(namespaceKey(named))),
   );
   const focus = useFocus(states, shown, form);
+  const height = panel.room.height / panel.scales.least;
+  const width = height === Infinity ? 0 : panel.room.width / panel.scales.least;
+  const neighbors = useMemo(
+    () => neighborsOf(shown, focus, width, height),
+    [shown, focus, width, height],
+  );
+  useRoomForRequests(shown, focus, neighbors);
   if (focus)
     return (
-      <FocusFrame {...{ shown, focus, slot }}>
+      <FocusFrame {...{ shown, focus, neighbors, slot }} alone={panel.alone}>
         <Details
           key={focus.stack?.id ?? focus.key}
-          {...{ states, shown, focus }}
+          {...{ states, shown, focus, neighbors }}
           panel={withoutRow(panel)}
         />
       </FocusFrame>
     );
   if (form === 'overview') return <LiveOverview {...{ states, shown, panel, planner }} />;
-  return <Details {...{ states, shown, panel, focus }} />;
+  return <Details {...{ states, shown, panel, focus, neighbors }} />;
 });
 
 /** Follows the running cluster. Behind a shown draft, the drawing keeps the moment at which that draft came. */

@@ -21,7 +21,7 @@ export function useForm(
   { room, scales }: Panel,
   hasFrames: boolean,
 ): DiagramForm {
-  const savesHeight = !useCan('growTall');
+  const isInWritingLesson = !useCan('growTall');
   const isInLesson = !use(PicturePlace).scrolls;
   const namespaces = all.namespaces.filter(({ name }) => open.has(name));
   const count = sumOf(namespaces.map(({ workloads }) => workloads.length));
@@ -29,14 +29,18 @@ export function useForm(
   const isInDoubt = !isTooMany && room.height < Infinity && count > (isInLesson ? 1 : COLUMNS_MAX);
   const text = isInDoubt ? JSON.stringify(withoutPods({ ...all, namespaces })) : '';
   const share = useMemo(() => {
-    const look = { ...wording, reached, savesHeight };
+    const look = { ...wording, reached, savesHeight: isInWritingLesson };
     return text === '' ? 0 : wholeShare(JSON.parse(text) as Application, room, scales, look);
-  }, [text, room, scales, wording, reached, savesHeight]);
+  }, [text, room, scales, wording, reached, isInWritingLesson]);
   const fits = share >= SHARE.whole;
-  const isMostlyOutside = isInDoubt && count === COLUMNS_MAX && share < SHARE.cramped;
+  // The pane beside the editor has two columns, so a third card would be out of view.
+  const least = SHARE[isInWritingLesson ? 'whole' : 'cramped'];
+  const isMostlyOutside = isInDoubt && count === COLUMNS_MAX && share < least;
+  // A task's focus must not close because Apply has saved a line.
+  const hasFocus = useApplication((s) => s.focus !== '') && isInLesson;
   const isAllFolded = open.size === 0 && graph.stacks.length > 0 && !hasFrames;
   const isOverview = isTooMany || isAllFolded || isMostlyOutside || (count > COLUMNS_MAX && !fits);
-  const form = isOverview ? 'overview' : isInDoubt && !fits ? 'cramped' : 'whole';
+  const form = isOverview ? 'overview' : isInDoubt && (!fits || hasFocus) ? 'cramped' : 'whole';
   // The calls that a request reveals must not change the form under its dot.
   const held = useHeld(
     form,

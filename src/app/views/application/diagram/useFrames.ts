@@ -62,18 +62,17 @@ function useSetting(
   const { facts, before, changes, findings, ruleRoom } = now;
   const { calls } = facts;
   const lagging = useHeld(calls, isHeld);
-  const savesHeight = !useCan('growTall');
   return useMemo(() => {
     const { reserved, cells, headroom, leavesRoom } = kept;
     return {
       ...wording,
       ...({ reserved, cells, headroom, leavesRoom } as const),
-      ...({ calls, findings, changes, ruleRoom, savesHeight, reached } as const),
+      ...({ calls, findings, changes, ruleRoom, reached } as const),
       settled: unitedCalls(before?.calls ?? [], lagging),
       earlier: before ? [before] : [],
       later: [],
     };
-  }, [wording, calls, findings, changes, kept, before, lagging, reached, ruleRoom, savesHeight]);
+  }, [wording, calls, findings, changes, kept, before, lagging, reached, ruleRoom]);
 }
 
 /** The live layout. */
@@ -168,11 +167,11 @@ export function useFrames(
   const height = each.height + (part && now.ruleRoom.framed.length === 0 ? TOP_FREE : 0);
   const stacked = panel.room.stacked && !isBetween;
   const [chip, endsAt] = [unapplied?.draft.chip, part?.endsAt];
-  // A lesson's text refers to the selectors and notes in its pane.
-  const dropsNotes = useView((s) => s.presenting) || (isPart && !own.savesHeight);
+  const isInWritingLesson = !useCan('growTall');
+  const savesHeight = isInWritingLesson || isPart;
+  const dropsNotes = useView((s) => s.presenting) || savesHeight;
   const setting = useMemo(() => {
     const brevity = endsAt && { endsAt };
-    const savesHeight = own.savesHeight || isPart;
     const whole = {
       ...own,
       width,
@@ -184,7 +183,7 @@ export function useFrames(
       ...(chip && { chip }),
     };
     return draft ? withRoomFor(whole, draft) : whole;
-  }, [own, width, height, stacked, endsAt, isPart, dropsNotes, draft, chip]);
+  }, [own, width, height, stacked, endsAt, savesHeight, dropsNotes, draft, chip]);
   const sheets = useMemo(() => new Sheets(setting), [setting]);
   const roomHeight = Math.floor(panel.room.height / scale);
   const layout = useMemo(() => {

@@ -1,12 +1,13 @@
 import type { Application } from '../../../../protocol/application.ts';
 import type { Brevity } from '../diagram/layout/Drawing.ts';
+import { COLUMNS_MAX } from '../diagram/layout/frames.ts';
 import { namespaceInKey } from '../diagram/layout/keys.ts';
 import type { Graph, Home, Stack } from '../overview/Graph.ts';
 import { narrowedApplication, ownerByName } from '../still/focusedApplication.ts';
 
 /** The part of an application that is drawn in detail. */
 export interface Focus {
-  /** The key of its card, or of an object that has none, such as an unused ConfigMap. */
+  /** The key of its card, or of an object that has none of its own, such as an unused or a shared ConfigMap. */
   readonly key: string;
   readonly stack: Stack | undefined;
   /** The keys of all that is drawn in detail. */
@@ -28,11 +29,23 @@ export function homeFor({ all, graph }: Mapped, key: string): Home | undefined {
   return graph.homeOf(graph.links.find(({ to }) => to === home.stack.id)?.from ?? '');
 }
 
-/** Returns the IDs of all stacks that use an object, such as a Secret or a NetworkPolicy. */
-export function stacksUsing({ stacks }: Graph, key: string): string[] {
-  return stacks.flatMap(({ id, cards }) =>
-    cards.some(({ parts }) => parts.includes(key)) ? id : [],
-  );
+/** Returns all stacks that use an object, such as a Secret or a NetworkPolicy. */
+export function stacksUsing({ stacks }: Graph, key: string): Stack[] {
+  return stacks.filter(({ cards }) => cards.some(({ parts }) => parts.includes(key)));
+}
+
+const keysOf = ({ services, cards }: Stack): string[] => [
+  ...services,
+  ...cards.flatMap(({ key, parts }) => [key, ...parts]),
+];
+
+/** Returns the focus on the workloads that share an object, unless they are too many for one row. */
+export function sharedFocusOf(graph: Graph, key: string): Focus | undefined {
+  const users = stacksUsing(graph, key);
+  const cards = users.flatMap((user) => user.cards);
+  return users.length > 1 && cards.length <= COLUMNS_MAX && cards.every(({ workload }) => workload)
+    ? { key, stack: undefined, kept: new Set(users.flatMap(keysOf)) }
+    : undefined;
 }
 
 interface Choices {
@@ -59,11 +72,7 @@ export function focusOf(
   }
   const { card, stack } = home;
   if (card.totals) return undefined;
-  const kept = new Set([
-    ...stack.services,
-    ...stack.cards.flatMap((one) => [one.key, ...one.parts]),
-    ...(hidesUses ? shelf.map((item) => item.key) : []),
-  ]);
+  const kept = new Set([...keysOf(stack), ...(hidesUses ? shelf.map((item) => item.key) : [])]);
   return { key: card.key, stack, kept };
 }
 

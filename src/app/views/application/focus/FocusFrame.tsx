@@ -12,14 +12,15 @@ import type { Panel } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
 import { affectedBy } from '../problems/affectedBy.ts';
 import type { Focus } from './Focus.ts';
-import { linksAround } from './neighborsOf.ts';
+import { cardsAround, type Neighbors } from './neighborsOf.ts';
+import { NotShown } from './NotShown.tsx';
 import { leaveFocus } from './openFocus.ts';
 import './focus.css';
 
 /** The height of the row with the way back, and that of the line about the rest if the way back is elsewhere, px. */
 const ROW_H = { back: 36, rest: 22 };
-/** So many of the workloads that are not shown are named. */
-const NAMES_MAX = 4;
+/** The font size of that line, as in `focus.css`. */
+const REST_PX = { page: 13, alone: 15 };
 
 /** Returns what a focus leaves of its panel for the drawing. */
 export function withoutRow(panel: Panel): Panel {
@@ -31,43 +32,42 @@ export function withoutRow(panel: Panel): Panel {
   };
 }
 
-interface Props {
+interface Props extends Pick<Panel, 'alone'> {
   readonly shown: Shown;
   readonly focus: Focus;
+  readonly neighbors: Neighbors;
   /** The place beside the address bar for the way back. */
   readonly slot: HTMLElement | null;
   readonly children: ReactNode;
 }
 
-function Rest({ shown, focus }: Pick<Props, 'shown' | 'focus'>) {
+function Rest({ shown, focus, neighbors, alone }: Omit<Props, 'slot' | 'children'>) {
   const { t } = useTranslation('diagram');
   const { graph, state } = shown;
-  const { callers, called } = linksAround(shown, focus);
-  const isDrawn = (key = ''): boolean =>
-    focus.kept.has(key) || callers.shown.has(key) || called.shown.has(key);
+  const around = cardsAround(neighbors).map(({ key }) => key);
+  const isDrawn = (key = ''): boolean => focus.kept.has(key) || around.includes(key);
   const rest = graph.cards.filter(
     ({ key, form }) => (form === 'workload' || form === 'namespace') && !isDrawn(key),
   );
-  const names = rest.slice(0, NAMES_MAX).map((card) => graph.nameOf(card));
-  if (rest.length > NAMES_MAX) names.push(`+${rest.length - NAMES_MAX}`);
   const count = state.findings.filter(
     (problem) =>
       !problem.component &&
       !affectedBy(problem).some((key) => isDrawn(key) || isDrawn(graph.homeOf(key)?.card.key)),
   ).length;
-  const note = names.length > 0 ? t('notShown', { names: names.join(', ') }) : '';
   return (
     <p className="focus-rest" data-id="focus/rest">
-      <span className="cut" title={note}>
-        {note}
-      </span>
+      <NotShown
+        names={rest.map((card) => graph.nameOf(card))}
+        size={REST_PX[alone ? 'alone' : 'page']}
+      />
       {count > 0 && <b>{t('otherProblems', { count })}</b>}
     </p>
   );
 }
 
 /** Surrounds a focus with the way back, and with a line about what it leaves out. */
-export function FocusFrame({ shown, focus, slot, children }: Props) {
+export function FocusFrame({ slot, children, ...props }: Props) {
+  const { shown, focus } = props;
   const { t } = useTranslation('diagram');
   const presenting = useView((s) => s.presenting);
   const isInspected = useView((s) => s.selected !== '') && !presenting;
@@ -83,7 +83,7 @@ export function FocusFrame({ shown, focus, slot, children }: Props) {
         {t('all', { count })}
         <kbd aria-hidden>Esc</kbd>
       </Button>
-      <span className="cut" translate="no">
+      <span translate="no">
         {namespaceInKey(focus.key)} / <b>{nameInKey(focus.key)}</b>
       </span>
     </div>
@@ -96,7 +96,7 @@ export function FocusFrame({ shown, focus, slot, children }: Props) {
     >
       <div className="focus-row">
         {slot ? createPortal(back, slot) : back}
-        <Rest {...{ shown, focus }} />
+        <Rest {...props} />
       </div>
       <div className="focus-drawing">{children}</div>
     </div>

@@ -61,7 +61,7 @@ it('a Pod, its Service and its ReplicaSet have the focus of their workload', () 
 
 it('a Secret concerns every workload that uses it', () => {
   const graph = graphOf([shop([workload('a'), { ...workload('b'), uses: [] }, workload('c')], [])]);
-  expect(stacksUsing(graph, 'Secret/shop/keys')).toEqual([
+  expect(stacksUsing(graph, 'Secret/shop/keys').map(({ id }) => id)).toEqual([
     'Deployment/shop/a',
     'Deployment/shop/c',
   ]);

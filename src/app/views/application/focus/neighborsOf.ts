@@ -1,7 +1,7 @@
 import { textWidth } from '../../../base/kit/textWidth.ts';
 import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
 import type { Face, Faces, ShownState } from '../overview/faces.ts';
-import type { Graph, Link } from '../overview/Graph.ts';
+import type { Card, Graph, Link } from '../overview/Graph.ts';
 import { BROWSER } from '../Places.ts';
 import type { Focus } from './Focus.ts';
 
@@ -13,6 +13,8 @@ export const CURVE_W = 50;
 const BESIDE_LABEL = 14;
 /** What the subject needs between the sides. */
 export const SUBJECT_W = 440;
+/** The height from which a row of cards fits below the subject. */
+const BELOW_FROM = 520;
 /** Further neighbors of a side are counted. */
 const SIDE_MAX = 5;
 
@@ -60,8 +62,14 @@ const widthOf = ({ shown, cardsW, labelsW }: Side): number =>
 export const sidesWidth = ({ callers, called }: Neighbors): number =>
   widthOf(callers) + widthOf(called);
 
+/** Returns all cards around a detailed drawing. */
+export function cardsAround({ callers, called, below }: Neighbors): Card[] {
+  const beside = [...callers.shown, ...called.shown].map(({ face }) => face);
+  return [...beside, ...below].map(({ card }) => card);
+}
+
 /** Returns the links of the cards that a focus shows on each side. Those with problems are the last to be left out. */
-export function linksAround({ graph, faces }: Drawn, { stack }: Focus) {
+function linksAround({ graph, faces }: Drawn, { stack }: Focus) {
   const isEntrance = stack?.cards[0]!.form === 'entrance';
   const leaving = faces.links.filter(
     // The detailed drawing has its own loose ends.
@@ -87,7 +95,12 @@ export function linksAround({ graph, faces }: Drawn, { stack }: Focus) {
 }
 
 /** Returns the cards around a focus, or those of the folded Namespaces without one. `width` is the most that the drawing may have. */
-export function neighborsOf(drawn: Drawn, focus: Focus | undefined, width: number): Neighbors {
+export function neighborsOf(
+  drawn: Drawn,
+  focus: Focus | undefined,
+  width: number,
+  height = Infinity,
+): Neighbors {
   const {
     graph,
     faces,
@@ -130,6 +143,17 @@ export function neighborsOf(drawn: Drawn, focus: Focus | undefined, width: numbe
   ] as const) {
     const sides = { callers: sideOf('callers', left), called: sideOf('called', right), below: [] };
     if (SUBJECT_W + sidesWidth(sides) <= width) return sides;
+  }
+  // In a low room the subject needs all of the height, so one side stays at most.
+  if (height < BELOW_FROM) {
+    const sides = (['callers', 'called'] as const).map((name) => ({
+      ...none,
+      [name]: sideOf(name, false),
+      below: [],
+    }));
+    const fits = (one: Neighbors): boolean =>
+      sidesWidth(one) > 0 && SUBJECT_W + sidesWidth(one) <= width;
+    return sides.find(fits) ?? { ...none, below: [] };
   }
   const below = (['callers', 'called'] as const).flatMap((name) =>
     [...links[name].shown.keys()].flatMap((key) => faces.of(key, t(`neighbor.${name}`)) ?? []),

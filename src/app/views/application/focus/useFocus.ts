@@ -10,12 +10,14 @@ import { problemKey } from '../../../base/stores/problemStore.ts';
 import { keyOfSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { type DiagramForm, setForm } from '../diagram/diagramStore.ts';
+import { COLUMNS_MAX } from '../diagram/layout/frames.ts';
 import type { States } from '../diagram/states.ts';
 import type { Shown } from '../diagram/useShown.ts';
 import { useCurrentProblem } from '../problems/currentProblem.ts';
 import { useRequest } from '../request/requestStore.ts';
 import { keysOnFrames } from '../rules/diagramRules.ts';
-import { type Focus, focusOf, homeFor, stacksUsing } from './Focus.ts';
+import { type Focus, focusOf, homeFor, sharedFocusOf, stacksUsing } from './Focus.ts';
+import { cardsAround, type Neighbors } from './neighborsOf.ts';
 import { closeFocus, leaveFocus, openFocus } from './openFocus.ts';
 
 type Finder = (key: string) => Focus | undefined;
@@ -25,6 +27,9 @@ const TOUCHED_MAX = 40;
 
 /** The visits to problems, and the tasks, that the focus has followed. They are kept here because a subview or Present unmounts the diagram. */
 const followed = new WeakSet<object>();
+
+const keepsAll = ({ kept }: Focus, keys: readonly string[]): boolean =>
+  keys.every((key) => kept.has(key));
 
 /** Calls back when a value has changed, and for the first one if `isDue`. */
 function useOnChange(value: unknown, act: () => void, isDue = false): void {
@@ -65,11 +70,18 @@ function useFollowing(
     );
     return [...new Set(all)];
   };
-  /** Returns the subjects that a change concerns. An object that several workloads use concerns them all. */
-  const concernedBy = (keys: readonly string[]): string[] =>
-    subjectsOf(
-      keys.slice(0, TOUCHED_MAX).flatMap((key) => [key, ...stacksUsing(shown.graph, key)]),
-    );
+  /** Returns the subjects that a change concerns. An object that several workloads use concerns them all, or is their one subject. */
+  const concernedBy = (all: readonly string[]): string[] => {
+    const keys = all.slice(0, TOUCHED_MAX);
+    const shared = keys.map(find).find((one) => one && !one.stack && keepsAll(one, keys));
+    if (shared) return [shared.key];
+    const users = keys.flatMap((key) => stacksUsing(shown.graph, key).map(({ id }) => id));
+    return subjectsOf([...keys, ...users]);
+  };
+  /** The focus on one user of a shared object lacks the others. */
+  const showChanged = (subject: string): void => {
+    if (!focus || !keepsAll(focus, [...(find(subject)?.kept ?? [subject])])) openFocus(subject);
+  };
   const follow = (key: string): void => {
     if (!focus?.kept.has(key)) openFocus(subjectsOf([key])[0] ?? '');
   };
@@ -94,7 +106,7 @@ function useFollowing(
 
   const draft = drafting?.is === 'shown' ? drafting.draft : undefined;
   const edited = draft ? concernedBy([...draft.changes.objects.keys()]) : [];
-  useOnChange(edited.join(), () => edited.length === 1 && follow(edited[0]!));
+  useOnChange(edited.join(), () => edited.length === 1 && showChanged(edited[0]!));
 
   // While causes are hidden, the last action may be the one that has set the fault.
   const showsCauses = useCan('seeCauses');
@@ -105,37 +117,43 @@ function useFollowing(
   useOnChange(`${effects?.at} ${Math.min(2, changed.length)}`, () => {
     // A first Apply marks no changes. It may be that of a link, which names its focus.
     if (changed.length > 1 && now.changes.objects.size > 0) closeFocus();
-    if (changed.length === 1 && !touched.every((key) => focus?.kept.has(key))) follow(changed[0]!);
+    if (changed.length === 1) showChanged(changed[0]!);
   });
 }
 
 /** Opens the focus on the subject of a task, if the lesson's pane cannot hold the whole application. */
-function useTaskSubject(form: DiagramForm, find: Finder): void {
+function useTaskSubject({ graph }: Shown, form: DiagramForm, find: Finder): void {
   const objects = useTaskObjects();
+  const isSmall = graph.cards.filter(({ workload }) => workload).length <= COLUMNS_MAX;
   // While causes are hidden, what a task checks may be the broken object.
-  const isWanted = useCan('seeCauses') && form === 'cramped';
+  const isWanted = useCan('seeCauses') && (isSmall ? form !== 'whole' : form === 'cramped');
   const subjects = new Set(isWanted ? objects.flatMap((key) => find(key)?.stack?.id ?? []) : []);
   const [subject] = subjects.size === 1 ? subjects : [];
   useEffect(() => {
     if (!subject || followed.has(objects)) return;
     followed.add(objects);
-    openFocus(subject);
+    // After a reload, the URL may have the learner's own choice.
+    if (useApplication.getState().focus === '') openFocus(subject);
   }, [objects, subject]);
 }
 
-/** Leaves the focus for a request that passes more than its subject and their neighbors. */
-function useRoomForRequests({ graph, state }: Shown, focus: Focus | undefined): void {
+/** Leaves the focus for a request that passes more than its subject and the cards around it. */
+export function useRoomForRequests(
+  { graph, state }: Shown,
+  focus: Focus | undefined,
+  neighbors: Neighbors,
+): void {
   const journey = useRequest((s) => s.journey);
   useOnChange(journey?.root, () => {
     if (!focus || !journey || state.reached) return;
-    const own = focus.stack?.id;
-    const near = graph.links.flatMap(({ from, to }) => {
-      const ends = [graph.homeOf(from)?.stack.id, to];
-      return ends.includes(own) ? ends : [];
-    });
-    const passed = journey.stops.flatMap(({ at }) => graph.homeOf(at)?.stack.id ?? []);
-    if (!passed.includes(own ?? '') || passed.some((id) => id !== own && !near.includes(id)))
-      closeFocus();
+    const near = cardsAround(neighbors).map(({ key }) => graph.homeOf(key)!.stack);
+    const passed = journey.stops.flatMap(({ at }) => graph.homeOf(at) ?? []);
+    // The details have their own loose ends.
+    const others = passed.filter(
+      ({ card }) => !focus.kept.has(card.key) && card.form !== 'missing',
+    );
+    const isOwn = passed.some(({ card }) => focus.kept.has(card.key));
+    if (!isOwn || others.some(({ stack }) => !near.includes(stack))) closeFocus();
   });
 }
 
@@ -179,8 +197,11 @@ export function useFocus(states: States, shown: Shown, form: DiagramForm): Focus
   const key = useApplication((s) => s.focus);
   const onFrames = keysOnFrames((states.drafting?.draft ?? states.now).rules);
   const hidesUses = shown.state.reached !== undefined;
-  const find: Finder = (of) =>
-    of !== '' ? focusOf(shown, of, { hidesUses, onFrames }) : undefined;
+  const find: Finder = (of) => {
+    if (of === '') return undefined;
+    const shared = hidesUses ? undefined : sharedFocusOf(shown.graph, of);
+    return shared ?? focusOf(shown, of, { hidesUses, onFrames });
+  };
   const named = find(key);
   const found = canFocus ? named : undefined;
   const text = found && JSON.stringify([found.key, found.stack?.id, ...found.kept]);
@@ -191,10 +212,9 @@ export function useFocus(states: States, shown: Shown, form: DiagramForm): Focus
     return () => setForm('whole');
   }, [form]);
   useShownChoice('card', focus?.key ?? '');
-  useTaskSubject(form, find);
+  useTaskSubject(shown, form, find);
   useFollowing(states, shown, focus, (of) => (canFocus ? find(of) : undefined));
   useForgetting(key, named !== undefined);
-  useRoomForRequests(shown, focus);
   useFocusKey(states, shown, focus, find);
   return focus;
 }

@@ -19,6 +19,7 @@ import { placesOf } from '../diagram/layout/places.ts';
 import { ROOMS } from '../diagram/layout/text.ts';
 import { useWording } from '../diagram/useWording.ts';
 import { NeighborCards } from '../focus/NeighborCards.tsx';
+import { NotShown } from '../focus/NotShown.tsx';
 import { hasGatewayApi } from '../gateway/usePicture.ts';
 import { RulesAndCallouts } from '../rules/RulesAndCallouts.tsx';
 import { browserOf } from './layout/extentOf.ts';
@@ -36,8 +37,6 @@ const CALLOUT_MARGIN = 10;
 const SPARE_WIDTH = 240;
 /** The size of rules and callouts is known only once they are drawn. These margins are tried until they fit. */
 const MARGINS = [1, 1.12, 1.25, 1.45];
-/** So many of the objects that are left out are named. */
-const NAMES_MAX = 5;
 
 interface Props {
   /** The diagram is `slides[index]`. The others are its neighbors in a lecture. */
@@ -190,16 +189,8 @@ function State({ stills, shown, layout }: StateProps) {
   );
 }
 
-/** Counts the names that would make the line too long to read. */
-function shortened(names: readonly string[]): readonly string[] {
-  return names.length > NAMES_MAX + 1
-    ? [...names.slice(0, NAMES_MAX), `+${names.length - NAMES_MAX}`]
-    : names;
-}
-
 /** One of the states that share a layout, as large as its room allows. It says what it leaves out. */
 export function StillDrawing({ slides, index }: Props) {
-  const { t } = useTranslation('diagram');
   const [element, setElement] = useState<HTMLElement | null>(null);
   const { width, height } = useSize(element);
   const place = use(PicturePlace);
@@ -227,11 +218,7 @@ export function StillDrawing({ slides, index }: Props) {
     const own = layOutDetails(stills, { ...host, margin: MARGINS[tries]! });
     return own ? { details: own } : { overview: layOutOverview(stills, host) };
   }, [stills, host, tries, hasRoom]);
-  const omitted = [
-    ...shortened((details ?? overview)?.omitted[shown] ?? []),
-    ...(details?.lacksDetails ? [t('notShown.details')] : []),
-  ];
-  const note = t('notShown', { names: omitted.join(', ') });
+  const omitted = (details ?? overview)?.omitted[shown] ?? [];
   return (
     <div
       className="dg dg-still"
@@ -248,13 +235,9 @@ export function StillDrawing({ slides, index }: Props) {
         </OnCramped>
       )}
       {overview && <StillOverview layout={overview} {...{ shown, lit }} />}
-      {omitted.length > 0 && (
-        <p
-          className="dg-omitted cut"
-          title={note}
-          style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}
-        >
-          {note}
+      {(omitted.length > 0 || details?.lacksDetails) && (
+        <p className="dg-omitted" style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}>
+          <NotShown names={omitted} lacksDetails={details?.lacksDetails} size={place.leastText} />
         </p>
       )}
     </div>

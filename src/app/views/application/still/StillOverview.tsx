@@ -22,7 +22,7 @@ interface Props {
 /** One state of an overview, with its request and its load. */
 export function StillOverview({ layout, shown, lit }: Props) {
   const { t } = useTranslation('diagram');
-  const { width, height, box, isList } = layout;
+  const { width, height, box, isList, place } = layout;
   const overview = layout.states[shown]!;
   const { graph, plan } = overview;
   const places = useMemo(() => overviewPlaces(plan, graph, NAME_SIZE), [plan, graph]);
@@ -30,23 +30,25 @@ export function StillOverview({ layout, shown, lit }: Props) {
   const attention = { chosen, path: usePath(graph, true) };
   const scaleMax = largestScale(use(PicturePlace));
   return (
-    <PictureFrame box={box} layouts={[{ width, height, smallestText: SMALLEST_TEXT, scaleMax }]}>
-      <div
-        className="dg-content ov-drawing"
-        style={
-          isList ? { width } : { width: places.width, height: places.height, margin: PLAN_MARGIN }
-        }
-      >
-        <div role="tree" aria-label={t('name')}>
-          {isList ? (
-            <OverviewList {...{ overview, attention }} />
-          ) : (
-            <OverviewDrawing {...{ overview, attention }} size={NAME_SIZE} />
-          )}
+    <PicturePlace value={place}>
+      <PictureFrame box={box} layouts={[{ width, height, smallestText: SMALLEST_TEXT, scaleMax }]}>
+        <div
+          className="dg-content ov-drawing"
+          style={
+            isList ? { width } : { width: places.width, height: places.height, margin: PLAN_MARGIN }
+          }
+        >
+          <div role="tree" aria-label={t('name')}>
+            {isList ? (
+              <OverviewList {...{ overview, attention }} />
+            ) : (
+              <OverviewDrawing {...{ overview, attention }} size={NAME_SIZE} />
+            )}
+          </div>
+          {!isList && <LoadLayer places={places} />}
+          {!isList && can('request') && <RequestLayer places={places} />}
         </div>
-        {!isList && <LoadLayer places={places} />}
-        {!isList && can('request') && <RequestLayer places={places} />}
-      </div>
-    </PictureFrame>
+      </PictureFrame>
+    </PicturePlace>
   );
 }

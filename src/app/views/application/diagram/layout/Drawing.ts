@@ -190,7 +190,7 @@ export interface Setting {
   readonly hasPathRule?: boolean;
   /** All of it must be in view, so it gives up details before its text shrinks. */
   readonly savesHeight?: boolean;
-  /** A presentation and a focus are read without panning, so a frame whose shelf would be out of view gives up its secondary text. */
+  /** A presentation, a focus and a writing lesson are read without panning, so a frame whose shelf would be out of view gives up its secondary text. */
   readonly dropsNotes?: boolean;
   /** A slide cannot scroll, so it saves height: an Ingress may stand at the left, and a single column may be flat. */
   readonly isSlide?: boolean;

@@ -215,7 +215,9 @@ function largestGrid(frame: Frame, ranking: Ranking): Grid | undefined {
   const tiles = frame.ns.workloads.length <= 2 ? TILES_MAX : TILES_MAX - 1;
   if (!grid || isLowEnough(frame, grid, tiles)) return grid;
   const isLone = !frame.gateways && frame.ns.services.length === 1;
-  const lone = isLone ? pairIn(frame, 1) : undefined;
+  // Half of a narrow focus would break the lines of its card, where dropping notes saves as much.
+  const isNarrow = frame.setting.dropsNotes && frame.room < 2 * (FULL.beside + GUTTER);
+  const lone = isLone && !isNarrow ? pairIn(frame, 1) : undefined;
   const sideways = lone && fullGrid(frame, ranking, lone);
   if (sideways && isLowEnough(frame, sideways, TILES_MAX - 2)) return sideways;
   const pair = lone ?? pairIn(frame, 2);

@@ -14,7 +14,7 @@ import { namespaceInKey } from '../../diagram/layout/keys.ts';
 import { unitedApplication } from '../../diagram/layout/united.ts';
 import { isOpenToOutside } from '../../diagram/layout/units.ts';
 import { endsOf, type Focus, focusOf, homeFor, withinFocus } from '../../focus/Focus.ts';
-import type { Graph } from '../../overview/Graph.ts';
+import type { Card, Graph } from '../../overview/Graph.ts';
 import { graphOf } from '../../overview/graphOf.ts';
 import { stopKeys } from '../applicationQuestions.ts';
 import { connectedKeys, narrowedApplication } from '../focusedApplication.ts';
@@ -26,8 +26,12 @@ export interface Cut {
   readonly brevity?: Brevity;
   /** Details that are unrelated to the subject are left out, such as images and ports. */
   readonly lacksDetails?: boolean;
-  /** The states have only this part of a graph, and its neighbors get cards. */
-  readonly part?: { readonly focus: Focus; readonly graph: Graph };
+  /** The states have only this part of a graph. Its neighbors get cards, and so do the `others`. */
+  readonly part?: {
+    readonly focus: Focus;
+    readonly graph: Graph;
+    readonly others: readonly Card[];
+  };
 }
 
 /** Counts the workloads of all states. Those of a Namespace that was not read are too many. */
@@ -164,25 +168,32 @@ function hasRolled({ changes }: StillState): boolean {
   return [...changes.objects.values()].filter(({ is }) => is === 'replaced').length > 1;
 }
 
-/** Yields the cuts with one card in detail between its neighbors, if that card has all of the subject. */
-function* focusCutsOf(stills: Stills, all: readonly Application[]): Generator<Cut> {
+/** Yields the cuts with one card in detail between its neighbors. That card has all of the subject, or else the place `at` of its problem. */
+function* focusCutsOf(stills: Stills, all: readonly Application[], at?: string): Generator<Cut> {
   const mapped = { all: unitedApplication(all), graph: graphOf(all) };
   const { graph } = mapped;
   const keys = stills.subject.filter((key) => key.includes('/'));
-  const focus = focusOf(mapped, keys[0] ?? '');
+  const focus = focusOf(mapped, at ?? keys[0] ?? '');
   const stack = focus?.stack;
   // Rules lie on a frame, which a focus lacks.
   if (!focus || !stack || stills.ruleRoom?.framed.length) return;
-  if (keys.some((key) => homeFor(mapped, key)?.stack !== stack)) return;
+  const homes = keys.filter((key) => !focus.kept.has(key)).map((key) => homeFor(mapped, key));
+  if (!at && homes.some((home) => home?.stack !== stack)) return;
+  const others = [
+    ...new Set(homes.flatMap((home) => (home && home.stack !== stack ? home.card : []))),
+  ];
   const hasNeighbors = graph.links.some(({ from, to }) =>
     to === stack.id ? graph.homeOf(from) : graph.homeOf(from)?.stack === stack,
   );
-  if (!hasNeighbors) return;
-  const [part, endsAt] = [{ focus, graph }, endsOf(focus, graph)];
+  if (!hasNeighbors && others.length === 0) return;
+  const [part, endsAt] = [{ focus, graph, others }, endsOf(focus, graph)];
   const brevity = endsAt ? { endsAt } : {};
   const states = all.map((state) => withinFocus(state, focus));
   yield { states, part, brevity };
-  yield { states: states.map((state) => withoutShelf(state, keys)), part, brevity };
+  const least = states.map((state) => withoutShelf(state, keys));
+  yield { states: least, part, brevity };
+  if (at)
+    yield { states: least, part, brevity: { ...brevity, tiled: new Set(keys), isBare: true } };
 }
 
 /** Yields ever less of the states, alike for all of them. The subject stays, and of a request at least its route. */
@@ -285,19 +296,23 @@ export function entranceCutsOf({ subject, states }: Stills, cut: Cut): Cut[] {
   return needsServices ? [upTo('services')] : [upTo('services'), upTo('entrances')];
 }
 
-/** Yields the last cuts before the overview. That has no callouts, so one cut drops the rest of the subject to keep the first problem's. */
+/** Yields the last cuts before the overview. That has no callouts, so the first problem keeps its details at the expense of the rest. */
 export function* lastCutsOf(stills: Stills, cut: Cut): Generator<Cut> {
   const { subject } = stills;
   const all = cut.states.map((state) => withoutShelf(state, subject));
   const first = stills.states.findLast(({ findings }) => findings[0])?.findings[0];
   const kept = connectedInAll(all, first && subject[0] ? [first.at] : [], 'near');
-  const troubled = kept.size > 0 ? [all.map((state) => narrowedApplication(state, kept))] : [];
+  // What `focus` names is never dropped, but may become cards.
+  const named = connectedInAll(all, stills.focus, 'near');
+  const needsCards = kept.size > 0 && [...named].some((key) => !kept.has(key));
+  const troubled =
+    kept.size > 0 && !needsCards ? [all.map((state) => narrowedApplication(state, kept))] : [];
   for (const states of [all, ...troubled]) {
     if (workloadCount(states) > COLUMNS_MAX) continue;
     yield { states, brevity: { tiled: new Set(subject) } };
     if (subject.length > 0) yield bareCut(stills, states, subject);
   }
-  yield* focusCutsOf(stills, widest(stills));
+  yield* focusCutsOf(stills, widest(stills), needsCards ? first!.at : undefined);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

@@ -3,7 +3,13 @@ import { WORKLOADS_MAX } from '../../applicationStatus.ts';
 import { COLUMNS_MAX } from '../../diagram/layout/frames.ts';
 import { nameInKey } from '../../diagram/layout/keys.ts';
 import type { Placed } from '../../diagram/layout/places.ts';
-import { type Neighbors, neighborsOf, sidesWidth, SUBJECT_W } from '../../focus/neighborsOf.ts';
+import {
+  cardsAround,
+  type Neighbors,
+  neighborsOf,
+  sidesWidth,
+  SUBJECT_W,
+} from '../../focus/neighborsOf.ts';
 import { surround, type Surroundings } from '../../focus/surround.ts';
 import { openCount, rulingsOf } from '../../rules/diagramRules.ts';
 import {
@@ -103,15 +109,20 @@ function neighborsIn({ states }: Stills, { part }: Cut, { wording }: Host, width
     part &&
     states.map((state) => {
       const faces = facesOf(part.graph, state, wording);
-      return neighborsOf({ graph: part.graph, faces, state: wording }, part.focus, most);
+      const near = neighborsOf({ graph: part.graph, faces, state: wording }, part.focus, most);
+      const drawn = cardsAround(near);
+      const more = part.others.flatMap((card) =>
+        drawn.includes(card) ? [] : (faces.of(card.key) ?? []),
+      );
+      return { ...near, below: [...near.below, ...more] };
     })
   );
 }
 
 /** Returns the names of the cards around a focus, and of their Services. */
-function namesAround({ callers, called, below }: Neighbors, { part }: Cut): string[] {
-  return [...[...callers.shown, ...called.shown].map(({ face }) => face), ...below]
-    .flatMap(({ card }) => [card.key, ...part!.graph.homeOf(card.key)!.stack.services])
+function namesAround(neighbors: Neighbors, { part }: Cut): string[] {
+  return cardsAround(neighbors)
+    .flatMap(({ key }) => [key, ...part!.graph.homeOf(key)!.stack.services])
     .map(nameInKey);
 }
 

@@ -2,11 +2,12 @@ import type { Application } from '../../../../../protocol/application.ts';
 import type { Size } from '../../../../base/kit/geometry.ts';
 import { textWidth } from '../../../../base/kit/textWidth.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import { type Place, PLACES } from '../../../../base/draw/fitPicture.ts';
 import type { Wording } from '../../diagram/useWording.ts';
 import { type Face, Faces } from '../../overview/faces.ts';
 import type { Graph } from '../../overview/Graph.ts';
 import { SMALL } from '../../overview/labels.ts';
-import { layOut } from '../../overview/layout/layOut.ts';
+import { layOut, STAGE } from '../../overview/layout/layOut.ts';
 import { shapeOf } from '../../overview/layout/Shape.ts';
 import { facesInOrder, LIST_BELOW, type Overview } from '../../overview/Overview.ts';
 import { droppedNames, widest } from './cuts.ts';
@@ -33,6 +34,8 @@ const FITS = 0.9999;
 export interface OverviewLayout extends Size {
   readonly states: readonly Overview[];
   readonly isList: boolean;
+  /** The place with the least text size that it keeps. */
+  readonly place: Place;
   /** The share of the legible scale at which it fits. */
   readonly share: number;
   /** For each state, the names of what it leaves out. Folded cards count their own. */
@@ -67,8 +70,9 @@ function layoutOf(
   stills: Stills,
   cut: readonly Application[],
   host: Host,
+  place: Place,
 ): OverviewLayout {
-  const { wording, place } = host;
+  const { wording } = host;
   const { t } = wording;
   const omitted = cut.map((state, i) => [
     ...workloadsOf(state).flatMap(({ key, name }) => (graph.homeOf(key) ? [] : name)),
@@ -90,17 +94,24 @@ function layoutOf(
     ? { width, height: Math.max(...states.map((state) => listHeight(state, width))) }
     : { width: plan.width * NAME_SIZE + margins, height: plan.height * NAME_SIZE + margins };
   const share = Math.min(width / size.width, height / size.height);
-  return { ...size, states, isList, share, omitted, box };
+  return { ...size, states, isList, place, share, omitted, box };
 }
 
-/** Lays all states out as one overview. If the picture cannot get more room, it folds cards until the text is legible. */
+/** Returns a place, and for a slide also the one in which names have their least size. */
+function floorsOf(place: Place): Place[] {
+  const isSlide = !place.scrolls && place.leastText >= PLACES.slide.leastText;
+  return isSlide ? [place, { ...place, leastText: STAGE.leastName * SMALL }] : [place];
+}
+
+/** Lays all states out as one overview. If the picture cannot get more room, a slide's text shrinks to its floor, and then cards are folded. */
 export function layOutOverview(stills: Stills, host: Host): OverviewLayout {
   const cut = widest(stills);
   let best: OverviewLayout | undefined;
-  for (const graph of foldingsOf(stills, cut)) {
-    const layout = layoutOf(graph, stills, cut, host);
-    if (layout.share >= FITS || !host.isFinal) return layout;
-    if (!best || layout.share > GAIN_MIN * best.share) best = layout;
-  }
+  for (const graph of foldingsOf(stills, cut))
+    for (const place of floorsOf(host.place)) {
+      const layout = layoutOf(graph, stills, cut, host, place);
+      if (layout.share >= FITS || !host.isFinal) return layout;
+      if (!best || layout.share > GAIN_MIN * best.share) best = layout;
+    }
   return best!;
 }
