@@ -34,6 +34,8 @@ chapters:
         view: application
         show: service
         subject: Service/default/web
+        choices:
+          way: service
         let:
           inner: { get: service/web, jsonpath: '{.spec.clusterIP}' }
         do:

@@ -6,7 +6,7 @@ import { pressNumber, useDraft } from '../../../base/stores/draftStore.ts';
 import type { DraftState } from '../diagram/states.ts';
 import type { Places } from '../Places.ts';
 import { Octagon } from '../problems/Octagon.tsx';
-import { cornerOf, targetOf } from '../problems/targetOf.ts';
+import { octagonAt, targetOf } from '../problems/targetOf.ts';
 
 interface Numbered extends Pick<Finding, 'tone' | 'object'> {
   readonly id: string;
@@ -29,7 +29,7 @@ export function DraftNumbers({ draft, places }: { draft: DraftState; places: Pla
       ? {
           id: `rejection/${n}`,
           n,
-          at: cornerOf(box),
+          at: octagonAt(object, box),
           tone: 'red',
           object,
         }

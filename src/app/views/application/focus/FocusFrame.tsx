@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
 import { pxProperties } from '../../../base/kit/pxProperties.ts';
 import { sumOf } from '../../../base/kit/sumOf.ts';
+import { textWidth } from '../../../base/kit/textWidth.ts';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { useView, select } from '../../../base/stores/viewStore.ts';
 import { nameInKey, namespaceInKey } from '../diagram/layout/keys.ts';
@@ -21,6 +22,11 @@ import './focus.css';
 const ROW_H = { back: 36, rest: 22 };
 /** The font size of that line, as in `focus.css`. */
 const REST_PX = { page: 13, alone: 15 };
+
+/** What two lines beside the way back hold. A longer name is left to its card, px. */
+const PATH_W = 190;
+
+const fits = (path: string): boolean => textWidth(path, REST_PX.page, 'bold') <= PATH_W;
 
 /** Returns what a focus leaves of its panel for the drawing. */
 export function withoutRow(panel: Panel): Panel {
@@ -77,15 +83,19 @@ export function FocusFrame({ slot, children, ...props }: Props) {
       !ns.system || shown.open.has(ns.name) ? ns.totals.workloads : 0,
     ),
   );
+  const [namespace, name] = [namespaceInKey(focus.key), nameInKey(focus.key)];
   const back = (
     <div className="focus-back" data-no-picture>
       <Button icon={ArrowLeft} data-id="focus/back" onClick={leaveFocus}>
         {t('all', { count })}
         <kbd aria-hidden>Esc</kbd>
       </Button>
-      <span translate="no">
-        {namespaceInKey(focus.key)} / <b>{nameInKey(focus.key)}</b>
-      </span>
+      {fits(name) && (
+        <span translate="no">
+          {fits(`${namespace} / ${name}`) && `${namespace} / `}
+          <b>{name}</b>
+        </span>
+      )}
     </div>
   );
   return (

@@ -51,8 +51,12 @@ function podTarget(
   };
 }
 
-/** Returns where a box has its octagon. */
-export const cornerOf = ({ x, y, w }: Rect): Point => [x + w - 6, y];
+const ON_SHELF = /^(?:ConfigMap|Secret|PersistentVolumeClaim)\//;
+
+/** Returns where an object's box has its octagon. An item of the shelf has its mount path above its corner. */
+export function octagonAt(key: string, { x, y, w, h }: Rect): Point {
+  return ON_SHELF.test(key) ? [x + w + 2, y + h / 2] : [x + w - 6, y];
+}
 
 /** Returns what a problem's callout may point at, or undefined if none of it is drawn. */
 export function targetOf(
@@ -76,5 +80,5 @@ export function targetOf(
     at.startsWith('Gateway/') && other.startsWith(`Secret/${name}/`) ? [other, ...keys] : keys;
   const anchors = [...(rule ? [rule] : []), ...all.flatMap((key) => places.box(key) ?? [])];
   const [first] = anchors;
-  return first && { anchors, octagon: cornerOf(first) };
+  return first && { anchors, octagon: octagonAt(all.find((key) => places.box(key)) ?? at, first) };
 }

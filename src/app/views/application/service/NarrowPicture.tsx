@@ -177,15 +177,15 @@ function ForwardWay({ access }: Props) {
 
 const WAYS = { service: ServiceWay, entrance: EntranceWay, forward: ForwardWay };
 
-/** Returns the sizes of a way's picture, the fullest first. A lower one omits places from which no client calls. */
-export function narrowSizes(access: ServiceAccess, way: Way): Size[] {
+/** Returns the sizes of a way's picture, the fullest first. A lower one omits places from which no client calls, unless the way `isChosen`. */
+export function narrowSizes(access: ServiceAccess, way: Way, isChosen = false): Size[] {
   const within = (wall: number): Size => ({ ...NARROW, height: NARROW.height - wall + 4 });
   const hasInternet = way === 'service' || placeOf(access, way) === 'internet';
   if (!hasInternet) return [within(INTERNET.wall)];
   const { visitor, you } = access.callers;
-  // The closed doors matter less than the fault, whose callout takes their room.
-  const hasFaultInside = way === 'service' && !visitor && !you && causeOf(access);
-  return hasFaultInside ? [NARROW, within(NODES.wall)] : [NARROW];
+  // The closed doors matter less than the ports, and than a fault, whose callout takes their room.
+  const isInside = way === 'service' && !visitor && !you && (!isChosen || causeOf(access));
+  return isInside ? [NARROW, within(NODES.wall)] : [NARROW];
 }
 
 /** One way into a Service, running downward to one Pod. */

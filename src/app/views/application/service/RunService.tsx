@@ -49,6 +49,7 @@ export function RunService({
       <ServicePicture
         {...{ access, problems }}
         way={isNarrow ? way : undefined}
+        isChosen={picture.choices?.way !== undefined}
         room={box}
         isOnSlide={isAlone || size !== 'phone'}
       />

@@ -25,18 +25,21 @@ interface Props {
   readonly room: Size;
   /** The only way that is drawn; undefined for all of them. */
   readonly way: Way | undefined;
+  /** A slide names the way, so its closed doors are a part of its subject. */
+  readonly isChosen?: boolean;
   readonly tools?: ReactNode;
   /** It leaves out the room for controls, and does not grow when a slide makes its room wider. */
   readonly isOnSlide?: boolean;
 }
 
 /** Draws who can reach a Service. Its controls appear only within `Actions`. */
-export function ServicePicture({ access, problems, room, way, tools, isOnSlide }: Props) {
+export function ServicePicture({ access, problems, room, way, ...props }: Props) {
+  const { isChosen, tools, isOnSlide } = props;
   const callout = <Callout access={seenAlong(access, way)} problems={problems} />;
   const isWhole = !use(PicturePlace).scrolls || isOnSlide;
   if (way) {
     const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
-    const narrow = narrowSizes(access, way).map((one) => ({ ...one, ...LABELS, scaleMax }));
+    const narrow = narrowSizes(access, way, isChosen).map((one) => ({ ...one, ...LABELS, scaleMax }));
     const height = isWhole ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>

@@ -108,12 +108,13 @@ function usePlacedCallouts(layout: DetailLayout) {
   return { boxes: placed.layout === layout ? placed.boxes : [], takers };
 }
 
-/** In a low place, scrolls a drawing that is too high, at first just far enough to show its problem. */
+/** In a low place, scrolls a drawing that is too high, at first just far enough to show its problem, or else what has changed. */
 function Scroller({ stills, shown, layout, children }: PropsWithChildren<StateProps>) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   useEffect(() => {
-    const [finding] = stills.states[shown]!.findings;
-    const lit = element && finding && placesOf(layout.states[shown]!).box(finding.at);
+    const { findings, changes } = stills.states[shown]!;
+    const key = findings[0]?.at ?? stills.lit.find((one) => changes.objects.has(one));
+    const lit = element && key && placesOf(layout.states[shown]!).box(key);
     if (!lit) return;
     const top = Math.min(lit.y, lit.y + lit.h + CALLOUT_MARGIN - layout.box.height);
     element.scrollTo({ top: top - layout.bounds.y });

@@ -10,7 +10,7 @@ import { drawStraightShelf } from './straightShelf.ts';
 import { drawElsewhere, drawSockets, drawTrunk } from './plugs.ts';
 import { LANE, leftPort, rightPort, type Column, type Sheet, verticalPort } from './Sheet.ts';
 import { drawOwnShelf, drawShelf, shelfItems, TETHER_X, type User } from './shelf.ts';
-import type { Unit } from './units.ts';
+import { isOpenToOutside, type Unit } from './units.ts';
 
 /** The room above a card for its − and +, or the bar of its rollout. */
 const ABOVE_CARD = 40;
@@ -231,9 +231,13 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   let y = entrances ? first : drawEntrances(sheet, columns, first, half);
   if (plan.leavesRoom) y = Math.max(y, TOP + sheet.sized(ENTRANCE_ROOM));
   const users: User[] = [];
+  // No wire passes between the rows of a single column without calls and routes, and a still gets none later.
+  const { isSlide, settled } = sheet.setting;
+  const { entrances: ways, gatewayApi, services } = sheet.united;
+  const isUnwired = isSlide && isSingle && !settled[0] && !ways[0] && !gatewayApi && !services.some(isOpenToOutside);
   for (const [i, row] of rowsOf(plan.cells).entries()) {
     y = sheet.held(`row ${i}`, y);
-    const top = i === 0 ? y : sheet.gap(y + 2, LANES_BETWEEN_ROWS);
+    const top = i === 0 ? y : sheet.gap(y + 2, isUnwired ? 0 : LANES_BETWEEN_ROWS);
     const band = { ...plan, top, free: i === 0 ? first : undefined };
     const below = sheet.held(`below loose ends ${i}`, drawLooseEnds(sheet, row, band));
     const drawn = drawRow(sheet, row, below, plan);
