@@ -1,4 +1,6 @@
 // Built as `dist/node/engine.js`, which browser tests get from `loadEngine.ts`.
+import { BUILT_IN_COURSES } from '../lessons/builtInCourses.ts';
+import { taskObjects } from '../lessons/checks.ts';
 import { runExperiment } from '../lessons/experiment/runExperiment.ts';
 import { TrialPort } from '../lessons/experiment/TrialPort.ts';
 import type { Order } from '../protocol/orders.ts';
@@ -32,4 +34,10 @@ export async function endOfExperiment(id: string) {
   const hash = await new TrialPort(worker).order({ ask: 'hash' });
   worker.end();
   return { outcome: measure.outcome?.says, hash };
+}
+
+/** Returns the tasks of a built-in lesson, with the keys of the objects that each is about. */
+export function tasksOf(lesson: string) {
+  const { tasks } = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find(({ id }) => id === lesson)!;
+  return tasks.map((task) => ({ id: task.id, objects: taskObjects(task, {}) }));
 }

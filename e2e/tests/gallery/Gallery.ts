@@ -52,8 +52,18 @@ export interface Gallery {
   setPainted(isPainted: boolean): void;
 }
 
+/** `window.screens`, which a test adds to the real page. */
+export interface Screens {
+  /**
+   * Waits until the picture in an element stands still, and returns its labels and their faults.
+   * The objects with the keys in `subject` must be whole if they are drawn.
+   */
+  inspect(selector: string, leastName: number, subject: readonly string[]): Promise<Inspection>;
+}
+
 declare global {
   interface Window {
     gallery: Gallery;
+    screens: Screens;
   }
 }

@@ -40,7 +40,8 @@ const ONLY_STILL = /^(objects|profiles|terminal|requests|picks|members)$/;
 const SLIDE = '[data-step^="example-0."][aria-busy=false]';
 const DRAWN = '.experiment[aria-busy=false]';
 
-const lineOf = ({ kind, where, detail }: PictureFault): string => `${kind} | ${where} | ${detail}`;
+/** Returns a fault as a line of a report. */
+export const lineOf = ({ kind, where, detail }: PictureFault): string => `${kind} | ${where} | ${detail}`;
 const packed = (text: string): string => `1.${deflateRawSync(text).toString('base64url')}`;
 
 /** Returns a lecture that shows an example on a slide, and then as an experiment. */

@@ -7,7 +7,7 @@ import { isSystem } from '../../../../src/app/base/stores/isSystem.ts';
 import { setPresenting, useView } from '../../../../src/app/base/stores/viewStore.ts';
 import type { Exhibition } from './exhibits.ts';
 import { loadExhibits } from './exhibits.ts';
-import { inspect, measure } from './measure.ts';
+import { inspect, measure, withHitTests } from './measure.ts';
 import { untilStill } from './waiting.ts';
 import { encodeScreen } from '../../../../src/app/base/screen/screenCodec.ts';
 import { shownFields } from '../../../../src/app/base/screen/screenFields.ts';
@@ -84,13 +84,7 @@ window.gallery = {
     await settle(document.querySelector('#root')!);
     for (const animation of document.getAnimations())
       if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
-    // Hit tests skip what is inert.
-    const stills = [...document.querySelectorAll('[inert]')];
-    for (const still of stills)
-      still.toggleAttribute('inert', !still.checkVisibility({ visibilityProperty: true }));
-    const found = inspect(find(), leastText);
-    for (const still of stills) still.toggleAttribute('inert', true);
-    return found;
+    return withHitTests(() => inspect(find(), leastText));
   },
   setPainted: (isPainted) => void (document.documentElement.style.opacity = isPainted ? '1' : ''),
 };

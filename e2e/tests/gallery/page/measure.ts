@@ -2,7 +2,8 @@ import type { Inspection, PictureFault } from '../Gallery.ts';
 import type { Edges } from './sight.ts';
 import { hasArea, shared, Sight, SLACK, touches } from './sight.ts';
 
-const TEXT_MIN_PX = 11;
+/** No text anywhere may be smaller. */
+export const TEXT_MIN_PX = 11;
 const SPAN_MIN = 0.7;
 
 /** The height of capital letters, as a share of the font size. A line's box is much higher than its ink. */
@@ -34,6 +35,18 @@ interface Label {
   readonly text: string;
   readonly px: number;
   readonly ink: Edges;
+}
+
+/** Returns the least size of a label, px. */
+type Floor = (label: Label) => number;
+
+const anyText: Floor = () => TEXT_MIN_PX;
+
+/** A name may be wrapped or shortened, so a part of it counts. */
+function isName({ element, text }: Label): boolean {
+  const key = element.closest('[data-id]')?.getAttribute('data-id') ?? '';
+  const name = /^[A-Z]\w+\/(?:.*\/)?(.+)/.exec(key)?.[1];
+  return text.length > 2 && text.split(/[…\n]/).every((part) => name?.includes(part));
 }
 
 function nameOf(element: Element): string {
@@ -109,7 +122,7 @@ function suspects(
   labels: readonly Label[],
   cover: Element | null,
   sight: Sight,
-  least = TEXT_MIN_PX,
+  floor = anyText,
 ): Label[] {
   const shapes = [...document.body.querySelectorAll(':not(g, text, tspan, use, .lucide *)')]
     .filter((shape) => !isCovered(shape, cover) && shape.checkVisibility())
@@ -124,7 +137,7 @@ function suspects(
   };
   return labels.filter(
     (label) =>
-      label.px < least ||
+      label.px < floor(label) ||
       sight.clip(label.ink, label.element).cutBy ||
       labels.some(
         (other) =>
@@ -138,7 +151,7 @@ function isCovered(element: Element, cover: Element | null): boolean {
   return cover !== null && cover.parentElement!.contains(element) && !cover.contains(element);
 }
 
-function textFaults(labels: readonly Label[], sight: Sight, least = TEXT_MIN_PX): PictureFault[] {
+function textFaults(labels: readonly Label[], sight: Sight, floor = anyText): PictureFault[] {
   const faults: PictureFault[] = [];
   const before: Label[] = [];
   for (const label of labels) {
@@ -148,7 +161,7 @@ function textFaults(labels: readonly Label[], sight: Sight, least = TEXT_MIN_PX)
     const { how, seen } = clipping(label, sight);
     if (how) report('clipped', how);
     if (!seen) continue;
-    if (px < least - 0.05) report('tiny', `has ${px.toFixed(1)} px`);
+    if (px < floor(label) - 0.05) report('tiny', `has ${px.toFixed(1)} px`);
     // A shortened text has two boxes: its whole width, and the part that is shown.
     const other = before.find(
       (earlier) =>
@@ -215,6 +228,20 @@ function spanFaults(labels: readonly Label[], sight: Sight): PictureFault[] {
   return [{ kind: 'empty', where: nameOf(frame), detail }];
 }
 
+/** Returns the result of a measurement during which hit tests find everything that is drawn. */
+export function withHitTests<Result>(take: () => Result): Result {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync('* { pointer-events: auto !important }');
+  document.adoptedStyleSheets.push(sheet);
+  const stills = [...document.querySelectorAll('[inert]')];
+  for (const still of stills)
+    still.toggleAttribute('inert', !still.checkVisibility({ visibilityProperty: true }));
+  const result = take();
+  for (const still of stills) still.toggleAttribute('inert', true);
+  document.adoptedStyleSheets.pop();
+  return result;
+}
+
 /** Returns the faults of what the window shows. Beside a scene that covers a view, only its caption counts. */
 export function measure(): readonly PictureFault[] {
   const sight = new Sight();
@@ -228,9 +255,29 @@ export function measure(): readonly PictureFault[] {
   ];
 }
 
-/** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
-export function inspect(element: Element | null, least: number): Inspection {
+/** Returns a fault for each of these objects that is drawn, but can be seen whole only after panning or scrolling. */
+export function subjectFaults(root: Element, keys: readonly string[]): PictureFault[] {
   const sight = new Sight();
+  return [...root.querySelectorAll('[data-id]')].flatMap((thing) => {
+    const key = thing.getAttribute('data-id')!;
+    if (!keys.includes(key) || !sight.isVisible(thing)) return [];
+    const box = sight.edgesOf(thing);
+    const { seen } = sight.clip(box, thing.parentElement);
+    const sides = ['left', 'top', 'right', 'bottom'] as const;
+    const side = sides.find((one) => Math.abs(seen[one] - box[one]) > SLACK);
+    const detail = side && `lacks ${Math.round(Math.abs(seen[side] - box[side]))} px at the ${side}`;
+    return detail ? [{ kind: 'outside', where: key, detail } as const] : [];
+  });
+}
+
+/** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
+export function inspect(
+  element: Element | null,
+  leastText: number,
+  leastName = leastText,
+): Inspection {
+  const sight = new Sight();
+  const floor: Floor = (label) => (isName(label) ? leastName : leastText);
   const root = element ?? shownFrame(sight)[0];
   const labels = root ? labelsIn(root, sight) : [];
   const chosen = [...(root?.querySelectorAll('select') ?? [])].filter((list) =>
@@ -241,6 +288,6 @@ export function inspect(element: Element | null, least: number): Inspection {
       .filter((label) => hasArea(sight.clip(label.ink, label.element).seen))
       .map(({ text }) => text)
       .concat(chosen.map(({ value }) => value)),
-    faults: textFaults(suspects(labels, null, sight, least), sight, least),
+    faults: textFaults(suspects(labels, null, sight, floor), sight, floor),
   };
 }

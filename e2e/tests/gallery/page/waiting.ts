@@ -1,8 +1,6 @@
-import { automation } from '../../../../src/app/base/session/automation.ts';
-
 /** Resolves once a condition holds. */
 export async function until(holds: () => unknown): Promise<void> {
-  do await automation.shown();
+  do await window.kubarium.shown();
   while (!holds());
 }
 

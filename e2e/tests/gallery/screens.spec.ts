@@ -1,0 +1,157 @@
+// The gallery's measurements on the real page: the main lessons of the course, and Present.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Page } from '@playwright/test';
+import { expect } from '@playwright/test';
+import { parse } from 'yaml';
+import type { CourseFile } from '../../../src/lessons/course/CourseFile.ts';
+import { MAIN_PHASES } from '../../../src/lessons/course/Syllabus.ts';
+import { sweep } from '../../../src/testing/sweep.ts';
+import { loadEngine } from '../fixtures/loadEngine.ts';
+import { TaskStrip } from '../fixtures/TaskStrip.ts';
+import { test } from '../fixtures/test.ts';
+import { LANGUAGES } from './GalleryHost.ts';
+import { lineOf } from './visitPlaces.ts';
+
+/** For each place: the window, the element that has the picture, and the least size of a name. */
+const PLACES = {
+  lesson: {
+    viewport: { width: 1366, height: 641 },
+    selector: '.lesson-picture .map-area > .panel, .task-result',
+    leastName: 12,
+  },
+  present: { viewport: { width: 1280, height: 720 }, selector: '.present', leastName: 16 },
+};
+
+type Place = (typeof PLACES)[keyof typeof PLACES];
+
+const COURSE = new URL('../../../src/scenarios/course.yaml', import.meta.url);
+
+/** The lessons of the sample. */
+const SAMPLE = new Set(['write-policy', 'scheduler']);
+
+let script = '';
+
+test.beforeAll(async () => {
+  const { build } = await import('vite');
+  const entry = fileURLToPath(new URL('page/screens.ts', import.meta.url));
+  const built = await build({
+    configFile: false,
+    logLevel: 'error',
+    define: { 'process.env.NODE_ENV': '"production"' },
+    build: { write: false, lib: { entry, name: 'screens', formats: ['iife'] } },
+  });
+  script = [built].flat().flatMap((one) => ('output' in one ? one.output[0].code : []))[0]!;
+});
+
+async function openPage(page: Page, { viewport }: Place, url: string): Promise<void> {
+  await page.setViewportSize(viewport);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(url);
+  page.setDefaultTimeout(20000); // TEMP
+  await page.evaluate(script);
+}
+
+function inspect(page: Page, { selector, leastName }: Place, subject: readonly string[] = []) {
+  return page.evaluate((given) => window.screens.inspect(...given), [
+    selector,
+    leastName,
+    subject,
+  ] as const);
+}
+
+/** Expects a picture without faults. Otherwise the test goes on, and keeps a screenshot. */
+async function expectFlawless(
+  page: Page,
+  place: Place,
+  name: string,
+  subject?: readonly string[],
+): Promise<readonly string[]> {
+  const { texts, faults } = await inspect(page, place, subject);
+  if (process.env['SHOTS']) { // TEMP
+    await page.screenshot({ path: `${process.env['SHOTS']}/${name.replaceAll(' ', '_')}.png` }); // TEMP
+    console.log(`## ${name} ${texts.length} [${subject}]\n${faults.map((f) => `@@ ${name} | ${lineOf(f)}\n`).join('')}`); // TEMP
+    return texts; // TEMP
+  } // TEMP
+  if (faults.length > 0) await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  expect.soft(faults.map(lineOf), name).toEqual([]);
+  expect.soft(texts, name).not.toEqual([]);
+  return texts;
+}
+
+/** Runs in the page. Presses Fast-forward whenever it is offered, until the task has ended. */
+async function finishTask(): Promise<void> {
+  const task = document.querySelector<HTMLElement>('[data-id="region/task"]')!;
+  while (!/done|stuck/.test(task.dataset['phase']!)) {
+    task.querySelector<HTMLElement>('[data-id="lesson/forward"]')?.click();
+    await window.kubarium.shown();
+  }
+}
+
+/** Goes to a lesson as Forward does, without loading the page again. */
+async function moveToLesson(page: Page, lesson: string): Promise<void> {
+  await page.evaluate((id) => {
+    const url = new URL(location.href);
+    if (url.searchParams.get('lesson') === id) return;
+    history.pushState({ screen: '' }, '', `?lang=${document.documentElement.lang}&details=0&pace=1&lesson=${id}`);
+    dispatchEvent(new PopStateEvent('popstate'));
+  }, lesson);
+}
+
+async function measureLesson(page: Page, lesson: string): Promise<void> {
+  const strip = new TaskStrip(page);
+  const tasks = (await loadEngine()).tasksOf(lesson);
+  await moveToLesson(page, lesson);
+  for (const [index, { id, objects }] of tasks.entries()) {
+    const measure = async (moment: string): Promise<void> => {
+      await page.evaluate(() => window.kubarium.pause());
+      await expectFlawless(page, PLACES.lesson, `${lesson}.${id} ${moment}`, objects);
+    };
+    if (index > 0) await strip.press('continue');
+    await page.locator(`[data-id="task/${lesson}.${id}"][aria-current=true]`).waitFor();
+    await measure('start');
+    if ((await strip.part('option').count()) > 0) await strip.press('option');
+    if ((await strip.region.getAttribute('data-phase')) === 'open') await strip.solve();
+    await page.evaluate(finishTask);
+    expect(await strip.region.getAttribute('data-phase'), `${lesson}.${id}`).toBe('done');
+    await measure('end');
+  }
+}
+
+const { chapters } = parse(readFileSync(COURSE, 'utf8')) as CourseFile;
+
+for (const [index, chapter] of chapters.entries()) {
+  const all = MAIN_PHASES.flatMap((phase) => chapter[phase] ?? []).flatMap(
+    (key) => /^lesson\/(.+)/.exec(String(key))?.[1] ?? [],
+  );
+  const lessons = sweep(all, all.filter((lesson) => SAMPLE.has(lesson)));
+  const language = LANGUAGES[(index + Number(process.env['FLIP'] ?? 0)) % LANGUAGES.length]!;
+  if (lessons.length === 0) continue;
+  test(`the main tasks of the chapter ${chapter.id} begin and end with a legible picture`, async ({ page }) => {
+    test.slow();
+    await openPage(page, PLACES.lesson, `/?lang=${language}&details=0&pace=1&lesson=${lessons[0]}`);
+    for (const lesson of lessons) await measureLesson(page, lesson);
+  });
+}
+
+/** What is presented: its screen, and a name that it must show. */
+const PRESENTED = [
+  ['the map', 'view=cluster', 'worker-1'],
+  ['the overview', 'view=application', 'seats'],
+  ['a focus', 'view=application&focus=Deployment/cinema/booking', 'booking'],
+  ['Traffic', 'view=traffic&target=cinema/frontend', 'frontend'],
+] as const;
+
+async function present(page: Page, screen: string, language: string): Promise<void> {
+  await openPage(page, PLACES.present, `/?lang=${language}&details=0&paused=1&${screen}#template=cinema&wait=60s`);
+  await page.evaluate(() => window.kubarium.ready);
+  await page.locator('[data-id="button/present"]').click();
+}
+
+for (const [index, [subject, screen, name]] of PRESENTED.entries())
+  for (const language of sweep<readonly string[]>(LANGUAGES, [LANGUAGES[index % LANGUAGES.length]!]))
+    test(`Present shows ${subject} of ten workloads legibly, in ${language}`, async ({ page }) => {
+      await present(page, screen, language);
+      const texts = await expectFlawless(page, PLACES.present, `${subject} ${language}`);
+      expect(texts.join(' ')).toContain(name);
+    });
