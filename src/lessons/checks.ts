@@ -21,7 +21,7 @@ import {
   unreadyFinding,
 } from './findings.ts';
 import { isReady } from './isReady.ts';
-import type { Check, Lesson, Task } from './Lesson.ts';
+import type { Check, Lesson } from './Lesson.ts';
 import { readLoad } from './load.ts';
 import { requestObject } from './requestObject.ts';
 import type { Outcome } from './runCommand.ts';
@@ -96,11 +96,6 @@ export function keysNamed(checks: readonly Check[], vars: CheckContext['vars']):
     const kind = name && !spoiler ? kindNamed(type) : undefined;
     return kind?.namespaced ? `${kind.kind}/${namespace}/${name}` : [];
   });
-}
-
-/** Returns the keys of the objects that a task is about. */
-export function taskObjects({ select, check }: Task, vars: CheckContext['vars']): string[] {
-  return select ? [fill(select, vars)] : keysNamed(check, vars);
 }
 
 function readObjects(target: string, check: Check, { scene, vars }: CheckContext): Source {

@@ -1,6 +1,6 @@
 // Built as `dist/node/engine.js`, which browser tests get from `loadEngine.ts`.
 import { BUILT_IN_COURSES } from '../lessons/builtInCourses.ts';
-import { taskObjects } from '../lessons/checks.ts';
+import { keysNamed } from '../lessons/checks.ts';
 import { runExperiment } from '../lessons/experiment/runExperiment.ts';
 import { TrialPort } from '../lessons/experiment/TrialPort.ts';
 import type { Order } from '../protocol/orders.ts';
@@ -36,8 +36,8 @@ export async function endOfExperiment(id: string) {
   return { outcome: measure.outcome?.says, hash };
 }
 
-/** Returns the tasks of a built-in lesson, with the keys of the objects that each is about. */
+/** Returns the tasks of a built-in lesson, with the keys of the objects that each checks or selects. */
 export function tasksOf(lesson: string) {
   const { tasks } = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find(({ id }) => id === lesson)!;
-  return tasks.map((task) => ({ id: task.id, objects: taskObjects(task, {}) }));
+  return tasks.map(({ id, check, select }) => ({ id, objects: keysNamed(check, {}).concat(select ?? []) }));
 }

@@ -134,24 +134,55 @@ for (const [index, chapter] of chapters.entries()) {
   });
 }
 
-/** What is presented: its screen, and a name that it must show. */
+/** What is presented: its screen, the key that leads to its end, and a name that it then shows. */
 const PRESENTED = [
-  ['the map', 'view=cluster', 'worker-1'],
-  ['the overview', 'view=application', 'seats'],
-  ['a focus', 'view=application&focus=Deployment/cinema/booking', 'booking'],
-  ['Traffic', 'view=traffic&target=cinema/frontend', 'frontend'],
+  ['the map', 'view=cluster', 'End', 'seats'],
+  ['the overview', 'view=application', '', 'seats'],
+  ['a focus', 'view=application&focus=Deployment/cinema/booking', '', 'SEATS_URL'],
+  ['Traffic', 'view=traffic&target=cinema/frontend', 'Space', 'frontend'],
 ] as const;
 
 async function present(page: Page, screen: string, language: string): Promise<void> {
-  await openPage(page, PLACES.present, `/?lang=${language}&details=0&paused=1&${screen}#template=cinema&wait=60s`);
+  const url = `/?lang=${language}&details=0&paused=1&${screen}#template=cinema&wait=60s`;
+  await openPage(page, PLACES.present, url);
   await page.evaluate(() => window.kubarium.ready);
   await page.locator('[data-id="button/present"]').click();
+  await page.locator('.present[aria-busy=false]').waitFor();
 }
 
-for (const [index, [subject, screen, name]] of PRESENTED.entries())
+for (const [index, [subject, screen, key, name]] of PRESENTED.entries())
   for (const language of sweep<readonly string[]>(LANGUAGES, [LANGUAGES[index % LANGUAGES.length]!]))
     test(`Present shows ${subject} of ten workloads legibly, in ${language}`, async ({ page }) => {
       await present(page, screen, language);
-      const texts = await expectFlawless(page, PLACES.present, `${subject} ${language}`);
+      let texts = await expectFlawless(page, PLACES.present, `${subject} ${language} start`);
+      if (key) {
+        await page.keyboard.press(key);
+        texts = await expectFlawless(page, PLACES.present, `${subject} ${language} end`);
+      }
       expect(texts.join(' ')).toContain(name);
     });
+
+const CARD = 'Deployment/cinema/seats';
+
+/** Styles that are added to a flawless overview, and the fault that each causes. */
+const PLANTED = [
+  // This size would do for any text but a name.
+  ['.ov-name { font-size: 15px !important }', /^tiny .* "seats" has 15.0 px/],
+  ['.ov-name { width: 1.5em; overflow: hidden }', /^clipped .* "seats" is cut by/],
+  [
+    ".ov-disc { scale: 3; z-index: 1 }",
+    /^clipped .* "seats" is partly under ov-disc/,
+  ],
+  ['translate: 0 100vh', /^outside \| Deployment\/cinema\/seats \| lacks/],
+] as const;
+
+test('the measurement finds each fault that is planted in the real page', async ({ page }) => {
+  await present(page, 'view=application', 'en');
+  const faults = async () => (await inspect(page, PLACES.present, [CARD])).faults.map(lineOf);
+  expect(await faults()).toEqual([]);
+  for (const [style, fault] of PLANTED) {
+    const sheet = await page.addStyleTag({ content: `[data-id="${CARD}"] { ${style} }` });
+    expect.soft(await faults(), style).toContainEqual(expect.stringMatching(fault));
+    await sheet.evaluate((element: Element) => element.remove());
+  }
+});

@@ -42,8 +42,9 @@ type Floor = (label: Label) => number;
 
 const anyText: Floor = () => TEXT_MIN_PX;
 
-/** A name may be wrapped or shortened, so a part of it counts. */
+/** Returns whether a label is marked as a name in a drawing, or is a part of the name of the object around it. */
 function isName({ element, text }: Label): boolean {
+  if (element.matches('text[translate=no]:not(.draw-mono)')) return true;
   const key = element.closest('[data-id]')?.getAttribute('data-id') ?? '';
   const name = /^[A-Z]\w+\/(?:.*\/)?(.+)/.exec(key)?.[1];
   return text.length > 2 && text.split(/[…\n]/).every((part) => name?.includes(part));

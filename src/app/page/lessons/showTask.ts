@@ -1,5 +1,5 @@
 import type { Attempt, TaskStatus } from '../../../lessons/Attempt.ts';
-import { taskObjects } from '../../../lessons/checks.ts';
+import { keysNamed } from '../../../lessons/checks.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import { projectFiles } from '../../../lessons/project.ts';
@@ -129,10 +129,10 @@ async function learnersFile(lesson: Lesson, index: number): Promise<string> {
 /** Opens the view, the file and the tool of a task, and selects its object. */
 export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const { lesson, records } = attempt;
-  const { open, line, select = '' } = lesson.tasks[index]!;
+  const { open, line, check, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
   unfoldSubject(lesson, index);
-  setTaskObjects(taskObjects(lesson.tasks[index]!, vars));
+  setTaskObjects(select ? [fill(select, vars)] : keysNamed(check, vars));
   if (open && isInFolder(open, lesson.project))
     activateFileNamed(await learnersFile(lesson, index));
   else if (open) {

@@ -8,6 +8,7 @@ import { late } from '../../base/kit/late.tsx';
 import { useCluster } from '../../base/stores/clusterStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { can, useCan } from '../../base/stores/permissions.ts';
+import { LeastType } from '../../base/draw/LeastType.ts';
 import { PicturePlace } from '../../base/draw/useFit.ts';
 import { usePlain } from '../../base/stores/motion.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
@@ -91,7 +92,7 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   );
   const levels = fullTanks || hasBars;
   const strip = legend || levels;
-  const { scrolls } = use(PicturePlace);
+  const { scrolls, leastText } = use(PicturePlace);
   const plenty = useCan('enlargeMap') && scrolls ? IN_LECTURE : PLENTY;
   const hasColumn = details && !strip && width - TOOLS_WIDTH >= NARROW_BELOW;
   const mapWidth = width - (hasColumn ? TOOLS_WIDTH : 0);
@@ -119,7 +120,10 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
   const inScene = useScene((s) => s.scene !== undefined);
   useProbeTicks(section);
   const diagram = level !== 'dot' && width > 0;
-  const isShrunk = Math.max(layout.width / width, layout.height / height) > SLIGHT_SHRINK;
+  const shrink = Math.max(layout.width / width, layout.height / height);
+  const isShrunk = shrink > SLIGHT_SHRINK;
+  // The names of a map that is only slightly smaller keep their size on the screen.
+  const leastType = isShrunk ? 0 : leastText * shrink;
   const tools = camera.moved || isShrunk || (details && !layout.narrow);
   const margin = (width - (layout.width * height) / layout.height) / 2;
   return (
@@ -136,8 +140,8 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
     >
       {level === 'dot' && width > 0 && <DotMap width={width} height={height} />}
       {diagram && (
-        <div className="stage" style={{ right: width - mapWidth }} ref={setBox}>
-          <Stage layout={layout} camera={camera} />
+        <div className="stage" style={{ right: width - mapWidth, '--least-name': `${leastType}px` }} ref={setBox}>
+          <LeastType value={leastType}><Stage layout={layout} camera={camera} /></LeastType>
         </div>
       )}
       {diagram && legend && <Legend usage={showsUsage} />}

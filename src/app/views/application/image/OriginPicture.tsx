@@ -20,6 +20,8 @@ import './origin.css';
 
 /** In a narrower room the picture runs downward, px. */
 const WIDE_FROM = 740;
+/** The same in a lesson's pane, which cannot scroll, and is too low for the tall picture. */
+const WIDE_IN_LESSON_FROM = 560;
 const TALL_WIDTH = { least: 360, most: 560 };
 /** The room for the head above the tall picture, px. */
 const TALL_HEAD_MAX = 90;
@@ -141,7 +143,8 @@ export function OriginPicture({ origin, room, controls = {}, isRun, isOnSlide }:
     const labels = { smallestText: LABELS[name], labelsGrow: true };
     return { name, plan, above, width, height: height + above, ...labels };
   };
-  if (room.width < WIDE_FROM && !(isRun && Number.isFinite(room.height))) {
+  const wideFrom = scrolls || isOnSlide ? WIDE_FROM : WIDE_IN_LESSON_FROM;
+  if (room.width < wideFrom && !(isRun && Number.isFinite(room.height))) {
     const plans = [tallPlan(content, clamp(room.width, TALL_WIDTH.least, TALL_WIDTH.most), t)];
     // The short plan cannot show how a loaded image reached the nodes.
     if (isOnSlide && !content.computer?.isLoaded) plans.push(shortPlan(content, t));

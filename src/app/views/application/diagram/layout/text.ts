@@ -13,6 +13,9 @@ const STYLES = {
   code: [12, 16, 0, 'mono'],
   address: [13, 17, 0, 'mono'],
   id: [13, 16, 0, 'mono'],
+  // The two parts of a Pod's name, which like all names has 12 px at the least scale.
+  stem: [13, 16, 0, 'bold'],
+  suffix: [13, 16, 0, 'mono'],
   tag: [12, 22, 14, 'mono'],
   version: [12, 16, 8, 'mono'],
   updated: [12, 16, 8, 'mono'],

@@ -63,11 +63,11 @@ function nameLine(pod: AppPod, w: AppWorkload, width: number): Span[] {
   const end = podNameEnd(pod.name, w.name);
   // A Pod of a draft may have no name yet.
   const whole = pod.name ? span(pod.name, 'id') : span('Pod', 'dim');
-  const name = end ? { ...span(end, 'code'), copies: pod.name } : whole;
+  const name = end ? { ...span(end, 'suffix'), copies: pod.name } : whole;
   const version = span(shortName(pod.version, 14), pod.updated ? 'updated' : 'version');
   if (pod.version) return [name, span(' ', 'dim'), version];
   if (!pod.name) return [name];
-  const kind = end ? { ...span(w.name, 'strong'), copies: pod.name } : span('Pod ', 'dim');
+  const kind = end ? { ...span(w.name, 'stem'), copies: pod.name } : span('Pod ', 'dim');
   // After its workload's name, a name that omits nothing has no ellipsis.
   const rest = end ? { ...name, text: shortPodName(pod.name, w.name).slice(w.name.length) } : name;
   return widthOf(kind, rest) <= width ? [kind, rest] : [name];

@@ -39,7 +39,7 @@ function Client({ request: { client }, controls, lookup, layout }: LegProps & La
       <PodTitle pod={client} at={[16, 28]} width={144} size={20} />
       {controls?.client && <Chevron at={[170, 29]} />}
       {client.namespace !== '' && (
-        <Note at={[right, 28]} align="end" max={right - 188} size={18}>
+        <Note at={[right, 28]} align="end" max={right - (controls?.client ? 188 : 164)} size={18}>
           {t('namespace', { name: client.namespace })}
         </Note>
       )}
