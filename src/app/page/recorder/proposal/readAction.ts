@@ -29,6 +29,8 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   readonly keys: readonly string[];
   /** What was aimed at since the slide before the previous one, and is therefore fresh in the audience's mind. */
   readonly recent: readonly string[];
+  /** The objects that were updated since then, but before this action. */
+  readonly updatedBefore: readonly string[];
   /** The last line since the previous slide, which may only have looked at its result; or ''. */
   readonly lastLine: string;
   /** The line that was typed for it, if that may be shown; or ''. */
@@ -88,7 +90,8 @@ function drainedNodes(line = ''): string[] {
 
 function readKeys({ command }: Exchange): string[] {
   const read = objectRef(command.do === 'request' ? command.path : '');
-  return read.name ? [keyOfRow(kindNameOf(read.resource), read)] : [];
+  const resource = read.resource === 'endpoints' ? 'services' : read.resource;
+  return read.name ? [keyOfRow(kindNameOf(resource), read)] : [];
 }
 
 /** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
@@ -146,13 +149,20 @@ export async function readAction(
   const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   const lastLine = typed && typed.from > since ? typed.text : '';
-  const context = { recent: recent?.targets ?? [], lastLine };
+  const updatedBefore = (recent?.written ?? []).flatMap(({ key, isDirect }) =>
+    isDirect && !last?.targets.includes(key) ? key : [],
+  );
+  const context = { recent: recent?.targets ?? [], updatedBefore, lastLine };
   // Reading a response would boot a second cluster of a preset's size.
   const exchangesFrom = async (from: number) =>
     input.config.preset ? [] : (await order({ ask: 'exchanges', from, to: commands.length })).all;
   if (!isNew && lastLine) {
-    const [read] = await exchangesFrom(commands.length - 1);
-    const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
+    const all = await exchangesFrom(commands.findIndex((one) => one.at >= typed!.from));
+    // `describe` and `logs` read their object first, and then what belongs to it.
+    const named = all.length > 1 && /\sget\s/.test(lastLine) ? undefined : all.find((one) => readKeys(one).length > 0);
+    const read = all.at(-1);
+    const told = named ?? read;
+    const result = { keys: told ? readKeys(told) : [], rejection: read && readError(read) };
     const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
     return {
       what: 'read',
