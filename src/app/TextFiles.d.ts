@@ -36,6 +36,7 @@ interface TextFiles {
   keep: typeof import('./panels/keep/keep.en.json');
   kernel: typeof import('./views/traffic/rules/kernel.en.json');
   keys: typeof import('./page/frame/keys/keys.en.json');
+  menus: typeof import('./page/frame/menus/menus.en.json');
   kinds: typeof import('./views/inspector/kinds.en.json');
   newCluster: typeof import('./page/frame/newCluster/newCluster.en.json');
   presenter: typeof import('./page/presenter/presenter.en.json');

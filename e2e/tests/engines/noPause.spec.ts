@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../fixtures/test.ts';
+import { chooseEntry } from '../fixtures/places.ts';
 
 const pod = (name: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: web\n      image: httpd:2.4\n`;
@@ -31,7 +32,7 @@ test('the three main uses work with no pause between actions', async ({ page, ed
   await test.step('paste, apply and share', async () => {
     await pasteAndApply('first');
     deliver();
-    await byId('button/share').click();
+    await chooseEntry(page, 'share/link');
     await expect.soft(page.getByRole('dialog').getByRole('textbox')).toHaveValue(/^http/);
     await expect.soft(page.getByRole('dialog')).not.toContainText('nginx.yaml');
     await keyboard.press('Escape');
@@ -56,7 +57,7 @@ test('the three main uses work with no pause between actions', async ({ page, ed
 
   await test.step('present, and type in a field', async () => {
     await byId('tab/application').click();
-    await byId('button/present').click();
+    await chooseEntry(page, 'present/screen');
     const address = page.locator('.present [data-id="browser/address"]');
     await address.click();
     await keyboard.press('ControlOrMeta+a');

@@ -45,6 +45,8 @@ export interface Gallery {
   link(): Promise<string>;
   /** Adds the screen to the recording as a slide. */
   addSlide(): Promise<void>;
+  /** Presents the recorded slides, also in a layout whose Present menu is out of sight. */
+  presentSlides(): Promise<void>;
   measure(): readonly PictureFault[];
   /** Returns the labels that are in view in an element, or else in the view's picture, and their faults. */
   inspect(selector: string, leastText: number): Promise<Inspection>;

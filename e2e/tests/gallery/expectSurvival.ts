@@ -40,7 +40,7 @@ export async function expectSurvival({ page, name }: Run): Promise<void> {
   await expectSame('Back');
 
   await page.evaluate(() => window.gallery.addSlide());
-  await byId(page, 'recording/present').dispatchEvent('click');
+  await page.evaluate(() => window.gallery.presentSlides());
   const slide = page.locator('[data-step][aria-busy="false"]');
   await expect(slide.locator('.slide-picture'), `${name} as a slide`).not.toBeEmpty();
   await expect(slide.getByRole('alert'), `${name} as a slide`).toHaveCount(0);

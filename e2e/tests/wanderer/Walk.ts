@@ -46,7 +46,8 @@ const MOVES: readonly Move[] = [
   move(5, '[role=tab][aria-selected=false]'),
   move(2, ids('button/look-inside', 'button/job', 'button/editor', 'button/show-map', 'history/')),
   move(2, ids('switch/details')),
-  move(3, ids('button/settings'), '.settings nav button, .settings [data-id="button/present"]'),
+  move(3, ids('button/settings'), '.settings nav button'),
+  move(1, ids('button/settings'), ids('button/present'), ids('present/screen')),
   move(2, LESSONS, ids('chapter/'), `.course-items ${ids('lesson/')}`),
   move(
     1,
@@ -65,7 +66,7 @@ const MOVES: readonly Move[] = [
     ),
   ),
   move(2, ids('button/undo', 'button/redo')),
-  move(2, ids('button/present')),
+  move(2, ids('button/present'), ids('present/screen')),
   move(6, ids('button/leave')),
   move(2, ids('button/language'), `${ids('language/')}[aria-checked=false]`),
   move(2, ids('button/apply'), STEP, STEP),

@@ -25,6 +25,8 @@ for (const view of ['cluster', 'application']) {
     const what = `longest block of input from Add as a slide to its thumbnail, with 12 Pods in the view ${view}`;
     await reportBesideOther({ id: `thumbnail-${view}`, what, target: '<= 100' }, async (url) => {
       const page = await browser.newPage({ viewport: { width: 1366, height: 641 } });
+      // The button is there only while a lecture is recorded.
+      await page.addInitScript(() => localStorage.setItem('kubarium.slideStrip', '1'));
       await page.goto(`${url}?lang=en&seed=1&details=0&view=${view}`);
       await page.evaluate(async (text) => {
         const { kubarium } = window;
@@ -33,7 +35,7 @@ for (const view of ['cluster', 'application']) {
         await kubarium.apply(text);
         await kubarium.advance('30s');
       }, fourDeployments(3));
-      // The first slide also loads the recorder's code and opens its strip.
+      // The first slide also loads the recorder's code.
       await page.evaluate(longestBlock);
       await page.evaluate(() => window.kubarium.advance('5s'));
       await page.evaluate(() => new Promise((resolve) => requestIdleCallback(resolve)));

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Page, ViewportSize } from '@playwright/test';
 import { expect, test } from '@playwright/test';
+import { chooseEntry } from '../../tests/fixtures/places.ts';
 
 interface Picture {
   /** The parameters and steps of a setup link. */
@@ -55,10 +56,7 @@ async function showSchedulingSlide(page: Page): Promise<void> {
 async function recordRollout(page: Page): Promise<void> {
   let count = 0;
   const addSlide = async (): Promise<void> => {
-    await page
-      .getByRole('button', { name: /Add as a slide|슬라이드로 추가/ })
-      .first()
-      .click();
+    await chooseEntry(page, 'share/slide');
     await expect(page.locator('[data-id="recording/slide"] img')).toHaveCount(++count);
   };
   await addSlide();

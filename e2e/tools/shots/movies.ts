@@ -81,7 +81,8 @@ test('movie modes', async ({ page }) => {
   const caption = page.locator('[data-id="caption"]');
   await caption.getByText('The client connects to').waitFor();
   await page.locator('[data-id="button/pace"]').click();
-  await page.getByRole('menuitemcheckbox', { name: 'Fast', exact: true }).click();
+  await page.locator('[data-id="pace/more"]').click();
+  await page.locator('[data-id="reading/fast"]').click();
   await caption.getByText('only writes them').waitFor();
   await page.getByRole('slider', { name: 'Services' }).fill('30000');
   await page.getByRole('slider', { name: 'Services' }).blur();

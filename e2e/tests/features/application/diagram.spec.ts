@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
 import { chainedWorkloads } from '../../../../src/testing/chainedWorkloads.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const SHOP = readFileSync(
   new URL('../../../../src/scenarios/templates/shop.yaml', import.meta.url),
@@ -122,7 +123,7 @@ test('a large application is whole and legible, and a panel moves only the camer
   await expectNames(12, 12);
   const axe = await axeFor(page, '.application-body');
   expect((await axe.analyze()).violations).toEqual([]);
-  await page.locator('[data-id="button/present"]').click();
+  await chooseEntry(page, 'present/screen');
   await expect(page.locator('.present .ov-card')).toHaveCount(12);
   await expectNames(12, 16);
   await item(page, /^a5, Deployment/).click();

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test('a stuck rollout is the same in the page, on its slide and after going live', async ({
   page,
@@ -21,10 +22,10 @@ test('a stuck rollout is the same in the page, on its slide and after going live
   expect(pods).toHaveLength(5);
 
   const download = page.waitForEvent('download');
-  await page.locator('[data-id="button/picture"]').click();
+  await chooseEntry(page, 'share/picture');
   expect((await download).suggestedFilename()).toMatch(/\.png$/);
 
-  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await chooseEntry(page, 'share/slide');
   await page.getByRole('button', { name: /^Edit slide 1/ }).click();
   await page.getByRole('button', { name: 'Present from here' }).click();
   const slide = page.locator('[data-id="lecture"][aria-busy="false"]');

@@ -35,6 +35,10 @@ const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 async function loseLeader(page: Page, query: string, then: string, press = ''): Promise<void> {
   await page.goto(`/?lang=en&seed=1&paused=1${query}`);
   await byId(page, 'button/present').waitFor();
+  if (press) {
+    await byId(page, 'button/present').click();
+    await byId(page, press).waitFor();
+  }
   await page.evaluate(
     async ([time, id]) => {
       const { kubarium } = window;
@@ -74,7 +78,7 @@ async function walk(page: Page, key: string, captions: readonly string[]): Promi
 test('in a presentation each beat of the election, the Lease and even numbers is one press', async ({
   page,
 }) => {
-  await loseLeader(page, '', '2s', 'button/present');
+  await loseLeader(page, '', '2s', 'present/screen');
   await expect(page.getByRole('main')).toHaveAttribute('aria-busy', 'false');
   await expect(byId(page, 'caption')).toContainText('You power off cp-2');
   await expect(byId(page, 'Node/cp-2')).toHaveCSS('opacity', '1');

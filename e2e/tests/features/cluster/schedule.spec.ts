@@ -109,6 +109,7 @@ test('a presentation shows each beat of scheduling with one key press, in large 
   await page.setViewportSize({ width: 1536, height: 730 });
   await page.goto('/?lang=en&seed=1&details=0');
   await page.getByRole('button', { name: 'Present' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'This screen' }).press('Enter');
   const caption = page.locator('[data-id="caption"]');
   const scene = sceneOf(page, 'nginx');
   await expect(caption).toContainText('nginx.yaml');

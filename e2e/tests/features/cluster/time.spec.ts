@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const POD = `apiVersion: v1
 kind: Pod
@@ -13,7 +14,7 @@ test('a presentation goes hop by hop with a clicker’s keys @release', async ({
   await page.goto('/?lang=en&seed=7&paused=1');
   await page.evaluate(() => window.kubarium.ready);
   await page.evaluate((yaml) => window.kubarium.apply(yaml, { wait: false }), POD);
-  await page.getByRole('button', { name: 'Present' }).click();
+  await chooseEntry(page, 'present/screen');
   const sentence = page.getByRole('heading', { level: 1 });
   await expect(sentence).toContainText('Press Space');
   await page.keyboard.press('PageDown');

@@ -195,7 +195,7 @@ test.describe(() => {
     await page.evaluate(() => window.kubarium.play(10));
     await reloadWhileLeaving(page, dot('one-machine'));
     await expectOwnWork();
-    await expect(page.getByRole('button', { name: 'Pace: ×1', exact: true })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Pace: Real time', exact: true })).toBeVisible();
 
     await byId(page, 'button/lessons-page').click();
     await byId(page, 'course/start').click();

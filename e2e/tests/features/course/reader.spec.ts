@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1366, height: 641 }, reducedMotion: 'reduce' });
 
@@ -54,7 +55,7 @@ test('an article is read before the engine arrives, pauses at a question, and is
   await expect(byId(page, 'region/terminal')).toContainText('ReplicaSet/web-');
   await page.goBack();
   await expectStep(page, 'owners.1');
-  await byId(page, 'button/present').click();
+  await chooseEntry(page, 'present/screen');
   await expect(byId(page, 'lecture')).toHaveAttribute('data-step', 'owners.1');
   await page.keyboard.press('PageDown');
   await expect(byId(page, 'lecture')).toHaveAttribute('data-step', 'scale.1');

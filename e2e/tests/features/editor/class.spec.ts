@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
-import { choosePace, openPlace } from '../../fixtures/places.ts';
+import { chooseEntry, choosePace, openPlace } from '../../fixtures/places.ts';
 
 const AWAKE = `apiVersion: v1
 kind: Pod
@@ -61,7 +61,7 @@ test.describe('a class in Korean at 1280 × 720', () => {
     const number = page.locator('h1 .hop');
     await byId(page, 'button/apply').click();
     await expect(page.locator('.caption .hop')).toBeVisible();
-    await byId(page, 'button/present').click();
+    await chooseEntry(page, 'present/screen');
     await expect(byId(page, 'hop/25')).toBeVisible();
     await expect(number).toHaveText('1');
     await expect(byId(page, 'button/play')).toHaveAccessibleName('재생');
@@ -80,11 +80,12 @@ test.describe('a class in Korean at 1280 × 720', () => {
       .first()
       .click();
     await expect(caption).toContainText('재시작 간격');
-    for (const id of ['notes', 'leave', 'step-back'])
+    for (const id of ['share', 'leave', 'step-back'])
       await expect(byId(page, `button/${id}`)).toBeInViewport({ ratio: 1 });
     await shot(page, 'present');
 
     const opened = page.waitForEvent('popup');
+    await byId(page, 'presenter/more').click();
     await byId(page, 'button/notes').click();
     const notes = await opened;
     await notes.getByRole('button', { name: /배정을 기다리는 Pod/ }).click();
@@ -95,7 +96,7 @@ test.describe('a class in Korean at 1280 × 720', () => {
     await notes.close();
 
     const n = await number.innerText();
-    await byId(page, 'button/share').click();
+    await chooseEntry(page, 'share/link');
     const link = await page.getByRole('textbox', { name: '이 순간의 링크' }).inputValue();
     await page.goto('about:blank');
     await page.goto(link);
@@ -108,7 +109,8 @@ test('a group of hops has one caption and opens on demand @release', async ({ pa
   await page.goto('/?lang=ko&seed=1');
   await byId(page, 'button/apply').click();
   await openPlace(page, 'pace');
-  await page.getByRole('menuitemcheckbox', { name: '빠르게', exact: true }).click();
+  await byId(page, 'pace/more').click();
+  await byId(page, 'reading/fast').click();
   await byId(page, 'button/steps').click();
   const [n = ''] = (await page.getByRole('menuitem').last().innerText()).split('.');
   await shot(page, 'steps');

@@ -2,6 +2,7 @@ import type { BrowserContext, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { DOWNLOAD_HOST } from '../../../../src/download/addresses.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const EXAMPLES = 'https://k8s.io/examples';
 
@@ -68,7 +69,7 @@ test('asks once for what the user types or pastes, until that is taken back; a s
   expect((await scripted).exitCode).toBe(1);
 
   const hash = await page.evaluate(() => window.kubarium.hash());
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   await page.goto('about:blank');
   await page.goto(link);

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { dropFiles } from '../../fixtures/dropFiles.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const LESSON = `id: a
 title: 한
@@ -82,7 +83,7 @@ test('files are opened and applied with one Undo, and a saved run opens beside t
   await summary.getByRole('button', { name: 'b.yaml, line 6' }).click();
   await expect(editor.region).toContainText('kubectl apply -f b.yaml');
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   await expect(page.getByRole('checkbox', { name: '.env' })).not.toBeChecked();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a file' }).click();

@@ -4,6 +4,7 @@ import { axeFor } from '../../fixtures/axeFor.ts';
 import { dropFiles } from '../../fixtures/dropFiles.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const DEPLOY = '/?lang=en&experiment=deploy';
 /** The first run waits for the worker's downloads, and the goal for ten runs. */
@@ -56,7 +57,7 @@ test('the question comes before the engine, and one key shows before and after',
   await expect(page.locator('.time-runs[data-playing]')).toBeVisible();
   await byId(page, 'experiment/whole-file').click();
   await expect(page.getByText('kind: Service')).toBeVisible();
-  await byId(page, 'button/present').click();
+  await chooseEntry(page, 'present/screen');
   await expect(page.locator('.experiment[data-form=slide]')).toContainText('Goal met');
   await byId(page, 'button/leave').click();
   await byId(page, 'experiment/reset').click();

@@ -19,7 +19,7 @@ const PANELS = [
   'timeline',
 ] as const;
 const DIALOGS = ['newCluster', 'profile', 'share', 'keys', 'files', 'templates'] as const;
-const MENUS = ['cluster', 'pace', 'language', 'namespaces'];
+const MENUS = ['cluster', 'pace', 'present', 'share', 'language', 'namespaces'];
 
 const WEB = `apiVersion: v1
 kind: Pod

@@ -3,6 +3,7 @@ import { expect } from '@playwright/test';
 import { axeFor } from '../../fixtures/axeFor.ts';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const CONTROLS_MAX = 32;
 const WORDS_MAX = 130;
@@ -191,7 +192,7 @@ test('an address of a script opens with Details; only the switch is remembered @
   expect(await details(page).boundingBox()).toEqual(before);
   await open(page, '/?lang=en');
   await expect(details(page)).toBeChecked();
-  await byId(page, 'button/share').click();
+  await chooseEntry(page, 'share/link');
   await expect(page.getByRole('dialog').getByRole('textbox')).toHaveValue(
     /view=cluster&details=1&panel=timeline#run=/,
   );

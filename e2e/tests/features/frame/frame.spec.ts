@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { PANELS } from '../../../../src/app/base/stores/panels.ts';
 import { axeFor } from '../../fixtures/axeFor.ts';
-import { openPlace, startNewCluster } from '../../fixtures/places.ts';
+import { chooseEntry, openPlace, startNewCluster } from '../../fixtures/places.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
 
@@ -118,8 +118,7 @@ test('every panel opens at its place', async ({ page, cluster }) => {
   await tab(page, 'Access').click();
   await expect(region('Access').getByRole('table')).toBeVisible();
 
-  await button('Present').click();
-  await button('Lectures').click();
+  await chooseEntry(page, 'present/lectures');
   await expect(byId(page, 'lecture/core-concepts')).toBeVisible();
   await button('Teach').click();
   await byId(page, 'chapter/pods').click();

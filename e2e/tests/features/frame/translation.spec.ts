@@ -27,7 +27,7 @@ for (const translator of TRANSLATORS) {
       await expect(byId(page, 'button/pace')).toHaveText(/^\s*PACE\s*:\s*STORY\s*$/);
       await byId(page, 'button/pace').click();
       await page.getByText(/A MINUTE IN 6 S/).click();
-      await expect(byId(page, 'button/pace')).toHaveText(/^\s*PACE\s*:\s*×10$/);
+      await expect(byId(page, 'button/pace')).toHaveText(/^\s*PACE\s*:\s*FAST$/);
       await expect(byId(page, 'Node/worker-1').first()).toContainText('worker-1');
       await editor.focus();
       await byId(page, 'button/apply').click();

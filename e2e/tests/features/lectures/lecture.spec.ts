@@ -3,7 +3,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { swipe } from '../../fixtures/swipe.ts';
-import { openTeaching } from '../../fixtures/places.ts';
+import { chooseEntry, openTeaching } from '../../fixtures/places.ts';
 import { test } from '../../fixtures/test.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
@@ -174,7 +174,7 @@ test('Present offers the lecture, which goes live with its file and view and is 
   page,
 }) => {
   await page.goto('/?lang=en&paused=1');
-  await byId(page, 'button/present').click();
+  await chooseEntry(page, 'present/lectures');
   await byId(page, 'lecture/core-concepts').click();
   await expectSlide(page, 'start.1');
   await page.keyboard.press('End');
@@ -343,12 +343,14 @@ test('Present and lectures share their keys, and L keeps its meaning in each @re
     await expect(screen).toHaveAttribute('data-spotlight', 'off');
   };
   await page.goto('/?lang=en&paused=1');
-  await byId(page, 'button/present').click();
+  await chooseEntry(page, 'present/screen');
   await pressSharedKeys();
   await page.keyboard.press('l');
   await expect(screen).toHaveAttribute('data-spotlight', 'on');
   // Holding Escape to close a dialog must not end the presentation too.
   await screen.dispatchEvent('keydown', { key: 'Escape', repeat: true });
+  await byId(page, 'button/leave').click();
+  await chooseEntry(page, 'present/lectures');
   await byId(page, 'lecture/core-concepts').click();
   await expectSlide(page, 'start.1');
   await pressSharedKeys();
@@ -368,6 +370,7 @@ test.describe('on a phone', () => {
     await page.goto('/?lang=en&paused=1&scenario=small#template=nginx&wait=10s');
     await page.evaluate(() => window.kubarium.ready);
     await byId(page, 'button/present').tap();
+    await byId(page, 'present/screen').tap();
     await expect(page.locator('.present[aria-busy="false"] .hop-bar')).toContainText(/\b1 \//);
     await swipe(page, -120, 10);
     await expect(page.locator('.hop-bar')).toContainText(/\b2 \//);

@@ -46,6 +46,7 @@ function typeSizeOf(label: Locator): Promise<number> {
 async function presentFilter(page: Page): Promise<void> {
   await page.goto('/?lang=en&details=0&scenario=mixed');
   await page.getByRole('button', { name: 'Present' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'This screen' }).press('Enter');
   const caption = byId(page, 'caption');
   await expect(caption).toContainText('nginx.yaml');
   for (;;) {

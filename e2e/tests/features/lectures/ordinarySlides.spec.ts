@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 
@@ -26,7 +27,7 @@ test('a pasted image and its script reach the file, the slide and the handout', 
     await window.kubarium.ready;
     await window.kubarium.kubectl('run web --image=nginx');
   });
-  await byId(page, 'button/add-slide').click();
+  await chooseEntry(page, 'share/slide');
   await byId(page, 'recording/slide').waitFor();
   await byId(page, 'recording/insert').click();
   await page.getByRole('menuitem', { name: 'Image…' }).click();

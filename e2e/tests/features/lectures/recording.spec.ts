@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { inflateRawSync } from 'node:zlib';
 import { test } from '../../fixtures/diskTest.ts';
-import { openTeaching } from '../../fixtures/places.ts';
+import { chooseEntry, openTeaching } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
@@ -44,7 +44,7 @@ async function addSlide(page: Page, number: number, after = '20s') {
   await page.evaluate(() => window.kubarium.pause());
   await page.evaluate((time) => window.kubarium.advance(time), after);
   const shown = { hash: await hashOf(page), pods: await drawnPods(page) };
-  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await chooseEntry(page, 'share/slide');
   await expect(card(page, number).locator('img')).toBeVisible();
   return shown;
 }
@@ -277,7 +277,7 @@ test('a slide is added in Present, under load and in another profile @release', 
 }) => {
   await page.goto('/?lang=en&paused=1&details=0&scenario=small#template=nginx&wait=20s');
   await page.evaluate(() => window.kubarium.ready);
-  await byId(page, 'button/present').click();
+  await chooseEntry(page, 'present/screen');
   await expect(page.locator('.present[aria-busy="false"] .hop-bar')).toContainText(/\b1 \//);
   // At a response, the page's clock is ahead of the cluster's.
   for (let hop = 2; hop <= 4; hop++) {
@@ -285,7 +285,7 @@ test('a slide is added in Present, under load and in another profile @release', 
     await expect(page.locator('.hop-bar')).toContainText(`${hop} /`);
   }
   await expect(byId(page, 'caption')).toContainText('201');
-  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await chooseEntry(page, 'share/slide');
   await page.waitForFunction(() => localStorage.getItem('kubarium.slideStrip'));
   await page.keyboard.press('Escape');
   await expect(byId(page, 'recording/slide')).toContainText('201');
@@ -307,7 +307,7 @@ test('a slide is added in Present, under load and in another profile @release', 
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   slides.push(await addSlide(page, 3, '3s'));
 
-  await byId(page, 'recording/present').click();
+  await chooseEntry(page, 'present/slides');
   await expectSlide(page, 'slide-1');
   for (const [i, { hash }] of slides.entries()) {
     await page.keyboard.press('PageDown');
@@ -346,7 +346,7 @@ test('a recording that 1.1.0 stored can be continued, removed and restored', asy
   await expect(page.getByRole('link', { name: /Week 2/ })).toBeHidden();
   await page.getByRole('button', { name: 'Restore' }).click();
   await page.getByRole('button', { name: 'Continue recording' }).click();
-  await byId(page, 'recording/present').click();
+  await chooseEntry(page, 'present/slides');
   await expectSlide(page, 'slide-1');
   await expect.poll(() => drawnPods(page)).toHaveLength(3);
 });

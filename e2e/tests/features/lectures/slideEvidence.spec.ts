@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 
@@ -27,7 +28,7 @@ test('a slide and its handout show the chosen output and YAML, without a hidden 
     }
   });
   await expect(page.locator('.problem-callout')).toHaveCount(2);
-  await page.getByRole('button', { name: 'Add as a slide' }).click();
+  await chooseEntry(page, 'share/slide');
   await page.getByRole('button', { name: /^Edit slide 1/ }).click();
 
   const section = byId('recording/evidence');

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
-import { openPlace } from '../../fixtures/places.ts';
+import { chooseEntry, openPlace } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
 
@@ -72,7 +72,7 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
       await window.kubarium.advance('12s');
     }, lines);
   const addSlide = async (count: number) => {
-    await page.getByRole('button', { name: 'Add as a slide' }).click();
+    await chooseEntry(page, 'share/slide');
     await expect(byId('recording/slide').locator('img')).toHaveCount(count);
   };
   await page.goto('/?lang=en&pace=1&details=0');
@@ -104,7 +104,7 @@ test('recorded slides keep a rejection, load traffic and expanded figures, witho
   await page.getByLabel('Include unrelated workloads').check();
   await page.keyboard.press('Escape');
 
-  await byId('recording/present').click();
+  await chooseEntry(page, 'present/slides');
   const slide = page.locator('[data-step][aria-busy="false"]');
   await expect(slide.locator('.flag.fail').first()).toHaveText('403');
   await page.keyboard.press('PageDown');

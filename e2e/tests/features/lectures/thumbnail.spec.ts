@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import '../../fixtures/kubarium.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 /** Runs in the page. Returns the shares of an image that have the colors of these variables. */
 async function sharesOf(image: HTMLImageElement, variables: readonly string[]) {
@@ -31,7 +32,7 @@ test('a thumbnail has the styles and the theme of the page @release', async ({ p
   });
   // Unless the teacher chooses the map, the slide gets the Deployment with what it owns.
   await page.locator('#tab-cluster').click();
-  await page.locator('[data-id="button/add-slide"]').click();
+  await chooseEntry(page, 'share/slide');
   const image = page.locator('.recorded-picture > img');
   const [ground, line] = await image.evaluate(sharesOf, ['--canvas', '--api']);
   expect(ground).toBeGreaterThan(0.5);

@@ -4,7 +4,7 @@ import { test as base } from '../../fixtures/guardedTest.ts';
 import '../../fixtures/kubarium.ts';
 import { ClusterPanel } from '../../fixtures/ClusterPanel.ts';
 import { EditorPanel } from '../../fixtures/EditorPanel.ts';
-import { openPlace } from '../../fixtures/places.ts';
+import { chooseEntry, openPlace } from '../../fixtures/places.ts';
 
 const test = base.extend<{ cluster: ClusterPanel; editor: EditorPanel }>({
   cluster: async ({ page }, use) => use(new ClusterPanel(page)),
@@ -199,7 +199,7 @@ test('a page that was opened once goes on whole without its server @release', as
   await openPlace(page, 'cluster');
   await editor.apply.click();
   await expect(cluster.pod('default/ubuntu')).toBeVisible();
-  await page.getByRole('button', { name: 'Share' }).click();
+  await chooseEntry(page, 'share/link');
   await expect(page.getByRole('dialog')).toBeVisible();
   await expect(page.locator('.fault')).toHaveCount(0);
 });
@@ -262,7 +262,7 @@ test('a fault of the whole page is no empty page @release', async ({ page }) => 
       throw new Error('broken on purpose');
     };
   });
-  await page.locator('[data-id="button/present"]').click();
+  await chooseEntry(page, 'present/screen');
   const fault = page.locator('.fault');
   await expect(fault).toContainText('화면이 멈췄습니다');
   await page.evaluate(() => (window as unknown as { mend: () => void }).mend());
@@ -295,7 +295,7 @@ test('a stylesheet that is not fetched fails only the code that needs it, until 
   await page.route(missing, (r) => r.abort());
   const fault = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
 
-  await page.getByRole('button', { name: 'Share' }).click();
+  await chooseEntry(page, 'share/link');
   await fault.getByRole('button', { name: 'Close' }).click();
   const { stdout } = await page.evaluate(() => window.kubarium.kubectl('get ns'));
   expect(stdout).toContain('kube-system');
@@ -321,7 +321,7 @@ test('copying without a clipboard, as on plain http; where no script may copy, t
     Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
   });
   await page.goto('/?lang=en&seed=1');
-  await page.getByRole('button', { name: 'Share' }).click();
+  await chooseEntry(page, 'share/link');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Copy' }).click();
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeVisible();

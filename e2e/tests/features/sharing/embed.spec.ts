@@ -4,6 +4,7 @@ import { expect } from '@playwright/test';
 import { test as base } from '../../fixtures/guardedTest.ts';
 import { builtFile, StaticHost } from '../../fixtures/StaticHost.ts';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test('a live block: the cluster and its caption, without the tools', async ({ page, cluster }) => {
   await page.goto('/?lang=en&seed=1&embed=canvas&pace=10');
@@ -121,7 +122,7 @@ foreign(
 
 foreign('what Copy embed gives works in another page', async ({ page, show }) => {
   await page.goto('/?scenario=small&paused=1');
-  await page.getByRole('button', { name: 'Share' }).click();
+  await chooseEntry(page, 'share/link');
   await page.getByRole('tab', { name: 'Copy embed' }).click();
   await page.getByLabel('pace=').selectOption('10');
   const copy = async (form: string): Promise<string> => {

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { decodeText } from '../../../../src/app/base/link/shareCode.ts';
 import { test } from '../../fixtures/diskTest.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test('after a reload, Share names the build that read an excluded file, and can leave it out', async ({
   page,
@@ -19,7 +20,7 @@ test('after a reload, Share names the build that read an excluded file, and can 
   await page.reload();
   await page.evaluate(() => window.kubarium.ready);
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   const dialog = page.getByRole('dialog');
   const address = dialog.getByRole('textbox', { name: 'Link to this moment' });
   const shared = async () => decodeText((await address.inputValue()).split('#run=')[1]!);

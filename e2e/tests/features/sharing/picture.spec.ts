@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, deviceScaleFactor: 2, reducedMotion: 'reduce' });
 
@@ -48,9 +49,9 @@ function noteFonts(): void {
 }
 
 /** Saves a picture, and compares it with what the browser has drawn. */
-async function expectPicture(page: Page, button: Locator, of: Locator, name: string) {
+async function expectPicture(page: Page, save: () => Promise<void>, of: Locator, name: string) {
   await page.evaluate(() => window.kubarium.shown());
-  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  const [file] = await Promise.all([page.waitForEvent('download'), save()]);
   expect(file.suggestedFilename()).toBe(`kubarium-${name}.png`);
   const style = '[data-no-picture], .presenter-bar { visibility: hidden }';
   const both = [readFileSync(await file.path()), await of.screenshot({ style })];
@@ -72,14 +73,14 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
 }) => {
   await page.addInitScript(() => localStorage.setItem('kubarium.reading', '{"speed":"slow"}'));
   await page.addInitScript(noteFonts);
-  const button = '[data-id="button/picture"]';
+  const fromMenu = () => chooseEntry(page, 'share/picture');
   await page.goto(
     '/?lang=ko&theme=dark&seed=1&paused=1&view=application#template=ingress&wait=40s',
   );
   await page.evaluate(() => window.kubarium.ready);
   await page.locator('[data-id="Service/default/front"]').first().waitFor();
   const view = page.locator('#panel-application');
-  await expectPicture(page, page.locator(`.view-bar ${button}`), view, 'application');
+  await expectPicture(page, fromMenu, view, 'application');
   // A system's fonts can look so alike that the pixels do not show them missing.
   expect(await page.evaluate(() => sessionStorage.getItem('fonts'))).toMatch(
     /U\+20-7E.*U\+AC00-D7A3/i,
@@ -90,7 +91,7 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   const scene = page.locator('.scene-cover');
   await scene.locator('.stage-picture').waitFor();
   await page.evaluate(() => window.kubarium.pause());
-  await expectPicture(page, scene.locator(button), scene, 'even-1');
+  await expectPicture(page, fromMenu, scene, 'even-1');
   const said = await page.evaluate(() => sessionStorage.getItem('text'));
   expect(said).toContain('A write must reach 2 of 3 members');
 
@@ -98,7 +99,8 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   const slide = page.locator('.lecture-stage .lecture-slide');
   await slide.locator('svg text').first().waitFor();
   await page.mouse.move(640, 700);
-  await expectPicture(page, page.locator(`.presenter-bar ${button}`), slide, 'slide-84');
+  const button = page.locator('.presenter-bar [data-id="button/picture"]');
+  await expectPicture(page, () => button.click(), slide, 'slide-84');
 });
 
 test('a picture is saved when its fonts cannot be fetched again @release', async ({
@@ -111,8 +113,10 @@ test('a picture is saved when its fonts cannot be fetched again @release', async
   await page.locator('[data-id="Service/default/front"]').first().waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => undefined));
   await page.route('**/*.woff2', (route) => route.abort('internetdisconnected'));
-  const button = page.locator('.view-bar [data-id="button/picture"]');
-  const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    chooseEntry(page, 'share/picture'),
+  ]);
   expect(readFileSync(await file.path()).toString('latin1', 1, 4)).toBe('PNG');
   expect(await page.evaluate(() => sessionStorage.getItem('fonts'))).toBe('');
   expect(new Set(guard.splice(0).map((error) => error.includes('DISCONNECTED')))).toEqual(

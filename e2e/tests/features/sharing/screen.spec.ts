@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
@@ -39,7 +40,7 @@ test('the race at 30,000 Services survives Back, a reload and Share', async ({ p
   await page.evaluate(() => history.go(2));
   await expectRace();
   expect(await hash(page)).toBe(before);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   await page.goto('about:blank');
   await page.goto(link);

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const POD = `apiVersion: v1
 kind: Pod
@@ -21,7 +22,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
     return window.kubarium.hash();
   }, POD);
   await cluster.pod('default/shared', 'Running').getByRole('button').first().click();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   const link = await page.getByRole('textbox', { name: 'Link to this moment' }).inputValue();
   expect(link.length).toBeLessThan(8192);
   const saved = page.waitForEvent('download');
@@ -38,7 +39,7 @@ test('a link and a file reproduce the run: same state, same selection, and they 
   await expect(page).toHaveURL(/#Pod\/default\/shared$/);
 
   await page.goto('/?lang=en&seed=1&paused=1');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseEntry(page, 'share/link');
   await page.getByLabel('Open a file…').setInputFiles(file);
   await expect(page.getByText('identical to the original')).toBeVisible();
   await expect(cluster.pod('default/shared')).toBeVisible();

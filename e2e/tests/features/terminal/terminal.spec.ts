@@ -1,6 +1,7 @@
 import type { Route } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { test } from '../../fixtures/test.ts';
+import { chooseEntry } from '../../fixtures/places.ts';
 
 const BLOCK = `kubectl run web --image=httpd --dry-run=client -o yaml > pod.yaml # it's a draft
 vi pod.yaml
@@ -55,7 +56,7 @@ test('no key is lost while the terminal loads, after a dialog or to a clicked bu
   await terminal.type('expr 40 + 3<Backspace>2\nsleep 1d\nec');
   await (await code).continue();
   await expect(terminal.region).toContainText(/42.*sleep 1d\s*ec/);
-  await page.getByRole('button', { name: 'Share' }).click();
+  await chooseEntry(page, 'share/link');
   await page.getByRole('dialog').press('Escape');
   await expect(terminal.line).toBeFocused();
   await expect.poll(asksToLeave).toBe(false);

@@ -150,6 +150,7 @@ test('vi writes ranges and other files, and neither Present nor a lesson loses i
   await terminal.open('vi b.txt');
   await terminal.type('Onot saved<Escape>');
   await press('button/present');
+  await press('present/screen');
   await page.locator('.present[aria-busy=false]').waitFor();
   await page.keyboard.press('b');
   await expect(page.locator('.present')).toHaveClass(/blank/);

@@ -5,7 +5,7 @@ import { axeFor } from '../../fixtures/axeFor.ts';
 import { expectCaptionAfter } from '../../fixtures/expectCaptionAfter.ts';
 import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { test } from '../../fixtures/test.ts';
-import { openPlace } from '../../fixtures/places.ts';
+import { chooseEntry, openPlace } from '../../fixtures/places.ts';
 
 const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const hops = (page: Page) => page.getByRole('list', { name: 'Hops' });
@@ -188,7 +188,7 @@ test('a user’s Service gets a client, and a curl from elsewhere is drawn @rele
   await page.getByRole('button', { name: 'Add an example' }).click();
   await expect(hops(page)).toContainText('ClusterIP of web,');
   await openPlace(page, 'traffic');
-  await page.getByRole('button', { name: 'Present' }).click();
+  await chooseEntry(page, 'present/screen');
   await expect(page.locator('.present [data-id="region/traffic"]')).toBeVisible();
 });
 

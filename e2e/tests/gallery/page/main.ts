@@ -13,7 +13,6 @@ import { encodeScreen } from '../../../../src/app/base/screen/screenCodec.ts';
 import { shownFields } from '../../../../src/app/base/screen/screenFields.ts';
 import { currentScreen } from '../../../../src/app/base/screen/currentScreen.ts';
 import { navigate } from '../../../../src/app/base/screen/navigate.ts';
-import { handedIn } from '../../../../src/app/base/session/handedIn.ts';
 
 const LONG_ENDING = '-of-the-payment-gateway-production';
 
@@ -72,7 +71,10 @@ window.gallery = {
     const choice = { ...noFiles, canOmit: true, unknown: 'none', history: 'included' } as const;
     return (await makeShare(await recordMoment(), choice))!.address;
   },
-  addSlide: async () => void (await (await handedIn().loadAddSlide())()),
+  addSlide: async () =>
+    void (await (await import('../../../../src/app/page/recorder/addSlide.ts')).addSlide()),
+  presentSlides: async () =>
+    (await import('../../../../src/app/page/recorder/openRecording.ts')).presentRecording(0),
   measure,
   async inspect(selector, leastText) {
     const find = () => (selector ? document.querySelector(selector) : null);

@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react';
-import { useState } from 'react';
 import { late } from './late.tsx';
+import type { MenuButtonProps } from './MenuButton.tsx';
+import { MenuButton } from './MenuButton.tsx';
 
 /** One entry of a menu; `reason` explains why it is disabled. */
 export interface MenuEntry {
@@ -14,52 +14,24 @@ export interface MenuEntry {
   readonly apart?: boolean;
   /** A title above it, for the entries from here on. */
   readonly heading?: string | undefined;
+  /** It shows or hides the entries below it, and the menu stays open. */
+  readonly expanded?: boolean;
   readonly act: () => void;
 }
 
 const MenuBody = late(async () => (await import('./MenuBody.tsx')).MenuBody);
 
-interface Props {
-  readonly name: string;
-  readonly dataId: string;
-  readonly className: string;
-  readonly title?: string;
+interface Props extends MenuButtonProps {
   readonly entries: () => readonly MenuEntry[];
-  readonly onToggle?: (isOpen: boolean) => void;
-  readonly children: ReactNode;
 }
 
 /** A button with a menu whose code is loaded at its first use. */
-export function LazyMenu({ name, dataId, className, title, entries, onToggle, children }: Props) {
-  const [open, setOpen] = useState(false);
-  const [used, setUsed] = useState(false);
-  const [anchor, setAnchor] = useState<HTMLButtonElement | null>(null);
-  const toggle = (isOpen: boolean): void => {
-    setOpen(isOpen);
-    onToggle?.(isOpen);
-  };
+export function LazyMenu({ entries, ...button }: Props) {
   return (
-    <>
-      <button
-        ref={setAnchor}
-        type="button"
-        className={className}
-        data-id={dataId}
-        aria-label={name}
-        title={title ?? name}
-        aria-haspopup="menu"
-        aria-expanded={open}
-        onPointerEnter={MenuBody.prefetch}
-        onClick={() => {
-          setUsed(true);
-          toggle(!open);
-        }}
-      >
-        {children}
-      </button>
-      {used && (
-        <MenuBody name={name} open={open} onOpen={toggle} anchor={anchor} entries={entries} />
-      )}
-    </>
+    <MenuButton
+      {...button}
+      prefetch={MenuBody.prefetch}
+      menu={(state) => <MenuBody {...state} entries={entries} />}
+    />
   );
 }

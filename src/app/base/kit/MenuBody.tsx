@@ -1,22 +1,20 @@
-import { Check } from 'lucide-react';
+import { Check, ChevronDown, ChevronRight } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { createPortal } from 'react-dom';
 import type { MenuEntry } from './LazyMenu.tsx';
+import type { MenuState } from './MenuButton.tsx';
 
-interface Props {
-  readonly name: string;
-  readonly open: boolean;
-  readonly onOpen: (open: boolean) => void;
-  /** The menu hangs below it and gives the focus back to it. */
-  readonly anchor: HTMLElement | null;
+interface Props extends MenuState {
   readonly entries: () => readonly MenuEntry[];
   /** Where to open instead, in the window's pixels. */
   readonly at?: { readonly x: number; readonly y: number };
 }
 
 function Entry({ e }: { e: MenuEntry }) {
+  const Chevron = e.expanded ? ChevronDown : ChevronRight;
   const inside = (
     <>
+      {e.expanded !== undefined && <Chevron size={14} aria-hidden="true" />}
       {e.checked !== undefined && (
         <Check size={14} aria-hidden="true" style={{ opacity: e.checked ? 1 : 0 }} />
       )}
@@ -28,7 +26,11 @@ function Entry({ e }: { e: MenuEntry }) {
     disabled: e.disabled === true,
     className: e.danger ? 'danger' : '',
     'data-id': e.id,
-    onSelect: e.act,
+    'aria-expanded': e.expanded,
+    onSelect(event: Event) {
+      if (e.expanded !== undefined) event.preventDefault();
+      e.act();
+    },
   };
   if (e.checked === undefined) return <DropdownMenu.Item {...common}>{inside}</DropdownMenu.Item>;
   return (

@@ -34,7 +34,6 @@ interface HandedIn {
   readonly switchWithExample: (machine: string, mode: ProxyMode) => Promise<void>;
   readonly loadDocumentKinds: () => Promise<DocumentKinds>;
   readonly loadDraft: () => Promise<{ readonly editGenerated: (text: string) => Promise<void> }>;
-  readonly loadAddSlide: () => Promise<() => Promise<unknown>>;
   /** Only `page` reads this. The other layers ask for a permission. */
   readonly isBlock: boolean;
   readonly PanelBody: ComponentType<{ tab: PanelId }>;

@@ -1,8 +1,15 @@
+import { Presentation } from 'lucide-react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isChapterDone, isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
+import {
+  classItems,
+  isChapterDone,
+  isItemDone,
+  mainItems,
+} from '../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Phase, Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { MAIN_PHASES, PHASES } from '../../../lessons/course/Syllabus.ts';
+import { Button } from '../../base/kit/Button.tsx';
 import { ItemLink } from '../curriculum/bar/ItemLink.tsx';
 import { openItem, itemUrl } from '../curriculum/bar/openItem.ts';
 import { turnToPage } from '../curriculum/coursePage.ts';
@@ -14,6 +21,7 @@ import { ChapterHero, HeroButton } from './layout/ChapterHero.tsx';
 import { PhaseColumns } from './layout/PhaseColumns.tsx';
 import type { MainAction } from './mainAction.ts';
 import { mainAction } from './mainAction.ts';
+import { presentChapter } from './presentChapter.ts';
 import { Wire } from './Wire.tsx';
 import { useExpectedMove } from '../curriculum/bar/useExpectedMove.ts';
 import './chapterPage.css';
@@ -117,6 +125,17 @@ export function ChapterPage({ course, chapter }: Props) {
         aside={<Cover course={course} chapter={chapter} />}
       >
         {action ? <MainButton course={course} chapter={chapter} {...action} /> : t('empty')}
+        {classItems(chapter).length > 0 && (
+          <Button
+            look="bare"
+            icon={Presentation}
+            className="course-present"
+            data-id="course/present"
+            onClick={() => presentChapter(course, chapter)}
+          >
+            {t('frame:present')}
+          </Button>
+        )}
       </ChapterHero>
       <PhaseColumns
         columns={phases.map((phase) => ({

@@ -10,7 +10,7 @@ import { Sprite } from '../../base/kit/Sprite.tsx';
 import { StorageNotice } from '../../base/kit/StorageNotice.tsx';
 import type { Settings } from '../../base/link/readSettings.ts';
 import { setLinkFormOpen, useLink } from '../../base/link/linkStore.ts';
-import { ShareDialog } from '../../panels/share/ShareButton.tsx';
+import { LateShareDialog } from '../../panels/share/LateShareDialog.ts';
 import { useShare } from '../../panels/share/shareStore.ts';
 import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
 import { DownloadConsent } from '../../base/download/DownloadConsent.tsx';
@@ -64,7 +64,7 @@ function EditedNode() {
 
 function LinkOverlays() {
   const { running, problems, form } = useLink();
-  if (form) return <ShareDialog tab="link" onClose={() => setLinkFormOpen(false)} />;
+  if (form) return <LateShareDialog tab="link" onClose={() => setLinkFormOpen(false)} />;
   return (running || problems.length > 0) && <LinkNote />;
 }
 

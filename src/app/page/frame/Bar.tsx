@@ -16,7 +16,7 @@ import { ClusterMenu } from './ClusterMenu.tsx';
 import { HelpButton } from './help/HelpButton.tsx';
 import { LanguageMenu } from '../../base/link/LanguageMenu.tsx';
 import { LessonsButton } from './LessonsButton.tsx';
-import { PaceMenu } from './PaceMenu.tsx';
+import { PaceMenu } from './menus/PaceMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
 import { PastNote } from './PastNote.tsx';
 import { SearchButton } from './search/SearchButton.tsx';

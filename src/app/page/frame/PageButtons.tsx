@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
-import { ShareButton } from '../../panels/share/ShareButton.tsx';
+import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
-import { PresentButton } from './presenting.tsx';
 import { TeachButton } from '../course/layout/TeachButton.tsx';
+import { PresentMenu } from './menus/PresentMenu.tsx';
+import { ShareMenu } from './menus/ShareMenu.tsx';
+import { PresentButton } from './presenting.tsx';
 import { useBegun } from './useBegun.ts';
 import { ThemeButton } from './ThemeButton.tsx';
 
@@ -10,10 +12,14 @@ import { ThemeButton } from './ThemeButton.tsx';
 export function PageButtons({ language }: { language: ReactNode }) {
   const begun = useBegun();
   const isCourse = useView((s) => s.inPlace === 'lessons');
+  const isFirstView = useView((s) => s.view === 'cluster' && s.inPlace !== 'controlplane');
+  // Other slides must not take the place of an exam, or of the lecture that is being given.
+  const inExam = useIsOpen('exam');
+  const inLecture = useIsOpen('lecture');
   return (
     <>
-      {begun && !isCourse && <ShareButton named />}
-      {isCourse ? <TeachButton /> : <PresentButton />}
+      {(begun || !isFirstView) && !isCourse && <ShareMenu named />}
+      {isCourse ? <TeachButton /> : inExam || inLecture ? <PresentButton /> : <PresentMenu />}
       {language}
       <ThemeButton />
     </>

@@ -1,4 +1,3 @@
-import { Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,20 +9,15 @@ import { LateApplicationView } from '../../views/application/LateApplicationView
 import { BySize } from '../../panels/canvas/BySize.tsx';
 import { PresentMap } from '../../panels/canvas/PresentMap.tsx';
 import { leavePresent } from './presenting.tsx';
-import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { late } from '../../base/kit/late.tsx';
 import { pageClock } from '../../base/kit/pageClock.ts';
 import { RichText } from '../../base/kit/RichText.tsx';
 import { LessonSlot } from '../lessons/LessonSlot.tsx';
-import { AddSlideButton } from '../../base/session/AddSlideButton.tsx';
 import { choosePace } from '../../base/session/choosePace.ts';
-import { ShareButton } from '../../panels/share/ShareButton.tsx';
 import { director } from '../../base/stores/Director.ts';
 import { activeFile, useEditor } from '../../base/stores/editorStore.ts';
-import { fetchClicked } from '../../base/kit/fetchLate.ts';
-import { useIsOpen } from '../../base/item/itemStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -35,6 +29,7 @@ import { Clock } from './clock/Clock.tsx';
 import { HopBar } from './HopBar.tsx';
 import { useKeyName } from '../../base/kit/useKeyName.ts';
 import './keys/keys.css';
+import { ShareMenu } from './menus/ShareMenu.tsx';
 import { PanelBody } from './PanelBody.tsx';
 import { PRESENT_ACTIONS, pressApplies } from './presentActions.ts';
 import { prepareStory, usePreparing, whilePreparing } from './rehearse.ts';
@@ -49,8 +44,6 @@ import { useEscape } from '../../base/kit/useEscape.ts';
 import { SpeakerNotes } from './SpeakerNotes.tsx';
 import { Transport } from './Transport.tsx';
 
-const LectureOffer = late(async () => (await import('../lectures/LectureOffer.tsx')).LectureOffer);
-
 const RecordingToast = late(
   async () => (await import('../recorder/RecordingToast.tsx')).RecordingToast,
 );
@@ -58,14 +51,7 @@ const RecordingToast = late(
 /** The keys that the footer names; `?` lists all. */
 const NAMED = ['step', 'stepBack', 'blank', 'spot'] as const;
 
-async function showLectures(): Promise<void> {
-  const page = await fetchClicked(() => import('../curriculum/coursePage.ts'));
-  if (!page) return;
-  leavePresent();
-  page.showIndex('lectures');
-}
-
-/** The presenter's bar with Play and the way to the lectures. Its arrows are named as on the page. */
+/** The presenter's bar with Play. Its arrows are named as on the page. */
 function PresentBar(props: { presenter: Presenter; status: ReactNode; children: ReactNode }) {
   const { t } = useTranslation('frame');
   return (
@@ -77,15 +63,7 @@ function PresentBar(props: { presenter: Presenter; status: ReactNode; children: 
         notes: { label: t('presentNotes') },
       }}
       between={<Transport steps={false} />}
-      tools={[
-        {
-          id: 'button/lectures',
-          label: t('lectures'),
-          icon: Presentation,
-          named: true,
-          act: () => void showLectures(),
-        },
-      ]}
+      hasMenu
       leave={{ label: t('presentLeave'), act: leavePresent }}
       {...props}
     />
@@ -175,9 +153,8 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
   useEffect(() => {
     void whilePreparing(begin);
   }, []);
-  const hasBeat = useScene((s) => s.scene !== undefined);
-  const isAlone = !useIsOpen('lecture') && window.top === window;
-  const isUnbegun = hop === undefined && !hasBeat && isAlone;
+  // The steps of a packet or a scene are less than a millisecond apart.
+  const isFine = useScene((s) => s.scene !== undefined) || subject.view === 'traffic';
   const hasScene = useScene((s) => s.scene?.Large !== undefined);
   return (
     <>
@@ -209,17 +186,14 @@ export function Present({ machines }: { machines: ExpectedMachines }) {
           presenter={presenter}
           status={
             <>
-              {isUnbegun && <LectureOffer />}
               {subject.view !== 'traffic' && !isPast && <HopBar />}
               <BeatDashes />
-              <Clock />
+              <Clock unit={isFine ? 'microseconds' : 'seconds'} />
               <PresentKeys />
             </>
           }
         >
-          <ShareButton waits={preparing} />
-          <AddSlideButton className="present-add" onDone={() => setRecording(true)} />
-          <SavePictureButton of={() => view.current} name={subject.lab ?? subject.view ?? 'view'} />
+          <ShareMenu waits={preparing} onSlideAdded={() => setRecording(true)} />
         </PresentBar>
         {isRecording && <RecordingToast />}
       </PresenterScreen>

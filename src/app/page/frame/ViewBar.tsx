@@ -9,7 +9,6 @@ import { domName, VIEWS } from '../../base/stores/views.ts';
 import { chooseView, useView } from '../../base/stores/viewStore.ts';
 import { DetailsSwitch } from './DetailsSwitch.tsx';
 import { OldNote } from './OldNote.tsx';
-import { SaveViewButton } from './SaveViewButton.tsx';
 import { TabList } from '../../base/kit/TabList.tsx';
 import { ViewManualLink } from './ViewManualLink.tsx';
 import './viewBar.css';
@@ -51,7 +50,6 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: 
         <OldNote />
         {!showsCauses && <HiddenNote about="bar" />}
         {showsCauses && (troubled || view === 'application') && <LateProblemCount />}
-        {hasPicture && <SaveViewButton />}
         {hasPicture && view !== 'cluster' && <ViewManualLink />}
         <DetailsSwitch />
       </div>

@@ -37,7 +37,6 @@ export function handInParts(isBlock: boolean): void {
       (await loadActions())?.switchWithExample(machine, mode),
     loadDocumentKinds: async () => (await import('../course/documentKinds.ts')).DOCUMENT_ACTIONS,
     loadDraft: () => import('../curriculum/draft/draft.ts'),
-    loadAddSlide: async () => (await import('../recorder/addSlide.ts')).addSlide,
     isBlock,
     PanelBody,
     ProbeLink,

@@ -12,6 +12,7 @@ import {
 import type { MouseEvent, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton, IconButton } from '../../base/kit/Button.tsx';
+import { keyName } from '../../base/kit/keyName.ts';
 import { useKeyName } from '../../base/kit/useKeyName.ts';
 import { KEYS } from '../../base/kit/keys.ts';
 import { LazyMenu } from '../../base/kit/LazyMenu.tsx';
@@ -80,6 +81,8 @@ interface Props {
   readonly between?: ReactNode;
   readonly status?: ReactNode;
   readonly tools?: readonly Tool[];
+  /** The switches are in the menu on a large screen too. */
+  readonly hasMenu?: boolean;
   readonly leave: Pick<Tool, 'label' | 'act'>;
   /** Buttons that stay in the bar on a small screen. */
   readonly children: ReactNode;
@@ -87,7 +90,7 @@ interface Props {
 
 /** The presenter's keys as buttons, for a mouse or a finger. */
 export function PresenterBar(props: Props) {
-  const { presenter, prefix, names, between, status, tools = [], leave, children } = props;
+  const { presenter, prefix, names, between, status, tools = [], hasMenu, leave, children } = props;
   const { t } = useTranslation('presenter');
   const isCompact = useMedia(COMPACT);
   const tool = (name: keyof typeof ICONS): Tool => ({
@@ -98,15 +101,14 @@ export function PresenterBar(props: Props) {
     act: presenter.actions[name],
     ...names?.[name],
   });
-  const all = [
-    ...tools,
-    ...(document.fullscreenEnabled ? [tool('fullScreen')] : []),
-    ...SWITCHES.map((name, index) => ({
-      ...tool(name),
-      checked: Boolean(presenter[name]),
-      apart: index === 0,
-    })),
-  ];
+  const others = [...tools, ...(document.fullscreenEnabled ? [tool('fullScreen')] : [])];
+  const switches = SWITCHES.map((name, index) => ({
+    ...tool(name),
+    checked: Boolean(presenter[name]),
+    ...(isCompact ? { apart: index === 0 } : { hint: keyName(KEYS.presenter[name][0]) }),
+  }));
+  const all = [...others, ...switches];
+  const buttons = isCompact ? [] : hasMenu ? others : all;
   return (
     <footer className="presenter-bar flex-wrap" onMouseDownCapture={keepFocusOffButtons}>
       <div className="presenter-arrows flex-row">
@@ -117,17 +119,18 @@ export function PresenterBar(props: Props) {
       {status}
       <div className="presenter-tools flex-row">
         {children}
-        {isCompact ? (
+        {buttons.map((one) => (
+          <ToolButton key={one.id} {...one} />
+        ))}
+        {buttons.length < all.length && (
           <LazyMenu
             name={t('more')}
             dataId="presenter/more"
             className="btn bare"
-            entries={() => all}
+            entries={() => all.slice(buttons.length)}
           >
             <Ellipsis size={16} aria-hidden />
           </LazyMenu>
-        ) : (
-          all.map((one) => <ToolButton key={one.id} {...one} />)
         )}
         <CloseButton label={leave.label} data-id={`${prefix}/leave`} onClick={leave.act} />
       </div>

@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useSize } from '../../base/kit/useSize.ts';
-import { AddSlideButton } from '../../base/session/AddSlideButton.tsx';
 import { director } from '../../base/stores/Director.ts';
+import { can } from '../../base/stores/permissions.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { BeatBar } from './BeatBar.tsx';
@@ -31,12 +31,14 @@ export function SceneCover({ always = false }: { always?: boolean }) {
         <scene.Large beat={beat} />
       </div>
       <BeatBar scene={scene} beat={beat} />
-      <AddSlideButton className="scene-save scene-add" />
-      <SavePictureButton
-        of={(button) => button.parentElement}
-        name={`${scene.kind}-${beat + 1}`}
-        className="scene-save"
-      />
+      {/* An embed has no Share menu. */}
+      {!can('saveWork') && (
+        <SavePictureButton
+          of={(button) => button.parentElement}
+          name={`${scene.kind}-${beat + 1}`}
+          className="scene-save"
+        />
+      )}
       <Button
         look="bare"
         className="scene-close"

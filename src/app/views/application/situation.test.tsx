@@ -3,6 +3,7 @@ import { click, clickId } from '../../../testing/page/actions.ts';
 import { expectCaption } from '../../../testing/page/captions.ts';
 import { expectCount, expectId, expectTexts } from '../../../testing/page/expectShown.ts';
 import { openPage } from '../../../testing/page/openPage.ts';
+import { openPlace } from '../../../testing/page/places.ts';
 import { byId, byRole, bySelector, byText, nth } from '../../../testing/page/queries.ts';
 import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../testing/page/terminal.ts';
 
@@ -25,7 +26,7 @@ it('Application folds a finished rollout, copies a Pod’s name, presents its st
   await expectCount(byId('button/roll-back'), 1);
   await clickId('button/close-rollout');
 
-  await clickId('button/present');
+  await openPlace('present');
   await expectCount(byId('button/leave'), 1);
   await expectCaption('Pods');
   await expectCount(bySelector('.hop-bar'), 0);

@@ -1,5 +1,4 @@
 import { ImageDown } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fetchClicked } from '../fetchLate.ts';
@@ -11,13 +10,10 @@ interface Props {
   /** The middle of the file's name. */
   readonly name: string;
   readonly className?: string;
-  readonly size?: number;
-  /** A word beside the icon. */
-  readonly children?: ReactNode;
 }
 
 /** Saves a part of the page as a PNG file. The code for that loads with the first press. */
-export function SavePictureButton({ of, name, className = '', size = 16, children }: Props) {
+export function SavePictureButton({ of, name, className = '' }: Props) {
   const { t } = useTranslation('frame');
   const [isBusy, setBusy] = useState(false);
   const save = async (button: HTMLElement): Promise<void> => {
@@ -38,8 +34,7 @@ export function SavePictureButton({ of, name, className = '', size = 16, childre
       aria-busy={isBusy}
       onClick={(e) => void (isBusy || save(e.currentTarget))}
     >
-      <ImageDown size={size} strokeWidth={1.75} aria-hidden />
-      {children}
+      <ImageDown size={16} strokeWidth={1.75} aria-hidden />
     </Button>
   );
 }

@@ -7,7 +7,6 @@ import type { ExpectedMachines } from '../../../panels/canvas/machineInputs.ts';
 import { LessonSlot } from '../../lessons/LessonSlot.tsx';
 import type { BlockPanel } from '../../../base/link/blockPanels.ts';
 import { blockPanels, embedNames } from '../../../base/link/blockPanels.ts';
-import { PACES } from '../../../base/link/readSettings.ts';
 import { choosePace } from '../../../base/session/choosePace.ts';
 import { PANELS } from '../../../base/stores/panels.ts';
 import { select, useView } from '../../../base/stores/viewStore.ts';
@@ -15,7 +14,7 @@ import { closeWhy } from '../../../base/stores/whyStore.ts';
 import { Caption } from '../Caption.tsx';
 import { Clock } from '../clock/Clock.tsx';
 import { DetailsSwitch } from '../DetailsSwitch.tsx';
-import { paceName } from '../paceName.ts';
+import { MAIN_PACES, OTHER_PACES, paceName } from '../paceName.ts';
 import { panelName } from '../panels.ts';
 import { Transport } from '../Transport.tsx';
 import { CloseButton, IconButton } from '../../../base/kit/Button.tsx';
@@ -42,7 +41,7 @@ function PaceSelect() {
   return (
     <Select
       label={t('pace')}
-      values={PACES}
+      values={[...MAIN_PACES, ...OTHER_PACES]}
       value={pace}
       textOf={(each) => paceName(each, t)}
       onChoose={choosePace}
@@ -63,7 +62,7 @@ function Toolbar({ panels, front }: { panels: readonly BlockPanel[]; front: stri
         onClick={restart}
       />
       <PaceSelect />
-      <Clock short />
+      <Clock unit="milliseconds" />
       {panels.includes('map') && <DetailsSwitch />}
       <a
         className="flex-row"

@@ -11,9 +11,13 @@ import './clock.css';
 import { ClockFace } from './ClockFace.ts';
 import { useLookingBack } from '../../../panels/share/useReplaying.ts';
 
-/** Characters shown of the fractional second: all, or milliseconds. */
-const FINE = 8;
-const SHORT = 4;
+/** Characters shown of the fractional second, by the smallest unit. */
+const DIGITS = { seconds: 0, milliseconds: 4, microseconds: 8 };
+
+interface Props {
+  readonly unit?: keyof typeof DIGITS;
+  readonly hasSpeed?: boolean;
+}
 
 /** Virtual time that is shown: the lit hop's at Story pace, else the cluster's. */
 function shownTime(): number {
@@ -27,21 +31,24 @@ function shownTime(): number {
  * Renders the virtual clock. It changes every frame, so a worker draws it. The screen reader text
  * is exact while paused and has whole seconds while running.
  */
-export function Clock({ short = false, hasSpeed = true }: { short?: boolean; hasSpeed?: boolean }) {
+export function Clock({ unit = 'microseconds', hasSpeed = true }: Props) {
   const { t } = useTranslation('frame');
   const past = useLookingBack();
   const canvas = useRef<HTMLCanvasElement>(null);
   const text = useRef<HTMLSpanElement>(null);
   const face = useRef<ClockFace>(undefined);
   useEveryFrame();
+  const digits = DIGITS[unit];
   useEffect(() => {
-    const digits = short ? SHORT : FINE;
-    const shown = new ClockFace(canvas.current!, digits);
+    const shown = new ClockFace(canvas.current!);
     face.current = shown;
+    return () => shown.end();
+  }, []);
+  useEffect(() => {
     let shownAt = 0;
     const write = (): void => {
       const us = shownTime();
-      shown.show(us);
+      face.current!.show(us);
       if (readTime().running && Math.floor(us / 1e6) === Math.floor(shownAt / 1e6)) return;
       if (us === shownAt) return;
       shownAt = us;
@@ -50,14 +57,11 @@ export function Clock({ short = false, hasSpeed = true }: { short?: boolean; has
     };
     write();
     const stops = [useTime.subscribe(write), usePlayback.subscribe(write)];
-    return () => {
-      stops.forEach((f) => f());
-      shown.end();
-    };
-  }, [short]);
+    return () => stops.forEach((f) => f());
+  }, [digits]);
   useEffect(() => {
-    face.current?.look(past);
-  }, [past]);
+    face.current?.look(past, digits);
+  }, [past, digits]);
   return (
     <time className="clock" aria-label={t('clock')}>
       <canvas className="overlay" ref={canvas} aria-hidden="true" />

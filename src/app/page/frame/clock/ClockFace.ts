@@ -9,18 +9,16 @@ import type { ToFace } from './ToFace.ts';
 export class ClockFace {
   readonly #worker = new Worker(new URL('./clockWorker.ts', import.meta.url), { type: 'module' });
   readonly #el: HTMLCanvasElement;
-  readonly #digits: number;
   readonly #unwatch: () => void;
   #past = false;
+  #digits = 0;
   #us = -1;
 
-  /** `digits` is the number of characters shown of the fractional second. */
-  constructor(el: HTMLCanvasElement, digits: number) {
+  constructor(el: HTMLCanvasElement) {
     this.#el = el;
-    this.#digits = digits;
     const canvas = el.transferControlToOffscreen();
     this.#worker.postMessage({ say: 'canvas', canvas } satisfies ToFace, [canvas]);
-    const look = (): void => this.look(this.#past);
+    const look = (): void => this.look(this.#past, this.#digits);
     const unwatch = watchLook(el, look, look);
     window.addEventListener('resize', look);
     this.#unwatch = () => {
@@ -34,14 +32,15 @@ export class ClockFace {
     this.#worker.terminate();
   }
 
-  /** Sends the element's text style to the worker; a past moment has its own colour. */
-  look(past: boolean): void {
+  /** Sends the text style to the worker: the past has its own colour, and the fraction has `digits` characters. */
+  look(past: boolean, digits: number): void {
     this.#past = past;
+    this.#digits = digits;
     const { clientWidth: width, clientHeight: height } = this.#el;
     const { font, letterSpacing } = getComputedStyle(this.#el);
     const { devicePixelRatio: ratio } = window;
     const colours = [colour(past ? 'wait' : 'ink-1'), colour(past ? 'wait' : 'ink-3')] as const;
-    const look = { width, height, ratio, font, letterSpacing, colours, digits: this.#digits };
+    const look = { width, height, ratio, font, letterSpacing, colours, digits };
     this.#post({ say: 'look', look });
   }
 

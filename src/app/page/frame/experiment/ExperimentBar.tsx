@@ -11,7 +11,7 @@ import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
 import { itemKeyOf } from '../../curriculum/bar/itemKey.ts';
 import { Brand } from '../Brand.tsx';
 import { panelName } from '../panels.ts';
-import { PresentButton } from '../presenting.tsx';
+import { PresentMenu } from '../menus/PresentMenu.tsx';
 import { SearchButton } from '../search/SearchButton.tsx';
 import { ThemeButton } from '../ThemeButton.tsx';
 import { CourseBar } from './lateCourse.ts';
@@ -75,7 +75,7 @@ function Tools({ name, onShare }: Props) {
           {t('share')}
         </Button>
       )}
-      {name && <PresentButton />}
+      {name && <PresentMenu />}
       <LanguageMenu short={false} />
       <ThemeButton />
       <ManualLink page="experiments" />

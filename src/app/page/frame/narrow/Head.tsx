@@ -18,11 +18,10 @@ import { HelpButton } from '../help/HelpButton.tsx';
 import { LanguageMenu } from '../../../base/link/LanguageMenu.tsx';
 import { useLessonRoom } from '../lesson/lateLessonRoom.ts';
 import { LessonsButton } from '../LessonsButton.tsx';
-import { PaceMenu } from '../PaceMenu.tsx';
+import { PaceMenu } from '../menus/PaceMenu.tsx';
 import { PageButtons } from '../PageButtons.tsx';
 import { panelName } from '../panels.ts';
 import { PastNote } from '../PastNote.tsx';
-import { SaveViewButton } from '../SaveViewButton.tsx';
 import { SearchButton } from '../search/SearchButton.tsx';
 import { Transport } from '../Transport.tsx';
 import { UndoButton } from '../UndoButton.tsx';
@@ -71,10 +70,9 @@ function ClusterSettings({ hasTime, onClose }: { hasTime: boolean; onClose: () =
       <PaceMenu />
       {hasTime ? !inLesson && <UndoButton /> : <Transport steps={false} />}
       {inLesson && <Transport hasPlay={false} />}
-      {details && <Clock short />}
+      {details && <Clock unit="milliseconds" />}
       <div className="icons">
         {hasTime && <SearchButton />}
-        <SaveViewButton />
         <ViewManualLink />
         <PageButtons language={hasTime && <LanguageMenu short={false} />} />
         <HelpButton />

@@ -1,4 +1,4 @@
-import { ArrowLeft, Link, Menu, Presentation, X } from 'lucide-react';
+import { ArrowLeft, Link, Menu, X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
@@ -13,6 +13,7 @@ import { Reader } from '../../reader/Reader.tsx';
 import { openSlides } from '../../reader/readerActions.ts';
 import { Brand } from '../Brand.tsx';
 import { PageLink } from '../experiment/PageLink.tsx';
+import { PresentMenu } from '../menus/PresentMenu.tsx';
 import { panelName } from '../panels.ts';
 import { SearchButton } from '../search/SearchButton.tsx';
 import { ThemeButton } from '../ThemeButton.tsx';
@@ -41,15 +42,7 @@ function Tools() {
       >
         {t('share')}
       </Button>
-      <Button
-        look="bare"
-        icon={Presentation}
-        data-id="button/present"
-        disabled={!isOpen}
-        onClick={() => void openSlides()}
-      >
-        {t('present')}
-      </Button>
+      <PresentMenu disabled={!isOpen} onScreen={() => void openSlides()} />
       <LanguageMenu short={false} />
       <ThemeButton />
       {isSharing && <LinkDialog onClose={() => setSharing(false)} />}

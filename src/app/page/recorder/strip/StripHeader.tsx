@@ -1,4 +1,4 @@
-import { Ellipsis, Play, Redo2, Share2, Undo2 } from 'lucide-react';
+import { Ellipsis, Redo2, Share2, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../../base/kit/Button.tsx';
@@ -63,14 +63,6 @@ function Tools() {
   ];
   return (
     <div className="recorded-tools flex-row">
-      <Button
-        icon={Play}
-        label={t('present')}
-        data-id="recording/present"
-        onClick={() => void presentRecording(0)}
-      >
-        <span>{t('present')}</span>
-      </Button>
       <Button
         icon={Share2}
         label={t('share')}

@@ -3,6 +3,7 @@ import { chainedWorkloads } from '../../../../testing/chainedWorkloads.ts';
 import { click, clickId, currentUser, pressOn } from '../../../../testing/page/actions.ts';
 import { expectCount, expectId } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
+import { openPlace } from '../../../../testing/page/places.ts';
 import { byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
 
 const key = (name: string): string => `Deployment/default/${name}`;
@@ -48,7 +49,7 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await clickId('focus/back');
   await expectId(key('a6')).toHaveTextContent('no match');
 
-  await clickId('button/present');
+  await openPlace('present');
   await expectCount(bySelector('.present .ov-card'), 7);
   await expectCount(bySelector('.present .keys kbd'), 5);
   await currentUser().keyboard('{z>2/}');
@@ -62,7 +63,7 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectFocus('a6');
   await run('scale deployment/a1 --replicas=2');
   await expectFocus('a1');
-  await clickId('button/present');
+  await openPlace('present');
   await expectCount(bySelector('.present .dg-tile[data-thing^="Pod/default/a1-"]'), 2);
   await click(() => bySelector('.present .dg-tile')().slice(0, 1));
   await expectCount(bySelector('.present [data-subview]'), 1);

@@ -8,6 +8,7 @@ import {
   expectTexts,
 } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
+import { openPlace } from '../../../../testing/page/places.ts';
 import {
   button,
   byId,
@@ -100,7 +101,7 @@ it('two clicks lead to a request, and four more to four times', async () => {
   await click(button('Step back'));
   await expectCaption('sh scheduler hashes');
 
-  await click(button('Present'));
+  await openPlace('present');
   await expectCount(bySelector('.present [data-id="path"]'), 1);
   await user.keyboard('4');
   await expectHop(MODES.nftables);

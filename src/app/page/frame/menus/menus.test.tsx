@@ -1,0 +1,103 @@
+import { expect, it, vi } from 'vitest';
+import { clickId, pressOn } from '../../../../testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
+import { openPage, reloadPage } from '../../../../testing/page/openPage.ts';
+import { openPlace } from '../../../../testing/page/places.ts';
+import { byId, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
+
+const PAGE = '/?lang=en&seed=1&paused=1&details=0&scenario=small';
+
+const expectEntries = (labels: readonly string[]) =>
+  expect.poll(() => textsOf(bySelector('[role^=menuitem] > span'))).toEqual(labels);
+
+const expectLecture = (name: RegExp) =>
+  expect.poll(() => new URLSearchParams(location.search).get('lecture')).toMatch(name);
+
+it('Pace offers four paces and the current one, and More has the rest', async () => {
+  const main = ['Story', 'Real time', 'Fast', 'Skip ahead'];
+  await openPage(`${PAGE}&pace=100`);
+  await expectId('button/pace').toHaveAccessibleName('Pace: ×100');
+  await openPlace('pace');
+  await expectEntries([...main, '×100', 'More']);
+  await expectId('pace/100').toBeChecked();
+  await clickId('pace/1');
+  await expectId('button/pace').toHaveAccessibleName('Pace: Real time');
+
+  await openPlace('pace');
+  await expectEntries([...main, 'More']);
+  await pressOn(byId('pace/more'), '{Enter}');
+  await expectId('pace/more').toHaveAttribute('aria-expanded', 'true');
+  await expectId('reading/none').toBeChecked();
+  await clickId('pace/0.1');
+  await openPlace('pace');
+  await expectEntries([...main, '×0.1', 'More']);
+  await expectId('pace/0.1').toBeChecked();
+});
+
+it('Share makes a link, a picture and a slide, which Present then offers', async () => {
+  const { kubarium, user } = await openPage(PAGE);
+  const pictures = await import('../../../base/kit/picture/savePicture.ts');
+  const save = vi.spyOn(pictures, 'savePicture').mockResolvedValue();
+  await kubarium.kubectl('run web --image=nginx');
+  await clickId('button/present');
+  await expectEntries(['This screen', 'Chapter 1', 'My slides', 'Other lectures']);
+  await expectId('present/slides').toHaveAttribute('aria-disabled', 'true');
+  await user.keyboard('{Escape}');
+
+  await clickId('button/share');
+  await expectEntries(['Share a link…', 'Save as picture', 'Add as a slide']);
+  await expectCount(bySelector('[data-id="button/add-slide"], [data-id="button/picture"]'), 0);
+  await clickId('share/picture');
+  await expect.poll(() => save.mock.calls).toEqual([[expect.anything(), 'cluster']]);
+  await openPlace('share');
+  await expectOne(byRole('dialog')).toHaveTextContent('only on this');
+  await user.keyboard('{Escape}');
+
+  await clickId('button/share');
+  await clickId('share/slide');
+  await expectCount(byId('recording/slide'), 1);
+  await clickId('button/add-slide');
+  await expectCount(byId('recording/slide'), 2);
+  await clickId('recording/share');
+  await expectOne(byRole('dialog')).toHaveTextContent('only on this');
+  await user.keyboard('{Escape}');
+  await clickId('button/present');
+  await clickId('present/slides');
+  await expectLecture(/^own:/);
+  await clickId('lecture/leave');
+
+  // Without the strip, the slides come from the stored lecture.
+  await clickId('button/present');
+  await user.keyboard('{Escape}');
+  localStorage.setItem('kubarium.slideStrip', '0');
+  await reloadPage();
+  await clickId('button/present');
+  await clickId('present/slides');
+  await expectId('lecture').toHaveAttribute('data-step', 'slide-1.1');
+  await expectCount(byId('button/add-slide'), 0);
+});
+
+it.each([
+  ['course page', 'panel=lessons&chapter=pods', ['course/present']],
+  ['article', 'lecture=chapter-pods&read=1', ['button/present', 'present/chapter']],
+  ['lesson', 'lesson=first-pod', ['button/present', 'present/chapter']],
+])('a chapter is presented from its %s', async (place, query, way) => {
+  await openPage(`/?lang=en&${query}`);
+  for (const id of way) await clickId(id);
+  await expectLecture(place === 'lesson' ? /^class:[^:]+:why$/ : /^class:[^:]+:pods$/);
+  await expectCount(byId('lecture/leave'), 1);
+});
+
+it('Present has its switches in a menu, and a clock with seconds except in Traffic', async () => {
+  const { kubarium, user } = await openPage(`${PAGE}&view=application`);
+  await openPlace('present');
+  await kubarium.advance('1500ms');
+  await expectOne(bySelector('.present .clock .sr')).toHaveTextContent(/^\d\d:\d\d:\d\d$/);
+  await clickId('presenter/more');
+  await expectEntries(['Notes here', 'Notes', 'Spotlight', 'Blank the screen']);
+  await user.keyboard('{Escape}');
+  await clickId('button/leave');
+  await clickId('tab/traffic-view');
+  await openPlace('present');
+  await expectOne(bySelector('.present .clock .sr')).toHaveTextContent(/:\d\d\.\d{3}.\d{3}$/);
+});

@@ -1,0 +1,4 @@
+import { late } from '../../base/kit/late.tsx';
+
+/** The dialog, loaded with its first use. */
+export const LateShareDialog = late(async () => (await import('./ShareDialog.tsx')).ShareDialog);
