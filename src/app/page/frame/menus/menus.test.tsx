@@ -50,7 +50,7 @@ it('Share makes a link, a picture and a slide, which Present then offers', async
   await clickId('share/picture');
   await expect.poll(() => save.mock.calls).toEqual([[expect.anything(), 'cluster']]);
   await openPlace('share');
-  await expectOne(byRole('dialog')).toHaveTextContent('only on this');
+  await expectOne(byRole('dialog')).toHaveTextContent('works on this machine only');
   await user.keyboard('{Escape}');
 
   await clickId('button/share');
@@ -59,7 +59,7 @@ it('Share makes a link, a picture and a slide, which Present then offers', async
   await clickId('button/add-slide');
   await expectCount(byId('recording/slide'), 2);
   await clickId('recording/share');
-  await expectOne(byRole('dialog')).toHaveTextContent('only on this');
+  await expectOne(byRole('dialog')).toHaveTextContent('works on this machine only');
   await user.keyboard('{Escape}');
   await clickId('button/present');
   await clickId('present/slides');
