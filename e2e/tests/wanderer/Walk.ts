@@ -57,6 +57,7 @@ const MOVES: readonly Move[] = [
     4,
     ids(
       'lesson/hint',
+      'lesson/menu',
       'lesson/causes',
       'lesson/option',
       'button/more-controls',

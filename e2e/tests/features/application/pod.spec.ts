@@ -121,7 +121,7 @@ test('a troubleshooting lesson names no cause in any view, until they are asked 
   await strip.expectPhase('open');
   await expect(byId(page, 'hidden/bar')).toHaveText('Causes hidden');
   expect(await problems(page)).toEqual([]);
-  await strip.press('causes');
+  await strip.choose('causes');
   expect((await problems(page)).map((p) => p.object)).toContain('Service/default/web');
   await tab(page, 'Cluster').click();
   await byId(page, 'Pod/default/unready').getByRole('button').click();
@@ -134,5 +134,7 @@ test('the exam hides the causes and has no button for them @release', async ({ p
   await expect(byId(page, 'region/terminal')).toBeVisible();
   await strip.expectPhase('open');
   await expect(byId(page, 'hidden/bar')).toBeVisible();
+  await strip.press('menu');
+  await expect(strip.part('finish')).toBeVisible();
   await expect(strip.part('causes')).toHaveCount(0);
 });

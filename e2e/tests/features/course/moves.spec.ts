@@ -47,7 +47,7 @@ async function readItem(page: Page) {
     start: await page.evaluate(
       () => sessionStorage.getItem('start') ?? Promise.reject(new Error('no hash')),
     ),
-    hidesCauses: await byId(page, 'lesson/causes').count(),
+    hidesCauses: await byId(page, 'hidden/bar').count(),
   };
 }
 

@@ -121,7 +121,7 @@ test('Back returns from the background to the work in a lesson, and a link does 
   await byId(page, 'button/lessons-page').click();
   await expect(byId(page, 'course/start')).toHaveText('Start');
   await strip.press('first-repair');
-  await expect(strip.part('causes')).toBeVisible();
+  await expect(byId(page, 'hidden/bar')).toBeVisible();
   await expect(byId(page, 'course/background')).toHaveCount(0);
   await byId(page, 'course/skip').click();
   await expect(page).toHaveURL(/chapter=pods/);

@@ -122,9 +122,7 @@ test('? lists the keys, and keys move through the map @release', async ({ page, 
   await page.keyboard.press('Escape');
   await expect(byId(page, to!).locator('> button')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Inspector' })).not.toContainText(
-    'Nothing selected',
-  );
+  await expect(byId(page, 'button/close-inspector')).toBeVisible();
 });
 
 test('the keyboard alone applies the template, and finds out of the editor', async ({

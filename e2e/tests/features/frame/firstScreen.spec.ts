@@ -176,7 +176,7 @@ test('an address of a script opens with Details; only the switch is remembered @
 }) => {
   await open(page, '/?lang=en&seed=1');
   await expect(details(page)).toBeChecked();
-  await expect(inspector(page)).toBeVisible();
+  await expect(inspector(page)).toHaveCount(0);
   await expect(editor.text).toHaveValue(/name: ubuntu/);
   await expect(page.getByLabel('Virtual time')).toBeVisible();
   for (const name of ['Step', 'Share'])
@@ -187,7 +187,7 @@ test('an address of a script opens with Details; only the switch is remembered @
   await expect(page.getByRole('region', { name: 'Timeline' })).toHaveCount(0);
   const before = await details(page).boundingBox();
   await details(page).click();
-  await expect(inspector(page)).toBeVisible();
+  await expect(details(page)).toBeChecked();
   expect(await details(page).boundingBox()).toEqual(before);
   await open(page, '/?lang=en');
   await expect(details(page)).toBeChecked();
@@ -210,6 +210,8 @@ test('a visitor of the first release keeps files and layout', async ({ page, edi
   await expect(details(page)).toBeChecked();
   await expect(page.getByRole('region', { name: 'Timeline' })).toBeVisible();
   expect((await editor.region.boundingBox())!.width).toBeCloseTo(333, 0);
+  await byId(page, 'Node/worker-1').getByRole('button').first().click();
+  await expect(inspector(page)).toBeVisible();
   expect((await inspector(page).boundingBox())!.width).toBeCloseTo(300, 0);
 });
 

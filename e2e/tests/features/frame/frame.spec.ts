@@ -218,11 +218,11 @@ test('a phone shows one pane of a lesson, also above its keyboard @release', asy
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lang=en&theme=dark&lesson=first-deployment');
-  await expect(byId(page, 'lesson/reset')).toBeInViewport({ ratio: 1 });
+  await expect(byId(page, 'lesson/hint')).toBeInViewport({ ratio: 1 });
   await expect(cluster.region).toBeHidden();
   await byId(page, 'tab/picture').click();
   await expect(cluster.node('worker-1')).toBeInViewport({ ratio: 0.99 });
-  await expect(byId(page, 'lesson/reset')).toBeHidden();
+  await expect(byId(page, 'lesson/hint')).toBeHidden();
   await cluster.node('worker-1').getByRole('button').first().click();
   await byId(page, 'button/close-inspector').click();
   await expect(cluster.region).toBeVisible();

@@ -56,7 +56,7 @@ for (const translator of TRANSLATORS) {
     await test.step('a lesson', async () => {
       const strip = new TaskStrip(page);
       await page.goto('/?lang=en&lesson=first-pod&pace=10');
-      await expect(strip.part('help')).toHaveText(TRANSLATED);
+      await expect(strip.part('hint')).toHaveText(TRANSLATED);
       await strip.solve();
       await strip.expectPhase('done');
       await expect(caption).toContainText('PODS: 1 RUNNING.');

@@ -17,8 +17,7 @@ test('an incident keeps its load through a reload and a reset, and ends when the
   await expect(status).toHaveText(/^0%/);
   await page.locator('[data-id="browser/load"]').click();
   await expect(errors).toContainText('No load is being sent to books.example.com/books/');
-  await strip.press('menu');
-  await strip.press('rebuild');
+  await strip.choose('rebuild');
   await expect(errors).toContainText('100% of the requests fail', { timeout: 30_000 });
   await page.evaluate(() => window.kubarium.kubectl('rollout undo deploy/catalog -n bookshop'));
   await strip.press('forward');

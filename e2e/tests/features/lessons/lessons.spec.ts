@@ -71,7 +71,7 @@ test('a task hides the causes until it is done, and the whole shop is in view @r
   const strip = new TaskStrip(page);
   const remedy = page.getByRole('button', { name: 'Set targetPort to 80' });
   await page.goto('/?lang=en&lesson=first-repair&pace=10');
-  await expect(strip.part('causes')).toBeVisible();
+  await expect(byId(page, 'hidden/bar')).toBeVisible();
   await expect(byId(page, 'browser/address')).toHaveValue(/\d/);
   await expect(remedy).toHaveCount(0);
   await byId(page, 'visit/open').click();
@@ -139,7 +139,7 @@ test('a lesson has its own cluster, survives a reload and a deletion, and compar
   await page.evaluate(() => window.kubarium.keep());
   await page.reload();
   await expect(byId(page, 'task/scheduler.pending')).toHaveClass('done');
-  await strip.press('reset');
+  await strip.choose('rebuild');
   await expect(strip.part('undo-reset')).toBeVisible();
   expect(await kubectl(page, 'get pod picky')).toContain('Pending');
   await strip.press('undo-reset');
@@ -168,7 +168,10 @@ test('an exam ends with its time, and is exported with the progress of the first
   // This exam begins with the task on storage.
   await page.goto('/?lang=en&exam=104');
   await strip.expectPhase('open');
+  await strip.press('menu');
+  await expect(strip.part('rebuild')).toBeVisible();
   await expect(strip.part('hint').or(strip.part('help'))).toHaveCount(0);
+  await page.keyboard.press('Escape');
   await expect(byId(page, 'button/my-cluster')).toHaveCount(0);
   const volume = await kubectl(page, 'get pv -o name');
   await kubectl(

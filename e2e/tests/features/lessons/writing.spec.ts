@@ -37,7 +37,7 @@ test("the learner's files survive a restart, a reset and the reference files, an
   await expect(editor.region).toContainText('mine');
 
   await editor.paste(POD.replace('mine', 'ruined'));
-  await task.press('reset');
+  await task.choose('rebuild');
   await task.region.getByRole('button', { name: 'Keep mine' }).click();
   await task.press('hint');
   await page.reload();
@@ -50,7 +50,7 @@ test("the learner's files survive a restart, a reset and the reference files, an
   expect(strFromU8(zip['shop/web.yaml']!)).toBe(POD);
   expect(strFromU8(zip['README.md']!)).toContain('kubectl apply -f shop/');
 
-  await task.press('help');
+  await task.choose('help');
   await task.press('reset-solve');
   await task.expectPhase('done');
 });

@@ -66,8 +66,8 @@ export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
           collisionPadding={8}
           onCloseAutoFocus={(e) => {
             e.preventDefault();
-            // An entry may have opened a dialog, which has the focus by now.
-            if (!document.activeElement?.closest('dialog')) anchor?.focus();
+            // An entry may have opened a dialog or a question, which has the focus by now.
+            if (!document.activeElement?.closest('dialog, [role=alert]')) anchor?.focus();
           }}
           onInteractOutside={(e) => {
             if (anchor?.contains(e.target as Node)) e.preventDefault();

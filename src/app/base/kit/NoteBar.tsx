@@ -9,18 +9,21 @@ interface Props {
   readonly isAlert?: boolean;
   /** It is no warning and no question, and its controls exist elsewhere too. It then closes by itself. */
   readonly onlyInforms?: boolean;
+  /** It goes away without being closed, so it lies over the page. */
+  readonly floats?: boolean;
   readonly onClose?: () => void;
   /** Controls that follow the text. */
   readonly children?: ReactNode;
 }
 
-/** A note about the whole page. It has its own room at the bottom, so it never covers a control. */
-export function NoteBar({ name, text, isAlert, onlyInforms, onClose, children }: Props) {
+/** A note about the whole page. One that stays has its own room at the bottom, so it never covers a control. */
+export function NoteBar(props: Props) {
+  const { name, text, isAlert, onlyInforms, floats = onlyInforms, onClose, children } = props;
   const ref = useCloseWhenRead<HTMLDivElement>(onlyInforms && !isAlert && text, onClose);
   return (
     <div
       ref={ref}
-      className="note-bar"
+      className={floats ? 'note-bar floats' : 'note-bar'}
       role={isAlert ? 'alert' : 'status'}
       data-id={`note/${name}`}
     >

@@ -23,7 +23,7 @@ function askedDetails(query: URLSearchParams): string | null {
   return query.get('details') ?? (query.get('figure') === '1' ? '0' : null);
 }
 
-/** Returns whether a URL expects the first release's page: Details, the inspector and ubuntu.yaml. */
+/** Returns whether a URL expects the first release's page: Details and ubuntu.yaml. */
 export function isScripted({ search, hash }: Address): boolean {
   const query = queryParameters(search);
   if (askedDetails(query) === '0') return false;

@@ -1,15 +1,16 @@
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useReducer, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pxProperties } from '../../base/kit/pxProperties.ts';
 import { useTypeScale } from '../../base/kit/typeScale.ts';
 import { setDockOpen, useView } from '../../base/stores/viewStore.ts';
 import { EditorRail, EditorSide } from './EditorSide.tsx';
-import { DOCK_FOLDED, firstSizes, foldedWidth, rememberWidth } from './panelSizes.ts';
+import { DOCK_FOLDED, editorWidth, firstSizes, rememberWidth } from './panelSizes.ts';
 import { MapArea } from './MapArea.tsx';
 import { Place } from './Place.tsx';
 import type { RoomProps } from './RoomProps.ts';
 import { firstDockHeight, useDockHeight } from './useDockHeight.ts';
+import { useWindowResize } from './useWindowResize.ts';
 import { useEditorFolded } from '../../base/stores/useEditorFolded.ts';
 
 /** The dock below the map. */
@@ -59,9 +60,13 @@ function DockBelow({ dock }: Pick<RoomProps, 'dock'>) {
 
 /** The job Build: editor and map, and the dock below the map. */
 export function BuildRoom({ machines, dock }: RoomProps) {
-  const folded = useEditorFolded();
+  const [, fit] = useReducer((fits: number) => fits + 1, 0);
+  useWindowResize(fit);
+  const width = editorWidth() / useTypeScale();
+  // An editor that was dragged shut has nothing to fold.
+  const folded = useEditorFolded() && width > 0;
   return (
-    <div className="sides" style={folded ? pxProperties({ folded: foldedWidth() }) : {}}>
+    <div className="sides" style={folded ? pxProperties({ folded: width }) : {}}>
       {folded && <EditorRail />}
       <Group
         className="panels"

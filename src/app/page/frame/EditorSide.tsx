@@ -47,7 +47,7 @@ export function EditorSide() {
   );
 }
 
-/** The folded editor. */
+/** The folded editor. It keeps its width beside the views, so that they stay in place. */
 export function EditorRail() {
   const { t } = useTranslation('frame');
   return (

@@ -2,6 +2,7 @@ import { ArrowLeft } from 'lucide-react';
 import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels';
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useCluster } from '../../base/stores/clusterStore.ts';
 import { can } from '../../base/stores/permissions.ts';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Inspector } from '../../views/inspector/Inspector.tsx';
@@ -122,13 +123,12 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
   );
 }
 
-/** The map under its tabs. The inspector is beside it while something is selected, and with Details in the view Cluster. */
+/** The map under its tabs. The inspector is beside it while something is selected, and with Details it sums up a large cluster. */
 export function MapArea({ machines }: { machines: ExpectedMachines }) {
   const view = useView((s) => s.view);
   const isInside = useView((s) => s.inPlace === 'controlplane');
-  const inspecting = useView(
-    (s) => (s.details && can('change') && s.view === 'cluster' && !s.inPlace) || s.selected !== '',
-  );
+  const hasOverview = useCluster((s) => s.large) && can('change') && view === 'cluster';
+  const inspecting = useView((s) => s.selected !== '' || (hasOverview && s.details && !s.inPlace));
   return (
     <div className="map-area">
       <div>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';
 import { can, useCan } from '../../base/stores/permissions.ts';
-import { setEndSlot, setPictureSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
+import { setEndSlot, setStartSlot } from '../../base/stores/viewBarSlots.ts';
 import { LateProblemCount } from '../../views/application/problems/lateProblems.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { domName, VIEWS } from '../../base/stores/views.ts';
@@ -23,7 +23,7 @@ interface Props {
   readonly onChosen?: () => void;
 }
 
-/** The row above the map: its views and the switch Details. */
+/** The row above the map: the views, the tabs of the chosen one, and the switch Details. */
 export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: Props) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
@@ -31,7 +31,6 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: 
   const troubled = useProblems((all) => all.length > 0);
   return (
     <div className="view-bar">
-      {hasSlots && <div className="view-bar-slot flex-row" ref={setStartSlot} />}
       <TabList
         name={t('view')}
         className="seg"
@@ -45,8 +44,8 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: 
         }}
         label={(id) => t(`tab.${id}`)}
       />
+      {hasSlots && <div className="view-bar-slot flex-row" ref={setStartSlot} />}
       <div className="view-bar-end" data-words={showsCauses ? view : undefined}>
-        {hasSlots && <div className="picture-slot" ref={setPictureSlot} />}
         {hasSlots && <div className="view-bar-slot flex-row" ref={setEndSlot} />}
         <OldNote />
         {!showsCauses && <HiddenNote about="bar" />}

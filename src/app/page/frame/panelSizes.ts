@@ -31,14 +31,6 @@ export function editorWidth(): number {
   return firstSizes().editor;
 }
 
-/** The width of the folded editor, as in `app.css`, px. */
-const RAIL = 40;
-
-/** Returns the width that the map gains when the editor folds. */
-export function foldedWidth(): number {
-  return Math.max(0, editorWidth() - withType(RAIL));
-}
-
 /** The width of a terminal with 100 characters in its large type, px. */
 const TERMINAL_WIDTH = 866;
 

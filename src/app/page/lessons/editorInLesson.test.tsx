@@ -5,13 +5,13 @@ import { expectOne } from '../../../testing/page/expectShown.ts';
 import { InProcessWorker } from '../../../testing/page/InProcessWorker.ts';
 import { openPage } from '../../../testing/page/openPage.ts';
 import { button, byId, byRole, bySelector, textsOf } from '../../../testing/page/queries.ts';
-import { task } from '../../../testing/page/task.ts';
+import { chooseInTask, task } from '../../../testing/page/task.ts';
 
 it('Do it for me shows its solution in the editor, and Undo takes it back', async () => {
   await openPage('/?lang=en&lesson=node-port&pace=10&details=0');
   await expectOne(editorText).toHaveDisplayValue(/type: ClusterIP/);
   await expectOne(task).toHaveAttribute('data-phase', 'open');
-  await clickId('lesson/help');
+  await chooseInTask('help');
   await expect
     .poll(() => textsOf(bySelector('.lit-line', editor)).map((line) => line.trim()))
     .toEqual(['type: NodePort', 'nodePort: 30080']);

@@ -9,6 +9,7 @@ import { useEditor } from '../../base/stores/editorStore.ts';
 import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
 import { useHistoryVersion } from '../../base/stores/terminalHistory.ts';
+import { useView } from '../../base/stores/viewStore.ts';
 import { closeVisitNote, useVisit } from '../../base/stores/visitStore.ts';
 import { useWork } from '../../base/stores/workStore.ts';
 import { goBackTo, startAfresh } from './leave.ts';
@@ -22,6 +23,7 @@ function useCloseByWork(open: boolean): void {
     const stops = [
       useWork.subscribe((work, before) => work.at > before.at && closeVisitNote()),
       useHistoryVersion.subscribe(() => !useLink.getState().running && closeVisitNote()),
+      useView.subscribe((view, before) => view.viewClicks > before.viewClicks && closeVisitNote()),
       // In a lesson, the "New cluster" button would look like it restarts the lesson.
       useContextOf.subscribe(({ profile }, before) => {
         if (profile !== before.profile && useVisit.getState().restored > 0) closeVisitNote();
@@ -47,7 +49,10 @@ function RestoredNote() {
   // The name and the buttons are those of the user's own cluster, so a lesson only explains the wait.
   if (!isOwn) {
     const text = t('catchingUp', { subject: t('subject.unnamed') });
-    return isInPast && isCatchingUp && <NoteBar name="keep" text={text} onClose={closeVisitNote} />;
+    return (
+      isInPast &&
+      isCatchingUp && <NoteBar name="keep" text={text} floats onClose={closeVisitNote} />
+    );
   }
   const previous = saved?.find(({ isFromLesson }) => !isFromLesson);
   const subject = name === '' ? t('subject.unnamed') : t('subject.named', { name });
@@ -56,6 +61,7 @@ function RestoredNote() {
     <NoteBar
       name="keep"
       text={t(isInPast ? (isCatchingUp ? 'catchingUp' : 'inPast') : 'restored', { subject, at })}
+      floats
       onlyInforms={!(isInPast && isCatchingUp)}
       onClose={closeVisitNote}
     >

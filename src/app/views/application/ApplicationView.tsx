@@ -135,6 +135,7 @@ function Body({
         {props.hasBar && (
           <div className="application-tools">
             {hasStopsInBar && <RequestPanel />}
+            <RolloutList />
             {!rollout && <Find />}
           </div>
         )}
@@ -142,7 +143,7 @@ function Body({
           {(!props.scrolls || rollout) && <SpareCallouts all={rollout !== undefined} />}
           {!rollout && !props.hasBar && <Find />}
           {!hasStopsInBar && <RequestPanel />}
-          <RolloutList />
+          {!props.hasBar && <RolloutList />}
           <LoadPanel />
         </div>
       </div>
@@ -227,11 +228,12 @@ export function ApplicationView({ alone = false }: { alone?: boolean }) {
     >
       <div className="application-page flex-column">
         <div className="application-head flex-row" ref={setHead}>
-          <InViewBar slot="start">{isTab && <Tabs tabs={tabs} />}</InViewBar>
-          <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
-          <InViewBar slot="picture">
-            <DraftSwitch />
+          <InViewBar slot="start">
+            {isTab && <Tabs tabs={tabs} />}
+            {isWhole && <DraftSwitch />}
           </InViewBar>
+          <InViewBar slot="end">{strip === 'mark' && <StripButton />}</InViewBar>
+          {!isWhole && <DraftSwitch />}
           {alone && showsCauses && content === 'some' && <ProblemCount />}
         </div>
         <div

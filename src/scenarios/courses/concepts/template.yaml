@@ -64,8 +64,8 @@ tasks:
           get: pod/ubuntu
           jsonpath: '{.spec.containers[0].command}'
         text:
-          en: This Pod already has a `command`. To see what happens without one, press **Reset**.
-          ko: 이 Pod에는 이미 `command`가 있습니다. 없을 때 어떻게 되는지 보려면 **초기화**를 누르세요.
+          en: This Pod already has a `command`. To see what happens without one, choose **Reset this task** in the task's **⋯** menu.
+          ko: 이 Pod에는 이미 `command`가 있습니다. 없을 때 어떻게 되는지 보려면 과제의 **⋯** 메뉴에서 **과제 초기화**를 고르세요.
     check:
       - get: pod/ubuntu
         jsonpath: '{.status.containerStatuses[0].restartCount}'

@@ -7,7 +7,7 @@ import type { Action, Place } from '../../../../testing/moveActions.ts';
 import { ACTIONS, LENGTH_MAX, PLACES } from '../../../../testing/moveActions.ts';
 import type { Cut } from '../../../../testing/page/cutWorker.ts';
 import { Learner } from '../../../../testing/page/Learner.ts';
-import { task } from '../../../../testing/page/task.ts';
+import { chooseInTask, task } from '../../../../testing/page/task.ts';
 import { sweep } from '../../../../testing/sweep.ts';
 
 interface Sequence {
@@ -81,7 +81,7 @@ it('a reload right after a reset resumes the task', async () => {
   const learner = await Learner.begin();
   await learner.take(() => moveTo('?lesson=bad-image'));
   async function reset(): Promise<void> {
-    await clickId('lesson/reset');
+    await chooseInTask('rebuild');
     await expectId('lesson/undo-reset').toBeVisible();
   }
   // The new cluster is stored before its clock has run to the beginning of the task.
@@ -95,7 +95,7 @@ it('after a reload, Do it for me still asks before it replaces the edits of a wr
   await learner.take(() => moveTo('?lesson=write-deployment'));
   await learner.type();
   await learner.reload();
-  await clickId('lesson/help');
+  await chooseInTask('help');
   await expectId('lesson/offer').toBeVisible();
   await learner.expectNothingLost();
 });

@@ -1,4 +1,5 @@
 import { Circle, CircleCheck, CircleDashed, Ellipsis } from 'lucide-react';
+import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Condition } from '../../../../lessons/conditions.ts';
@@ -8,6 +9,8 @@ import type { Lesson } from '../../../../lessons/Lesson.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
+import { useApplying } from '../../../panels/editor/apply/applying.ts';
+import { keepInView } from './keepInView.ts';
 import '../../../base/kit/progressBar.css';
 
 const MARKS = { met: CircleCheck, unmet: CircleDashed, unknown: Circle };
@@ -59,13 +62,20 @@ export function Conditions({ lesson, status }: Props) {
   const task = lesson.tasks[status.index]!;
   const listed = listedConditions(task.check, status.results ?? [], !useCan('seeCauses'));
   const hasTried = status.hasActed === true || status.phase !== 'open';
+  const list = useRef<HTMLUListElement>(null);
+  const failing = hasTried ? listed.findIndex(({ result }) => result?.passed === false) : -1;
+  const lastApplied = useApplying((s) => s.last);
+  // Each Apply brings it back, also if the same goal fails again.
+  useLayoutEffect(() => {
+    return keepInView(list.current!.children[failing] ?? null, list.current!);
+  }, [failing, lastApplied]);
   return (
     // Findings change too often to be read aloud.
     <div className="task-conditions" data-project={lesson.project} aria-live="off">
       {lesson.project && (
         <p className="dim">{t(task.writes ? 'project.goals' : 'project.otherGoals')}</p>
       )}
-      <ul aria-label={t('conditions')}>
+      <ul ref={list} aria-label={t('conditions')}>
         {listed.map((condition) => (
           <Tick
             key={condition.index}

@@ -1,7 +1,5 @@
-import { RotateCcw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../base/kit/Button.tsx';
-import { useProject } from '../../../base/stores/lessonStore.ts';
 import { solveTask } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { resetTask, resetToReference } from '../resetTask.ts';
@@ -11,23 +9,6 @@ import { keepInView } from './keepInView.ts';
 async function resetAndSolve(): Promise<void> {
   const reset = usePlayer.getState().status?.writesFiles ? resetToReference : resetTask;
   if (await reset()) await solveTask();
-}
-
-/** Returns to the beginning of the task. */
-export function ResetButton() {
-  const project = useProject();
-  const { t } = useTranslation('lessons');
-  return (
-    <Button
-      look="bare"
-      icon={RotateCcw}
-      data-id="lesson/reset"
-      title={t(project ? 'project.reset' : 'reset.about')}
-      onClick={() => void keepingFocus(resetTask)}
-    >
-      {t('reset')}
-    </Button>
-  );
 }
 
 /** Says where a shown solution starts, and offers to go there. */

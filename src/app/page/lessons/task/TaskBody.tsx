@@ -1,9 +1,7 @@
-import { Download, Eye, FastForward, WandSparkles } from 'lucide-react';
-import { useState } from 'react';
+import { Download, FastForward } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { TaskStatus } from '../../../../lessons/Attempt.ts';
 import type { Text } from '../../../../lessons/Lesson.ts';
-import { wayOn } from '../../../../lessons/wayOn.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { late } from '../../../base/kit/late.tsx';
@@ -13,7 +11,7 @@ import { usePlayback } from '../../../base/stores/playback.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
 import { DRAFT } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
-import { currentAttempt, fastForward, revealCauses, revealHint, solveTask } from '../player.ts';
+import { currentAttempt, fastForward, revealHint } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { downloadFiles, Example, ProjectStart } from '../project/lateProject.ts';
 import { ChangeLink } from './ChangeLink.tsx';
@@ -22,9 +20,10 @@ import { keepInView } from './keepInView.ts';
 import { MainButton } from './MainButton.tsx';
 import { mayNeverEnd } from './mayNeverEnd.ts';
 import { Prediction } from './Prediction.tsx';
-import { ResetButton, ResetOffer, SolveOffer, UndoReset } from './Reset.tsx';
+import { ResetOffer, SolveOffer, UndoReset } from './Reset.tsx';
 import { Solution } from './Solution.tsx';
 import { TaskCode } from './TaskCode.tsx';
+import type { Solve } from './useSolve.ts';
 
 const HandIn = late(async () => (await import('./HandIn.tsx')).HandIn);
 const ResultSwitch = late(async () => (await import('../result/ResultSwitch.tsx')).ResultSwitch);
@@ -81,43 +80,10 @@ function TaskResult({ status }: Pick<Props, 'status'>) {
   return <ResultSwitch key={status.index} attempt={attempt} status={status} />;
 }
 
-function RevealButton({ index }: { index: number }) {
-  const { t } = useTranslation('lessons');
-  if (useCan('seeCauses')) return null;
-  return (
-    <Button look="bare" icon={Eye} data-id="lesson/causes" onClick={() => revealCauses(index)}>
-      {t('causes.show')}
-    </Button>
-  );
-}
-
-/** Runs the solution. The main button then leads on, so it gets the focus. */
-function SolveButton({ onSolve }: { onSolve: () => void }) {
-  const { t } = useTranslation('lessons');
-  const solving = usePlayer((p) => p.solving);
-  return (
-    <Button
-      look="bare"
-      icon={WandSparkles}
-      data-id="lesson/help"
-      disabled={solving}
-      onClick={({ currentTarget: button }) => {
-        if (button === document.activeElement)
-          button.parentElement!.querySelector<HTMLElement>(':scope > :last-child')!.focus();
-        onSolve();
-      }}
-    >
-      {t('do.help')}
-    </Button>
-  );
-}
-
 /** The text and the buttons of the current task. Hints come one by one; the last one is the solution. */
-export function TaskBody({ entry, status }: Props) {
+export function TaskBody({ entry, status, solve }: Props & { readonly solve: Solve }) {
   const { t } = useTranslation('lessons');
   const { exam, outcome, forwarding, hints: revealed } = usePlayer();
-  // Each press mounts the offer again, which brings it back into view.
-  const [asked, setAsked] = useState<{ index: number; times: number }>();
   const { lesson } = entry;
   const { index, vars } = status;
   const task = lesson.tasks[index]!;
@@ -136,10 +102,6 @@ export function TaskBody({ entry, status }: Props) {
   const hasMore = !done && !exam && hints < task.hints.length + Number(hasSolution);
   const hint = hasMore ? { label, show: showHint } : undefined;
   const isHintMain = hasMore && status.phase === 'open';
-  const needsReset = status.phase === 'open' && wayOn(status) === 'reset';
-  const isAsking = needsReset && asked?.index === index;
-  const solve = (): void =>
-    needsReset ? setAsked({ index, times: (asked?.times ?? 0) + 1 }) : void solveTask();
   return (
     <>
       <div className="task-live" aria-live="polite">
@@ -184,10 +146,12 @@ export function TaskBody({ entry, status }: Props) {
           )}
           {!printed && hints > task.hints.length && (
             <Solution lesson={lesson} status={status}>
-              {needsReset && !isAsking && <ResetOffer />}
+              {solve.needsReset && solve.timesAsked === 0 && <ResetOffer />}
             </Solution>
           )}
-          {isAsking && <SolveOffer key={asked.times} onChosen={() => setAsked(undefined)} />}
+          {solve.timesAsked > 0 && (
+            <SolveOffer key={solve.timesAsked} onChosen={solve.closeQuestion} />
+          )}
         </div>
       </div>
       <div className="task-actions">
@@ -208,7 +172,7 @@ export function TaskBody({ entry, status }: Props) {
           </Button>
         )}
         {done && !exam && !lesson.tasks[index + 1] && entry.course !== DRAFT && <HandIn />}
-        {mayWait && (exam ? !done : status.phase === 'open') && (
+        {mayWait && (exam ? !done : status.phase === 'open' && !lesson.project) && (
           <Button
             look="bare"
             icon={FastForward}
@@ -220,11 +184,8 @@ export function TaskBody({ entry, status }: Props) {
             {t('do.forward')}
           </Button>
         )}
-        {!exam && <RevealButton index={index} />}
-        {isHintMain && <SolveButton onSolve={solve} />}
-        {!done && status.phase !== 'stuck' && <ResetButton />}
         <MainButton
-          onSolve={solve}
+          onSolve={solve.run}
           entry={entry}
           status={status}
           hint={isHintMain ? hint : undefined}

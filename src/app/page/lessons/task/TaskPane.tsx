@@ -1,30 +1,18 @@
-import { Check, Ellipsis } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useWaiting } from '../../../base/kit/drawn.ts';
-import { OWN } from '../../../../lessons/course/Syllabus.ts';
-import { CloseButton } from '../../../base/kit/Button.tsx';
-import type { KeyAfter } from '../../../base/kit/translate.ts';
-import type { MenuEntry } from '../../../base/kit/LazyMenu.tsx';
-import { LazyMenu } from '../../../base/kit/LazyMenu.tsx';
 import { Verbatim } from '../../../base/kit/Verbatim.tsx';
 import { useView } from '../../../base/stores/viewStore.ts';
 import { BackgroundLink } from '../../curriculum/bar/BackgroundLink.tsx';
 import type { Entry } from '../../curriculum/catalogue.ts';
-import { DRAFT } from '../../curriculum/catalogue.ts';
-import { showIndex } from '../../curriculum/coursePage.ts';
-import { openInEditor } from './openInEditor.ts';
-import { finishExam } from '../exam.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { lessonKey } from '../lessonKey.ts';
-import { openLesson } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
-import { downloadFiles } from '../project/lateProject.ts';
-import { resetTask } from '../resetTask.ts';
 import { ExamHead } from './ExamHead.tsx';
 import { UndoReset } from './Reset.tsx';
 import { TaskBody } from './TaskBody.tsx';
-import { handedIn } from '../../../base/session/handedIn.ts';
-import { siblingUrl } from '../../../base/link/experimentUrl.ts';
+import { TaskMenu } from './TaskMenu.tsx';
+import { useSolve } from './useSolve.ts';
 import { usePageTitle } from '../../../base/kit/usePageTitle.ts';
 import { plainTitle } from '../../../base/kit/plainTitle.ts';
 import '../lessons.css';
@@ -67,40 +55,6 @@ function LessonHead({ entry }: { entry: Entry }) {
   );
 }
 
-function TaskMenu({ entry }: { entry: Entry }) {
-  const { t } = useTranslation('lessons');
-  const inExam = usePlayer((p) => p.exam !== undefined);
-  const item = (id: KeyAfter<'lessons:menu.'>, act: () => unknown): MenuEntry => ({
-    id: `lesson/${id}`,
-    label: t(`menu.${id}`),
-    act,
-  });
-  const entries = (): readonly MenuEntry[] =>
-    inExam
-      ? [item('rebuild', resetTask), item('finish', finishExam)]
-      : [
-          item('rebuild', resetTask),
-          item('restart', () => openLesson(entry)),
-          ...(entry.lesson.project ? [item('download', () => downloadFiles(entry))] : []),
-          item('index', () => showIndex(entry.course.startsWith(OWN) ? entry.course : '')),
-          item('edit', () => openInEditor(entry.course === DRAFT ? undefined : entry.source)),
-        ];
-  return (
-    <div className="task-menu">
-      <LazyMenu name={t('menu')} dataId="lesson/menu" className="btn bare" entries={entries}>
-        <Ellipsis size={16} aria-hidden />
-      </LazyMenu>
-      {!inExam && (
-        <CloseButton
-          label={t('leave')}
-          data-id="lesson/leave"
-          onClick={() => void handedIn().moveTo(siblingUrl({}))}
-        />
-      )}
-    </div>
-  );
-}
-
 /** The current task with its help and progress. */
 export function TaskPane() {
   const { t } = useTranslation('lessons');
@@ -109,11 +63,12 @@ export function TaskPane() {
   usePageTitle(entry && !exam && !isCovered ? plainTitle(entry.lesson.title) : undefined);
   const phase = error ? 'failed' : (status?.phase ?? 'preparing');
   useWaiting(entry !== undefined && phase === 'preparing');
+  const solve = useSolve(status);
   if (!entry) return null;
   return (
     <section className="task-pane" aria-label={t('strip')} data-id="region/task" data-phase={phase}>
       {exam ? <ExamHead exam={exam} lesson={entry.lesson.id} /> : <LessonHead entry={entry} />}
-      <TaskMenu entry={entry} />
+      <TaskMenu entry={entry} onSolve={solve.run} />
       {phase === 'preparing' && <output className="task-text dim grow">{t('preparing')}</output>}
       {error && (
         <div className="task-text grow" role="alert">
@@ -122,7 +77,7 @@ export function TaskPane() {
           <UndoReset />
         </div>
       )}
-      {!error && status && <TaskBody entry={entry} status={status} />}
+      {!error && status && <TaskBody entry={entry} status={status} solve={solve} />}
     </section>
   );
 }

@@ -36,7 +36,14 @@ function Leads({ frames, places, hasLead }: Props) {
           look: works ? 'solid' : isNew ? 'dotted' : 'off',
           tone: isNew ? 'blue' : undefined,
         } as const;
-        return door && can('request') && <WireView key={ns.name} wire={wire} />;
+        return (
+          door &&
+          can('request') && (
+            <g key={ns.name} data-lead={start.length > 0 || undefined}>
+              <WireView wire={wire} />
+            </g>
+          )
+        );
       })}
       {bridges.wires.map((wire) => (
         <WireView key={wire.id} wire={wire} />

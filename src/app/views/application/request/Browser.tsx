@@ -1,5 +1,5 @@
 import { ArrowRight, ChevronDown, Globe } from 'lucide-react';
-import { useEffect, useId, useMemo, useState } from 'react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
@@ -29,6 +29,8 @@ import { SecurityButton, SecurityDetails } from './Security.tsx';
 import { visit } from './sending.ts';
 import { useAddresses } from './useAddresses.ts';
 import { useBrowserNeeded } from './useBrowserNeeded.ts';
+import { useWireLevel } from './useWireLevel.ts';
+import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';
 import type { Drafting } from '../diagram/states.ts';
 import './browser.css';
@@ -147,7 +149,7 @@ interface Props {
   readonly drafting: Drafting | undefined;
 }
 
-/** A browser outside of the cluster. It shows an answer when the dot has brought it back. */
+/** A browser outside of the cluster. It is one line until it is used, and shows an answer when the dot has brought it back. */
 export function Browser({ isLow, isBar, drafting }: Props) {
   const { t } = useTranslation('request');
   const cover = useRequest((s) => s.cover);
@@ -160,7 +162,9 @@ export function Browser({ isLow, isBar, drafting }: Props) {
   const shown = isCurrent && visited && 'journey' in visited ? visited : undefined;
   const body = (isCurrent && resultOf(visited)?.answer?.body) || '';
   const colors = useMemo(() => pageColors(body), [body]);
-  const isUnused = useRequest((s) => s.addresses.length > 0) && !visited && !waits && !cover;
+  const isUnused = !useBrowserRequested() && !isBar && !visited && !waits && !cover;
+  const element = useRef<HTMLElement>(null);
+  useWireLevel(element, isUnused);
   // It stays mounted while hidden, because it also follows the requests of Pods.
   const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
   const [isOpen, setOpen] = useState(false);
@@ -173,11 +177,13 @@ export function Browser({ isLow, isBar, drafting }: Props) {
   }, []);
   return (
     <section
+      ref={element}
       className="browser-window surface"
       data-id="browser"
       hidden={!isNeeded}
       data-forwarded={isOfObject || undefined}
       data-unused={isUnused || undefined}
+      data-blank={address === '' || undefined}
       data-open={
         isOpen || (visited && 'problem' in visited && address.includes(visited.host)) || undefined
       }

@@ -89,11 +89,11 @@ function Folded({ rollout }: { rollout: Rollout }) {
         onClick={() => open(rollout.key)}
       >
         <Mark name={MARKS[state]} />
-        <span className="flex-column grow">
+        <span className="flex-row grow">
           <b className="cut">
             {t('title')} {name}
           </b>
-          <span className="dim">{t(`state.${state}`)}</span>
+          <span className="dim cut">{t(`state.${state}`)}</span>
         </span>
         <ChevronRight className="ic" size={14} aria-hidden="true" />
       </Button>
@@ -106,13 +106,19 @@ export function RolloutList() {
   const all = useRollouts((s) => s.all);
   const opened = useApplication((s) => s.rollout);
   const growsTall = useCan('growTall');
-  if (!useCan('seeCauses')) return null;
-  return all
+  const listed = all
     .filter(({ key }) => key !== opened)
     .filter(({ endedAt, image }) => growsTall || endedAt === 0 || image)
     .sort((a, b) => Number(a.endedAt === 0) - Number(b.endedAt === 0))
-    .slice(-LISTED_MAX)
-    .map((rollout) => <Folded key={rollout.key} rollout={rollout} />);
+    .slice(-LISTED_MAX);
+  if (!useCan('seeCauses') || listed.length === 0) return null;
+  return (
+    <div className="rollout-list">
+      {listed.map((rollout) => (
+        <Folded key={rollout.key} rollout={rollout} />
+      ))}
+    </div>
+  );
 }
 
 /** The picture of a rollout with its buttons, in place of the diagram. */

@@ -32,8 +32,8 @@ const WINDOW_MIN = 900;
 const BESIDE_PANELS_MIN = 640;
 /** Below this width the path is upright. */
 const UPRIGHT_BELOW = 560;
-/** From this width the start of the row above the map has room for the path's controls. */
-const BAR_MIN = 600;
+/** From this width the row above the map has room for the path's controls. */
+const BAR_MIN = 470;
 
 function sizeFor(width: number): PathSize {
   if (window.innerWidth >= WINDOW_MIN && width >= BESIDE_PANELS_MIN) return 'large';
