@@ -41,7 +41,6 @@ for (const language of sweep(['en', 'ko'], ['en'])) {
   test(`the views come first and never move, and nothing in their row overlaps: ${language}`, async ({
     page,
   }) => {
-    test.slow();
     await open(page, `lang=${language}&template=service&wait=30s`);
     await run(page, 'run broken --image=nginx:nope');
     const bar = page.locator('.view-bar');
@@ -62,7 +61,7 @@ for (const language of sweep(['en', 'ko'], ['en'])) {
         'switch/details',
         'tab/cluster',
       ]) {
-        await bar.locator(byId(page, id)).click();
+        await byId(page, id).click();
         await expect.poll(() => bar.evaluate(faultsOf), `${width} ${id}`).toEqual([]);
         const { x, y } = await boxOf(views);
         expect(Math.hypot(x - place.x, y - place.y), `${width} ${id}`).toBeLessThan(1);

@@ -64,11 +64,20 @@ export function Conditions({ lesson, status }: Props) {
   const hasTried = status.hasActed === true || status.phase !== 'open';
   const list = useRef<HTMLUListElement>(null);
   const failing = hasTried ? listed.findIndex(({ result }) => result?.passed === false) : -1;
-  const lastApplied = useApplying((s) => s.last);
-  // Each Apply brings it back, also if the same goal fails again.
   useLayoutEffect(() => {
-    return keepInView(list.current!.children[failing] ?? null, list.current!);
-  }, [failing, lastApplied]);
+    const show = () => keepInView(list.current!.children[failing] ?? null, list.current!);
+    let release = show();
+    // Each Apply brings it back, also if the same goal fails again.
+    const unsubscribe = useApplying.subscribe(({ pending }, was) => {
+      if (!pending || was.pending) return;
+      release?.();
+      release = show();
+    });
+    return () => {
+      unsubscribe();
+      release?.();
+    };
+  }, [failing]);
   return (
     // Findings change too often to be read aloud.
     <div className="task-conditions" data-project={lesson.project} aria-live="off">
