@@ -46,7 +46,10 @@ for (const language of sweep(['en', 'ko'], ['en'])) {
     const bar = page.locator('.view-bar');
     const views = bar.getByRole('tablist').first();
     await expect(bar.locator('button.problem-count')).toBeVisible();
-    for (const width of sweep([900, 1024, 1100, 1140, 1280, 1366, 1600, 1920], [900, 1280, 1920])) {
+    for (const width of sweep(
+      [900, 901, 1024, 1100, 1140, 1280, 1366, 1600, 1920],
+      [901, 1280, 1920],
+    )) {
       await page.setViewportSize({ width, height: width > 1500 ? 1080 : 641 });
       await page.evaluate(() => window.kubarium.shown());
       await page.locator('#tab-cluster').click();
