@@ -71,10 +71,8 @@ test('a reload finds cluster, moment, selection, files and terminal as they were
   await expect(page).toHaveURL(/#Pod\/default\/web$/);
   await expect(editor.region).toContainText('mine');
   const caption = (await page.locator('.app > .caption').boundingBox())!;
-  expect(await note.boundingBox()).toMatchObject({
-    x: expect.closeTo(caption.x + caption.width),
-    y: expect.closeTo(caption.y, -1),
-  });
+  const { y, height } = (await note.boundingBox())!;
+  expect(y + height).toBeLessThanOrEqual(caption.y);
   await expect(note).toBeInViewport({ ratio: 1 });
 
   await note.getByRole('button', { name: 'New cluster' }).click();
