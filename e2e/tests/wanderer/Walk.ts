@@ -58,6 +58,7 @@ const MOVES: readonly Move[] = [
     4,
     ids(
       'lesson/hint',
+      'lesson/menu',
       'lesson/causes',
       'lesson/option',
       'button/more-controls',
