@@ -22,7 +22,7 @@ export interface Move {
 /** What the page has open, and where it is going. Only `transition` makes the next one. */
 export interface OpenItem {
   readonly item: ItemName;
-  /** The article or the slides have given the window to the frame, for live use. */
+  /** The lecture waits while its cluster is used live, on the slide or in the frame. */
   readonly isLive: boolean;
   /** The lecture is being read, so its slides lead back to its article. */
   readonly isRead: boolean;

@@ -71,6 +71,13 @@ export interface DrawingProps<Facts, Fields = object> {
   readonly onPlayEnd?: (() => void) | undefined;
 }
 
+/** Something that can happen, in the page's language, and the command line that makes it happen. */
+export interface TypedAction {
+  readonly id: string;
+  readonly label: string;
+  readonly line: string;
+}
+
 /** The definition of a picture, for every place that shows it. Only its drawings may need a DOM. */
 export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object> {
   /** Returns the screen on which the live page shows it, and so its URL. */
@@ -93,6 +100,8 @@ export interface PictureEntry<Facts, Fields, Before = undefined, Ended = object>
   unexplained?(facts: Facts): Facts;
   /** Says what the picture shows, in the page's language and with markup. */
   sentence(facts: Facts, picture: Fields): string;
+  /** Returns its "What if" actions, which a live slide offers. */
+  whatIf?(facts: Facts): readonly TypedAction[];
   /** Loads the component. Its controls are hidden, and its text is the picture's text alternative. */
   drawing(): Promise<ComponentType<DrawingProps<Exclude<Facts, undefined>, Fields>>>;
   /** Loads the same picture with its controls, for a subview of the Application view. */

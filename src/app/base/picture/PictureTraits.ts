@@ -52,6 +52,8 @@ export interface PictureTraits {
   readonly drawsProblems?: boolean;
   /** It draws the workers without the control plane. */
   readonly drawsOnlyWorkers?: boolean;
+  /** It draws no workload, so a live slide leaves it when a command changes one. */
+  readonly drawsNoWorkloads?: boolean;
   /** Its subject is one Pod, which exists at its moment. */
   readonly opensPod?: boolean;
   /** Its remarks need not point at anything, so an article has them only in its text. */

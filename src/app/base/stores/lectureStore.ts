@@ -1,29 +1,29 @@
 import { create } from 'zustand';
-import { send } from '../item/itemStore.ts';
+import { send, useIsOpen } from '../item/itemStore.ts';
 
 /** The minikube profile in which lectures run, beside the visitor's own clusters. */
 export const LECTURE_PROFILE = 'lecture-lab';
 
 interface LeftSlide {
-  /** Its file is then in the editor. */
-  readonly hasFile: boolean;
-  /** Its picture has the workers without the control plane. */
-  readonly isOfWorkers: boolean;
+  /** It stays on screen and its picture is live. Otherwise, the page has the window. */
+  readonly isOnScreen: boolean;
   /** Its moment, µs. */
   readonly at: number;
 }
 
-/** The slide that was left for live use. */
-export const useLeftSlide = create<LeftSlide>(() => ({
-  hasFile: false,
-  isOfWorkers: false,
-  at: 0,
-}));
+/** The slide at which live use began. */
+export const useLeftSlide = create<LeftSlide>(() => ({ isOnScreen: false, at: 0 }));
 
-/** Gives the window to the page, while the lecture waits. */
-export function beginLiveUse(slide: LeftSlide): void {
+/** Begins or continues live use, while the lecture waits. */
+export function beginLiveUse(slide: Partial<LeftSlide>): void {
   useLeftSlide.setState(slide);
   void send({ type: 'wentLive' });
+}
+
+/** Returns whether the slide on screen is live. */
+export function useLiveOnSlide(): boolean {
+  const { isOnScreen } = useLeftSlide();
+  return useIsOpen('liveUse') && isOnScreen;
 }
 
 /** The place in the page's bar for the way back to the lecture. */

@@ -16,6 +16,7 @@ import { CopyNotice } from '../../panels/keep/copies/CopyNotice.tsx';
 import { DownloadConsent } from '../../base/download/DownloadConsent.tsx';
 import { useIsOpen, useOpenItem } from '../../base/item/itemStore.ts';
 import { hidesFrame } from '../../base/item/OpenItem.ts';
+import { useLiveOnSlide } from '../../base/stores/lectureStore.ts';
 import { setPresenting, useView } from '../../base/stores/viewStore.ts';
 import { setWorkListOpen, useVisit } from '../../base/stores/visitStore.ts';
 import { Desktop } from './Desktop.tsx';
@@ -108,7 +109,8 @@ function WithCluster({ settings }: { settings: Settings }) {
   const hasNewExample = useExampleNote();
   const kept = useVisit((v) => v.restored > 0 || v.other !== undefined);
   const inLecture = useIsOpen('lecture');
-  const isCovered = useIsOpen('lectureOnScreen');
+  const isLiveOnSlide = useLiveOnSlide();
+  const isCovered = useIsOpen('lectureOnScreen') || isLiveOnSlide;
   const isArticle = useIsOpen('articleOnScreen');
   const isWorking = useView((s) => !s.presenting && s.inPlace !== 'lessons');
   const hasAudience = useView((s) => s.presenting) || inLecture;

@@ -2,9 +2,7 @@ import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { ExpectedMachines } from '../../panels/canvas/machineInputs.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
-import { late } from '../../base/kit/late.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
-import { useIsOpen } from '../../base/item/itemStore.ts';
 import { LateCompare } from '../../panels/editor/compose/lateCompose.ts';
 import { LateLessonRoom, useLessonRoom } from './lesson/lateLessonRoom.ts';
 import { editorShown } from '../../base/stores/editorStore.ts';
@@ -18,8 +16,6 @@ import { keepTypingFocus } from './keepTypingFocus.ts';
 import { reopenEditor } from './panelSizes.ts';
 import { movablePart } from './Place.tsx';
 import { TypeRoom } from './TypeRoom.tsx';
-
-const LectureRoom = late(async () => (await import('./LectureRoom.tsx')).LectureRoom);
 
 const ROOMS = {
   build: BuildRoom,
@@ -38,7 +34,7 @@ function showBuildRoom(): void {
 export function Desktop({ machines }: { machines: ExpectedMachines }) {
   const [dock] = useState(movablePart);
   const job = useView((s) => (s.inPlace === 'lessons' ? 'choose' : s.job));
-  const Room = useIsOpen('liveUse') && job === 'type' ? LectureRoom : ROOMS[job];
+  const Room = ROOMS[job];
   const hasCluster = job !== 'choose' && job !== 'compare';
   const isLesson = useLessonRoom() && hasCluster;
   const inPlace = useView((s) => s.inPlace);

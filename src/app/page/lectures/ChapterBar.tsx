@@ -7,7 +7,7 @@ import type { Deck, DrawnSlide } from './Deck.ts';
 
 interface Props extends Deck {
   readonly shown: DrawnSlide['shown'] | undefined;
-  readonly onChoose?: (chapter: number) => void;
+  readonly onChoose?: ((chapter: number) => void) | undefined;
 }
 
 /** The chapters with the progress through them and the slide's number. A saved picture names only its chapter. */

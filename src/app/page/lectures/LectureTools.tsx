@@ -12,13 +12,12 @@ import { useLiveSlot } from '../../base/stores/lectureStore.ts';
 import { useIsOpen, useOpenItem } from '../../base/item/itemStore.ts';
 import { SavePictureButton } from '../../base/kit/picture/SavePictureButton.tsx';
 import { useMedia } from '../../base/kit/useMedia.ts';
-import { useView } from '../../base/stores/viewStore.ts';
 import type { Tool } from '../presenter/PresenterBar.tsx';
 import { PresenterBar, ToolButton } from '../presenter/PresenterBar.tsx';
 import { COMPACT } from '../presenter/screens.ts';
 import type { Presenter } from '../presenter/usePresenter.ts';
 import type { LectureActions } from './lectureKeys.ts';
-import { keysBack, keyToLive } from './liveKeys.ts';
+import { keyToLive } from './liveKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import { leaveLecture } from './lecturePlayer.ts';
 import { showAsArticle, leaveLive } from './switchReading.ts';
@@ -80,18 +79,27 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   );
 }
 
-/** The way back to the script, during live use: in the page's bar, or below a layout that has none. */
-export function LiveBar() {
+/** The button that returns from live use, with its key. */
+export function ReturnButton() {
   const { t } = useTranslation('lecture');
   const isCompact = useMedia(COMPACT);
   const isReading = useOpenItem(({ item }) => item === 'article');
+  const key = useKeyName(KEYS.live.back);
+  return (
+    <Button look="primary" data-id="lecture/return" onClick={leaveLive}>
+      {t(isReading ? 'returnToArticle' : 'return')} {!isCompact && <kbd>{key}</kbd>}
+    </Button>
+  );
+}
+
+/** The way back to the script while the page has the window: in its bar, or below a layout that has none. */
+export function LiveBar() {
+  const { t } = useTranslation('lecture');
+  const isReading = useOpenItem(({ item }) => item === 'article');
   const slot = useLiveSlot();
-  const key = useKeyName(keysBack(useView((s) => s.presenting)));
   const bar = (
     <aside className="lecture-live below-frame flex-row" aria-label={t('live')}>
-      <Button look="primary" data-id="lecture/return" onClick={leaveLive}>
-        {t(isReading ? 'returnToArticle' : 'return')} {!isCompact && <kbd>{key}</kbd>}
-      </Button>
+      <ReturnButton />
       {!isReading && (
         <Button look="bare" icon={X} data-id="lecture/leave" onClick={() => void leaveLecture()}>
           {t('leave')}

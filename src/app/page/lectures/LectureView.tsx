@@ -7,6 +7,7 @@ import { pageClock } from '../../base/kit/pageClock.ts';
 import { Guard } from '../../base/kit/Guard.tsx';
 import { useIsOpen } from '../../base/item/itemStore.ts';
 import { useWaiting } from '../../base/kit/drawn.ts';
+import { useLiveOnSlide } from '../../base/stores/lectureStore.ts';
 import { NotesWindow } from '../presenter/NotesWindow.tsx';
 import { keepFocusOffButtons } from '../presenter/PresenterBar.tsx';
 import { PresenterScreen } from '../presenter/PresenterScreen.tsx';
@@ -20,13 +21,14 @@ import { LECTURE_MOVES, lectureAction } from './lectureKeys.ts';
 import type { OpenLecture } from './lecturePlayer.ts';
 import {
   closeHandout,
-  goLive,
   moveToChapter,
   openHandout,
   photoOf,
   setStage,
   useOpenLecture,
 } from './lecturePlayer.ts';
+import { goLiveOnSlide, LateLiveSlide } from './live/goLiveOnSlide.ts';
+import { useLiveSlide } from './live/liveSlideStore.ts';
 import { LectureTools } from './LectureTools.tsx';
 import { isUpright, slideSize } from './slideSize.ts';
 import { OnVote } from './OnVote.ts';
@@ -63,7 +65,7 @@ function useLecturer() {
     chapters: () => setList((on) => !on),
     live() {
       unblank();
-      void goLive();
+      void goLiveOnSlide();
     },
     handout: openHandout,
   };
@@ -107,11 +109,14 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
   }, [view, width, height]);
   const scale = Math.min(stage.width / width, stage.height / height);
   const { shown, error, busy, slow, cover } = open;
+  const isLive = useLiveOnSlide();
+  const live = useLiveSlide();
+  const away = busy ? shown && { photo: photoOf(shown) } : cover && { photo: cover };
   return (
     <div className="lecture-stage grow" ref={setBox}>
       <div style={{ ...size, scale: String(scale) }}>
         <div className="lecture-slide" ref={view} data-upright={isUpright(size) || undefined}>
-          <ChapterBar {...open} onChoose={moveToChapter} />
+          <ChapterBar {...open} onChoose={isLive ? undefined : moveToChapter} />
           {error !== '' && <SlideError error={error} title={t('noCluster')} />}
           {error === '' && !shown && <output className="slide-preparing">{t('preparing')}</output>}
           {error === '' && shown && (
@@ -121,7 +126,8 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
                   {...open}
                   shown={shown}
                   size={size}
-                  away={busy ? { photo: photoOf(shown) } : cover && { photo: cover }}
+                  away={isLive ? undefined : away}
+                  live={isLive ? live : undefined}
                 />
               </OnVote>
             </Guard>
@@ -132,6 +138,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
           <SlowNote slow={busy ? slow : undefined} />
         </div>
       </div>
+      {isLive && <LateLiveSlide {...{ stage, size, scale }} />}
     </div>
   );
 }
@@ -140,10 +147,11 @@ interface Props extends Pick<ComponentProps<typeof LectureTools>, 'ShareDialog'>
   readonly liveBar: ReactNode;
 }
 
-/** The open lecture: its slides in place of the page, or the way back to them above it. */
+/** The open lecture: its slides in place of the page, or the way back to them while the page has the window. */
 export function LectureView({ liveBar, ShareDialog }: Props) {
   const open = useOpenLecture();
   const isLive = useIsOpen('liveUse');
+  const isInPage = !useLiveOnSlide() && isLive;
   const view = useRef<HTMLDivElement>(null);
   const { presenter, actions, list } = useLecturer();
   const isFromArticle = useIsOpen('slidesOfArticle');
@@ -161,9 +169,9 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
   const { shown, lecture, outline, busy, handout } = open;
   return (
     <>
-      {isLive && liveBar}
+      {isInPage && liveBar}
       {handout && <Handout key={i18n.language} lecture={lecture} outline={outline} />}
-      {!isLive && !handout && (
+      {!isInPage && !handout && (
         <PresenterScreen
           presenter={presenter}
           notes={<StepNotes open={open} />}

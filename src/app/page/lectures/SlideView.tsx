@@ -11,10 +11,11 @@ import { Loading } from '../../base/kit/Loading.tsx';
 import { Mark } from '../../base/kit/Mark.tsx';
 import { WholeNames } from '../../base/kit/RichText.tsx';
 import { LessonText } from '../curriculum/LessonText.tsx';
-import type { DrawnSlide } from './Deck.ts';
+import type { LiveSlideState } from './live/liveSlideStore.ts';
+import type { Deck, DrawnSlide } from './Deck.ts';
 import { isRecorded, needsCluster } from './Deck.ts';
 import { isOnCard } from './evidence/isOnCard.ts';
-import { SlideError, StepPicture } from './pictures/StepPicture.tsx';
+import { LiveDrawing, SlideError, StepPicture } from './pictures/StepPicture.tsx';
 import type { Slide } from './Slide.ts';
 import { Cover } from './pictures/Cover.tsx';
 import { SlideFigure } from './pictures/SlideFigure.tsx';
@@ -126,9 +127,11 @@ interface ViewProps extends DrawnSlide {
   readonly away?: { readonly photo: Element | undefined } | undefined;
   /** Takes the place of the picture, so that a preview needs no cluster. */
   readonly picture?: ReactNode;
+  /** Is set while the slide is live. */
+  readonly live?: LiveSlideState | undefined;
 }
 
-function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: ViewProps) {
+function Parts({ lecture, outline, shown, size, away, picture, hidesCards, live }: ViewProps) {
   const { t } = useTranslation('lecture');
   const [box, setBox] = useState<HTMLElement | null>(null);
   const pictureRef = useAwaitedContent(setBox);
@@ -136,9 +139,11 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   const { step: written } = outline[shown.step]!;
   const slide = shown.slides[shown.slide]!;
   const { step = written } = slide;
+  // Earlier output would contradict a cluster that has changed.
+  const hasCards = !hidesCards && live?.picture?.isAsOnSlide !== false && !live?.hasEditor;
   const cards = useMemo(
-    () => (slide.evidence ?? []).filter((card) => !hidesCards && !card.isOffSlide),
-    [slide.evidence, hidesCards],
+    () => (slide.evidence ?? []).filter((card) => hasCards && !card.isOffSlide),
+    [slide.evidence, hasCards],
   );
   if (step.kind === 'title')
     return <TitleSlide {...{ step, lecture }} isFirst={shown.step === 0} />;
@@ -173,11 +178,11 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   const height =
     pictureHeight(below, size, step.kind === 'question' ? step.options.length : 0) - extra;
   const isExplained = extra > 0 && slide.text !== step.text;
-  const isReduced = cards.length > 0 || extra > 0;
+  const isReduced = cards.length > 0 || extra > 0 || live?.hasEditor;
   const isAway = away !== undefined && needsCluster(step);
   const copied = isAway && away.photo?.querySelector('.slide-picture');
   const isDrawn = !isAway && slide.error === undefined;
-  const room = { width: pictureWidth(size), height };
+  const room = { width: pictureWidth(size, live?.hasEditor), height };
   const draw = (own: Size): ReactNode =>
     picture ?? (
       <StepPicture
@@ -185,6 +190,7 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
         box={own}
         isUpright={isUpright(size)}
         moment={shown.view}
+        live={live?.picture}
       />
     );
   return (
@@ -196,7 +202,12 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
         )}
         {isDrawn && !isReduced && draw(room)}
         {isDrawn && isReduced && (
-          <PictureWithEvidence {...{ step, cards }} box={room} isUpright={isUpright(size)}>
+          <PictureWithEvidence
+            step={live?.picture?.facts.picture ?? step}
+            cards={cards}
+            box={room}
+            isUpright={isUpright(size)}
+          >
             {draw}
           </PictureWithEvidence>
         )}
@@ -241,11 +252,31 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards }: Vie
   );
 }
 
+/** The live picture of a slide that has no picture of the cluster. */
+function LiveOnly({
+  size,
+  live: { hasEditor, picture },
+}: Pick<Deck, 'size'> & { live: LiveSlideState }) {
+  const box = { width: pictureWidth(size, hasEditor), height: pictureHeight(undefined, size) };
+  return (
+    <div className="slide tall flex-column fills">
+      <div className="slide-picture" style={{ height: box.height }}>
+        {picture && <LiveDrawing live={picture} box={box} isUpright={isUpright(size)} />}
+      </div>
+    </div>
+  );
+}
+
 /** Draws a slide: its picture, its sentence and a question's choices. */
 export function SlideView(props: ViewProps) {
+  const { live } = props;
   return (
     <PicturePlace value={PLACES[isUpright(props.size) ? 'uprightSlide' : 'slide']}>
-      <Parts {...props} />
+      {live?.picture && !live.follower?.hasOwn ? (
+        <LiveOnly {...props} live={live} />
+      ) : (
+        <Parts {...props} />
+      )}
     </PicturePlace>
   );
 }

@@ -1,20 +1,22 @@
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { isOpen } from '../../base/item/itemStore.ts';
-import { useView } from '../../base/stores/viewStore.ts';
+import { isHeldAhead } from '../../panels/terminal/earlyKeys.ts';
 import type { Moves, Presenter } from '../presenter/usePresenter.ts';
 import { actionOf } from '../presenter/usePresenter.ts';
 import { moveLecture, useOpenLecture } from './lecturePlayer.ts';
-import { keysBack } from './liveKeys.ts';
 import { leaveLive } from './switchReading.ts';
 
 /** What a lecturer can do. */
 export type LectureActions = Presenter['actions'] &
   Readonly<Record<'chapters' | 'live' | 'handout', () => void>>;
 
+/** During live use, the arrows of the speaker's window and a swipe return to the slide, as a clicker does. */
+const press = (move: 1 | -1): void => (isOpen('liveUse') ? leaveLive() : moveLecture(move));
+
 /** How a lecture moves. */
 export const LECTURE_MOVES: Moves = {
-  step: () => moveLecture(1),
-  stepBack: () => moveLecture(-1),
+  step: () => press(1),
+  stepBack: () => press(-1),
   first: () => moveLecture({ step: 0, slide: 0 }),
   last: () =>
     moveLecture({ step: (useOpenLecture.getState()?.outline.length ?? 1) - 1, slide: Infinity }),
@@ -34,15 +36,14 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
     if (ofPage) e.stopPropagation();
     return undefined;
   }
-  if (isForExperiment(e)) return undefined;
+  if (isForExperiment(e) || isHeldAhead(e)) return undefined;
   const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e);
   return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
 }
 
 /** Returns what a key does during live use. */
 function whileLive(e: KeyboardEvent): (() => void) | undefined {
-  const leadsBack = keyIn('live', e) && keysBack(useView.getState().presenting).includes(e.key);
-  return leadsBack && !meantFor(e) ? leaveLive : undefined;
+  return keyIn('live', e) && !meantFor(e) ? leaveLive : undefined;
 }
 
 /** Returns what a key does while a lecture is open. */

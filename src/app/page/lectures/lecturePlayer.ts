@@ -13,8 +13,7 @@ import { director } from '../../base/stores/Director.ts';
 import { beginLiveUse } from '../../base/stores/lectureStore.ts';
 import { isOpen, send } from '../../base/item/itemStore.ts';
 import { isDrawn } from '../../base/kit/drawn.ts';
-import { beginTyping } from '../../base/stores/panelPlaces.ts';
-import { select, setPresenting } from '../../base/stores/viewStore.ts';
+import { setPresenting } from '../../base/stores/viewStore.ts';
 import { setFullScreen } from '../presenter/fullScreen.ts';
 import { closeArticle, setRehearsed, useArticle, useRehearsed } from './articleStore.ts';
 import { readClassName } from './class/className.ts';
@@ -31,8 +30,8 @@ import {
   readLiveFile,
   rememberView,
   screenOfStep,
+  showLiveScreen,
   showRequestOf,
-  showsOnlyWorkers,
   suspendDemo,
 } from './liveView.ts';
 import type { Photo } from './photograph.tsx';
@@ -284,14 +283,18 @@ async function runOnSlide(playing: Playing) {
   return run;
 }
 
-/** Shows the whole page with the cluster and the file of the current slide, and starts its clock unless `paused`. */
-export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): Promise<void> {
+/** Returns whether the slide on screen has a live demo, which going live continues. */
+export const hasDemo = (): boolean => current?.walk.hasDemo === true;
+
+/** Opens the cluster and the file of the current slide for live use, and starts its clock unless `paused`. */
+export async function goLive(use: LiveUse = {}): Promise<void> {
+  const { paused, onSlide = false, startsBefore, onReady } = use;
   const playing = current;
   if (!playing || useOpenLecture.getState()!.handout || !isOpen('lectureOnScreen')) return;
   const { walk, rehearsals } = playing;
   background.abort();
   if (walk.hasDemo) {
-    flushSync(() => void send({ type: 'wentLive' }));
+    flushSync(() => beginLiveUse({ isOnScreen: onSlide }));
     return resumeDemo?.();
   }
   const { presses } = useOpenLecture.getState()!;
@@ -318,14 +321,8 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   if (name && text) lendFile(name, text);
   walk.forgetCluster();
   // The slide's race gives the visitor's number back as it closes.
-  flushSync(() =>
-    beginLiveUse({ hasFile: Boolean(name && text), isOfWorkers: showsOnlyWorkers(step), at }),
-  );
-  // After a reload, the selection of the visitor's own cluster may have been restored.
-  select('');
-  // The dock would finish opening later, and then replace the slide's own panel.
-  if (!screen.panel && !isRead) beginTyping();
-  navigate(screen);
+  flushSync(() => beginLiveUse({ isOnScreen: onSlide && error === '', at }));
+  showLiveScreen(screen, isRead);
   if (error !== '') return;
   // Without a branch, the clock would repeat the rest of the step.
   branching = (run ? repeatRun(run.moment) : branchAt(at, current.abort.signal)).catch(
@@ -338,7 +335,7 @@ export async function goLive({ paused, startsBefore, onReady }: LiveUse = {}): P
   if (run) navigate(screen);
   if (before === undefined) showRequestOf(slide);
   // Scenes play only at Story pace.
-  choosePace(isRead && !scene ? 1 : 'story');
+  choosePace(onSlide || (isRead && !scene) ? 1 : 'story');
   if (!paused) director.play();
   await onReady?.(slide);
 }

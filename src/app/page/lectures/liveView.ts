@@ -7,12 +7,14 @@ import { currentScreen } from '../../base/screen/currentScreen.ts';
 import { FIRST_SCREEN, pickFields, viewFields } from '../../base/screen/screenFields.ts';
 import type { Screen } from '../../base/screen/Screen.ts';
 import { director } from '../../base/stores/Director.ts';
+import { NARROW } from '../../base/kit/useMedia.ts';
+import { openTab, select } from '../../base/stores/viewStore.ts';
 import { usePlayback } from '../../base/stores/playback.ts';
 import { templateText } from '../../base/stores/templateText.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import type { FinishedRun } from '../experiments/ExperimentProps.ts';
 import { readOwnScreen } from '../lessons/ownScreen.ts';
-import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
+import { screenOfPicture } from '../pictures/pictureTable.ts';
 
 /** Returns the screen of the page that has the subject of a step's picture, or of its experiment's run. */
 export async function screenOfStep(
@@ -35,11 +37,12 @@ export async function screenOfStep(
   };
 }
 
-/** Returns whether the step on screen draws the workers without the control plane. */
-export function showsOnlyWorkers(step: LectureStep): boolean {
-  if ('do' in step && traitsOf(step).drawsOnlyWorkers) return true;
-  // A map also leaves it out for lack of room, which only its drawing knows.
-  return document.querySelector('main .slide-map')?.querySelector('.band.controlPlane') === null;
+/** Prepares the page for live use, with the terminal open where that hides nothing. */
+export function showLiveScreen(screen: Partial<Screen>, isRead: boolean): void {
+  // After a reload, the selection of the visitor's own cluster may have been restored.
+  select('');
+  if (!screen.panel && !isRead && !window.matchMedia(NARROW).matches) openTab('terminal');
+  navigate(screen);
 }
 
 /** Draws a slide's request in the live page. Call it after the seek, which removes requests. */
@@ -90,6 +93,8 @@ export async function readLiveFile(lecture: Lecture, entry: OutlineEntry, run?: 
 /** How live use begins. */
 export interface LiveUse {
   readonly paused?: boolean;
+  /** The slide stays on screen. Otherwise, the page takes its place. */
+  readonly onSlide?: boolean;
   /** Returns whether the cluster goes back to before the step. */
   readonly startsBefore?: (slide: Slide) => boolean;
   /** Is not called when an earlier demo goes on. */

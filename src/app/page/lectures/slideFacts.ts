@@ -1,7 +1,8 @@
-import type { Chapter, LectureStep } from '../../../lessons/lecture/Lecture.ts';
+import type { Chapter, LectureStep, PicturedStep } from '../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import { filledPicture } from '../../base/picture/filledPicture.ts';
 import type { PictureFacts } from '../../base/picture/PictureEntry.ts';
+import type { ViewFacts } from '../../base/picture/ViewProps.ts';
 import type { ClusterView } from '../../base/stores/clusterStore.ts';
 import { readMoment } from '../pictures/readRunPicture.ts';
 import { commandsOf } from './commandsOf.ts';
@@ -21,8 +22,8 @@ export function readsPageCluster(step: LectureStep): boolean {
   return 'view' in step && !!traitsOf(step).hasTimeAxis;
 }
 
-/** The page already has the rows, and of a large cluster it must not ask for all. */
-function orderBeside(cluster: ClusterView, order: SendOrder): SendOrder {
+/** Returns an `order` that takes the rows from the page, which must not ask for all of a large cluster. */
+export function orderBeside(cluster: ClusterView, order: SendOrder): SendOrder {
   const rows = {
     nodes: Object.values(cluster.nodes),
     components: Object.values(cluster.components),
@@ -32,6 +33,18 @@ function orderBeside(cluster: ClusterView, order: SendOrder): SendOrder {
     gone: {},
   };
   return async (sent) => (sent.ask === 'rows' ? (rows as never) : order(sent));
+}
+
+/** Returns what a slide's picture knows about the action that has led to it. */
+export function actionOfSlide(step: PicturedStep, slide: Slide): ViewFacts {
+  const commands = commandsOf(step, slide);
+  return {
+    requests: [],
+    ...slide,
+    command: step.kind !== 'do' && commands.length === 1 ? commands[0] : undefined,
+    isAsked: step.kind === 'question' && slide.answer === undefined,
+    isAboutFile: step.kind === 'file',
+  };
 }
 
 /** Reads the picture of a slide from a cluster that is at its moment. */
@@ -53,13 +66,7 @@ export async function readSlide(
       parts: [...(step.parts ?? parts), ...(answers as Chapter['parts'])],
     },
     order: orderBeside(cluster, order),
-    action: {
-      requests: [],
-      ...slide,
-      command: step.kind !== 'do' && commands.length === 1 ? commands[0] : undefined,
-      isAsked: step.kind === 'question' && slide.answer === undefined,
-      isAboutFile: step.kind === 'file',
-    },
+    action: actionOfSlide(step, slide),
     output: isBefore ? commands.map((line) => `$ ${line}`).join('\n') : (slide.output ?? ''),
     isOnPage: true,
   });

@@ -32,7 +32,10 @@ export function pictureHeight(
   return Math.max(UPRIGHT_PICTURE_MIN, rest - (choices > 3 ? UPRIGHT_ROOM.fourthChoice : 0));
 }
 
-/** Returns the width of a slide's picture: that of the slide without its margins. */
-export function pictureWidth(size = SLIDE): number {
-  return size.width - (isUpright(size) ? 24 : 96);
+/** The room that the editor of a live slide takes from a wide picture, px. */
+export const EDITOR_WIDTH = 440;
+
+/** Returns the width of a slide's picture: that of the slide without its margins, and without the editor beside it. */
+export function pictureWidth(size = SLIDE, hasEditor = false): number {
+  return size.width - (isUpright(size) ? 24 : 96 + (hasEditor ? EDITOR_WIDTH : 0));
 }

@@ -39,6 +39,8 @@ interface Props extends Pick<
   readonly other?: PictureFacts | undefined;
   /** A prediction is open, so it shows what happened but not why. */
   readonly isWithheld?: boolean | undefined;
+  /** Its facts are later moments of one cluster. */
+  readonly isLive?: boolean;
   /** A slide has the page's rows of its moment and remarks with markup, and its own sentence. */
   readonly slide?: { readonly cluster: ClusterView | undefined; readonly remarks: Remarks };
 }
@@ -77,7 +79,8 @@ function plainRemarks(picture: Picture): Remarks {
 }
 
 /** Draws any picture from its facts, with the page's own components, which see only those facts. */
-export function RunPicture({ facts: run, other, slide, box, size, isWithheld, ...playing }: Props) {
+export function RunPicture(props: Props) {
+  const { facts: run, other, slide, box, size, isWithheld, isLive, ...playing } = props;
   const { picture, answers, isBefore } = run;
   const found = useLoadedPicture(picture);
   const hidesCauses = Boolean(isWithheld) && found?.entry.unexplained !== undefined;
@@ -89,8 +92,9 @@ export function RunPicture({ facts: run, other, slide, box, size, isWithheld, ..
   const pins = useMemo(() => pinsOf(run, cluster, hidesCauses), [run, cluster, hidesCauses]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
   const [shown, show] = useState({ run, key: 0 });
-  if (shown.run !== run) show({ run, key: shown.key + 1 });
   const name = pictureName(picture);
+  const goesOn = isLive && pictureName(shown.run.picture) === name;
+  if (shown.run !== run) show({ run, key: shown.key + (goesOn ? 0 : 1) });
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
   return (

@@ -1,5 +1,6 @@
 import { useCallback, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOpen } from '../../base/item/itemStore.ts';
 import type { KEYS } from '../../base/kit/keys.ts';
 import { keyIn, meantFor } from '../../base/kit/keys.ts';
 import { openWindow } from '../../base/kit/SecondWindow.tsx';
@@ -58,6 +59,8 @@ export function actionOf<Place extends 'present' | 'lecture'>(
   place: Place,
   actions: Actions<'presenter'> & Actions<Place, Action | undefined>,
 ): Action | undefined {
+  // These keys lead back to the lecture that waits behind Present.
+  if (isOpen('liveUse') && keyIn('live', event)) return undefined;
   const name = keyIn('presenter', event) ?? keyIn(place, event);
   return name && !meantFor(event) ? actions[name] : undefined;
 }
@@ -71,7 +74,8 @@ export function usePresenterKeys(
     const act = findAction(event);
     if (!act) return;
     event.preventDefault();
-    event.stopPropagation();
+    // Present and a waiting lecture both listen, and only one may act.
+    event.stopImmediatePropagation();
     act();
   });
   // With a passive effect, a key that is pressed right after the first picture would be lost.

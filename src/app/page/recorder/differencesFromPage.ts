@@ -1,7 +1,6 @@
 import { currentScreen } from '../../base/screen/currentScreen.ts';
 import { useApplication } from '../../base/stores/applicationStore.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
-import { isOpen } from '../../base/item/itemStore.ts';
 import { useProblems } from '../../base/stores/problemStore.ts';
 import { useScene } from '../../base/stores/sceneStore.ts';
 import { useView } from '../../base/stores/viewStore.ts';
@@ -35,8 +34,7 @@ export function differencesFromPage(picture: Readonly<Record<string, unknown>>) 
     inspector: selected !== '' && why === '' && !presenting,
     history: panel === 'timeline' || panel === 'sequence',
     lessons: panel === 'lessons',
-    // In a lecture it is the player that enlarges the terminal.
-    terminal: enlarged && !isOpen('liveUse'),
+    terminal: enlarged,
     overview: isMap && large,
     mapCallouts: isMap && useProblems.getState().some(({ component }) => component),
     folding: view === 'application' && show === 'diagram' && hasOwnFolding(),

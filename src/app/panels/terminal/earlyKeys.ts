@@ -6,9 +6,12 @@ const CODES: Readonly<Record<string, string>> = { Enter: '\n', Tab: '\t', Backsp
 
 const held: string[] = [];
 const listening = new AbortController();
+/** Is set while keys are kept for a terminal that is not on screen yet. */
+let ahead: AbortController | undefined;
 
 function hold(event: Event, data: string | undefined): void {
-  const isLoading = document.querySelector('#panel-terminal :is(.skeleton, .screen, .plain)');
+  const isLoading =
+    ahead ?? document.querySelector('#panel-terminal :is(.skeleton, .screen, .plain)');
   if (!data || !isLoading || !mayTakeFocus()) return;
   if ((event.target as Element).closest(`${TEXT_FIELDS}, ${POPUPS}`)) return;
   event.preventDefault();
@@ -16,18 +19,36 @@ function hold(event: Event, data: string | undefined): void {
   held.push(data);
 }
 
-function holdKey(event: KeyboardEvent): void {
+/** Returns what a key types. Until a command has begun, Tab, Space and Enter operate the page. */
+function typedBy(event: KeyboardEvent): string | undefined {
   const { key, ctrlKey, metaKey } = event;
-  // Until a command has begun, Tab, Space and Enter operate the page.
-  if (ctrlKey || metaKey || isForField(event) || (held.length === 0 && !/^\w$/.test(key))) return;
-  hold(event, key.length === 1 ? key : CODES[key]);
+  if (ctrlKey || metaKey || isForField(event) || (held.length === 0 && !/^\w$/.test(key)))
+    return undefined;
+  return key.length === 1 ? key : CODES[key];
+}
+
+function listen({ signal }: AbortController): void {
+  window.addEventListener('keydown', holdKey, { capture: true, signal });
+  window.addEventListener('paste', holdPaste, { capture: true, signal });
 }
 
 /** Keeps what is typed or pasted while the terminal's code loads. */
 export function holdEarlyKeys(): void {
-  const options = { capture: true, signal: listening.signal };
-  window.addEventListener('keydown', holdKey, options);
-  window.addEventListener('paste', holdPaste, options);
+  listen(listening);
+}
+
+/** Keeps what is typed or pasted from now on, for a terminal that is about to appear. */
+export function holdKeysAhead(): void {
+  listen((ahead ??= new AbortController()));
+}
+
+/** Returns whether a key is kept for such a terminal, so that it is no shortcut. */
+export function isHeldAhead(event: KeyboardEvent): boolean {
+  return ahead !== undefined && typedBy(event) !== undefined;
+}
+
+function holdKey(event: KeyboardEvent): void {
+  hold(event, typedBy(event));
 }
 
 function holdPaste(event: ClipboardEvent): void {
@@ -37,5 +58,7 @@ function holdPaste(event: ClipboardEvent): void {
 /** Returns those keys and texts to the terminal, which gets all later ones itself. */
 export function takeEarlyKeys(): readonly string[] {
   listening.abort();
+  ahead?.abort();
+  ahead = undefined;
   return held.splice(0);
 }

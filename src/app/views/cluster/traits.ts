@@ -31,7 +31,13 @@ export const traits = {
     hasNoView: true,
     pair: 'rows',
   },
-  'view:profiles': { parameters: ['remarks'], room: 'whole', hasNoView: true, pair: 'rows' },
+  'view:profiles': {
+    parameters: ['remarks'],
+    room: 'whole',
+    hasNoView: true,
+    drawsNoWorkloads: true,
+    pair: 'rows',
+  },
 } satisfies DeclaredPictures;
 
 export type ClusterFields = DeclaredFields<typeof traits>;

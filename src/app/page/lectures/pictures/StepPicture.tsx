@@ -5,6 +5,7 @@ import { NeighborSlides } from '../../../base/picture/NeighborSlides.ts';
 import { RunPicture } from '../../pictures/RunPicture.tsx';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import type { Moment } from '../lectureCluster.ts';
+import type { LivePicture } from '../live/LivePicture.ts';
 import type { Slide } from '../Slide.ts';
 import { factsOf } from '../slideFacts.ts';
 import { Loading } from '../../../base/kit/Loading.tsx';
@@ -17,31 +18,55 @@ interface Props {
   readonly language: string;
   readonly box: Size;
   readonly isUpright: boolean;
+  /** What a live slide draws in place of its own moment. */
+  readonly live?: LivePicture | undefined;
 }
 
 /** Draws the picture of a step, whatever the user has chosen in the page. */
-export function StepPicture({ step, slide, moment, language, box, isUpright }: Props) {
-  const facts = factsOf(slide);
+export function StepPicture({ step, slide, moment, language, box, isUpright, live }: Props) {
+  const facts = live?.facts ?? factsOf(slide);
   if (!facts) return <Loading />;
   if (facts instanceof Error) return <SlideError error={facts.message} />;
   const previous = moment?.previous?.get(slide);
   const other = previous && factsOf(previous);
+  const isOwn = live?.isAsOnSlide ?? true;
   const remarks = new Map(
-    Object.entries('remarks' in step ? step.remarks : {}).map(([key, text]) => [
+    Object.entries(isOwn && 'remarks' in step ? step.remarks : {}).map(([key, text]) => [
       key,
       <LessonText key={key} {...{ text, language }} vars={slide.vars} />,
     ]),
   );
   return (
-    <NeighborSlides value={moment?.neighbors}>
+    <NeighborSlides value={live ? live.neighbors : moment?.neighbors}>
       <RunPicture
         {...{ facts, box }}
-        other={other instanceof Error ? undefined : other}
+        other={live ? live.other : other instanceof Error ? undefined : other}
         size={isUpright ? 'page' : 'slide'}
-        beat={slide.scene?.beat}
-        slide={{ cluster: slide.scene ? undefined : moment?.cluster, remarks }}
+        beat={isOwn ? slide.scene?.beat : undefined}
+        slide={{
+          cluster: 'scene' in facts.picture ? undefined : (live ?? moment)?.cluster,
+          remarks,
+        }}
+        isLive={live !== undefined}
       />
     </NeighborSlides>
+  );
+}
+
+/** Draws the live picture of a slide that has none of its own. */
+export function LiveDrawing({
+  live,
+  box,
+  isUpright,
+}: Pick<Props, 'box' | 'isUpright'> & { live: LivePicture }) {
+  const { facts, other, cluster } = live;
+  return (
+    <RunPicture
+      {...{ facts, other, box }}
+      size={isUpright ? 'page' : 'slide'}
+      slide={{ cluster, remarks: new Map() }}
+      isLive
+    />
   );
 }
 

@@ -5,6 +5,7 @@ export const traits = {
     parameters: ['subject', 'access', 'choices.components'],
     room: 'wide',
     revealsNoCauses: true,
+    drawsNoWorkloads: true,
   },
 } satisfies DeclaredPictures;
 

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { WhatIf, WhatIfEvent } from '../../../../protocol/storage.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { director } from '../../../base/stores/Director.ts';
+import { whatIfName } from './typedWhatIfs.ts';
 
 interface Props {
   readonly offered: readonly WhatIf[];
@@ -28,7 +29,7 @@ export function WhatIfBar({ offered, chosen, hasTried, onChoose, onTry }: Props)
           data-id={`what-if/${event}`}
           onClick={() => onChoose(event === chosen?.event ? undefined : event)}
         >
-          {t(pod ? `if.${event}` : commands[1] ? 'if.claimsAlone' : 'if.claimAlone')}
+          {t(whatIfName({ event, pod, commands }))}
         </Button>
       ))}
       {(undoes || offered.some(({ commands }) => commands.length > 0)) && (

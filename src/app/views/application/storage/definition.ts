@@ -12,6 +12,7 @@ import { holdsFiles, resolveRows, type StorageFacts } from './facts/StorageFacts
 import { countFates } from './facts/withDiskFates.ts';
 import { aboutPath, readStorage } from './readStorage.ts';
 import type { StorageFields } from './traits.ts';
+import { typedWhatIfs } from './typedWhatIfs.ts';
 
 async function readSubject(
   { order, picture }: Pick<PictureSource<StorageFields>, 'order' | 'picture'>,
@@ -59,6 +60,7 @@ export const entry: PictureEntry<
     const whatIf = facts.whatIf.find(({ event }) => event === choices?.whatIf);
     return storageCaption({ facts, whatIf, worded, t: translateIn('storage') });
   },
+  whatIf: (facts) => (facts ? typedWhatIfs(facts, translateIn('storage')) : []),
   drawing: async () => (await import('./RunStorage.tsx')).RunStorage,
   live: async () => (await import('./StorageView.tsx')).StorageView,
 };

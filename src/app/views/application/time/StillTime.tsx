@@ -1,4 +1,4 @@
-import { use, useState } from 'react';
+import { use, useMemo } from 'react';
 import type { Application } from '../../../../protocol/application.ts';
 import type { TimeView } from '../../../../protocol/timeAnswer.ts';
 import { pin, pinFields } from '../../../base/kit/pinnable.ts';
@@ -21,7 +21,7 @@ export interface TimeFacts {
   readonly view?: TimeView;
 }
 
-function pinsOf({ picture, facts }: DrawingProps<TimeFacts, TimeFields>) {
+function pinsOf(picture: TimeFields, facts: TimeFacts) {
   const { row = '', lane = '', closeup = '', since = 0, table = false } = picture;
   return [
     pinFields(useApplication, { facts: facts.application }),
@@ -30,9 +30,8 @@ function pinsOf({ picture, facts }: DrawingProps<TimeFacts, TimeFields>) {
 }
 
 /** Over time as a picture. It has a layout for slides, so it is scaled only if it does not fit. */
-export function StillTime(props: DrawingProps<TimeFacts, TimeFields>) {
-  const { picture, facts, box } = props;
-  const [pins] = useState(() => pinsOf(props));
+export function StillTime({ picture, facts, box }: DrawingProps<TimeFacts, TimeFields>) {
+  const pins = useMemo(() => pinsOf(picture, facts), [picture, facts]);
   const isLow = use(PicturePlace).dropsUnlit && mediumFor(box.width, true) === 'phone';
   // A phone's type is already the smallest, so in a low place the picture scrolls instead of shrinking.
   const layouts = isLow

@@ -6,6 +6,7 @@ export const traits = {
     room: 'whole',
     pair: 'rows',
     hasPlayback: true,
+    drawsNoWorkloads: true,
     hasControl: true,
   },
 } satisfies DeclaredPictures;

@@ -1,0 +1,47 @@
+import { useEffect, useRef } from 'react';
+import type { Asking } from '../../../base/session/repeatAsking.ts';
+import { repeatAsking } from '../../../base/session/repeatAsking.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { traitsOf } from '../../pictures/pictureTable.ts';
+import type { LivePicture, LiveView } from './LivePicture.ts';
+import { useLiveSlide } from './liveSlideStore.ts';
+
+/** The least time between two readings, ms. */
+const APART_MS = 300;
+
+/** Returns a text that differs if a picture has to be drawn again. Only the map draws the time. */
+function contentOf({ view, facts, hasActed, isAsOnSlide }: LivePicture): string {
+  const { picture, now, answers } = facts;
+  const time = traitsOf(picture).drawsHops && now;
+  return JSON.stringify(
+    [view, hasActed, isAsOnSlide, picture, time, facts.facts, answers],
+    (name, value: unknown) => (name === 'at' && value === now ? 0 : value),
+  );
+}
+
+/** Keeps the picture of the live slide current. Returns the function that chooses its view. */
+export function useFollowing(): (view: LiveView | undefined) => void {
+  const follower = useLiveSlide((live) => live.follower);
+  const asking = useRef<Asking>(undefined);
+  useEffect(() => {
+    if (!follower) return undefined;
+    let drawn = '';
+    const take = (picture: LivePicture): void => {
+      const content = contentOf(picture);
+      if (content !== drawn) useLiveSlide.setState({ picture });
+      drawn = content;
+    };
+    const restMs = (tookMs: number): number => Math.max(APART_MS, Math.min(3000, 3 * tookMs));
+    const own = repeatAsking(() => follower.read(), take, { restMs, followsClock: true });
+    const unsubscribe = useCluster.subscribe(own.refreshSoon);
+    asking.current = own;
+    return () => {
+      own.stop();
+      unsubscribe();
+    };
+  }, [follower]);
+  return (view) => {
+    follower?.choose(view);
+    asking.current?.refresh();
+  };
+}
