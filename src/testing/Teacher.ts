@@ -128,7 +128,11 @@ export class Teacher {
   /** Adds a slide, and returns it. */
   async add(shown: Picture, choice?: ViewChoice) {
     const slide = await this.propose(shown, choice);
-    const evidence = { fields: {}, callouts: [], problems: useProblems.getState().map(calloutName) };
+    const evidence = {
+      fields: {},
+      callouts: [],
+      problems: useProblems.getState().map(calloutName),
+    };
     this.#slides.push({ picture: slide.picture, at: this.world.now, evidence });
     await this.world.advance(1);
     return slide;

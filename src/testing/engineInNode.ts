@@ -38,6 +38,11 @@ export async function endOfExperiment(id: string) {
 
 /** Returns the tasks of a built-in lesson, with the keys of the objects that each checks or selects. */
 export function tasksOf(lesson: string) {
-  const { tasks } = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find(({ id }) => id === lesson)!;
-  return tasks.map(({ id, check, select }) => ({ id, objects: keysNamed(check, {}).concat(select ?? []) }));
+  const { tasks } = BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find(
+    ({ id }) => id === lesson,
+  )!;
+  return tasks.map(({ id, check, select }) => ({
+    id,
+    objects: keysNamed(check, {}).concat(select ?? []),
+  }));
 }

@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { Run } from './GalleryHost.ts';
 
-const byId = (page: Page, id: string) => page.locator(`[data-id="${id}"]`);
 const screenOf = (page: Page) => page.evaluate(() => window.gallery.screen());
 const hashOf = (page: Page) => page.evaluate(() => window.kubarium.hash());
 

@@ -8,6 +8,7 @@ import type { CourseFile } from '../../../src/lessons/course/CourseFile.ts';
 import { MAIN_PHASES } from '../../../src/lessons/course/Syllabus.ts';
 import { sweep } from '../../../src/testing/sweep.ts';
 import { loadEngine } from '../fixtures/loadEngine.ts';
+import { chooseEntry } from '../fixtures/places.ts';
 import { TaskStrip } from '../fixtures/TaskStrip.ts';
 import { test } from '../fixtures/test.ts';
 import { LANGUAGES } from './GalleryHost.ts';
@@ -48,7 +49,6 @@ async function openPage(page: Page, { viewport }: Place, url: string): Promise<v
   await page.setViewportSize(viewport);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(url);
-  page.setDefaultTimeout(20000); // TEMP
   await page.evaluate(script);
 }
 
@@ -68,11 +68,6 @@ async function expectFlawless(
   subject?: readonly string[],
 ): Promise<readonly string[]> {
   const { texts, faults } = await inspect(page, place, subject);
-  if (process.env['SHOTS']) { // TEMP
-    await page.screenshot({ path: `${process.env['SHOTS']}/${name.replaceAll(' ', '_')}.png` }); // TEMP
-    console.log(`## ${name} ${texts.length} [${subject}]\n${faults.map((f) => `@@ ${name} | ${lineOf(f)}\n`).join('')}`); // TEMP
-    return texts; // TEMP
-  } // TEMP
   if (faults.length > 0) await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
   expect.soft(faults.map(lineOf), name).toEqual([]);
   expect.soft(texts, name).not.toEqual([]);
@@ -93,7 +88,11 @@ async function moveToLesson(page: Page, lesson: string): Promise<void> {
   await page.evaluate((id) => {
     const url = new URL(location.href);
     if (url.searchParams.get('lesson') === id) return;
-    history.pushState({ screen: '' }, '', `?lang=${document.documentElement.lang}&details=0&pace=1&lesson=${id}`);
+    history.pushState(
+      { screen: '' },
+      '',
+      `?lang=${document.documentElement.lang}&details=0&pace=1&lesson=${id}`,
+    );
     dispatchEvent(new PopStateEvent('popstate'));
   }, lesson);
 }
@@ -122,12 +121,17 @@ const { chapters } = parse(readFileSync(COURSE, 'utf8')) as CourseFile;
 
 for (const [index, chapter] of chapters.entries()) {
   const all = MAIN_PHASES.flatMap((phase) => chapter[phase] ?? []).flatMap(
-    (key) => /^lesson\/(.+)/.exec(String(key))?.[1] ?? [],
+    (key) => /^lesson\/(.+)/.exec(key)?.[1] ?? [],
   );
-  const lessons = sweep(all, all.filter((lesson) => SAMPLE.has(lesson)));
-  const language = LANGUAGES[(index + Number(process.env['FLIP'] ?? 0)) % LANGUAGES.length]!;
+  const lessons = sweep(
+    all,
+    all.filter((lesson) => SAMPLE.has(lesson)),
+  );
+  const language = LANGUAGES[index % LANGUAGES.length]!;
   if (lessons.length === 0) continue;
-  test(`the main tasks of the chapter ${chapter.id} begin and end with a legible picture`, async ({ page }) => {
+  test(`the main tasks of the chapter ${chapter.id} begin and end with a legible picture`, async ({
+    page,
+  }) => {
     test.slow();
     await openPage(page, PLACES.lesson, `/?lang=${language}&details=0&pace=1&lesson=${lessons[0]}`);
     for (const lesson of lessons) await measureLesson(page, lesson);
@@ -146,12 +150,14 @@ async function present(page: Page, screen: string, language: string): Promise<vo
   const url = `/?lang=${language}&details=0&paused=1&${screen}#template=cinema&wait=60s`;
   await openPage(page, PLACES.present, url);
   await page.evaluate(() => window.kubarium.ready);
-  await page.locator('[data-id="button/present"]').click();
+  await chooseEntry(page, 'present/screen');
   await page.locator('.present[aria-busy=false]').waitFor();
 }
 
 for (const [index, [subject, screen, key, name]] of PRESENTED.entries())
-  for (const language of sweep<readonly string[]>(LANGUAGES, [LANGUAGES[index % LANGUAGES.length]!]))
+  for (const language of sweep<readonly string[]>(LANGUAGES, [
+    LANGUAGES[index % LANGUAGES.length]!,
+  ]))
     test(`Present shows ${subject} of ten workloads legibly, in ${language}`, async ({ page }) => {
       await present(page, screen, language);
       let texts = await expectFlawless(page, PLACES.present, `${subject} ${language} start`);
@@ -169,10 +175,7 @@ const PLANTED = [
   // This size would do for any text but a name.
   ['.ov-name { font-size: 15px !important }', /^tiny .* "seats" has 15.0 px/],
   ['.ov-name { width: 1.5em; overflow: hidden }', /^clipped .* "seats" is cut by/],
-  [
-    ".ov-disc { scale: 3; z-index: 1 }",
-    /^clipped .* "seats" is partly under ov-disc/,
-  ],
+  ['.ov-disc { scale: 3; z-index: 1 }', /^clipped .* "seats" is partly under ov-disc/],
   ['translate: 0 100vh', /^outside \| Deployment\/cinema\/seats \| lacks/],
 ] as const;
 

@@ -41,7 +41,8 @@ const SLIDE = '[data-step^="example-0."][aria-busy=false]';
 const DRAWN = '.experiment[aria-busy=false]';
 
 /** Returns a fault as a line of a report. */
-export const lineOf = ({ kind, where, detail }: PictureFault): string => `${kind} | ${where} | ${detail}`;
+export const lineOf = ({ kind, where, detail }: PictureFault): string =>
+  `${kind} | ${where} | ${detail}`;
 const packed = (text: string): string => `1.${deflateRawSync(text).toString('base64url')}`;
 
 /** Returns a lecture that shows an example on a slide, and then as an experiment. */

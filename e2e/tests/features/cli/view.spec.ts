@@ -114,10 +114,12 @@ test('kubarium view draws a large application as the overview, with its named ca
   await page.goto(`${url.href}&lang=en`);
   await page.getByRole('tab', { name: 'Application' }).click();
   await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
-  await page.waitForTimeout(20000); await page.screenshot({path:'/tmp/overview/real.png'}); //TMP
+  await page.waitForTimeout(20000);
+  await page.screenshot({ path: '/tmp/overview/real.png' }); //TMP
   await page.getByRole('treeitem', { name: /^seats, .*called by booking, calls redis/ }).click();
   await expect(page.getByRole('treeitem', { name: /^Service seats/ })).toBeVisible();
-  await page.waitForTimeout(1000); await page.screenshot({path:'/tmp/overview/real-focus.png'}); //TMP
+  await page.waitForTimeout(1000);
+  await page.screenshot({ path: '/tmp/overview/real-focus.png' }); //TMP
 });
 
 // oxlint-disable-next-line no-empty-pattern -- Playwright requires a pattern here

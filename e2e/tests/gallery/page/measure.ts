@@ -266,7 +266,8 @@ export function subjectFaults(root: Element, keys: readonly string[]): PictureFa
     const { seen } = sight.clip(box, thing.parentElement);
     const sides = ['left', 'top', 'right', 'bottom'] as const;
     const side = sides.find((one) => Math.abs(seen[one] - box[one]) > SLACK);
-    const detail = side && `lacks ${Math.round(Math.abs(seen[side] - box[side]))} px at the ${side}`;
+    const detail =
+      side && `lacks ${Math.round(Math.abs(seen[side] - box[side]))} px at the ${side}`;
     return detail ? [{ kind: 'outside', where: key, detail } as const] : [];
   });
 }

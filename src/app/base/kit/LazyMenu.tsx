@@ -31,7 +31,7 @@ export function LazyMenu({ entries, ...button }: Props) {
     <MenuButton
       {...button}
       prefetch={MenuBody.prefetch}
-      menu={(state) => <MenuBody {...state} entries={entries} />}
+      renderMenu={(state) => <MenuBody {...state} entries={entries} />}
     />
   );
 }

@@ -22,14 +22,15 @@ export interface MenuButtonProps {
 }
 
 interface Props extends MenuButtonProps {
-  readonly menu: (state: MenuState) => ReactNode;
+  readonly renderMenu: (state: MenuState) => ReactNode;
   /** Fetches the menu's code. */
   readonly prefetch: () => void;
 }
 
 /** A button that renders its menu from the first use on. */
 export function MenuButton(props: Props) {
-  const { name, dataId, className, title, disabled, onToggle, menu, prefetch, children } = props;
+  const { name, dataId, className, title, disabled, onToggle, renderMenu, prefetch, children } =
+    props;
   const [open, setOpen] = useState(false);
   const [used, setUsed] = useState(false);
   const [anchor, setAnchor] = useState<HTMLButtonElement | null>(null);
@@ -57,7 +58,7 @@ export function MenuButton(props: Props) {
       >
         {children}
       </button>
-      {used && menu({ name, open, onOpen, anchor })}
+      {used && renderMenu({ name, open, onOpen, anchor })}
     </>
   );
 }

@@ -41,10 +41,17 @@ function scaleOf({ picture, facts }: PictureFacts, other: PictureFacts | undefin
     facts: facts as ApplicationFacts,
     other: other?.facts as ApplicationFacts | undefined,
     isAlone: true,
+    isBefore: false,
   });
   const box = { width, height: pictureHeight('commands') - (hasRequest ? REQUEST_H : 0) };
   const scales = (['en', 'ko'] as const).map((language) => {
-    const host = { box, place: PLACES.slide, wording: wordingIn(language), isFinal: true, hasRequest };
+    const host = {
+      box,
+      place: PLACES.slide,
+      wording: wordingIn(language),
+      isFinal: true,
+      hasRequest,
+    };
     const details = layOutDetails(stills, host);
     const own = details
       ? { width: details.bounds.w, height: details.bounds.h, box: details.box }
@@ -54,7 +61,12 @@ function scaleOf({ picture, facts }: PictureFacts, other: PictureFacts | undefin
   return Math.min(...scales);
 }
 
-it.each(sweep(PATHS, PATHS.filter((path) => path.includes('chapter-services'))))(
+it.each(
+  sweep(
+    PATHS,
+    PATHS.filter((path) => path.includes('chapter-services')),
+  ),
+)(
   'no diagram of %s has a name under 16 px or other text under 11',
   async (path) => {
     const read = readEntry(SOURCES[path]!);
@@ -62,7 +74,9 @@ it.each(sweep(PATHS, PATHS.filter((path) => path.includes('chapter-services'))))
     const { lecture } = read.value;
     const small: string[] = [];
     for (const chapter of lecture.chapters) {
-      const isDiagram = chapter.steps.map((step) => 'view' in step && /^(?:application|service)$/.test(pictureName(step)));
+      const isDiagram = chapter.steps.map(
+        (step) => 'view' in step && /^(?:application|service)$/.test(pictureName(step)),
+      );
       if (!isDiagram.includes(true)) continue;
       await world.order({ ask: 'start', config: chapterConfig(chapter), paused: true });
       const steps = await new Rehearsal(lecture, world, new AbortController().signal).run(chapter);
@@ -75,8 +89,11 @@ it.each(sweep(PATHS, PATHS.filter((path) => path.includes('chapter-services'))))
           await readSlide(slide, { step, parts: chapter.parts }, moment);
           const facts = factsOf(slide)!;
           if (facts instanceof Error) throw facts;
-          const scale = scaleOf(facts, previous, slide.evidence?.[0] ? BESIDE_EVIDENCE : pictureWidth());
-          console.log('S', path.slice(28), step.id, scale.toFixed(2));
+          const scale = scaleOf(
+            facts,
+            previous,
+            slide.evidence?.[0] ? BESIDE_EVIDENCE : pictureWidth(),
+          );
           if (scale < FLOOR) small.push(`${step.id}: ${scale.toFixed(2)}`);
           previous = facts;
         }

@@ -82,7 +82,11 @@ export async function proposeSlide(
   const others = slides.map((slide) => slide.at);
   const hasUnrelated = subject.unrelated.length > 0;
   const { named, isLook } = subject;
-  const pointed = await withSubject(chosen.picture, { at, others, named, isLook, hasUnrelated }, order);
+  const pointed = await withSubject(
+    chosen.picture,
+    { at, others, named, isLook, hasUnrelated },
+    order,
+  );
   const isRuled = traitsOf(pointed).parameters.includes('hide') && action?.leftovers.length;
   const picture: Moment['picture'] = isRuled ? { ...pointed, hide: action.leftovers } : pointed;
   const isOwn =

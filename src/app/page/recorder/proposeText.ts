@@ -133,7 +133,8 @@ function aboutAction({ picture, captions, action, details, problem }: Situation)
   const { opened, background, hop, isProblem } = captions;
   const decisive = action ? describeDecisive(action) : '';
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
-  if (problem && !action?.isNew) return { title: nameProblem(problem), text: describeProblem(problem) };
+  if (problem && !action?.isNew)
+    return { title: nameProblem(problem), text: describeProblem(problem) };
   if (opened && !isProblem) return splitCaption(opened);
   const title = (action && nameResult(action, details)) || nameView(picture);
   if (action && decisive)

@@ -211,7 +211,8 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
   const hasOtherRules = standing.some(({ place }) =>
     facts.namespaces.every(({ name }) => name !== namespaceInKey(place)),
   );
-  const isNeeded = hasOtherRules || (isDiagram && touched.hasUnrelated) || (omitted.length > 0 && isCrowded);
+  const isNeeded =
+    hasOtherRules || (isDiagram && touched.hasUnrelated) || (omitted.length > 0 && isCrowded);
   if (!isNeeded) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
   // A slide that is short of room drops the configuration that it does not name.

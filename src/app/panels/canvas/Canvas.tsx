@@ -140,8 +140,14 @@ export function Canvas({ machines }: { machines: ExpectedMachines }) {
     >
       {level === 'dot' && width > 0 && <DotMap width={width} height={height} />}
       {diagram && (
-        <div className="stage" style={{ right: width - mapWidth, '--least-name': `${leastType}px` }} ref={setBox}>
-          <LeastType value={leastType}><Stage layout={layout} camera={camera} /></LeastType>
+        <div
+          className="stage"
+          style={{ right: width - mapWidth, '--least-name': `${leastType}px` }}
+          ref={setBox}
+        >
+          <LeastType value={leastType}>
+            <Stage layout={layout} camera={camera} />
+          </LeastType>
         </div>
       )}
       {diagram && legend && <Legend usage={showsUsage} />}

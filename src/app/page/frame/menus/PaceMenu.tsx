@@ -17,7 +17,7 @@ export function PaceMenu() {
       dataId="button/pace"
       className="btn bare"
       prefetch={PaceEntries.prefetch}
-      menu={(state) => <PaceEntries {...state} />}
+      renderMenu={(state) => <PaceEntries {...state} />}
     >
       <span className="pace-word">{t('pace')}:</span> {paceName(pace, t)}
       <ChevronDown size={14} strokeWidth={1.75} aria-hidden className="ic flip" />

@@ -22,7 +22,7 @@ export function PresentMenu({ onScreen = present, disabled = false }: Props) {
       className="btn bare"
       disabled={disabled}
       prefetch={PresentEntries.prefetch}
-      menu={(state) => <PresentEntries {...state} onScreen={onScreen} />}
+      renderMenu={(state) => <PresentEntries {...state} onScreen={onScreen} />}
     >
       <Presentation size={16} strokeWidth={1.75} aria-hidden />
       {t('present')}

@@ -52,7 +52,7 @@ export function ShareMenu({ named = false, waits = false, onSlideAdded }: Props)
         dataId="button/share"
         className="btn bare"
         prefetch={ShareEntries.prefetch}
-        menu={(state) => (
+        renderMenu={(state) => (
           <ShareEntries {...state} waits={waits} onSlide={canRecord ? onSlide : undefined} />
         )}
       >

@@ -121,7 +121,14 @@ export function LiveConsole({ width, type, isUpright }: Props) {
   }, [hasEditor]);
   return (
     <>
-      <div className="live-picture" role="presentation" onClick={() => { dismiss(); focusPrompt(box.current!); }} />
+      <div
+        className="live-picture"
+        role="presentation"
+        onClick={() => {
+          dismiss();
+          focusPrompt(box.current!);
+        }}
+      />
       <div
         className="live-console flex-column"
         ref={box}

@@ -104,7 +104,10 @@ function nameChange(action: Action, effects: Effects, details: Details): string 
   const isOnlyMarked = /^(?:Node|Pod)\//.test(key) && written.length > 0 && !titleField(action);
   const state = isOnlyMarked ? '' : whole || nameState(written[0] ?? key, details);
   if (state || written.length === 0) return state;
-  return translate('proposal:result.changed', { objects: nameObjects(written), count: written.length });
+  return translate('proposal:result.changed', {
+    objects: nameObjects(written),
+    count: written.length,
+  });
 }
 
 function nameOutcome(action: Action, details: Details): string {

@@ -62,7 +62,9 @@ export function nameState(key: string, details: Details): string {
 
 /** Says how many of the workloads of a whole application are ready, or returns ''. */
 export function nameApplication(keys: readonly string[], { application }: Details): string {
-  const workloads = keys.flatMap((key) => (REPLICATED.test(key) && workloadIn(application, key)) || []);
+  const workloads = keys.flatMap(
+    (key) => (REPLICATED.test(key) && workloadIn(application, key)) || [],
+  );
   if (workloads.length <= FEW_WORKLOADS) return '';
   const ready = workloads.filter((one) => one.ready >= one.wanted).length;
   return translate('proposal:result.workloads', { ready, total: workloads.length });
@@ -91,7 +93,11 @@ export function nameList({ read }: Action, { pods }: Details): string {
 }
 
 /** Names what has become of the objects that an action has deleted or evicted, or returns ''. */
-export function nameDeletion({ created, deleted }: Effects, keys: readonly string[], details: Details): string {
+export function nameDeletion(
+  { created, deleted }: Effects,
+  keys: readonly string[],
+  details: Details,
+): string {
   const [key = ''] = keys;
   const evicted = deleted.filter(({ why }) => why === 'evicted');
   if (evicted.length > 0) {
@@ -101,10 +107,16 @@ export function nameDeletion({ created, deleted }: Effects, keys: readonly strin
   const gone = deleted.filter(({ isDirect }) => isDirect);
   if (gone.length === 0 || created.some(({ isDirect }) => isDirect)) return '';
   const { workload } = gone[0]!;
-  const successors = created.filter((one) => one.workload === workload && one.key.startsWith('Pod/'));
-  const isOwnPod = (one: (typeof gone)[number]) => one.key.startsWith('Pod/') && one.workload === workload;
+  const successors = created.filter(
+    (one) => one.workload === workload && one.key.startsWith('Pod/'),
+  );
+  const isOwnPod = (one: (typeof gone)[number]) =>
+    one.key.startsWith('Pod/') && one.workload === workload;
   if (gone.every(isOwnPod) && successors.length >= gone.length)
-    return translate('proposal:result.replaces', { objects: nameObjects([workload]), count: gone.length });
+    return translate('proposal:result.replaces', {
+      objects: nameObjects([workload]),
+      count: gone.length,
+    });
   if (details.pods.has(key)) return nameState(key, details);
   const objects = nameObjects(keys.filter((one) => gone.some((other) => other.key === one)));
   return translate('proposal:result.deleted', { objects, count: gone.length });

@@ -159,7 +159,10 @@ export async function readAction(
   if (!isNew && lastLine) {
     const all = await exchangesFrom(commands.findIndex((one) => one.at >= typed!.from));
     // `describe` and `logs` read their object first, and then what belongs to it.
-    const named = all.length > 1 && /\sget\s/.test(lastLine) ? undefined : all.find((one) => readKeys(one).length > 0);
+    const named =
+      all.length > 1 && /\sget\s/.test(lastLine)
+        ? undefined
+        : all.find((one) => readKeys(one).length > 0);
     const read = all.at(-1);
     const told = named ?? read;
     const result = { keys: told ? readKeys(told) : [], rejection: read && readError(read) };

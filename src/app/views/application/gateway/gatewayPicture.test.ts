@@ -65,7 +65,16 @@ it('a rule has a weighted wire to its Service in another Namespace, and a cross 
   const service = other.services[0]!.key;
   const gone = 'Service/data/gone';
   const [first] = gatewayApi!.routes;
-  const findings = [{ at: first!.key, other: gone, tone: 'red', field: [], pods: [] } as never];
+  const findings = [
+    {
+      at: first!.key,
+      other: gone,
+      tone: 'red',
+      field: [],
+      pods: [],
+      says: { en: '', ko: '' },
+    } as never,
+  ];
   const rule = {
     ...first!.rules[0]!,
     backends: [

@@ -91,7 +91,11 @@ export function CallLines({ lines, size, globe }: Props) {
       <svg className="dg-ink ov-lines" style={{ fontSize: size }} aria-hidden="true">
         {pathsOf(lines, size).map(({ name, ink: { look, hue, width }, stroke, tips }) => (
           <g key={name} data-look={LOOKS[look]} data-hue={hue}>
-            <path className="ov-line" d={stroke} style={width ? { strokeWidth: width, strokeLinecap: 'butt' } : undefined} />
+            <path
+              className="ov-line"
+              d={stroke}
+              style={width ? { strokeWidth: width, strokeLinecap: 'butt' } : undefined}
+            />
             <path d={tips} />
           </g>
         ))}

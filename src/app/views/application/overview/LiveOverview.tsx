@@ -56,7 +56,8 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
   const { t } = state;
   const { width, height } = panel.room;
   const isEmbed = !useView((s) => s.presenting) && panel.alone;
-  const hasOwnRoom = (!use(PicturePlace).scrolls || isEmbed) && height < Infinity && width >= LIST_BELOW;
+  const hasOwnRoom =
+    (!use(PicturePlace).scrolls || isEmbed) && height < Infinity && width >= LIST_BELOW;
   const fresh = `${useDiagram((s) => s.refits)}`;
   const { at } = states.now;
   const plan = useMemo(() => {

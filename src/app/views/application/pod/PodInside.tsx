@@ -115,7 +115,9 @@ function Opened({ id }: { id: string }) {
   );
 }
 
-const SHRINKS = [{ width: 0, height: 0, smallestText: 15, labelsGrow: true, scaleMax: 1, fills: 'content' }] as const;
+const SHRINKS = [
+  { width: 0, height: 0, smallestText: 15, labelsGrow: true, scaleMax: 1, fills: 'content' },
+] as const;
 
 /** Shrinks the drawing to its room where pictures are shown whole. */
 function Fitted(props: { size: Size; about: string; children: (room: Size) => ReactNode }) {

@@ -39,7 +39,11 @@ export function ServicePicture({ access, problems, room, way, ...props }: Props)
   const isWhole = !use(PicturePlace).scrolls || isOnSlide;
   if (way) {
     const scaleMax = isOnSlide ? 1 : NARROW_SCALE_MAX;
-    const narrow = narrowSizes(access, way, isChosen).map((one) => ({ ...one, ...LABELS, scaleMax }));
+    const narrow = narrowSizes(access, way, isChosen).map((one) => ({
+      ...one,
+      ...LABELS,
+      scaleMax,
+    }));
     const height = isWhole ? room.height - (causeOf(access) ? CALLOUT_HEIGHT : 0) : Infinity;
     return (
       <>

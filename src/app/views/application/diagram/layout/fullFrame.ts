@@ -234,7 +234,13 @@ export function drawFull(sheet: Sheet, plan: FullPlan, entrances?: Column): void
   // No wire passes between the rows of a single column without calls and routes, and a still gets none later.
   const { isSlide, settled } = sheet.setting;
   const { entrances: ways, gatewayApi, services } = sheet.united;
-  const isUnwired = isSlide && isSingle && !settled[0] && !ways[0] && !gatewayApi && !services.some(isOpenToOutside);
+  const isUnwired =
+    isSlide &&
+    isSingle &&
+    !settled[0] &&
+    !ways[0] &&
+    !gatewayApi &&
+    !services.some(isOpenToOutside);
   for (const [i, row] of rowsOf(plan.cells).entries()) {
     y = sheet.held(`row ${i}`, y);
     const top = i === 0 ? y : sheet.gap(y + 2, isUnwired ? 0 : LANES_BETWEEN_ROWS);
