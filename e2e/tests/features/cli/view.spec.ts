@@ -1,8 +1,8 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
+import { CoreV1Api, KubeConfig, KubernetesObjectApi, loadAllYaml } from '@kubernetes/client-node';
 import { expect } from '@playwright/test';
 import { NETWORK_ERRORS, test } from '../../fixtures/guardedTest.ts';
 import { MockApi } from '../../../../src/testing/MockApi.ts';
@@ -97,6 +97,25 @@ test('kubarium view follows a cluster, also after a restart of its server', asyn
 
   child.kill();
   await expect(page.getByRole('alert')).toContainText('kubarium view');
+});
+
+test('kubarium view draws a large application as the overview, with its named calls @release', async ({
+  page,
+}, info) => {
+  const home = info.outputPath('home');
+  const { kubeconfig } = await startKubarium(['serve', '--port', '0'], programs.signal, home);
+  const config = new KubeConfig();
+  config.loadFromFile(kubeconfig);
+  const api = KubernetesObjectApi.makeApiClient(config);
+  const cinema = new URL('../../../../src/scenarios/templates/cinema.yaml', import.meta.url);
+  for (const object of loadAllYaml(readFileSync(cinema, 'utf8'))) await api.create(object);
+  const args = ['view', '--port', '0', '--kubeconfig', kubeconfig];
+  const { url } = await startKubarium(args, programs.signal, home);
+  await page.goto(`${url.href}&lang=en`);
+  await page.getByRole('tab', { name: 'Application' }).click();
+  await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
+  await page.getByRole('treeitem', { name: /^seats, .*called by booking, calls redis/ }).click();
+  await expect(page.getByRole('treeitem', { name: /^Service seats/ })).toBeVisible();
 });
 
 // oxlint-disable-next-line no-empty-pattern -- Playwright requires a pattern here

@@ -101,6 +101,13 @@ test('a view, a scene and a slide are saved as they are drawn, with Korean fonts
   await expectPicture(page, page.locator(`.presenter-bar ${button}`), slide, 'slide-84');
 });
 
+test('the overview of a large application is saved as it is drawn @release', async ({ page }) => {
+  await page.goto('/?lang=en&seed=1&paused=1&details=0&view=application#template=cinema&wait=60s');
+  await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
+  const button = page.locator('.view-bar [data-id="button/picture"]');
+  await expectPicture(page, button, page.locator('#panel-application'), 'application');
+});
+
 test('a picture is saved when its fonts cannot be fetched again @release', async ({
   page,
   guard,

@@ -36,11 +36,7 @@ export function StatusText({ facts }: { facts: Application }) {
   if (isReplaying) return <RichText text={t('status.replaying')} />;
   if (isApplying && status.state === 'empty') return <RichText text={t('status.applying')} />;
   const invites = hasDiagram && problems === 0 && status.state === 'up' && status.services > 0;
-  const tool = isOverview
-    ? overviewHint(facts, isPhone)
-    : status.isExposed
-      ? 'browser'
-      : 'service';
+  const tool = isOverview ? overviewHint(facts, isPhone) : status.isExposed ? 'browser' : 'service';
   const hint = invites ? ` ${t(`hint.${tool}`)}` : '';
   return <RichText text={statusSentence(status, problems) + hint} />;
 }

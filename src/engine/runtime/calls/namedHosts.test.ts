@@ -73,7 +73,11 @@ describe('[KU92] a named host', () => {
         judged({ more: whole }, among(cartAndDb)),
         judged({ more: whole }, among(all, {})),
         judged({ more: picking }, among(all)),
-      ]).toEqual(['cart:8080, db:5432', 'cart:8080, db:5432, api not called', 'cart:8080, db:5432']);
+      ]).toEqual([
+        'cart:8080, db:5432',
+        'cart:8080, db:5432, api not called',
+        'cart:8080, db:5432',
+      ]);
     });
 
     it('is still reported if it is misspelled', () => {

@@ -10,7 +10,10 @@ import { isServerPort } from './protocols.ts';
 type Host = Mention & { readonly service: string };
 
 /** Returns whether a variable comes from `envFrom`, and is not chosen by its name. */
-function isTakenWhole({ spec = {} }: PodTemplate, { how, holder, container, where }: Host): boolean {
+function isTakenWhole(
+  { spec = {} }: PodTemplate,
+  { how, holder, container, where }: Host,
+): boolean {
   if (how !== 'env' || holder === '') return false;
   const own = containersOf(spec).find((c) => c.container.name === container)?.container;
   return !own?.env?.some(({ name }) => name === where);

@@ -286,6 +286,15 @@ describe('observed calls', () => {
     expect(facts().calls).toEqual(calls);
   });
 
+  it('keeps the calls in the record of a run, from which a stored cluster is opened', async () => {
+    const { sh, run, facts } = shop();
+    await sh(`${IN_WEB} curl localhost/books/`);
+    const { calls } = facts();
+    const opened = Run.from(structuredClone(run.record(() => false)));
+    expect(calls[0]!.first).toBeGreaterThan(0);
+    expect(world(new Driver(opened)).facts().calls).toEqual(calls);
+  });
+
   it('has the time of the last call, and does not count a repeated one as a change', async () => {
     const { sh, run, facts, wait } = shop();
     const curl = () => sh(`${IN_WEB} curl localhost/books/`);

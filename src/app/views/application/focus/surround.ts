@@ -90,6 +90,7 @@ class Surrounder {
       ? EDGE_X - CURVE_W - labelsW - cardsW
       : this.#right + CURVE_W + labelsW + DISC_W;
     const ends = shown.map(({ link }) => (isLeft ? link!.call.to : link!.call.from));
+    const routed = this.#frames.flatMap(({ sheet }) => sheet.routed);
     const levels = shown.map(
       ({ link }, i) => this.#inside(side, ends[i]!, link!.call.to).at(-1)?.[1] ?? 0,
     );
@@ -103,7 +104,8 @@ class Surrounder {
       const pieces = this.piecesOf(card, ends[i]!, link!.call.to);
       const start = isLeft ? x + cardsW : x - DISC_W - labelsW;
       this.cards.push(card);
-      this.lines.push({ ...link!, pieces, isTurned: false, isMutual: isMutual === true });
+      const { width } = routed.find(({ to }) => !isLeft && to === link!.call.to) ?? {};
+      this.lines.push({ ...link!, pieces, width, isTurned: false, isMutual: isMutual === true });
       if (label)
         this.labels.push({
           text: label,

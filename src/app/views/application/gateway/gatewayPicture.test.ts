@@ -58,22 +58,29 @@ it('keeps as much of a Gateway in view as fits with its route', () => {
   expect(withParents(gateway!, Infinity).box).toEqual(gateway!.box);
 });
 
-it('a rule has a wire to its Service in another Namespace, which is drawn once', () => {
+it('a rule has a weighted wire to its Service in another Namespace, and a cross for a missing one', () => {
   const facts = withRandomGateways(shop([workload('web')], []), 1);
   const [{ gatewayApi, ...ns }] = facts.namespaces as [AppNamespace];
   const other = JSON.parse(JSON.stringify(ns).replaceAll('shop', 'data')) as AppNamespace;
   const service = other.services[0]!.key;
+  const gone = 'Service/data/gone';
   const [first] = gatewayApi!.routes;
+  const findings = [
+    { at: first!.key, other: gone, tone: 'red', field: [], pods: [], says: { en: '' } } as never,
+  ];
   const rule = {
     ...first!.rules[0]!,
-    backends: [{ service, port: 80, percent: 100, failure: '' }],
+    backends: [
+      { service, port: 80, percent: 75, failure: '' },
+      { service: gone, port: 80, percent: 25, failure: 'BackendNotFound' },
+    ],
   };
   const own = { ...ns, gatewayApi: { ...gatewayApi!, routes: [{ ...first!, rules: [rule] }] } };
-  const frames = stack(drawAll({ ...facts, namespaces: [own, other] }));
+  const frames = stack(drawAll({ ...facts, namespaces: [own, other] }, { findings }));
   expect(frames[0]!.sheet.things.filter(({ id }) => id.startsWith(service))).toEqual([]);
-  expect(bridgesOf(frames, placesOf(frames)).wires.map(({ id }) => id)).toContain(
-    `${rule.key}>${service}`,
-  );
+  const { wires, signs } = bridgesOf(frames, placesOf(frames));
+  expect(wires.find(({ id }) => id === `${rule.key}>${service}`)?.width).toBe(7.5);
+  expect(signs.find(({ id }) => id === `${rule.key}>${gone}`)?.shape).toBe('cross');
 });
 
 it('the arrow keys follow the wire of a rule to one of its Services', () => {

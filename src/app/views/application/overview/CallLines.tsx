@@ -11,6 +11,8 @@ export interface DrawnLine extends Line, Pick<Link, 'isSolid' | 'isBlocked'> {
   readonly isMutual?: boolean;
   /** Its caller's color, by which it is followed through crossings. */
   readonly hue?: number | undefined;
+  /** Shows the weight of a route's backend, px. */
+  readonly width?: number | undefined;
 }
 
 /** A later look covers an earlier one where lines share a piece. */
@@ -28,38 +30,39 @@ function tipAt([x, y]: Point, length: number, size: number): string {
   return `M${x} ${y}l${-length} ${-TIP.half * size}v${2 * TIP.half * size}z`;
 }
 
-interface Ink {
+interface Ink extends Pick<DrawnLine, 'hue' | 'width'> {
   readonly look: number;
-  readonly hue: number | undefined;
 }
 
 /** Returns the path data of each look and color, with each piece and each tip once. What several colors share has none. */
 function pathsOf(lines: readonly DrawnLine[], size: number) {
   const [strokes, tips] = [new Map<string, Ink>(), new Map<string, Ink>()];
   for (const line of lines.toSorted((a, b) => lookOf(a) - lookOf(b))) {
-    const { pieces, isTurned, isMutual, hue } = line;
-    const length = TIP.length * size * (isTurned ? -1 : 1);
+    const { pieces, isTurned, isMutual, hue, width } = line;
+    const tipSize = size + 2 * (width ?? 0);
+    const length = TIP.length * tipSize * (isTurned ? -1 : 1);
     const add = (all: Map<string, Ink>, path: string): void => {
       const isOwn = !all.has(path) || all.get(path)!.hue === hue;
-      all.set(path, { look: lookOf(line), hue: isOwn ? hue : undefined });
+      all.set(path, { look: lookOf(line), hue: isOwn ? hue : undefined, width });
     };
     for (const piece of pieces) {
       const shown =
         piece === pieces.at(-1) ? partOf(piece, 0, lengthOf(piece) - Math.abs(length) / 2) : piece;
       add(strokes, lineThrough(shown, size / 2));
     }
-    add(tips, tipAt(pieces.at(-1)!.at(-1)!, length, size));
+    add(tips, tipAt(pieces.at(-1)!.at(-1)!, length, tipSize));
     if (isMutual) add(tips, tipAt(pieces[0]![0]!, -length, size));
   }
-  const hues = [...new Set([...lines.map(({ hue }) => hue), undefined])];
-  const joined = (all: Map<string, Ink>, { look, hue }: Ink): string =>
-    [...all].flatMap(([path, own]) => (own.look === look && own.hue === hue ? path : [])).join('');
-  return LOOKS.flatMap((name, look) =>
-    hues.map((hue) => {
-      const ink = { look, hue };
-      return { look: name, hue, stroke: joined(strokes, ink), tips: joined(tips, ink) };
-    }),
-  ).filter((one) => one.stroke || one.tips);
+  const nameOf = ({ look, hue, width }: Ink): string => [look, hue, width].join();
+  const joined = (all: Map<string, Ink>, name: string): string =>
+    [...all].flatMap(([path, ink]) => (nameOf(ink) === name ? path : [])).join('');
+  const inks = [...strokes.values(), ...tips.values()].sort((a, b) => a.look - b.look);
+  return [...new Map(inks.map((ink) => [nameOf(ink), ink]))].map(([name, ink]) => ({
+    name,
+    ink,
+    stroke: joined(strokes, name),
+    tips: joined(tips, name),
+  }));
 }
 
 function Cross({ line, size }: { line: DrawnLine; size: number }) {
@@ -86,9 +89,13 @@ export function CallLines({ lines, size, globe }: Props) {
   return (
     <>
       <svg className="dg-ink ov-lines" style={{ fontSize: size }} aria-hidden="true">
-        {pathsOf(lines, size).map(({ look, hue, stroke, tips }) => (
-          <g key={`${look} ${hue}`} data-look={look} data-hue={hue}>
-            <path className="ov-line" d={stroke} />
+        {pathsOf(lines, size).map(({ name, ink: { look, hue, width }, stroke, tips }) => (
+          <g key={name} data-look={LOOKS[look]} data-hue={hue}>
+            <path
+              className="ov-line"
+              d={stroke}
+              style={width ? { strokeWidth: width, strokeLinecap: 'butt' } : undefined}
+            />
             <path d={tips} />
           </g>
         ))}

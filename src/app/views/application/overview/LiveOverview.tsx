@@ -41,7 +41,7 @@ interface Props {
   readonly planner: Planner;
 }
 
-/** Returns the overview with its plan. A lesson's pane has its own shape; every other panel scales the plan of Present. */
+/** Returns the overview with its plan. A lesson's pane and an embed have their own shape; every other panel scales the plan of Present. */
 function useOverview({ states, shown, panel, planner }: Props): Overview {
   const { all, state, wanted } = shown;
   const needed = useApplication((s) => s.needed);
@@ -55,7 +55,9 @@ function useOverview({ states, shown, panel, planner }: Props): Overview {
   );
   const { t } = state;
   const { width, height } = panel.room;
-  const hasOwnRoom = !use(PicturePlace).scrolls && width >= LIST_BELOW;
+  const isEmbed = !useView((s) => s.presenting) && panel.alone;
+  const hasOwnRoom =
+    (!use(PicturePlace).scrolls || isEmbed) && height < Infinity && width >= LIST_BELOW;
   const fresh = `${useDiagram((s) => s.refits)}`;
   const { at } = states.now;
   const plan = useMemo(() => {

@@ -75,9 +75,10 @@ it('18 in three Namespaces fit with their regions', () => {
 });
 
 it('where the regions give way, the cards name their Namespace, and a list keeps its headings', () => {
-  const overview = upTo(6)
-    .map((seed) => drawOverview(layeredApplication(seed, 25, { depth: 4, namespaces: 3 })))
-    .find(({ plan }) => plan.regions.length === 0)!;
+  const overview = drawOverview(layeredApplication(1, 25, { depth: 4, namespaces: 3 }), {
+    room: { ...STAGE, height: 330 },
+  });
+  expect(overview.plan.regions).toEqual([]);
   const workloads = facesInOrder(overview)[0]!.own.filter(({ card }) => card.workload);
   expect(workloads.map(({ note }) => note)).toEqual(
     workloads.map(({ card }) => card.key.split('/')[1]),

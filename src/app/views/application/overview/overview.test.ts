@@ -211,7 +211,7 @@ it('an Ingress or a Gateway is one card, which holds its routes', () => {
 });
 
 it('a ConfigMap or a Secret has no card and no icon, and belongs to what uses it', () => {
-  const uses = ['ConfigMap/shop/settings', 'Secret/shop/keys'].map(
+  const uses = ['ConfigMap/shop/settings', 'Secret/shop/cart'].map(
     (object) => ({ object, how: 'env', path: '', optional: false }) as const,
   );
   const overview = drawOverview(

@@ -23,6 +23,5 @@ it('an open rule shows its limit on the card, although it is no problem', async 
   await kubarium.advance('5s');
   await kubarium.kubectl(`patch pdb seats -n cinema -p '{"spec":{"minAvailable":0}}'`);
   await kubarium.advance('5s');
-  await clickId('focus/back');
   await expectId(SEATS).toHaveTextContent('at least 0');
 });

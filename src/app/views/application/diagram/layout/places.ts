@@ -223,16 +223,26 @@ export function bridgesOf(frames: readonly Placed[], places: Places) {
     .flatMap(({ sheet }) => sheet.routed)
     .filter(({ from, to }) => from.startsWith('Gateway/') || !places.omits(to));
   for (const wire of [...attached, ...callsAcross(frames)]) {
-    const { from, to, look, tone, isCut } = wire;
+    const { from, to, look, tone, isCut, width } = wire;
     const isBridge = namespaceInKey(from) !== namespaceInKey(to);
     const points = isBridge ? places.way(from, to) : undefined;
     if (!points) continue;
     const [id, [x, y]] = [`${from}>${to}`, points.at(-1)!];
+    const tipTone = look === 'off' ? 'pale' : tone;
     // Where they share the margin, a working wire lies on top.
-    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone, ...(wire.width && { width: wire.width }) });
+    wires[look === 'off' ? 'unshift' : 'push']({ id, points, look, tone, width });
     if (isCut) signs.push({ id, shape: 'cross', at: [x - 12, y], tone });
-    else signs.push({ id, shape: 'tip', at: [x, y], tone: look === 'off' ? 'pale' : tone });
+    else signs.push({ id, shape: 'tip', at: [x, y], tone: tipTone, ...(width && { size: width }) });
   }
+  // A rule's missing Service in another Namespace has no box, so its wire ends in a cross.
+  for (const { sheet, top } of frames)
+    for (const { from, to, start, tone } of sheet.routed) {
+      if (!start || !tone || namespaceInKey(to) === sheet.ns.name || !places.omits(to)) continue;
+      const [id, [x, y]] = [`${from}>${to}`, start.stub[0]!];
+      const at: Point = [start.lanes[0]!, top + y];
+      wires.push({ id, points: [[x, top + y], at], look: 'off', tone });
+      signs.push({ id, shape: 'cross', at, tone });
+    }
   return { wires, signs };
 }
 
