@@ -64,6 +64,7 @@ it('a rule has a weighted wire to its Service in another Namespace, and a cross 
   const other = JSON.parse(JSON.stringify(ns).replaceAll('shop', 'data')) as AppNamespace;
   const service = other.services[0]!.key;
   const gone = 'Service/data/gone';
+  const parents = [{ gateway: gatewayApi!.gateways[0]!.key, listeners: [], failure: '' }];
   const [first] = gatewayApi!.routes;
   const findings = [
     { at: first!.key, other: gone, tone: 'red', field: [], pods: [], says: { en: '' } } as never,
@@ -75,7 +76,10 @@ it('a rule has a weighted wire to its Service in another Namespace, and a cross 
       { service: gone, port: 80, percent: 25, failure: 'BackendNotFound' },
     ],
   };
-  const own = { ...ns, gatewayApi: { ...gatewayApi!, routes: [{ ...first!, rules: [rule] }] } };
+  const own = {
+    ...ns,
+    gatewayApi: { ...gatewayApi!, routes: [{ ...first!, parents, rules: [rule] }] },
+  };
   const frames = stack(drawAll({ ...facts, namespaces: [own, other] }, { findings }));
   expect(frames[0]!.sheet.things.filter(({ id }) => id.startsWith(service))).toEqual([]);
   const { wires, signs } = bridgesOf(frames, placesOf(frames));
