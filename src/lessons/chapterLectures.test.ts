@@ -38,6 +38,18 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(marks.join('')).not.toMatch(/\.{6}/);
   });
 
+  it('leaves the storage of a workload the whole slide, so that its picture does not turn upright', () => {
+    const narrowed = steps.filter(
+      (step) =>
+        'show' in step &&
+        step.show === 'storage' &&
+        /^(?:Deployment|StatefulSet)\//.test(step.subject ?? '') &&
+        step.yaml &&
+        step.yaml.slide !== false,
+    );
+    expect(narrowed.map(({ id }) => id)).toEqual([]);
+  });
+
   it('checks the result of every step that has a cluster', () => {
     const unchecked = steps.filter((step) =>
       step.kind === 'question' ? step.answer !== undefined : 'do' in step && !step.until,

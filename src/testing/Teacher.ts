@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import i18next from 'i18next';
 import { mirror, useCluster } from '../app/base/stores/clusterStore.ts';
-import { setProblems } from '../app/base/stores/problemStore.ts';
+import { setProblems, useProblems } from '../app/base/stores/problemStore.ts';
 import { showClaim } from '../app/base/stores/sceneStore.ts';
 import type { ViewChoice } from '../app/page/recorder/proposal/choosePicture.ts';
 import { proposeSlide } from '../app/page/recorder/proposeSlide.ts';
+import type { MomentSlide } from '../app/page/recorder/Recording.ts';
+import { calloutName } from '../app/views/application/still/hiddenCallouts.ts';
 import { drawJourney } from '../app/views/application/request/requestStore.ts';
 import { stopBeats } from '../app/views/application/request/stopBeats.ts';
 import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
@@ -65,7 +67,7 @@ spec:
 export class Teacher {
   readonly world = new LessonWorld();
   readonly #scripts: NotedScript[] = [];
-  readonly #slides: { readonly picture: Picture; readonly at: number }[] = [];
+  readonly #slides: Pick<MomentSlide, 'picture' | 'at' | 'evidence'>[] = [];
 
   static start(): Teacher {
     const teacher = new Teacher();
@@ -126,7 +128,12 @@ export class Teacher {
   /** Adds a slide, and returns it. */
   async add(shown: Picture, choice?: ViewChoice) {
     const slide = await this.propose(shown, choice);
-    this.#slides.push({ picture: slide.picture, at: this.world.now });
+    const evidence = {
+      fields: {},
+      callouts: [],
+      problems: useProblems.getState().map(calloutName),
+    };
+    this.#slides.push({ picture: slide.picture, at: this.world.now, evidence });
     await this.world.advance(1);
     return slide;
   }

@@ -348,7 +348,7 @@ chapters:
           cel: "!('kube-scheduler' in leaders)"
         observe: { get: pods, cel: 'items.exists_one(p, !has(p.spec.nodeName))' }
         text:
-          en: The active scheduler has just failed. What happens to a new Pod?
+          en: If the active scheduler fails, what happens to a Pod created just after?
           ko: 일하던 스케줄러가 죽은 직후에 만든 Pod는 어떻게 될까요?
         prose:
           en: The shop has two Pods. We power off `cp-2`, whose scheduler has the key, and ask for a third Pod a few seconds later.

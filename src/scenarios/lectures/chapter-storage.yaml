@@ -65,7 +65,7 @@ chapters:
         view: application
         show: storage
         subject: Deployment/default/web
-        yaml: true
+        yaml: { slide: false }
         do:
           - apply: with-empty-dir
           - wait: 6s
@@ -102,7 +102,7 @@ chapters:
         show: storage
         subject: Deployment/default/web
         takes: 30s
-        yaml: true
+        yaml: { slide: false }
         do:
           - apply: with-host-path
           - wait: 6s
@@ -376,8 +376,8 @@ chapters:
         until: { get: pods, jsonpath: '{.items[*].spec.nodeName}', equals: worker-2 }
         observe: { get: volumeattachments, jsonpath: '{.items[*].spec.nodeName}' }
         text:
-          en: '`worker-1` dies, and we delete its Pod. Which node has the disk 15 seconds later?'
-          ko: 고장 난 `worker-1`의 Pod를 지우면, 15초 뒤 디스크는 어느 노드에 연결되어 있을까요?
+          en: If `worker-1` dies and we delete its Pod, which node has the disk 15 seconds later?
+          ko: 만약 `worker-1`이 고장 나서 그 Pod를 지우면, 15초 뒤 디스크는 어느 노드에 있을까요?
         prose:
           en: If “once” means one Pod, the Pod on `worker-2` only needs the other one to go away. Let’s cut the power to `worker-1`, delete its Pod by force, and go back to one replica.
           ko: “Once”가 Pod 1개라는 뜻이라면, `worker-2`의 Pod는 다른 Pod만 없어지면 실행될 것입니다. `worker-1`의 전원을 끄고 그 노드의 Pod를 강제로 지운 뒤, 레플리카를 1개로 되돌려 보겠습니다.

@@ -34,6 +34,7 @@ import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import { StepNotes } from './StepNotes.tsx';
 import { showAsArticle } from './switchReading.ts';
+import { TypedNumberNote } from './TypedNumberNote.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
 import { late } from '../../base/kit/late.tsx';
@@ -176,6 +177,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
         >
           <Stage open={open} view={view} />
           <LectureTools {...{ open, presenter, actions, ShareDialog }} />
+          <TypedNumberNote last={outline.at(-1)!.last} />
           <p className="print-hint">{t('handout.hint')}</p>
         </PresenterScreen>
       )}
@@ -191,6 +193,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
         }
       >
         <StepNotes open={open} />
+        <TypedNumberNote last={outline.at(-1)!.last} />
       </NotesWindow>
     </>
   );

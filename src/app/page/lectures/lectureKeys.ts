@@ -6,6 +6,7 @@ import { actionOf } from '../presenter/usePresenter.ts';
 import { moveLecture, useOpenLecture } from './lecturePlayer.ts';
 import { keysBack } from './liveKeys.ts';
 import { leaveLive } from './switchReading.ts';
+import { numberAction } from './typedNumber.ts';
 
 /** What a lecturer can do. */
 export type LectureActions = Presenter['actions'] &
@@ -34,6 +35,8 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
     if (ofPage) e.stopPropagation();
     return undefined;
   }
+  const typing = numberAction(e, useOpenLecture.getState()?.outline ?? [], moveLecture);
+  if (typing) return typing;
   if (isForExperiment(e)) return undefined;
   const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e);
   return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);

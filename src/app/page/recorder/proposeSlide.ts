@@ -1,22 +1,25 @@
 import i18next from 'i18next';
 import { loadTexts } from '../../base/kit/loadTexts.ts';
 import { inLanguage } from '../../base/kit/translate.ts';
-import { useProblems } from '../../base/stores/problemStore.ts';
+import { problemKey, useProblems } from '../../base/stores/problemStore.ts';
+import { useCurrentProblem } from '../../views/application/problems/currentProblem.ts';
+import { useRequest } from '../../views/application/request/requestStore.ts';
+import { calloutName } from '../../views/application/still/hiddenCallouts.ts';
 import { slideText } from './lectureSource.ts';
 import type { ViewChoice } from './proposal/choosePicture.ts';
 import { choosePicture } from './proposal/choosePicture.ts';
+import type { Subject } from './proposal/findSubject.ts';
+import { findSubject } from './proposal/findSubject.ts';
 import type { ActionSources } from './proposal/readAction.ts';
 import { readAction } from './proposal/readAction.ts';
 import { ownCaptions, readCaptions } from './proposal/readCaptions.ts';
 import { readDetails } from './proposal/readDetails.ts';
-import { relatedKeys } from './proposal/relatedKeys.ts';
 import { nameView, proposeText } from './proposeText.ts';
 import type { MomentSlide, Take } from './Recording.ts';
 import { withSubject } from './withSubject.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
-import { unrelatedProblems } from './proposal/unrelatedProblems.ts';
 
-type Moment = Pick<MomentSlide, 'picture' | 'at'>;
+type Moment = Pick<MomentSlide, 'picture' | 'at' | 'evidence'>;
 type Texts = Omit<Take['proposed'], 'command'>;
 
 interface Sources extends ActionSources {
@@ -54,25 +57,45 @@ export async function proposeSlide(
   const { order } = sources;
   const pageCaptions = readCaptions(shown);
   const problems = useProblems.getState();
+  const { key, isUnasked } = useCurrentProblem.getState();
+  const open = problems.find((one) => problemKey(one) === key);
+  const followed = useRequest.getState().journey;
   const slides = await earlier;
   const previous = slides.at(-1);
-  const [action, details] = await Promise.all([
+  const [action, all] = await Promise.all([
     readAction({ at, since: previous?.at ?? 0, earlier: slides.at(-2)?.at ?? 0 }, sources),
     readDetails(order, problems),
   ]);
-  const chosen = await choosePicture(shown, { action, details, choice }, order);
+  const clues = { previous, action, asked: isUnasked ? undefined : open };
+  const without = ({ unrelated }: Subject) => ({
+    ...all,
+    problems: problems.filter((one) => !unrelated.includes(one)),
+  });
+  // An older problem must not decide the picture either.
+  const ofAction = without(findSubject({ ...clues, picture: {} }, all));
+  const chosen = await choosePicture(shown, { action, details: ofAction, choice }, order);
   const { isReplaced, journey } = chosen;
-  const named = action?.isNew ? [...action.keys, ...relatedKeys(action, details)] : [];
+  const drawn = chosen.picture['stop'] ? (journey ?? followed) : undefined;
+  const subject = findSubject({ ...clues, picture: chosen.picture, journey: drawn }, all);
+  const details = without(subject);
+  const problem = details.problems.find((one) => one === open);
   const others = slides.map((slide) => slide.at);
-  const pointed = await withSubject(chosen.picture, { at, others, named }, order);
+  const hasUnrelated = subject.unrelated.length > 0;
+  const { named, isLook } = subject;
+  const pointed = await withSubject(
+    chosen.picture,
+    { at, others, named, isLook, hasUnrelated },
+    order,
+  );
   const isRuled = traitsOf(pointed).parameters.includes('hide') && action?.leftovers.length;
   const picture: Moment['picture'] = isRuled ? { ...pointed, hide: action.leftovers } : pointed;
   const isOwn =
     isReplaced || shown['stop'] !== picture['stop'] || shown['select'] !== picture['select'];
   const texts = await inBothLanguages(() => {
-    const captions = isOwn ? ownCaptions(journey) : pageCaptions();
-    return proposeText({ ...chosen, previous, captions, action, details });
+    const said = isOwn ? ownCaptions(journey) : pageCaptions();
+    const captions = said.isProblem && open && !problem ? { ...said, opened: '' } : said;
+    return proposeText({ ...chosen, previous, captions, action, details, problem });
     // A failed download must not cost the teacher the slide.
   }).catch((): Texts => ({ title: nameView(picture), text: '' }));
-  return { picture, isReplaced, unrelated: unrelatedProblems(named, picture, details), ...texts };
+  return { picture, isReplaced, unrelated: subject.unrelated.map(calloutName), ...texts };
 }

@@ -1,15 +1,18 @@
 import { parseKey } from '../../../protocol/keys.ts';
-import { literals, parseMarkup } from '../../../protocol/markup.ts';
+import { parseMarkup } from '../../../protocol/markup.ts';
+import type { Finding } from '../../../protocol/problems.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { describeAccess, nameAccess } from './proposal/accessQuestion.ts';
 import type { Choice } from './proposal/choosePicture.ts';
 import { describeDecisive, describeResult } from './proposal/describeAction.ts';
-import { describeObjects } from './proposal/describeObjects.ts';
+import { describeObjects, describeProblem } from './proposal/describeObjects.ts';
 import { describeAvoided } from './proposal/describePlacement.ts';
 import { describeAutoscaling } from './proposal/describeRelations.ts';
 import { describeRollout } from './proposal/describeRollout.ts';
-import { nameAction, nameObjects } from './proposal/nameAction.ts';
-import { nameResult } from './proposal/nameResult.ts';
+import { nameObjects } from './proposal/nameAction.ts';
+import { nameProblem } from './proposal/nameProblem.ts';
+import { nameObject, nameResult } from './proposal/nameResult.ts';
+import { nameResponse, nameRollout } from './proposal/nameState.ts';
 import type { Action } from './proposal/readAction.ts';
 import type { Captions } from './proposal/readCaptions.ts';
 import type { Details } from './proposal/readDetails.ts';
@@ -17,7 +20,6 @@ import { workloadIn } from './proposal/readDetails.ts';
 import type { MomentSlide } from './Recording.ts';
 import { oneSpelling } from '../../base/picture/oneSpelling.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
-import { isStuck } from '../../views/application/rollout/isStuck.ts';
 
 type Moment = Pick<MomentSlide, 'picture' | 'at'>;
 type Texts = Pick<MomentSlide, 'title' | 'text'>;
@@ -55,23 +57,21 @@ export interface Situation extends Pick<Choice, 'access' | 'rollout'> {
   readonly captions: Captions;
   readonly action: Action | undefined;
   readonly details: Details;
+  /** The problem that the page has open, unless the slide leaves it out. */
+  readonly problem: Finding | undefined;
 }
 
 /** Returns the texts for a picture of an action's permissions or of its rollout. */
 function aboutChosen({ action, access, rollout, details }: Situation): Texts | undefined {
   if (access) return { title: nameAccess(access), text: describeAccess(access) };
   if (!action || !rollout) return undefined;
-  const title =
-    rollout.endedAt === 0 && isStuck(details.problems, rollout)
-      ? translate('proposal:result.stuck', { objects: nameObjects([rollout.key]) })
-      : nameAction(action);
-  return { title, text: describeRollout(rollout, details) };
+  return { title: nameRollout(rollout, details), text: describeRollout(rollout, details) };
 }
 
 /** Returns the texts for a picture that has a subject of its own. */
 function aboutPicture({ picture, captions, action, details }: Situation): Texts | undefined {
   const { show, view } = picture;
-  const { opened, background, resting, url } = captions;
+  const { opened, background, resting, journey } = captions;
   const [policy = ''] = action?.isNew && !action.rejection ? action.keys : [];
   if (action && show === 'matrix' && policy.startsWith('NetworkPolicy/'))
     return { title: nameResult(action, details), text: describeResult(action, details) };
@@ -83,14 +83,14 @@ function aboutPicture({ picture, captions, action, details }: Situation): Texts 
     return { title: translate('proposal:subject.race'), text: splitCaption(opened).title };
   if (view === 'load') {
     const title =
-      (action?.isNew && lead && nameAction(action)) || translate('proposal:subject.load');
+      (action?.isNew && lead && nameResult(action, details)) || translate('proposal:subject.load');
     return { title, text: describeAutoscaling(details.application) ?? lead };
   }
   if (show && resting) return splitCaption(resting);
-  if (captions.isBlocked && splitCaption(opened).title) return splitCaption(opened);
-  return url
-    ? { title: translate('proposal:action.request', literals({ url })), text: opened }
-    : undefined;
+  if (!journey) return undefined;
+  const isBlocked = journey.stops.some(({ last }) => last);
+  if (isBlocked && splitCaption(opened).title) return splitCaption(opened);
+  return { title: nameResponse(journey), text: opened };
 }
 
 /** Returns the texts about an object that the teacher has opened, or has selected for this slide. */
@@ -117,8 +117,8 @@ function aboutSelection({
   if (isUnsettled && action?.keys.includes(select)) return undefined;
   if (action && select === previous?.picture['select']) return undefined;
   return {
-    title: actionOn(select) || nameObjects([select]),
-    text: captions.opened || describeObjects([select], details),
+    title: actionOn(select) || nameObject(select, details) || nameObjects([select]),
+    text: (!captions.isProblem && captions.opened) || describeObjects([select], details),
   };
 }
 
@@ -129,10 +129,12 @@ export function nameView({ view }: Moment['picture']): string {
   );
 }
 
-function aboutAction({ picture, captions, action, details }: Situation): Texts {
+function aboutAction({ picture, captions, action, details, problem }: Situation): Texts {
   const { opened, background, hop, isProblem } = captions;
   const decisive = action ? describeDecisive(action) : '';
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
+  if (problem && !action?.isNew)
+    return { title: nameProblem(problem), text: describeProblem(problem) };
   if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
   const title = (action && nameResult(action, details)) || nameView(picture);
   if (action && decisive)

@@ -508,7 +508,7 @@ describe('the evidence of a slide', { timeout: 120_000 }, () => {
   });
 });
 
-it('hides a problem that the previous slide had, unless the new one is about it', async () => {
+it('hides the unrelated problems in a picture that draws problems', async () => {
   const teacher = new Teacher();
   await teacher.start(1);
   const { world } = teacher;
@@ -532,6 +532,6 @@ it('hides a problem that the previous slide had, unless the new one is about it'
     return take.moment.evidence?.fields.hide;
   };
   expect(await hiddenOn('cluster', ['old'])).toBeUndefined();
-  expect(await hiddenOn('application', ['old', 'new'])).toEqual(['old']);
+  expect(await hiddenOn('application', ['old', 'new'], ['old'])).toEqual(['old']);
   expect(await hiddenOn('application', ['old', 'new'], ['new'])).toEqual(['new']);
 });

@@ -24,7 +24,7 @@ interface Sources {
   readonly scripts: readonly NotedScript[];
   /** The problems that the page showed. */
   readonly problems?: readonly Finding[];
-  /** The names of those that the slide's action has nothing to do with. */
+  /** The names of those that the slide leaves out. */
   readonly unrelated?: readonly string[];
   /** The keys that the picture's `focus` keeps. */
   readonly inFocus?: ReadonlySet<string>;
@@ -196,14 +196,13 @@ export async function recordSlide(
 
   const previous = position.known.findLast((one) => one.at < at && one.id !== retaken);
   const after = previous?.at ?? 0;
-  const stale = sources.unrelated?.filter((name) => previous?.evidence?.problems?.includes(name));
   const evidence = proposeEvidence({
     actions: run.actions,
     at,
     after,
     picture,
     problems,
-    stale,
+    stale: sources.unrelated,
     inFocus,
   });
   const remarks = { inexact: run.recorded?.['engine'] === 'mixed', slow: until.step > SLOW_STEPS };

@@ -20,6 +20,10 @@ interface Basis {
   readonly at: number;
   /** Further keys that the action is about, such as the node of a drain or a Service that was looked up. */
   readonly named?: readonly string[];
+  /** The slide only looks at those keys, and is not about the last action. */
+  readonly isLook?: boolean;
+  /** The slide leaves out a problem, so it needs a focus even if all workloads are connected. */
+  readonly hasUnrelated?: boolean;
 }
 
 /** So many workloads are large enough side by side, and are often there to be compared. */
@@ -32,11 +36,12 @@ const DETAIL =
  * Returns what the last action has done, with what was created for it since the previous slide, and when
  * that began. Earlier updates and deletions usually clear away the previous subject.
  */
-async function readTouched({ others, at, named = [] }: Basis, order: SendOrder) {
-  const last = await order({ ask: 'effects', until: at });
+async function readTouched(basis: Basis, order: SendOrder) {
+  const { others, at, named = [], isLook, hasUnrelated } = basis;
+  const last = isLook ? undefined : await order({ ask: 'effects', until: at });
   const since = Math.max(0, ...others.filter((other) => other <= (last?.at ?? 0)));
   const [all, { commands }, rules] = await Promise.all([
-    order({ ask: 'effects', since, until: at }),
+    isLook ? undefined : order({ ask: 'effects', since, until: at }),
     order({ ask: 'input' }),
     order({ ask: 'rulesInForce' }),
   ]);
@@ -54,7 +59,7 @@ async function readTouched({ others, at, named = [] }: Basis, order: SendOrder) 
   const hasLoad = commands.some(
     (one) => one.at >= from && one.at <= at && one.command.do === 'load',
   );
-  return { latest, targets, subject, last, from, hasLoad, rules };
+  return { latest, targets, subject, last, from, hasLoad, rules, isLook, hasUnrelated };
 }
 
 type Touched = Awaited<ReturnType<typeof readTouched>>;
@@ -186,7 +191,10 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
     ...stopKeys(picture),
     ...(touched.hasLoad ? useLoad.getState().flows.map(({ via }) => via) : []),
   ];
-  const keys = fewest(all, [...named, ...callEnds(all, named, touched.from)]);
+  // In a connected application, one key would lead to the same picture, but not keep the others in view.
+  const keys = touched.isLook
+    ? [...new Set(named)].filter((key) => connectedKeys(all, [key]).size > 0)
+    : fewest(all, [...named, ...callEnds(all, named, touched.from)]);
   const { standing, blocking } = touched.rules;
   if (keys.length === 0) return isDiagram ? withUndrawn(picture, touched, all) : picture;
   const { facts, omitted } = focusedApplication(all, keys);
@@ -203,7 +211,9 @@ async function withFocus(picture: Picture, touched: Touched, order: SendOrder): 
   const hasOtherRules = standing.some(({ place }) =>
     facts.namespaces.every(({ name }) => name !== namespaceInKey(place)),
   );
-  if (!hasOtherRules && (omitted.length === 0 || !isCrowded)) return picture;
+  const isNeeded =
+    hasOtherRules || (isDiagram && touched.hasUnrelated) || (omitted.length > 0 && isCrowded);
+  if (!isNeeded) return picture;
   if (namespace && facts.namespaces.every(({ name }) => name !== namespace)) return picture;
   // A slide that is short of room drops the configuration that it does not name.
   const used = workloads.flatMap(({ uses }) => uses.map(({ object }) => object));

@@ -8,8 +8,8 @@ import type { Action } from './readAction.ts';
 
 type Request = Extract<ClusterCommand, { do: 'request' }>;
 
-/** The paths of the fields that have a title of their own. */
-const TITLE_FIELDS = /^spec\.(?:replicas|unschedulable)$|\]\.image$|\/restartedAt$/;
+/** The paths of the fields whose result says more than their value. */
+const TITLE_FIELDS = /^spec\.unschedulable$|\/restartedAt$/;
 
 /** A longer command would fill the title. */
 const fitsTitle = (command: string): boolean => /^[^`\n]{1,48}$/.test(command);
@@ -37,26 +37,6 @@ export function isRollback(command: ClusterCommand): boolean {
   return Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
 }
 
-/** Names an update by what it has written. */
-function nameUpdate(action: Action, requests: readonly Request[], objects: string) {
-  if (requests.every(isRollback)) return translate('proposal:action.rollBack', { objects });
-  const written = action.effects?.written.filter(({ isDirect }) => isDirect) ?? [];
-  const { name, after } = titleField(action) ?? {};
-  const one = { objects: nameObjects(written.map(({ key }) => key)) };
-  if (name === 'image')
-    return translate('proposal:action.image', { ...one, image: literal(after ?? '') });
-  if (name === 'replicas')
-    return translate('proposal:action.scale', { ...one, count: Number(after) });
-  if (name === 'restartedAt') return translate('proposal:action.restart', one);
-  if (name === 'unschedulable')
-    return translate(`proposal:action.${after === 'true' ? 'cordon' : 'uncordon'}`, one);
-  const paths = written.flatMap(({ fields }) => fields.map(({ path }) => path));
-  if (paths.length === 0) return undefined;
-  if (paths.every((path) => path === 'spec.taints')) return translate('proposal:action.taint', one);
-  const isLabel = paths.every((path) => path.startsWith('metadata.labels.'));
-  return translate(isLabel ? 'proposal:action.label' : 'proposal:action.PATCH', one);
-}
-
 function nameRequests(requests: readonly Request[], action: Action) {
   const { keys, what, rejection, effects } = action;
   const to = (name: string) => requests.filter(({ path }) => objectRef(path).subresource === name);
@@ -69,23 +49,16 @@ function nameRequests(requests: readonly Request[], action: Action) {
     const verb = fitsTitle(command) ? 'exec' : 'execLong';
     return translate(`proposal:action.${verb}`, { objects, command: literal(command) });
   }
-  if (what === 'eviction') return translate('proposal:action.evict', { objects });
+  if (what === 'eviction')
+    return translate(rejection ? 'proposal:attempt.evict' : 'proposal:action.evict', { objects });
   if (what !== 'POST' && what !== 'PATCH' && what !== 'DELETE') return undefined;
-  const count = (name: string): number => requests.filter(({ method }) => method === name).length;
+  const verb = requests.every(({ method }) => method === what) ? what : 'PATCH';
   if (rejection) {
     // A server-side apply creates an object with a PATCH.
     const isCreation = effects?.rulings[0]?.subject.attempt === 'create';
-    const verb = count(what) === requests.length ? what : 'PATCH';
     return translate(`proposal:attempt.${isCreation ? 'POST' : verb}`, { objects });
   }
-  const [made = [], gone = []] = [effects?.created, effects?.deleted].map((all) =>
-    all?.filter(({ isDirect }) => isDirect),
-  );
-  if (made.length >= keys.length && gone.length === 0)
-    return translate('proposal:action.POST', { objects });
-  const update = made.length + gone.length === 0 && nameUpdate(action, requests, objects);
-  const verb = count(what) === requests.length ? what : 'PATCH';
-  return update || translate(`proposal:action.${verb}`, { objects });
+  return translate(`proposal:action.${verb}`, { objects });
 }
 
 function nameTraffic(command: ClusterCommand | undefined): string | undefined {
@@ -98,13 +71,9 @@ function nameTraffic(command: ClusterCommand | undefined): string | undefined {
     : translate('proposal:action.request', { url: literal(url) });
 }
 
-/** Returns the title of a slide about an action, or '' if the action has no name. */
+/** Returns the title of a slide about an action that was refused or has no known result, or '' if the action has no name. */
 export function nameAction(action: Action): string {
-  const { what, subject, changes, keys, line, effects } = action;
-  if (effects?.release) {
-    const { did, name, revision } = effects.release;
-    return translate(`proposal:helm.${did}`, { name: literal(name), revision });
-  }
+  const { what, subject, changes, keys, line } = action;
   const requests = changes.filter((command) => command.do === 'request');
   const own =
     requests.length > 0 && keys.length > 0

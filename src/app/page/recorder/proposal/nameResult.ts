@@ -1,27 +1,15 @@
 import type { AppWorkload } from '../../../../protocol/application.ts';
-import type { Ruling } from '../../../../protocol/effects.ts';
-import type { Finding, ProblemId } from '../../../../protocol/problems.ts';
+import type { Effects, Ruling } from '../../../../protocol/effects.ts';
+import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { newUses } from './describeRelations.ts';
 import { nameSubject } from './describeRuling.ts';
-import { nameAction, nameObjects } from './nameAction.ts';
+import { nameAction, nameObjects, titleField } from './nameAction.ts';
+import { nameProblem } from './nameProblem.ts';
+import { nameApplication, nameDeletion, nameList, nameState } from './nameState.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
-import { problemOf, workloadIn } from './readDetails.ts';
-import { causingWrites } from './readAction.ts';
-
-/** The problems that a class causes on purpose, with the key of their title. */
-const PROBLEM_TITLES = {
-  'image-not-found': 'noImage',
-  'out-of-memory': 'outOfMemory',
-  'liveness-restarts': 'liveness',
-  'container-crashes': 'crashes',
-  'readiness-fails': 'readiness',
-  'env-outdated': 'outdated',
-  'selector-matches-nothing': 'noPods',
-} as const satisfies Partial<Record<ProblemId, string>>;
-
-const hasTitle = (id: ProblemId): id is keyof typeof PROBLEM_TITLES => id in PROBLEM_TITLES;
+import { problemOf } from './readDetails.ts';
 
 /** Names what a rule has decided about a new object, or returns ''. */
 function nameRuling(ruling: Ruling): string {
@@ -37,11 +25,6 @@ function nameRuling(ruling: Ruling): string {
     return translate('proposal:result.rejects', { rule: 'Pod Security', objects });
   const isLimit = ruling.rule === 'quota' || ruling.rule === 'limitBound';
   return isLimit ? translate('proposal:result.rejects', { rule, objects }) : '';
-}
-
-function nameProblem({ id, at }: Finding): string {
-  const objects = nameObjects([at]);
-  return hasTitle(id) ? translate(`proposal:result.${PROBLEM_TITLES[id]}`, { objects }) : '';
 }
 
 function nameJob(key: string, { jobs }: Details): string {
@@ -78,15 +61,6 @@ function nameRelation(key: string, { application: { namespaces } }: Details): st
   return translate(`proposal:result.${verb}`, names);
 }
 
-/** Names how many Pods a new workload runs once all of them are ready, or returns ''. */
-function nameRunning(key: string, { application }: Details): string {
-  const { ready = 0, wanted } = workloadIn(application, key) ?? {};
-  const isReplicated = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet)\//.test(key);
-  return isReplicated && ready > 0 && ready === wanted
-    ? translate('proposal:result.runs', { objects: nameObjects([key]), count: ready })
-    : '';
-}
-
 function nameUse(action: Action, { application }: Details): string {
   const [first, ...rest] = newUses(action, application);
   if (!first) return '';
@@ -95,9 +69,56 @@ function nameUse(action: Action, { application }: Details): string {
   return translate('proposal:result.uses', names);
 }
 
+/** Names the problem of an object, or else its state; or returns ''. */
+export function nameObject(key: string, details: Details): string {
+  const problem = problemOf([key], details);
+  return nameJob(key, details) || (problem ? nameProblem(problem) : nameState(key, details));
+}
+
+/** Names what a command that only reads has found, or returns ''. */
+function nameFound(action: Action, details: Details): string {
+  const { keys, rejection } = action;
+  if (keys.length === 0) return rejection ? '' : nameList(action, details);
+  if (rejection?.code === 404)
+    return translate('proposal:result.missing', { objects: nameObjects(keys) });
+  return rejection ? '' : nameObject(keys[0]!, details);
+}
+
+/** Names what has become of the objects of an action that has caused no problem, or returns ''. */
+function nameChange(action: Action, effects: Effects, details: Details): string {
+  const { keys, changes } = action;
+  const [key = ''] = keys;
+  const [made, written] = [effects.created, effects.written].map((all) =>
+    keys.filter((one) => all.some((other) => other.key === one && other.isDirect)),
+  ) as [string[], string[]];
+  const whole = nameApplication(keys, details);
+  if (made.includes(key)) {
+    const related = whole || nameRelation(key, details) || nameUse(action, details);
+    const objects = nameObjects(made);
+    return related || nameState(key, details) || translate('proposal:result.exists', { objects });
+  }
+  const told = nameDeletion(effects, keys, details) || nameUse(action, details);
+  if (told) return told;
+  // A command in a Pod is run for its output, and a machine that has just failed is still Ready.
+  if (action.what === 'exec' || changes.some((one) => one.do !== 'request')) return '';
+  const isOnlyMarked = /^(?:Node|Pod)\//.test(key) && written.length > 0 && !titleField(action);
+  const state = isOnlyMarked ? '' : whole || nameState(written[0] ?? key, details);
+  if (state || written.length === 0) return state;
+  return translate('proposal:result.changed', {
+    objects: nameObjects(written),
+    count: written.length,
+  });
+}
+
 function nameOutcome(action: Action, details: Details): string {
   const { effects, keys } = action;
-  if (!effects || effects.isPending || effects.release) return '';
+  if (action.what === 'read') return nameFound(action, details);
+  if (!effects || effects.isPending) return '';
+  if (effects.release) {
+    const { did, name, revision } = effects.release;
+    const title = did === 'uninstall' ? 'uninstalled' : 'release';
+    return translate(`proposal:result.${title}`, literals({ name, revision }));
+  }
   const [ruling] = effects.rulings;
   const [key = ''] = keys;
   if (ruling?.rule === 'budget' && key.startsWith('Node/')) {
@@ -105,7 +126,6 @@ function nameOutcome(action: Action, details: Details): string {
     return translate('proposal:result.blocksDrain', names);
   }
   if (action.rejection) return ruling?.subject.attempt === 'create' ? nameRuling(ruling) : '';
-  const problem = problemOf(keys, details);
   if (ruling?.rule === 'selector') {
     const names = {
       rule: nameObjects([ruling.source]),
@@ -113,17 +133,12 @@ function nameOutcome(action: Action, details: Details): string {
     };
     return translate('proposal:result.unselects', names);
   }
-  const caused = problem && causingWrites(action, problem).length > 0 && nameProblem(problem);
-  if (caused) return caused;
-  // The name of any other action already says what it has changed.
-  if (!effects.created.some((one) => one.key === key && one.isDirect))
-    return problem || ruling ? '' : nameUse(action, details);
   const decided = (ruling && nameRuling(ruling)) || nameJob(key, details);
-  if (decided || problem) return decided || nameProblem(problem!);
-  return nameRelation(key, details) || nameUse(action, details) || nameRunning(key, details);
+  const problem = problemOf(keys, details);
+  return decided || (problem ? nameProblem(problem) : nameChange(action, effects, details));
 }
 
-/** Returns the title of a slide about an action: what it has led to, or else its name. */
+/** Returns the title of a slide about an action: what it has led to. Only if that is unknown, its name. */
 export function nameResult(action: Action, details: Details): string {
   return nameOutcome(action, details) || nameAction(action);
 }

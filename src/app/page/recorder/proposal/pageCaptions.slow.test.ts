@@ -23,8 +23,8 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
     Ingress shop이 Service front, Service cart로 라우팅 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
-    "Sending a request to shop.example.com/ | The Ingress shop has a rule for shop.example.com/. The rule routes to port 80 of the Service front.
-    shop.example.com/에 요청 보내기 | Ingress shop에 shop.example.com/ 규칙이 있습니다. 이 규칙은 Service front의 80 포트를 가리킵니다."
+    "shop.example.com/ returns 200 | The Ingress shop has a rule for shop.example.com/. The rule routes to port 80 of the Service front.
+    shop.example.com/의 응답은 200 | Ingress shop에 shop.example.com/ 규칙이 있습니다. 이 규칙은 Service front의 80 포트를 가리킵니다."
   `);
   showClaim();
   await teacher.apply(

@@ -29,6 +29,8 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   readonly keys: readonly string[];
   /** What was aimed at since the slide before the previous one, and is therefore fresh in the audience's mind. */
   readonly recent: readonly string[];
+  /** The objects that were updated since then, but before this action. */
+  readonly updatedBefore: readonly string[];
   /** The last line since the previous slide, which may only have looked at its result; or ''. */
   readonly lastLine: string;
   /** The line that was typed for it, if that may be shown; or ''. */
@@ -86,9 +88,22 @@ function drainedNodes(line = ''): string[] {
   return name ? [`Node/${name}`] : [];
 }
 
-function readKeys({ command }: Exchange): string[] {
+function readKeys({ command }: Pick<Exchange, 'command'>): string[] {
   const read = objectRef(command.do === 'request' ? command.path : '');
-  return read.name ? [keyOfRow(kindNameOf(read.resource), read)] : [];
+  const resource = read.resource === 'endpoints' ? 'services' : read.resource;
+  return read.name ? [keyOfRow(kindNameOf(resource), read)] : [];
+}
+
+/** Returns the keys of the objects that were updated between two times, including those that were created only then. */
+function updatedKeys(
+  commands: readonly { readonly at: number; readonly command: ClusterCommand }[],
+  from: number,
+  until: number,
+): string[] {
+  return commands
+    .filter(({ at }) => from < at && at < until)
+    .filter(({ command }) => command.do === 'request' && ['PATCH', 'PUT'].includes(command.method))
+    .flatMap(readKeys);
 }
 
 /** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
@@ -146,13 +161,21 @@ export async function readAction(
   const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   const lastLine = typed && typed.from > since ? typed.text : '';
-  const context = { recent: recent?.targets ?? [], lastLine };
+  const updatedBefore = updatedKeys(commands, earlier, last?.at ?? 0);
+  const context = { recent: recent?.targets ?? [], updatedBefore, lastLine };
   // Reading a response would boot a second cluster of a preset's size.
   const exchangesFrom = async (from: number) =>
     input.config.preset ? [] : (await order({ ask: 'exchanges', from, to: commands.length })).all;
   if (!isNew && lastLine) {
-    const [read] = await exchangesFrom(commands.length - 1);
-    const result = { keys: read ? readKeys(read) : [], rejection: read && readError(read) };
+    const all = await exchangesFrom(commands.findIndex((one) => one.at >= typed!.from));
+    // `describe` and `logs` read their object first, and then what belongs to it.
+    const named =
+      all.length > 1 && /\sget\s/.test(lastLine)
+        ? undefined
+        : all.find((one) => readKeys(one).length > 0);
+    const read = all.at(-1);
+    const told = named ?? read;
+    const result = { keys: told ? readKeys(told) : [], rejection: read && readError(read) };
     const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
     return {
       what: 'read',

@@ -16,10 +16,8 @@ export interface Captions {
   readonly isProblem: boolean;
   readonly resting: string;
   readonly hop: string;
-  /** The address of a request that has ended. */
-  readonly url: string | undefined;
-  /** That request has not reached its end. */
-  readonly isBlocked: boolean;
+  /** A request that has ended. */
+  readonly journey: Journey | undefined;
 }
 
 /** Returns the index of the stop at which a request was blocked, or else at which it was routed. */
@@ -34,11 +32,9 @@ function decisiveStop({ stops }: Journey): number | undefined {
 export function ownCaptions(journey: Journey | undefined): Captions {
   const stop = journey?.stops.at(decisiveStop(journey) ?? -1);
   const opened = stop ? translate(`request:say.${stop.code}`, literals(stop.params)) : '';
-  const url = journey && journey.host + journey.path;
   return {
     opened,
-    url,
-    isBlocked: !!stop?.last,
+    journey,
     background: '',
     isProblem: false,
     resting: '',
@@ -73,8 +69,7 @@ export function readCaptions({ stop, hop }: MomentSlide['picture']): () => Capti
       isProblem: owner === 'problem',
       resting,
       hop: drawn ? hopSentence(drawn, playback.grouped) : '',
-      url: finished && finished.host + finished.path,
-      isBlocked: !!finished?.stops.some(({ last }) => last),
+      journey: finished,
     };
   };
 }

@@ -24,8 +24,8 @@ it('is about permissions and rejections, also long after the response', async ()
   `);
   await teacher.type('kubectl delete deploy php --as=student');
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
-    "Trying to delete Deployment php | student does not have permission, so the API server rejected the request (403).
-    Deployment php 삭제 시도 | student에게 권한이 없어 API 서버가 요청을 거부했습니다(403)."
+    "The API server refuses to delete Deployment php | student does not have permission, so the API server rejected the request (403).
+    API 서버가 Deployment php의 삭제를 거부 | student에게 권한이 없어 API 서버가 요청을 거부했습니다(403)."
   `);
   await teacher.type('kubectl get secrets --as=student');
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
@@ -34,8 +34,8 @@ it('is about permissions and rejections, also long after the response', async ()
   `);
   await teacher.apply(pod('bad', 'image: ""'));
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
-    "Trying to create Pod bad | The request failed validation (422).
-    Pod bad 생성 시도 | 요청이 유효성 검사를 통과하지 못했습니다(422)."
+    "The API server refuses to create Pod bad | The request failed validation (422).
+    API 서버가 Pod bad의 생성을 거부 | 요청이 유효성 검사를 통과하지 못했습니다(422)."
   `);
 });
 
@@ -56,8 +56,8 @@ it('is about the Pod that preempts, and not about the replacement of its victim'
   `);
   await teacher.type('kubectl scale deploy batch --replicas=4', 1);
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
-    "Scaling Deployment batch to 4 replicas | 2 Pods of Deployment batch cannot be scheduled. Node worker-3 comes closest, but lacks 1.1 of the requested cpu=3.
-    Deployment batch의 레플리카를 4개로 조정 | Deployment batch의 Pod 2개를 배정할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
+    "2 Pods of Deployment batch stay Pending | 2 Pods of Deployment batch cannot be scheduled. Node worker-3 comes closest, but lacks 1.1 of the requested cpu=3.
+    Deployment batch의 Pod 2개가 Pending 상태로 대기 | Deployment batch의 Pod 2개를 배정할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
   `);
 });
 
@@ -70,8 +70,8 @@ it('names the other users of a quota, and keeps them in the picture', async () =
   await teacher.apply(pod('db', 'image: nginx') + pod('client', 'image: nginx'));
   await teacher.type('kubectl create quota team --hard=pods=4', 2);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Creating ResourceQuota team | ResourceQuota team allows pods=4, with 2 in use.
-    ResourceQuota team 생성 | ResourceQuota team의 한도는 pods=4이고 사용량은 2입니다."
+    "The cluster now has ResourceQuota team | ResourceQuota team allows pods=4, with 2 in use.
+    ResourceQuota team이 생성됨 | ResourceQuota team의 한도는 pods=4이고 사용량은 2입니다."
   `);
   await teacher.type('kubectl create deploy shop --image=nginx --replicas=5');
   const kept = [
@@ -132,18 +132,18 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
     Service db로 StatefulSet db 노출 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
     Running nslookup db.default.svc.cluster.local in Pod client | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
     Pod client에서 nslookup db.default.svc.cluster.local 실행 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
-    Deleting Pod db-1 | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
-    Pod db-1 삭제 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
-    Creating PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3. It allows no evictions.
-    PodDisruptionBudget db 생성 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다. Pod를 하나도 축출할 수 없습니다.
+    StatefulSet db replaces the deleted Pod | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
+    StatefulSet db가 삭제된 Pod 1개를 새 Pod로 대체 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
+    The cluster now has PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3. It allows no evictions.
+    PodDisruptionBudget db가 생성됨 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다. Pod를 하나도 축출할 수 없습니다.
     PodDisruptionBudget db blocks the drain of Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods, and the eviction would leave 2.
     PodDisruptionBudget db가 Node worker-1의 드레인을 차단 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요한데, 축출하면 2개만 남습니다.
-    Changing the labels of Namespace default | Namespace default enforces the Pod Security level baseline.
-    Namespace default의 레이블 변경 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
+    Namespace default has changed | Namespace default enforces the Pod Security level baseline.
+    Namespace default가 변경됨 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
     Pod Security rejects Pod tool | Pod tool could not be created. The Pod Security level baseline forbids privileged: true.
     Pod Security가 Pod tool을 거부 | Pod tool을 생성하지 못했습니다. Pod Security baseline 수준은 privileged: true 설정을 금지합니다.
-    Changing the labels of Namespace default | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
-    Namespace default의 레이블 변경 | API 서버가 Pod client에 대해 경고했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다. Namespace default에 Pod Security restricted 수준이 적용됩니다.
+    Namespace default has changed | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
+    Namespace default가 변경됨 | API 서버가 Pod client에 대해 경고했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다. Namespace default에 Pod Security restricted 수준이 적용됩니다.
     Pod Security rejects 2 Pods of Deployment web | 2 Pods of Deployment web could not be created. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations.
     Pod Security가 Deployment web의 Pod 2개를 거부 | Deployment web의 Pod 2개를 생성하지 못했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다."
   `);
@@ -180,11 +180,11 @@ it('is about the LimitRange, the selector or the taint that has decided', async 
     LimitRange sizes가 Pod big를 거부 | Pod big를 생성하지 못했습니다. limits.memory 값은 1Gi인데 LimitRange sizes의 최댓값은 512Mi입니다.
     LimitRange sizes sets defaults for Pod app | LimitRange sizes filled in limits.memory=512Mi, requests.memory=64Mi for Pod app. Pod app requests memory=64Mi and is limited to memory=512Mi.
     LimitRange sizes가 Pod app에 기본값을 적용 | LimitRange sizes가 Pod app에 기본값 limits.memory=512Mi, requests.memory=64Mi를 넣었습니다. Pod app의 리소스 요청은 memory=64Mi, 한도는 memory=512Mi입니다.
-    Creating Pod fast | The scheduler placed Pod fast on Node worker-2, matching disk=ssd. Pod fast requests memory=64Mi and is limited to memory=64Mi.
-    Pod fast 생성 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배정했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
+    Pod fast is ready | The scheduler placed Pod fast on Node worker-2, matching disk=ssd. Pod fast requests memory=64Mi and is limited to memory=64Mi.
+    Pod fast가 준비됨 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배정했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
     Pod lost stays Pending | Pod lost cannot be scheduled. No worker node matches disk=tape.
     Pod lost가 Pending 상태로 대기 | Pod lost를 배정할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
-    Creating Pod plain | Pod plain does not tolerate the taint gpu:NoSchedule of Node worker-1. Pod plain requests memory=64Mi and is limited to memory=64Mi.
-    Pod plain 생성 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
+    Pod plain is ready | Pod plain does not tolerate the taint gpu:NoSchedule of Node worker-1. Pod plain requests memory=64Mi and is limited to memory=64Mi.
+    Pod plain이 준비됨 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
   `);
 });

@@ -47,8 +47,8 @@ it('is about configuration: its sources, an update, and a file against a variabl
   `);
   await teacher.type('kubectl exec app-0 -- cat /config/color', 1);
   expect(await teacher.slide({ ...DIAGRAM, inside: 'Pod/default/app-0' })).toMatchInlineSnapshot(`
-    "Running cat /config/color in Pod app-0 | 1 Pod still runs with the old value of color.
-    Pod app-0에서 cat /config/color 실행 | Pod 1개가 아직 이전 color 값으로 실행 중입니다."
+    "StatefulSet app still runs with old values | 1 Pod still runs with the old value of color.
+    StatefulSet app이 아직 이전 값으로 실행 중 | Pod 1개가 아직 이전 color 값으로 실행 중입니다."
   `);
   await teacher.type(`kubectl patch cm settings -p '{"data":{"color":"green"}}'`, 5);
   await teacher.type('kubectl exec app-0 -- printenv color', 1);
@@ -74,18 +74,18 @@ it('is about the Pod that fails a probe or terminates, and not about side effect
   await teacher.type('kubectl expose pod web --port=80', 1);
   await teacher.type('kubectl exec one -- rm /tmp/ready');
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Running rm /tmp/ready in Pod one | The probe cat /tmp/ready fails, and unready Pods get no new connections.
-    Pod one에서 rm /tmp/ready 실행 | 프로브 cat /tmp/ready가 실패합니다. 준비되지 않은 Pod는 새 연결을 받지 못합니다."
+    "Pod one fails its readiness probe | The probe cat /tmp/ready fails, and unready Pods get no new connections.
+    Pod one의 readiness 프로브 실패 | 프로브 cat /tmp/ready가 실패합니다. 준비되지 않은 Pod는 새 연결을 받지 못합니다."
   `);
   await teacher.type('kubectl exec two -- rm /tmp/alive', 45);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Running rm /tmp/alive in Pod two | The liveness probe failed 3 times, so the kubelet restarted main: cat /tmp/alive fails.
-    Pod two에서 rm /tmp/alive 실행 | liveness 프로브가 3번 실패해 kubelet이 main을 재시작했습니다. cat /tmp/alive가 실패합니다."
+    "Pod two fails its liveness probe | The liveness probe failed 3 times, so the kubelet restarted main: cat /tmp/alive fails.
+    Pod two의 liveness 프로브 실패 | liveness 프로브가 3번 실패해 kubelet이 main을 재시작했습니다. cat /tmp/alive가 실패합니다."
   `);
   await teacher.type('kubectl delete pod web --wait=false', 3);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
-    "Deleting Pod web | The Pod is terminating, with a grace period of 30 seconds. It is no longer a ready endpoint of Service web.
-    Pod web 삭제 | Pod가 종료되는 중이며 유예 기간은 30초입니다. Service web의 준비된 엔드포인트에서 제외되었습니다."
+    "The status of Pod web is Terminating | The Pod is terminating, with a grace period of 30 seconds. It is no longer a ready endpoint of Service web.
+    Pod web의 상태는 Terminating | Pod가 종료되는 중이며 유예 기간은 30초입니다. Service web의 준비된 엔드포인트에서 제외되었습니다."
   `);
   expect(await teacher.slide({ ...DIAGRAM, inside: 'Pod/default/web' })).toMatchInlineSnapshot(`
     "Inside Pod web | The Pod is terminating, with a grace period of 30 seconds. It is no longer a ready endpoint of Service web.
@@ -93,8 +93,8 @@ it('is about the Pod that fails a probe or terminates, and not about side effect
   `);
   await teacher.world.advance(30);
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
-    "Deleting Pod web | Pod web does not exist.
-    Pod web 삭제 | Pod web은 존재하지 않습니다."
+    "Pod web is deleted | Pod web does not exist.
+    Pod web이 삭제됨 | Pod web은 존재하지 않습니다."
   `);
 });
 
@@ -105,8 +105,8 @@ it('is about resources, OOMKilled and a Job, although an earlier Pod is still se
     pod('modest', 'image: nginx, resources: { requests: { cpu: 250m }, limits: { cpu: 1 } }'),
   );
   expect(await teacher.slide(selected)).toMatchInlineSnapshot(`
-    "Creating Pod modest | Pod modest requests cpu=250m and is limited to cpu=1. The status of Pod modest is Running.
-    Pod modest 생성 | Pod modest의 리소스 요청은 cpu=250m, 한도는 cpu=1입니다. Pod modest의 상태는 Running입니다."
+    "Pod modest is ready | Pod modest requests cpu=250m and is limited to cpu=1. The status of Pod modest is Running.
+    Pod modest가 준비됨 | Pod modest의 리소스 요청은 cpu=250m, 한도는 cpu=1입니다. Pod modest의 상태는 Running입니다."
   `);
   const stress = 'image: polinux/stress, command: [stress, --vm, "1", --vm-bytes, 250M]';
   await teacher.apply(pod('greedy', `${stress}, resources: { limits: { memory: 100Mi } }`));
@@ -120,8 +120,8 @@ it('is about resources, OOMKilled and a Job, although an earlier Pod is still se
     Job pi 완료 | Job pi가 완료되었습니다."
   `);
   expect(await teacher.slide(selected)).toMatchInlineSnapshot(`
-    "Pod modest | Pod modest requests cpu=250m and is limited to cpu=1. The status of Pod modest is Running.
-    Pod modest | Pod modest의 리소스 요청은 cpu=250m, 한도는 cpu=1입니다. Pod modest의 상태는 Running입니다."
+    "Pod modest is ready | Pod modest requests cpu=250m and is limited to cpu=1. The status of Pod modest is Running.
+    Pod modest가 준비됨 | Pod modest의 리소스 요청은 cpu=250m, 한도는 cpu=1입니다. Pod modest의 상태는 Running입니다."
   `);
 });
 
@@ -173,28 +173,28 @@ it('names everyday changes by what they do', async () => {
     Deployment web이 Pod 1개를 실행 | Deployment web의 Pod 1개 중 1개가 준비되었습니다.
     Service web exposes Deployment web | Service web selects 1 ready Pod.
     Service web으로 Deployment web 노출 | Service web은 준비된 Pod 1개를 선택합니다.
-    Scaling Deployment web to 3 replicas | Deployment web has 3 of 3 Pods ready.
-    Deployment web의 레플리카를 3개로 조정 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Running kubectl get deploy web | Deployment web has 3 of 3 Pods ready.
-    kubectl get deploy web 실행 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Updating Deployment web to nginx:1.28 | Deployment web has 3 of 3 Pods ready.
-    Deployment web의 이미지를 nginx:1.28로 변경 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Rolling back Deployment web | Deployment web has 3 of 3 Pods ready.
-    Deployment web 롤백 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Restarting Deployment web | Deployment web has 3 of 3 Pods ready.
-    Deployment web 재시작 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
-    Draining Node worker-1 | 1 Pod was evicted. The status of Node worker-1 is Ready,SchedulingDisabled.
-    Node worker-1 드레인 | Pod 1개가 축출되었습니다. Node worker-1의 상태는 Ready,SchedulingDisabled입니다.
-    Uncordoning Node worker-1 | The status of Node worker-1 is Ready.
-    Node worker-1의 스케줄링 재개 | Node worker-1의 상태는 Ready입니다.
-    Changing the taints of Node worker-1 | Node worker-1 now has taints: gpu:NoSchedule. The status of Node worker-1 is Ready.
-    Node worker-1의 테인트 변경 | Node worker-1에 taints: gpu:NoSchedule가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
-    Changing the labels of Node worker-1 | Node worker-1 now has disk: ssd. The status of Node worker-1 is Ready.
-    Node worker-1의 레이블 변경 | Node worker-1에 disk: ssd가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
+    Deployment web runs 3 Pods | In Deployment web, replicas changed from 1 to 3. Deployment web has 3 of 3 Pods ready.
+    Deployment web이 Pod 3개를 실행 | Deployment web의 replicas 값이 1에서 3으로 바뀌었습니다. Deployment web의 Pod 3개 중 3개가 준비되었습니다.
+    Deployment web runs 3 Pods | Deployment web has 3 of 3 Pods ready.
+    Deployment web이 Pod 3개를 실행 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
+    Deployment web runs 3 Pods | In Deployment web, image changed from nginx:1.27 to nginx:1.28. Deployment web has 3 of 3 Pods ready.
+    Deployment web이 Pod 3개를 실행 | Deployment web의 image 값이 nginx:1.27에서 nginx:1.28로 바뀌었습니다. Deployment web의 Pod 3개 중 3개가 준비되었습니다.
+    Deployment web runs 3 Pods | In Deployment web, image changed from nginx:1.28 to nginx:1.27. Deployment web has 3 of 3 Pods ready.
+    Deployment web이 Pod 3개를 실행 | Deployment web의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다. Deployment web의 Pod 3개 중 3개가 준비되었습니다.
+    Deployment web runs 3 Pods | Deployment web has 3 of 3 Pods ready.
+    Deployment web이 Pod 3개를 실행 | Deployment web의 Pod 3개 중 3개가 준비되었습니다.
+    1 Pod is evicted from Node worker-1 | 1 Pod was evicted. The status of Node worker-1 is Ready,SchedulingDisabled.
+    Node worker-1에서 Pod 1개가 축출됨 | Pod 1개가 축출되었습니다. Node worker-1의 상태는 Ready,SchedulingDisabled입니다.
+    Node worker-1 is ready | The status of Node worker-1 is Ready.
+    Node worker-1이 준비됨 | Node worker-1의 상태는 Ready입니다.
+    Node worker-1 has changed | Node worker-1 now has taints: gpu:NoSchedule. The status of Node worker-1 is Ready.
+    Node worker-1이 변경됨 | Node worker-1에 taints: gpu:NoSchedule가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
+    Node worker-1 has changed | Node worker-1 now has disk: ssd. The status of Node worker-1 is Ready.
+    Node worker-1이 변경됨 | Node worker-1에 disk: ssd가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
     Running kubectl auth can-i list pods |
     kubectl auth can-i list pods 실행 |
-    Creating Secret a |
-    Secret a 생성 |
+    The cluster now has Secret a |
+    Secret a가 생성됨 |
     Stopping worker-1 | The status of Node worker-1 is NotReady.
     worker-1 중지 | Node worker-1의 상태는 NotReady입니다."
   `);
@@ -215,15 +215,15 @@ it('names a Helm release, its revision and what changed', async () => {
     texts.push(await teacher.slide());
   }
   expect(texts.join('\n')).toMatchInlineSnapshot(`
-    "Installing Helm release shop | Helm created Deployment shop and 2 other objects.
-    Helm 릴리스 shop 설치 | Helm이 Deployment shop 외 오브젝트 2개를 생성했습니다.
-    Upgrading Helm release shop to revision 2 | In Deployment shop, image changed from nginx:1.27 to nginx:1.28.
-    Helm 릴리스 shop을 리비전 2로 업그레이드 | Deployment shop의 image 값이 nginx:1.27에서 nginx:1.28로 바뀌었습니다.
-    Upgrading Helm release shop to revision 3 | None of its objects changed.
-    Helm 릴리스 shop을 리비전 3으로 업그레이드 | 릴리스의 오브젝트는 바뀌지 않았습니다.
-    Rolling back Helm release shop (new revision 4) | In Deployment shop, image changed from nginx:1.28 to nginx:1.27.
-    Helm 릴리스 shop 롤백(새 리비전 4) | Deployment shop의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다.
-    Uninstalling Helm release shop | Helm deleted Deployment shop and 2 other objects.
-    Helm 릴리스 shop 삭제 | Helm이 Deployment shop 외 오브젝트 2개를 삭제했습니다."
+    "Helm release shop is at revision 1 | Helm created Deployment shop and 2 other objects.
+    Helm 릴리스 shop의 현재 리비전은 1 | Helm이 Deployment shop 외 오브젝트 2개를 생성했습니다.
+    Helm release shop is at revision 2 | In Deployment shop, image changed from nginx:1.27 to nginx:1.28.
+    Helm 릴리스 shop의 현재 리비전은 2 | Deployment shop의 image 값이 nginx:1.27에서 nginx:1.28로 바뀌었습니다.
+    Helm release shop is at revision 3 | None of its objects changed.
+    Helm 릴리스 shop의 현재 리비전은 3 | 릴리스의 오브젝트는 바뀌지 않았습니다.
+    Helm release shop is at revision 4 | In Deployment shop, image changed from nginx:1.28 to nginx:1.27.
+    Helm 릴리스 shop의 현재 리비전은 4 | Deployment shop의 image 값이 nginx:1.28에서 nginx:1.27로 바뀌었습니다.
+    Helm release shop is uninstalled | Helm deleted Deployment shop and 2 other objects.
+    Helm 릴리스 shop이 삭제됨 | Helm이 Deployment shop 외 오브젝트 2개를 삭제했습니다."
   `);
 });
