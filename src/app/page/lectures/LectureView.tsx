@@ -36,6 +36,7 @@ import { SlideView } from './SlideView.tsx';
 import { SlowNote } from './SlowNote.tsx';
 import { StepNotes } from './StepNotes.tsx';
 import { showAsArticle } from './switchReading.ts';
+import { TypedNumberNote } from './TypedNumberNote.tsx';
 import { useEscape } from '../../base/kit/useEscape.ts';
 import { SlideError } from './pictures/StepPicture.tsx';
 import { late } from '../../base/kit/late.tsx';
@@ -184,6 +185,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
         >
           <Stage open={open} view={view} />
           <LectureTools {...{ open, presenter, actions, ShareDialog }} />
+          <TypedNumberNote last={outline.at(-1)!.last} />
           <p className="print-hint">{t('handout.hint')}</p>
         </PresenterScreen>
       )}
@@ -199,6 +201,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
         }
       >
         <StepNotes open={open} />
+        <TypedNumberNote last={outline.at(-1)!.last} />
       </NotesWindow>
     </>
   );

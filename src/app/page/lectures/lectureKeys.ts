@@ -5,6 +5,7 @@ import type { Moves, Presenter } from '../presenter/usePresenter.ts';
 import { actionOf } from '../presenter/usePresenter.ts';
 import { moveLecture, useOpenLecture } from './lecturePlayer.ts';
 import { leaveLive } from './switchReading.ts';
+import { numberAction } from './typedNumber.ts';
 
 /** What a lecturer can do. */
 export type LectureActions = Presenter['actions'] &
@@ -36,7 +37,10 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
     if (ofPage) e.stopPropagation();
     return undefined;
   }
-  if (isForExperiment(e) || isHeldAhead(e)) return undefined;
+  if (isHeldAhead(e)) return undefined;
+  const typing = numberAction(e, useOpenLecture.getState()?.outline ?? [], moveLecture);
+  if (typing) return typing;
+  if (isForExperiment(e)) return undefined;
   const isIgnored = ofPage && ofPage !== 'keys' && !meantFor(e);
   return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
 }

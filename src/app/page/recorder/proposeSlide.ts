@@ -92,7 +92,8 @@ export async function proposeSlide(
   const isOwn =
     isReplaced || shown['stop'] !== picture['stop'] || shown['select'] !== picture['select'];
   const texts = await inBothLanguages(() => {
-    const captions = isOwn ? ownCaptions(journey) : pageCaptions();
+    const said = isOwn ? ownCaptions(journey) : pageCaptions();
+    const captions = said.isProblem && open && !problem ? { ...said, opened: '' } : said;
     return proposeText({ ...chosen, previous, captions, action, details, problem });
     // A failed download must not cost the teacher the slide.
   }).catch((): Texts => ({ title: nameView(picture), text: '' }));

@@ -135,7 +135,7 @@ function aboutAction({ picture, captions, action, details, problem }: Situation)
   // A problem's caption stays while the teacher goes on, and does not say what a command did.
   if (problem && !action?.isNew)
     return { title: nameProblem(problem), text: describeProblem(problem) };
-  if (opened && !isProblem) return splitCaption(opened);
+  if (opened && !(isProblem && action?.isNew)) return splitCaption(opened);
   const title = (action && nameResult(action, details)) || nameView(picture);
   if (action && decisive)
     return { title, text: `${decisive} ${describeAvoided(action, details)}`.trim() };

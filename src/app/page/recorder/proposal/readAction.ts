@@ -88,10 +88,22 @@ function drainedNodes(line = ''): string[] {
   return name ? [`Node/${name}`] : [];
 }
 
-function readKeys({ command }: Exchange): string[] {
+function readKeys({ command }: Pick<Exchange, 'command'>): string[] {
   const read = objectRef(command.do === 'request' ? command.path : '');
   const resource = read.resource === 'endpoints' ? 'services' : read.resource;
   return read.name ? [keyOfRow(kindNameOf(resource), read)] : [];
+}
+
+/** Returns the keys of the objects that were updated between two times, including those that were created only then. */
+function updatedKeys(
+  commands: readonly { readonly at: number; readonly command: ClusterCommand }[],
+  from: number,
+  until: number,
+): string[] {
+  return commands
+    .filter(({ at }) => from < at && at < until)
+    .filter(({ command }) => command.do === 'request' && ['PATCH', 'PUT'].includes(command.method))
+    .flatMap(readKeys);
 }
 
 /** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
@@ -149,9 +161,7 @@ export async function readAction(
   const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   const lastLine = typed && typed.from > since ? typed.text : '';
-  const updatedBefore = (recent?.written ?? []).flatMap(({ key, isDirect }) =>
-    isDirect && !last?.targets.includes(key) ? key : [],
-  );
+  const updatedBefore = updatedKeys(commands, earlier, last?.at ?? 0);
   const context = { recent: recent?.targets ?? [], updatedBefore, lastLine };
   // Reading a response would boot a second cluster of a preset's size.
   const exchangesFrom = async (from: number) =>

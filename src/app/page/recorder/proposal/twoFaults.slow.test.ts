@@ -132,8 +132,8 @@ it('leaves out the first of two faults that have no slide between them', async (
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
     "**Service \`redis\` has no Pods** seats calls redis, but the Deployment redis has 0 replicas.
     **Service \`redis\`에 Pod가 없음** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
-    focus: undefined
-    problems: Service/data/redis,Service/cinema/payment"
+    focus: Deployment/data/redis
+    problems: Service/data/redis"
   `);
 });
 
