@@ -110,7 +110,9 @@ export async function* visitPlaces(
 
   const { view = '' } = example.picture as { view?: string };
   if (view && !ONLY_STILL.test(view) && wanted('page', 'phone').length > 0) {
-    await press('Escape', '.lecture-live');
+    await press('Escape', '.live-tools[aria-busy=false]');
+    await page.locator('[data-id="live/playground"]').click();
+    await page.locator('.lecture-live').waitFor();
     await page.goto(await page.evaluate(() => window.gallery.link()));
     await page.evaluate(() => window.kubarium.ready);
     yield* visit('page', 'phone');

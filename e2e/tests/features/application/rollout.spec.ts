@@ -32,6 +32,7 @@ test('a stuck rollout is the same in the page, on its slide and after going live
   await expect(slide.getByRole('rowheader')).toHaveText(pods);
   await expect(slide.getByRole('table')).toContainText('stuck; Now: 5 Pods, 3 ready');
   await page.keyboard.press('l');
+  await page.locator('[data-id="live/playground"]').click();
   await expect(panel.getByRole('rowheader')).toHaveText(pods);
 });
 

@@ -87,7 +87,7 @@ test('a vote is revealed by a key or a click, and records nothing @release', asy
 test('a live demo continues the run that a vote shows @release', async ({ page }) => {
   const liveClaim = async (): Promise<string> => {
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Pause' }).waitFor();
+    await page.getByRole('textbox', { name: 'Command line' }).waitFor();
     return (await page.evaluate(() => window.kubarium.kubectl('get pvc'))).stdout;
   };
   await page.goto(`/?lang=en${voteFragment('pending-claim')}`);

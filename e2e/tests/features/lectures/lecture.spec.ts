@@ -117,6 +117,7 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   await page.keyboard.press('s');
 
   await page.keyboard.press('Escape');
+  await terminal.line.waitFor();
   await expect(byId(page, 'Pod/default/web')).toBeVisible();
   await page.evaluate(async () => {
     await window.kubarium.advance('10s');
@@ -124,9 +125,8 @@ test("a teacher's lecture plays from the editor, goes live and leaves the visito
   });
   const pods = await page.evaluate(() => window.kubarium.kubectl('get pods -o name'));
   expect(pods.stdout).toBe('pod/live\npod/web\n');
-  await expect(page.locator('.lecture-room .band')).toHaveCount(2);
-  await byId(page, 'switch/details').uncheck();
-  await expect(page.locator('.lecture-room .band')).toHaveText([/Worker nodes/]);
+  await expect(byId(page, 'Pod/default/live')).toBeVisible();
+  await expect(page.locator('.lecture-stage .band')).toHaveText([/Worker nodes/]);
   await terminal.enter('expr 40 + 2');
   await expect(terminal.region).toContainText('42');
   await page.keyboard.press('PageDown');
@@ -183,10 +183,12 @@ test('Present offers the lecture, which goes live with its file and view and is 
   await page.keyboard.press('PageUp');
   await expectSlide(page, 'fix.1');
   await page.keyboard.press('Escape');
-  const room = page.locator('.lecture-room');
+  const room = page.locator('.lecture-stage');
+  await byId(page, 'live/editor').click();
   await expect(room.locator('.editor')).toContainText('ubuntu-fixed.yaml');
-  await expect(room.locator('.terminal-shell')).toHaveCSS('font-size', '20px');
+  await expect(room.locator('.terminal-shell')).toHaveCSS('font-size', '22px');
   await expect(room.locator('[data-id="Pod/default/ubuntu"]')).toBeVisible();
+  await byId(page, 'live/playground').click();
   await expect(page.locator('.bar [data-id="lecture/return"]')).toBeVisible();
 
   await byId(page, 'lecture/leave').click();
@@ -235,7 +237,7 @@ test("a probe's slide has the next one in its notes, and goes live at its own mo
   await expect(byId(page, 'lecture')).not.toHaveClass(/blank/);
 
   await page.keyboard.press('Escape');
-  await expect(page.locator('.lecture-room [data-id="Pod/default/web-1"]')).toBeVisible();
+  await expect(page.locator('.live-console textarea')).toBeFocused();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
   const pod = await page.evaluate(() => window.kubarium.kubectl('get pod web-1 --no-headers'));
   expect(pod.stdout).toMatch(/0\/1 +Running/);
@@ -356,10 +358,12 @@ test('Present and lectures share their keys, and L keeps its meaning in each @re
   await pressSharedKeys();
   await page.keyboard.press('l');
   await expect(byId(page, 'lecture/return')).toContainText('Page Down');
+  await byId(page, 'live/playground').click();
   await byId(page, 'button/present').click();
-  await expect(byId(page, 'lecture/return')).toContainText('F2');
-  await page.keyboard.press('F2');
-  await expect(byId(page, 'lecture')).toBeVisible();
+  await expect(page.locator('.present')).toBeVisible();
+  await expect(byId(page, 'lecture/return')).toContainText('Page Down');
+  await page.keyboard.press('PageDown');
+  await expectSlide(page, 'start.1');
 });
 
 test.describe('on a phone', () => {

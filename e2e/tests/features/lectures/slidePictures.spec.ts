@@ -47,6 +47,7 @@ test("slides draw the page's views, in the handout too, and go live in them", as
   await page.keyboard.press('End');
   await expect(slide('inside')).toContainText('nginx:1.27');
   await page.keyboard.press('Escape');
+  await page.locator('[data-id="live/playground"]').click();
   await expect(page.locator('[data-id="region/pod"]')).toContainText('nginx:1.27');
   await page.keyboard.press('F2');
   await expect(slide('inside')).toBeVisible();

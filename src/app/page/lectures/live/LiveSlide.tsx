@@ -38,7 +38,7 @@ function LiveTools() {
   const toggleEditor = (): void => useLiveSlide.setState({ hasEditor: !hasEditor });
   useEscape(hasEditor && toggleEditor);
   return (
-    <aside className="live-tools flex-row" aria-label={t('lecture:live')}>
+    <aside className="live-tools flex-row" aria-label={t('lecture:live')} aria-busy={!picture}>
       {(['cluster', 'application'] as const).map((view) => (
         <Button
           key={view}
@@ -96,7 +96,11 @@ export function LiveSlide({ stage, size, scale }: Props) {
     'editor-width': EDITOR_WIDTH * scale,
   };
   return (
-    <div className="live-slide" data-upright={upright || undefined} style={pxProperties(lengths)}>
+    <section
+      className="live-slide"
+      data-upright={upright || undefined}
+      style={pxProperties(lengths)}
+    >
       <LiveConsole width={width - SCROLL_BAR} type={type} isUpright={upright} />
       <LiveTools />
       {hasEditor && (
@@ -106,7 +110,7 @@ export function LiveSlide({ stage, size, scale }: Props) {
           </Guard>
         </div>
       )}
-    </div>
+    </section>
   );
 }
 
