@@ -29,7 +29,7 @@ type Place = (typeof PLACES)[keyof typeof PLACES];
 const COURSE = new URL('../../../src/scenarios/course.yaml', import.meta.url);
 
 /** The lessons of the sample. */
-const SAMPLE = new Set(['write-policy', 'scheduler']);
+const SAMPLE = new Set(['first-deployment', 'first-config', 'build-image']);
 
 let script = '';
 

@@ -33,7 +33,7 @@ it('Application folds a finished rollout, copies a Pod’s name, presents its st
   await clickId('button/leave');
 
   await expectCount(byId('button/leave'), 0);
-  const podName = nth(0, bySelector('.dg-code[data-copies]'));
+  const podName = nth(0, bySelector('.dg-suffix[data-copies]'));
   await click(podName);
   await expectCount(byText(/^Copied: web-/), 1);
   const name = await navigator.clipboard.readText();
