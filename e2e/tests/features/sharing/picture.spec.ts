@@ -110,13 +110,6 @@ test('the overview of a large application is saved as it is drawn @release', asy
   await expectPicture(page, fromMenu, page.locator('#panel-application'), 'application');
 });
 
-test('the overview of a large application is saved as it is drawn @release', async ({ page }) => {
-  await page.goto('/?lang=en&seed=1&paused=1&details=0&view=application#template=cinema&wait=60s');
-  await expect(page.locator('.ov-card[data-form="workload"]')).toHaveCount(10);
-  const button = page.locator('.view-bar [data-id="button/picture"]');
-  await expectPicture(page, button, page.locator('#panel-application'), 'application');
-});
-
 test('a picture is saved when its fonts cannot be fetched again @release', async ({
   page,
   guard,
