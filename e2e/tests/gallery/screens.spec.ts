@@ -74,7 +74,7 @@ async function expectFlawless(
   return texts;
 }
 
-/** Runs in the page. Presses Fast-forward whenever it is offered, until the task has ended. */
+/** Runs in the page. Presses the Fast-forward button whenever there is one, until the task has ended. */
 async function finishTask(): Promise<void> {
   const task = document.querySelector<HTMLElement>('[data-id="region/task"]')!;
   while (!/done|stuck/.test(task.dataset['phase']!)) {

@@ -2,7 +2,7 @@ import { late } from './late.tsx';
 import type { MenuButtonProps } from './MenuButton.tsx';
 import { MenuButton } from './MenuButton.tsx';
 
-/** One entry of a menu; `reason` explains why it is disabled. */
+/** One entry of a menu. */
 export interface MenuEntry {
   readonly id: string;
   readonly label: string;
@@ -17,6 +17,8 @@ export interface MenuEntry {
   /** It shows or hides the entries below it, and the menu stays open. */
   readonly expanded?: boolean;
   readonly act: () => void;
+  /** Returns what gets the focus afterward, in place of the menu's button. */
+  readonly focusAfter?: () => HTMLElement | null;
 }
 
 const MenuBody = late(async () => (await import('./MenuBody.tsx')).MenuBody);

@@ -1,5 +1,6 @@
 import { Check, ChevronDown, ChevronRight } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
+import { useRef } from 'react';
 import { createPortal } from 'react-dom';
 import type { MenuEntry } from './LazyMenu.tsx';
 import type { MenuState } from './MenuButton.tsx';
@@ -10,7 +11,7 @@ interface Props extends MenuState {
   readonly at?: { readonly x: number; readonly y: number };
 }
 
-function Entry({ e }: { e: MenuEntry }) {
+function Entry({ e, onChosen }: { e: MenuEntry; onChosen: () => void }) {
   const Chevron = e.expanded ? ChevronDown : ChevronRight;
   const inside = (
     <>
@@ -29,6 +30,7 @@ function Entry({ e }: { e: MenuEntry }) {
     'aria-expanded': e.expanded,
     onSelect(event: Event) {
       if (e.expanded !== undefined) event.preventDefault();
+      onChosen();
       e.act();
     },
   };
@@ -42,6 +44,7 @@ function Entry({ e }: { e: MenuEntry }) {
 
 /** The menu itself: Radix' focus, keys and placing. */
 export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
+  const chosen = useRef<MenuEntry>(undefined);
   const r = anchor?.getBoundingClientRect();
   const x = at?.x ?? r?.left ?? 0;
   const y = at?.y ?? r?.bottom ?? 0;
@@ -69,7 +72,9 @@ export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
           onCloseAutoFocus={(e) => {
             e.preventDefault();
             // An entry may have opened a dialog or a question, which has the focus by now.
-            if (!document.activeElement?.closest('dialog, [role=alert]')) anchor?.focus();
+            if (!document.activeElement?.closest('dialog, [role=alert]'))
+              (chosen.current?.focusAfter?.() ?? anchor)?.focus();
+            chosen.current = undefined;
           }}
           onInteractOutside={(e) => {
             if (anchor?.contains(e.target as Node)) e.preventDefault();
@@ -79,7 +84,7 @@ export function MenuBody({ name, open, onOpen, anchor, entries, at }: Props) {
             <div key={e.id} role="none">
               {e.apart && <hr />}
               {e.heading && <DropdownMenu.Label className="title">{e.heading}</DropdownMenu.Label>}
-              <Entry e={e} />
+              <Entry e={e} onChosen={() => (chosen.current = e)} />
             </div>
           ))}
         </DropdownMenu.Content>

@@ -129,7 +129,6 @@ export function ChapterPage({ course, chapter }: Props) {
           <Button
             look="bare"
             icon={Presentation}
-            className="course-present"
             data-id="course/present"
             onClick={() => presentChapter(course, chapter)}
           >

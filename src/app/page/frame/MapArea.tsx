@@ -106,7 +106,7 @@ export function SmallMapArea({ machines }: { machines: ExpectedMachines }) {
   return (
     <div className="map-area">
       <div>
-        <ViewBar hasPicture onChosen={() => select('')} />
+        <ViewBar hasManualLink onChosen={() => select('')} />
         <ClusterNotes />
       </div>
       <div id={`panel-${domName(view)}`} className="panel" inert={inspecting}>
@@ -132,7 +132,7 @@ export function MapArea({ machines }: { machines: ExpectedMachines }) {
   return (
     <div className="map-area">
       <div>
-        <ViewBar hasPicture hasSlots isFolded={isInside} />
+        <ViewBar hasManualLink hasSlots isFolded={isInside} />
         <ClusterNotes />
       </div>
       <Group

@@ -17,13 +17,13 @@ interface Props {
   readonly hasSlots?: boolean;
   /** No view is shown below the row. */
   readonly isFolded?: boolean;
-  readonly hasPicture?: boolean;
+  readonly hasManualLink?: boolean;
   readonly children?: ReactNode;
   readonly onChosen?: () => void;
 }
 
 /** The row above the map: the views, the tabs of the chosen one, and the switch Details. */
-export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: Props) {
+export function ViewBar({ hasSlots, isFolded, hasManualLink, onChosen, children }: Props) {
   const { t } = useTranslation('frame');
   const view = useView((s) => s.view);
   const showsCauses = useCan('seeCauses');
@@ -49,7 +49,7 @@ export function ViewBar({ hasSlots, isFolded, hasPicture, onChosen, children }: 
         <OldNote />
         {!showsCauses && <HiddenNote about="bar" />}
         {showsCauses && (troubled || view === 'application') && <LateProblemCount />}
-        {hasPicture && view !== 'cluster' && <ViewManualLink />}
+        {hasManualLink && view !== 'cluster' && <ViewManualLink />}
         <DetailsSwitch />
       </div>
       {children}

@@ -55,7 +55,7 @@ const Picture = memo(function Picture({ machines }: Props) {
     <>
       <div className="map-area">
         <div>
-          <ViewBar hasPicture={hasAllControls} hasSlots isFolded={isInside}>
+          <ViewBar hasManualLink={hasAllControls} hasSlots isFolded={isInside}>
             <IconButton
               icon={Ellipsis}
               label={t('moreControls')}

@@ -21,6 +21,7 @@ import { useCurrentCourse } from '../../curriculum/courses.ts';
 import { useProgress } from '../../curriculum/progress.ts';
 import { ownName } from '../../lectures/NamedLecture.ts';
 import { useRecording } from '../../recorder/useRecording.ts';
+import { present } from '../presenting.tsx';
 
 function openItemKey(): string {
   const query = queryParameters(window.location.search);
@@ -79,13 +80,21 @@ function useSlidesEntry(): MenuEntry {
   };
 }
 
+interface Props extends MenuState {
+  readonly onArticle: (() => void) | undefined;
+}
+
 /** What can be presented: this screen, a chapter, the user's slides, or another lecture. */
-export function PresentEntries({ onScreen, ...state }: MenuState & { onScreen: () => void }) {
+export function PresentEntries({ onArticle, ...state }: Props) {
   const { t } = useTranslation('menus');
   const chapter = useChapterEntries();
   const slides = useSlidesEntry();
   const entries = (): readonly MenuEntry[] => [
-    { id: 'present/screen', label: t('thisScreen'), act: onScreen },
+    {
+      id: 'present/screen',
+      label: t(onArticle ? 'thisArticle' : 'thisScreen'),
+      act: onArticle ?? present,
+    },
     ...chapter,
     slides,
     {

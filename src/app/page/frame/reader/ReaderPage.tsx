@@ -42,7 +42,7 @@ function Tools() {
       >
         {t('share')}
       </Button>
-      <PresentMenu disabled={!isOpen} onScreen={() => void openSlides()} />
+      <PresentMenu disabled={!isOpen} onArticle={() => void openSlides()} />
       <LanguageMenu short={false} />
       <ThemeButton />
       {isSharing && <LinkDialog onClose={() => setSharing(false)} />}

@@ -25,7 +25,8 @@ export function LiveCaption({ picture }: { readonly picture: LivePicture | undef
   if (picture && !hasActed && earlier !== problems) setEarlier(problems);
   const own = useRunSentence(hasActed ? picture.facts : undefined);
   const problem = problems.find((one) => !earlier.map(nameOf).includes(nameOf(one)));
-  const givesWay = hasActed && (own === '' || traitsOf(picture.facts.picture).onlyCounts);
+  const isOld = own === '' || earlier.some(({ says }) => worded(says) === own);
+  const givesWay = hasActed && (isOld || traitsOf(picture.facts.picture).onlyCounts);
   const text = givesWay && problem ? worded(problem.says) : own || t('follows');
   return (
     <output

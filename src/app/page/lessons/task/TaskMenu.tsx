@@ -16,6 +16,7 @@ import { fastForward, openLesson, revealCauses } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
 import { downloadFiles } from '../project/lateProject.ts';
 import { resetTask } from '../resetTask.ts';
+import { mainButton } from './keepingFocus.ts';
 import { openInEditor } from './openInEditor.ts';
 
 interface Props {
@@ -31,7 +32,13 @@ function useHelp({ entry: { lesson }, onSolve }: Props): readonly MenuEntry[] {
   if (!status) return [];
   const isOpen = status.phase === 'open';
   return [
-    isOpen && { id: 'lesson/help', label: t('do.help'), disabled: solving, act: onSolve },
+    isOpen && {
+      id: 'lesson/help',
+      label: t('do.help'),
+      disabled: solving,
+      act: onSolve,
+      focusAfter: mainButton,
+    },
     // In other lessons it is a button, because their tasks may ask for it.
     isOpen &&
       lesson.project && {
@@ -59,12 +66,18 @@ export function TaskMenu(props: Props) {
     label: t(`menu.${id}`),
     act,
   });
+  const reset: MenuEntry = {
+    id: 'lesson/rebuild',
+    label: t('do.reset'),
+    hint: t('reset.about'),
+    act: resetTask,
+  };
   const entries = (): readonly MenuEntry[] =>
     inExam
-      ? [item('rebuild', resetTask), item('finish', finishExam)]
+      ? [reset, item('finish', finishExam)]
       : [
           ...help,
-          item('rebuild', resetTask),
+          reset,
           { ...item('restart', () => openLesson(entry)), apart: true },
           ...(entry.lesson.project ? [item('download', () => downloadFiles(entry))] : []),
           item('index', () => showIndex(entry.course.startsWith(OWN) ? entry.course : '')),

@@ -15,6 +15,7 @@ import { subjectOf } from '../diagram/changes/lastAction.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { matchesOf } from '../diagram/matches.ts';
 import { useRequest } from '../request/requestStore.ts';
+import { connectedKeys } from './focusedApplication.ts';
 import { readJourney } from './readJourney.ts';
 import { readService } from './readService.ts';
 import type { DiagramFields } from './traits.ts';
@@ -84,12 +85,14 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
     }),
   }),
   unexplained: (facts) => ({ ...facts, rules: WITHHELD_RULES, problems: [] }),
-  sentence({ journey, problems: [problem], application }, picture) {
+  sentence({ journey, problems, application }, picture) {
     const stops = journey?.stops.slice(0, picture.stop);
     const stop = stops?.find(({ last }) => last) ?? stops?.at(-1);
     if (stop) return translate(`request:say.${stop.code}`, literals(stop.params));
+    const drawn = picture.focus && connectedKeys(application, picture.focus);
+    const problem = problems.find(({ at }) => !drawn || drawn.has(at));
     if (problem) return problem.says[i18next.language === 'ko' ? 'ko' : 'en'];
-    return statusSentence(applicationStatus(application), 0);
+    return statusSentence(applicationStatus(application), problems.length);
   },
   drawing: async () => (await import('./RunApplication.tsx')).RunApplication,
 };
