@@ -349,7 +349,7 @@ chapters:
         observe: { get: pods, cel: 'items.exists_one(p, !has(p.spec.nodeName))' }
         text:
           en: If the active scheduler fails, what happens to a Pod created just after?
-          ko: 일하던 스케줄러가 죽은 직후에 만든 Pod는 어떻게 될까요?
+          ko: 일하던 스케줄러가 죽는다면, 그 직후에 만든 Pod는 어떻게 될까요?
         prose:
           en: The shop has two Pods. We power off `cp-2`, whose scheduler has the key, and ask for a third Pod a few seconds later.
           ko: 지금 `web` Pod는 2개입니다. 열쇠를 가진 `cp-2`의 전원을 끄고, 몇 초 뒤에 3개로 늘려 보겠습니다.
