@@ -26,8 +26,6 @@ const REST_PX = { page: 13, alone: 15 };
 /** What two lines beside the way back hold. A longer name is left to its card, px. */
 const PATH_W = 190;
 
-const fits = (path: string): boolean => textWidth(path, REST_PX.page, 'bold') <= PATH_W;
-
 /** Returns what a focus leaves of its panel for the drawing. */
 export function withoutRow(panel: Panel): Panel {
   const taken = ROW_H[panel.hasBar ? 'rest' : 'back'] * panel.scales.usual;
@@ -84,6 +82,8 @@ export function FocusFrame({ slot, children, ...props }: Props) {
     ),
   );
   const [namespace, name] = [namespaceInKey(focus.key), nameInKey(focus.key)];
+  const fits = (path: string): boolean =>
+    textWidth(path, REST_PX[props.alone ? 'alone' : 'page']) <= PATH_W;
   const back = (
     <div className="focus-back" data-no-picture>
       <Button icon={ArrowLeft} data-id="focus/back" onClick={leaveFocus}>

@@ -6,6 +6,7 @@ import './focus.css';
 
 /** At most so many are named, unless only one more is left. */
 const NAMES_MAX = 4;
+const TITLE_NAMES_MAX = 40;
 
 interface Props {
   readonly names: readonly string[];
@@ -27,10 +28,13 @@ export function NotShown({ names, lacksDetails, size }: Props) {
     return parts.length > 0 ? t('notShown', { names: parts.join(', ') }) : '';
   };
   let count = names.length > NAMES_MAX + 1 ? NAMES_MAX : names.length;
-  const title = noteWith(count);
-  while (count > 0 && textWidth(noteWith(count), size) > width) count--;
+  while (count > 0 && textWidth(noteWith(count), size, 'sans') > width) count--;
   return (
-    <span className="not-shown cut" title={title} ref={setElement}>
+    <span
+      className="not-shown cut"
+      title={noteWith(Math.min(names.length, TITLE_NAMES_MAX))}
+      ref={setElement}
+    >
       {noteWith(count)}
     </span>
   );

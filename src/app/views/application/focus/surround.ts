@@ -104,7 +104,9 @@ class Surrounder {
       const pieces = this.piecesOf(card, ends[i]!, link!.call.to);
       const start = isLeft ? x + cardsW : x - DISC_W - labelsW;
       this.cards.push(card);
-      const { width } = routed.find(({ to }) => !isLeft && to === link!.call.to) ?? {};
+      const wires = routed.filter(({ to }) => !isLeft && to === link!.call.to);
+      // One line cannot show the weights of several rules.
+      const width = wires.length === 1 ? wires[0]!.width : undefined;
       this.lines.push({ ...link!, pieces, width, isTurned: false, isMutual: isMutual === true });
       if (label)
         this.labels.push({

@@ -108,7 +108,7 @@ export function LiveOverview(props: Props) {
     found: shown.found && new Set(shown.found.flatMap((key) => cardOf(key) ?? [])),
     selected,
     path,
-    rule: useRuleNumber(graph, (isDraft ? states.drafting.draft : states.now).rules),
+    rule: useRuleNumber(graph, isDraft ? states.drafting.draft : states.now),
   };
   const troubled = cardOf(shown.state.findings[0]?.at);
   const subject =

@@ -179,7 +179,7 @@ export class Faces {
     return this.#problems.has(key);
   }
 
-  /** Returns the face of a card, unless only another state has it. `remark` replaces its note, and `namespace` is said in place of none. */
+  /** Returns the face of a card, unless only another state has it. `remark` replaces its note, and `namespace` is its note if it has no other. */
   of(key: string, remark = '', namespace = ''): Face | undefined {
     const { t, chip, language, findings, changes } = this.#state;
     const home = this.#graph.homeOf(key)!;

@@ -77,7 +77,7 @@ function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string
   return form === 'missing' ? t('loose.missing') : parseKey(key).kind;
 }
 
-/** Returns a card's label. `remark` replaces its own note, and `namespace` is said in place of none. */
+/** Returns a card's label. `remark` replaces its own note, and `namespace` is its note if it has no other. */
 export function cardLabel(card: Card, t: Setting['t'], remark = '', namespace = ''): Label {
   const em = fontSizeOf('title');
   const name = wrap([[span(card.name, 'title')]], NAME_MAX * em);

@@ -164,9 +164,9 @@ export function Browser({ isLow, isBar, drafting }: Props) {
   const colors = useMemo(() => pageColors(body), [body]);
   const isUnused = !useBrowserRequested() && !isBar && !visited && !waits && !cover;
   const element = useRef<HTMLElement>(null);
-  useWireLevel(element, isUnused);
   // It stays mounted while hidden, because it also follows the requests of Pods.
   const isNeeded = useBrowserNeeded(isLow, drafting?.draft.facts);
+  useWireLevel(element, isUnused && isNeeded);
   const [isOpen, setOpen] = useState(false);
   useAddresses();
   useEffect(() => {

@@ -11,7 +11,7 @@ export function useWireLevel(browser: RefObject<HTMLElement | null>, isOneLine: 
       frame = 0;
       const wire = body.querySelector<SVGPathElement>('[data-lead] path');
       const matrix = wire?.getScreenCTM();
-      if (!wire || !matrix) return;
+      if (!wire || !matrix) return void element.style.removeProperty('--wire-level');
       const level = wire.getPointAtLength(0).y * matrix.d + matrix.f;
       element.style.setProperty('--wire-level', `${level - body.getBoundingClientRect().top}px`);
     };

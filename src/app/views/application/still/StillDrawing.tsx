@@ -235,7 +235,9 @@ export function StillDrawing({ slides, index }: Props) {
           </Scroller>
         </OnCramped>
       )}
-      {overview && <StillOverview layout={overview} {...{ shown, lit }} />}
+      {overview && (
+        <StillOverview layout={overview} state={stills.states[shown]!} {...{ shown, lit }} />
+      )}
       {(omitted.length > 0 || details?.lacksDetails) && (
         <p className="dg-omitted" style={{ fontSize: place.leastText, lineHeight: NOTE_LINE }}>
           <NotShown names={omitted} lacksDetails={details?.lacksDetails} size={place.leastText} />

@@ -7,6 +7,7 @@ import { LoadLayer } from '../load/LoadLayer.tsx';
 import { OverviewDrawing, OverviewList } from '../overview/OverviewDrawing.tsx';
 import { overviewPlaces } from '../overview/overviewPlaces.ts';
 import { usePath } from '../overview/usePath.ts';
+import { type Ruled, useRuleNumber } from '../overview/useRuleNumber.ts';
 import { RequestLayer } from '../request/RequestLayer.tsx';
 import { largestScale, SMALLEST_TEXT } from './layout/Host.ts';
 import { NAME_SIZE, type OverviewLayout, PLAN_MARGIN } from './layout/layOutOverview.ts';
@@ -15,19 +16,20 @@ interface Props {
   readonly layout: OverviewLayout;
   /** The index of the state that is drawn. */
   readonly shown: number;
+  readonly state: Ruled;
   /** The keys of what the picture points at. */
   readonly lit: readonly string[];
 }
 
 /** One state of an overview, with its request and its load. */
-export function StillOverview({ layout, shown, lit }: Props) {
+export function StillOverview({ layout, shown, state, lit }: Props) {
   const { t } = useTranslation('diagram');
   const { width, height, box, isList, place } = layout;
   const overview = layout.states[shown]!;
   const { graph, plan } = overview;
   const places = useMemo(() => overviewPlaces(plan, graph, NAME_SIZE), [plan, graph]);
   const chosen = lit.map((key) => graph.homeOf(key)?.card.key);
-  const attention = { chosen, path: usePath(graph, true) };
+  const attention = { chosen, path: usePath(graph, true), rule: useRuleNumber(graph, state) };
   const scaleMax = largestScale(use(PicturePlace));
   return (
     <PicturePlace value={place}>

@@ -89,8 +89,8 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
     const stops = journey?.stops.slice(0, picture.stop);
     const stop = stops?.find(({ last }) => last) ?? stops?.at(-1);
     if (stop) return translate(`request:say.${stop.code}`, literals(stop.params));
-    const drawn = picture.focus && connectedKeys(application, picture.focus);
-    const problem = problems.find(({ at }) => !drawn || drawn.has(at));
+    const drawn = connectedKeys(application, picture.focus ?? []);
+    const problem = problems.find(({ at }) => drawn.size === 0 || drawn.has(at));
     if (problem) return problem.says[i18next.language === 'ko' ? 'ko' : 'en'];
     return statusSentence(applicationStatus(application), problems.length);
   },
