@@ -40,6 +40,7 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
   const { t } = useTranslation(['lecture', 'keys']);
   const [isSharing, setSharing] = useState(false);
   const isFromArticle = useIsOpen('slidesOfArticle');
+  const isLive = useIsOpen('liveUse');
   const { shown, outline, isTooLarge } = open;
   const number = shown ? slideNumber(outline[shown.step]!, shown.slide) : '';
   const isFirst = shown?.step === 0 && shown.slide === 0;
@@ -67,10 +68,10 @@ export function LectureTools({ open, presenter, actions, ShareDialog }: Props) {
         presenter={presenter}
         prefix="lecture"
         names={{ stepBack: { disabled: isFirst }, step: { disabled: isLast && !open.error } }}
-        tools={[read, share, tool('handout'), tool('live')]}
+        tools={isLive ? [share] : [read, share, tool('handout'), tool('live')]}
         leave={leave}
       >
-        <ToolButton {...tool('chapters')} />
+        {!isLive && <ToolButton {...tool('chapters')} />}
         <LanguageMenu short />
         <SavePictureButton of={shownSlide} name={`slide-${number}`} />
       </PresenterBar>

@@ -201,7 +201,7 @@ export function LectureView({ liveBar, ShareDialog }: Props) {
         }
       >
         <StepNotes open={open} />
-        <TypedNumberNote last={outline.at(-1)!.last} />
+        <TypedNumberNote last={outline.at(-1)!.last} where={presenter.notes} />
       </NotesWindow>
     </>
   );

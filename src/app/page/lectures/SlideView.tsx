@@ -195,7 +195,7 @@ function Parts({ lecture, outline, shown, size, away, picture, hidesCards, live 
     );
   return (
     <div className={`slide flex-column fills ${below ? '' : 'tall'}`}>
-      <div className="slide-picture" style={{ height }} ref={pictureRef}>
+      <div className="slide-picture" style={live?.hasEditor ? room : { height }} ref={pictureRef}>
         {slide.error !== undefined && <SlideError error={slide.error} />}
         {slide.error === undefined && (
           <Cover key={`${shown.step}.${shown.slide}`} copy={copied || undefined} box={box} />
@@ -260,7 +260,7 @@ function LiveOnly({
   const box = { width: pictureWidth(size, hasEditor), height: pictureHeight(undefined, size) };
   return (
     <div className="slide tall flex-column fills">
-      <div className="slide-picture" style={{ height: box.height }}>
+      <div className="slide-picture" style={hasEditor ? box : { height: box.height }}>
         {picture && <LiveDrawing live={picture} box={box} isUpright={isUpright(size)} />}
       </div>
     </div>

@@ -45,12 +45,15 @@ function inScript(e: KeyboardEvent, actions: LectureActions): (() => void) | und
   return actionOf(e, 'lecture', actions) ?? (isIgnored ? () => undefined : undefined);
 }
 
-/** Returns what a key does during live use. */
-function whileLive(e: KeyboardEvent): (() => void) | undefined {
-  return keyIn('live', e) && !meantFor(e) ? leaveLive : undefined;
+/** Returns what a key does during live use. The speaker's window has no terminal, so its keys do what its buttons do. */
+function whileLive(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
+  if (meantFor(e)) return undefined;
+  if (keyIn('live', e)) return leaveLive;
+  const name = e.view && e.view !== window ? keyIn('presenter', e) : undefined;
+  return name && name !== 'first' && name !== 'last' ? actions[name] : undefined;
 }
 
 /** Returns what a key does while a lecture is open. */
 export function lectureAction(e: KeyboardEvent, actions: LectureActions): (() => void) | undefined {
-  return isOpen('liveUse') ? whileLive(e) : inScript(e, actions);
+  return isOpen('liveUse') ? whileLive(e, actions) : inScript(e, actions);
 }

@@ -200,7 +200,8 @@ export function openLecture(entry: NamedLecture, place: Place = { step: 0, slide
 function keepPhoto(): void {
   const { shown, busy, outline, error } = useOpenLecture.getState()!;
   const { element, size } = stage;
-  if (current?.walk.hasDemo) return;
+  // A live slide stays drawn for a moment after its demo has ended.
+  if (current?.walk.hasDemo || document.querySelector('.live-slide')) return;
   if (!shown || busy || !element?.isConnected || !needsCluster(outline[shown.step]!.step)) return;
   if (error === '' && isDrawn(element)) photos.set(keyOf(shown, size), copyOf(element));
 }
