@@ -108,7 +108,7 @@ test('code that is not fetched is explained where it was clicked, and tried agai
   await expect.poll(distance).toBeLessThan(20);
   await fault.getByRole('button', { name: 'Close' }).click();
 
-  await page.getByRole('button', { name: 'Share' }).click();
+  await openPlace(page, 'share');
   await expect(fault.getByRole('button', { name: 'Reload' })).toBeVisible();
   await fault.getByRole('button', { name: 'Close' }).click();
   await expect(fault).toHaveCount(0);

@@ -94,7 +94,7 @@ it('Present has its switches in a menu, and a clock with seconds except in Traff
   await kubarium.advance('1500ms');
   await expectOne(bySelector('.present .clock .sr')).toHaveTextContent(/^\d\d:\d\d:\d\d$/);
   await clickId('presenter/more');
-  await expectEntries(['Notes here', 'Notes', 'Spotlight', 'Blank the screen']);
+  await expectEntries(['Notes here', 'Notes', 'Blank the screen']);
   await user.keyboard('{Escape}');
   await clickId('button/leave');
   await clickId('tab/traffic-view');

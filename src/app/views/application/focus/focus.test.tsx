@@ -51,7 +51,7 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
 
   await openPlace('present');
   await expectCount(bySelector('.present .ov-card'), 7);
-  await expectCount(bySelector('.present .keys kbd'), 5);
+  await expectCount(bySelector('.present .keys kbd'), 4);
   await currentUser().keyboard('{z>2/}');
   await expectCount(byRole('treeitem', /^Service a6/), 1);
   await currentUser().keyboard('{Escape}');
