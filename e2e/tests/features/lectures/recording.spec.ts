@@ -349,4 +349,13 @@ test('a recording that 1.1.0 stored can be continued, removed and restored', asy
   await chooseEntry(page, 'present/slides');
   await expectSlide(page, 'slide-1');
   await expect.poll(() => drawnPods(page)).toHaveLength(3);
+
+  await byId(page, 'lecture/leave').dispatchEvent('click');
+  await byId(page, 'button/add-slide').click();
+  await expect(byId(page, 'recording/slide')).toHaveCount(6);
+  // Without the strip, the slides come from the stored lecture.
+  await byId(page, 'recording').getByRole('button', { name: /^Hide/ }).click();
+  await expect(byId(page, 'button/add-slide')).toBeHidden();
+  await chooseEntry(page, 'present/slides');
+  await expectSlide(page, 'slide-1');
 });

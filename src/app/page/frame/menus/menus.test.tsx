@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { clickId, pressOn } from '../../../../testing/page/actions.ts';
 import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
-import { openPage, reloadPage } from '../../../../testing/page/openPage.ts';
+import { openPage } from '../../../../testing/page/openPage.ts';
 import { openPlace } from '../../../../testing/page/places.ts';
 import { byId, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
 
@@ -34,7 +34,7 @@ it('Pace offers four paces and the current one, and More has the rest', async ()
   await expectId('pace/0.1').toBeChecked();
 });
 
-it('Share makes a link, a picture and a slide, which Present then offers', async () => {
+it('Share makes a link and a picture, and Present has no slides before one is added', async () => {
   const { kubarium, user } = await openPage(PAGE);
   const pictures = await import('../../../base/kit/picture/savePicture.ts');
   const save = vi.spyOn(pictures, 'savePicture').mockResolvedValue();
@@ -51,30 +51,6 @@ it('Share makes a link, a picture and a slide, which Present then offers', async
   await expect.poll(() => save.mock.calls).toEqual([[expect.anything(), 'cluster']]);
   await openPlace('share');
   await expectOne(byRole('dialog')).toHaveTextContent('works on this machine only');
-  await user.keyboard('{Escape}');
-
-  await clickId('button/share');
-  await clickId('share/slide');
-  await expectCount(byId('recording/slide'), 1);
-  await clickId('button/add-slide');
-  await expectCount(byId('recording/slide'), 2);
-  await clickId('recording/share');
-  await expectOne(byRole('dialog')).toHaveTextContent('works on this machine only');
-  await user.keyboard('{Escape}');
-  await clickId('button/present');
-  await clickId('present/slides');
-  await expectLecture(/^own:/);
-  await clickId('lecture/leave');
-
-  // Without the strip, the slides come from the stored lecture.
-  await clickId('button/present');
-  await user.keyboard('{Escape}');
-  localStorage.setItem('kubarium.slideStrip', '0');
-  await reloadPage();
-  await clickId('button/present');
-  await clickId('present/slides');
-  await expectId('lecture').toHaveAttribute('data-step', 'slide-1.1');
-  await expectCount(byId('button/add-slide'), 0);
 });
 
 it.each([
