@@ -67,9 +67,9 @@ export async function proposeSlide(
     readDetails(order, problems),
   ]);
   const clues = { previous, action, asked: isUnasked ? undefined : open };
-  const without = ({ unrelated }: Subject) => ({
+  const without = ({ unrelated, older = [] }: Subject) => ({
     ...all,
-    problems: problems.filter((one) => !unrelated.includes(one)),
+    problems: problems.filter((one) => !unrelated.includes(one) && !older.includes(one)),
   });
   // An older problem must not decide the picture either.
   const ofAction = without(findSubject({ ...clues, picture: {} }, all));

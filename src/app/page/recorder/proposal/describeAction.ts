@@ -2,6 +2,9 @@ import type { Effects, Ruling } from '../../../../protocol/effects.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import {
+  describeApplication,
+  describeDeletedService,
+  describeEvictions,
   describeNamespace,
   describePods,
   describeRelease,
@@ -34,11 +37,14 @@ function sentenceOf(ruling: Ruling | undefined): string {
 }
 
 /** Returns the text for an action that was refused, has preempted Pods or is a command of Helm; or ''. */
-export function describeDecisive({ effects, rejection }: Action): string {
+export function describeDecisive(action: Action): string {
+  const { effects, rejection } = action;
   const [first] = effects?.rulings ?? [];
   if (first?.rule === 'priority')
     return `${sentenceOf(first)} ${stateOf(first.subject.key)}`.trim();
   const refusal = first?.outcome === 'refused' || first?.rule === 'path' ? sentenceOf(first) : '';
+  if (refusal && first?.subject.attempt === 'schedule')
+    return `${describeEvictions(action)} ${refusal}`.trim();
   if (refusal || rejection) return refusal || describeRejection(rejection!);
   return effects ? describeRelease(effects) : '';
 }
@@ -67,6 +73,8 @@ export function describeResult(action: Action, details: Details): string {
   const problem = problemOf(keys, details);
   const cause = problem && describeWritten({ written: causingWrites(action, problem) });
   if (cause) return `${cause} ${describeProblem(problem)}`;
+  const whole = problem ? '' : describeApplication(action, details);
+  if (whole) return whole;
   const uses = describeNewUses(action, details.application);
   const rules = details.standing
     .filter(({ source }) => keys.includes(source))
@@ -78,7 +86,8 @@ export function describeResult(action: Action, details: Details): string {
     ...rules,
     ...uses,
     isTold ? '' : describeWritten(effects),
-    describePods(effects, details),
+    describeEvictions(action) || describePods(effects, details),
+    describeDeletedService(action, details),
     ...describeSelection(action, details.application),
     describeStranded(effects),
     ...keys.map((key) => describePlacement(key, details)),

@@ -2,7 +2,9 @@ import type { Effects, WrittenField } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { nameObjects } from './nameAction.ts';
+import { isDrain, nameObjects } from './nameAction.ts';
+import { wholeApplication } from './nameState.ts';
+import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { workloadIn } from './readDetails.ts';
 
@@ -64,10 +66,40 @@ export function describeNamespace({ created }: Effects): string {
   return translate('proposal:inNamespace', { object: nameObjects([key]), namespace });
 }
 
-/** Says which Pods were evicted or deleted with their owner, which has replaced a deleted one, or which a StatefulSet has got. */
+/** Says how many Pods an action has evicted, and which node it has drained; or returns ''. */
+export function describeEvictions(action: Action): string {
+  const count = action.effects?.deleted.filter(({ why }) => why === 'evicted').length;
+  if (!count) return '';
+  if (!isDrain(action)) return translate('proposal:pods.evicted', { count });
+  const nodes = nameObjects(action.keys.filter((key) => key.startsWith('Node/')));
+  return translate('proposal:pods.drained', { count, nodes });
+}
+
+/** Says what it means that an action has deleted a Service, or returns ''. */
+export function describeDeletedService({ keys: [key = ''], effects }: Action, details: Details) {
+  const isDeleted = key.startsWith('Service/') && effects?.deleted.some((one) => one.key === key);
+  const exists = details.application.namespaces.some(({ services }) =>
+    services.some((one) => one.key === key),
+  );
+  if (!isDeleted || exists) return '';
+  return translate('proposal:deletedService', { service: nameObjects([key]) });
+}
+
+/** Says how many Pods a whole new application has and where, or returns ''. */
+export function describeApplication({ keys, effects }: Action, details: Details): string {
+  const workloads = wholeApplication(keys, details);
+  const isNew = workloads.every(({ key }) => effects?.created.some((one) => one.key === key));
+  if (workloads.length === 0 || !isNew) return '';
+  const namespaces = new Set(workloads.map(({ key }) => `Namespace/${parseKey(key).namespace}`));
+  return translate('proposal:application', {
+    namespaces: nameObjects([...namespaces]),
+    ready: workloads.reduce((sum, { ready }) => sum + ready, 0),
+    count: workloads.reduce((sum, { wanted }) => sum + wanted, 0),
+  });
+}
+
+/** Says which Pods were deleted with their owner, which has replaced a deleted one, or which a StatefulSet has got. */
 export function describePods({ created, deleted }: Effects, { application }: Details): string {
-  const evicted = deleted.filter(({ why }) => why === 'evicted');
-  if (evicted.length > 0) return translate('proposal:pods.evicted', { count: evicted.length });
   const owned = deleted.filter(({ key, why }) => why === 'owner' && key.startsWith('Pod/'));
   if (owned.length > 0) return translate('proposal:pods.owned', { count: owned.length });
   const made = created.filter(({ key, isDirect }) => !isDirect && key.startsWith('Pod/'));

@@ -11,7 +11,7 @@ import { describeJob } from './describeJob.ts';
 import { describeRelations } from './describeRelations.ts';
 import { nameObjects } from './nameAction.ts';
 import type { Details } from './readDetails.ts';
-import { problemOf } from './readDetails.ts';
+import { isReady, problemOf } from './readDetails.ts';
 
 const REPLICATED = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'];
 /** More would not fit on a slide. */
@@ -72,20 +72,20 @@ export function stateOf(key: string): string {
 }
 
 /** Names the Services of which a Pod is a ready endpoint, or an unready one; or returns ''. */
-function nameServices(key: string, isReady: boolean, { application }: Details): string {
+function nameServices(key: string, wantsReady: boolean, { application }: Details): string {
   const found = application.namespaces
     .flatMap(({ services }) => services)
     .filter(({ endpoints }) =>
-      endpoints.some(({ pod, ready }) => pod === key && ready === isReady),
+      endpoints.some(({ pod, ready }) => pod === key && ready === wantsReady),
     );
   return nameObjects(found.slice(0, 2).map((one) => one.key));
 }
 
 /** With a readiness probe, Running does not tell whether a Pod gets traffic. */
 function readiness(key: string, details: Details): string[] {
-  const { spec, status } = details.pods.get(key) ?? {};
-  const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True');
-  if (!isReady || !spec?.containers?.some(({ readinessProbe }) => readinessProbe)) return [];
+  const pod = details.pods.get(key);
+  const isProbed = pod?.spec?.containers?.some(({ readinessProbe }) => readinessProbe);
+  if (!pod || !isProbed || !isReady(pod)) return [];
   const service = nameServices(key, true, details);
   return [
     translate('proposal:state.passesProbe', { name: parseKey(key).name }),
@@ -130,7 +130,7 @@ export function describeObjects(
 ): string {
   const ending = keys.length === 1 && termination(keys[0]!, details);
   if (ending) return ending;
-  const job = keys.map((key) => describeJob(key, details)).find(Boolean);
+  const job = describeJob(keys[0] ?? '', details);
   if (job) return job;
   const problem = problemOf(keys, details);
   if (problem) return describeProblem(problem);

@@ -6,7 +6,12 @@ import type { MomentSlide } from '../Recording.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { relatedKeys } from './relatedKeys.ts';
-import { isOlder, problemsBesides, problemsOffRoute } from './unrelatedProblems.ts';
+import {
+  isUnrelated,
+  precedesUpdate,
+  problemsBesides,
+  problemsOffRoute,
+} from './unrelatedProblems.ts';
 
 /** What the teacher has done and opened for a new slide. */
 export interface Clues {
@@ -27,6 +32,8 @@ export interface Subject {
   readonly isLook: boolean;
   /** The problems that it leaves out. */
   readonly unrelated: readonly Finding[];
+  /** The older problems of the objects that were updated. It draws them, but is not about them. */
+  readonly older?: readonly Finding[];
 }
 
 /** Returns the keys of the workloads and Services in the Namespace whose objects a command has listed. */
@@ -69,13 +76,22 @@ export function findSubject(clues: Clues, details: Details): Subject {
   if (look) return look;
   const { select } = picture;
   const own = typeof select === 'string' ? [...keys, select] : keys;
+  const before = previous?.evidence?.problems;
   const unrelated = problemsBesides(own, details).filter(
     (one) =>
       one !== asked &&
       // A command in a Pod may have run into what that Pod calls.
       !one.pods.some((pod) => own.includes(pod)) &&
       action &&
-      isOlder(one, action, previous?.evidence?.problems),
+      isUnrelated(one, action, details, before),
   );
-  return { named, isLook: false, unrelated };
+  const elsewhere = problemsBesides(keys, details);
+  const older = details.problems.filter(
+    (one) =>
+      one !== asked &&
+      !elsewhere.includes(one) &&
+      action?.isNew &&
+      precedesUpdate(one, action, before),
+  );
+  return { named, isLook: false, unrelated, older };
 }

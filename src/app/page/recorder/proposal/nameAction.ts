@@ -11,8 +11,8 @@ type Request = Extract<ClusterCommand, { do: 'request' }>;
 /** The paths of the fields whose result says more than their value. */
 const TITLE_FIELDS = /^spec\.unschedulable$|\/restartedAt$/;
 
-/** A longer command would fill the title. */
-const fitsTitle = (command: string): boolean => /^[^`\n]{1,48}$/.test(command);
+/** Returns whether a command or a value is short enough for a title. */
+export const fitsTitle = (command: string): boolean => /^[^`\n]{1,48}$/.test(command);
 
 /** Names one or two objects, or the first one and the number of the others. */
 export function nameObjects(keys: readonly string[]): string {
@@ -37,15 +37,29 @@ export function isRollback(command: ClusterCommand): boolean {
   return Array.isArray(body) && JSON.stringify(body).includes('"path":"/spec/template"');
 }
 
+const isTo = (subresource: string, command: ClusterCommand): command is Request =>
+  command.do === 'request' && objectRef(command.path).subresource === subresource;
+
+/** Returns whether an action is `kubectl drain`. Its first key is then the node. */
+export function isDrain({ changes, keys: [key = ''] }: Action): boolean {
+  return key.startsWith('Node/') && changes.some((one) => isTo('eviction', one));
+}
+
+/** Returns the only command that an action has run in a Pod, or ''. */
+export function commandInPod({ changes }: Action): string {
+  const runs = changes.filter((one) => isTo('exec', one));
+  const [command = '', other] = new Set(
+    runs.map(({ query }) => [query?.['command']].flat().join(' ')),
+  );
+  return other === undefined ? command : '';
+}
+
 function nameRequests(requests: readonly Request[], action: Action) {
   const { keys, what, rejection, effects } = action;
-  const to = (name: string) => requests.filter(({ path }) => objectRef(path).subresource === name);
   const objects = nameObjects(keys);
-  if (to('eviction').length > 0 && keys[0]!.startsWith('Node/'))
-    return translate('proposal:action.drain', { objects });
+  if (isDrain(action)) return translate('proposal:action.drain', { objects });
   if (what === 'exec') {
-    const lines = new Set(to('exec').map(({ query }) => [query?.['command']].flat().join(' ')));
-    const [command = ''] = lines.size === 1 ? lines : [];
+    const command = commandInPod(action);
     const verb = fitsTitle(command) ? 'exec' : 'execLong';
     return translate(`proposal:action.${verb}`, { objects, command: literal(command) });
   }

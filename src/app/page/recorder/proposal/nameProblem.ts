@@ -26,9 +26,9 @@ const TITLES = {
   'volume-cannot-mount': 'noVolume',
   'disk-multi-attach': 'noVolume',
   'disk-on-dead-node': 'noVolume',
-  'selector-matches-nothing': 'noPods',
-  'selector-other-namespace': 'noPods',
-  'service-no-endpoints': 'noEndpoints',
+  'selector-matches-nothing': 'selectsNothing',
+  'selector-other-namespace': 'selectsNothing',
+  'service-no-endpoints': 'noPods',
   'target-port-closed': 'wrongPort',
   'target-port-name-missing': 'wrongPort',
   'name-not-resolved': 'unresolved',
@@ -41,6 +41,7 @@ const TITLES = {
   'ingress-port-missing': 'noBackend',
   'route-backend-missing': 'noBackend',
   'hpa-no-metrics-server': 'noMetrics',
+  'node-pressure': 'pressure',
   'finalizer-holds': 'finalizer',
 } as const satisfies Partial<Record<ProblemId, string>>;
 

@@ -2,11 +2,16 @@ import type { AppWorkload } from '../../../../protocol/application.ts';
 import type { Effects, Ruling } from '../../../../protocol/effects.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
+import { objectRef } from '../../../base/story/objectKey.ts';
 import { newUses } from './describeRelations.ts';
 import { nameSubject } from './describeRuling.ts';
 import { nameAction, nameObjects, titleField } from './nameAction.ts';
+import { nameFault } from './nameFault.ts';
+import { nameList } from './nameList.ts';
+import { nameMark } from './nameMark.ts';
 import { nameProblem } from './nameProblem.ts';
-import { nameApplication, nameDeletion, nameList, nameState } from './nameState.ts';
+import { nameExit, nameLoad } from './nameRun.ts';
+import { nameApplication, nameDeletion, nameState } from './nameState.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { problemOf } from './readDetails.ts';
@@ -77,11 +82,17 @@ export function nameObject(key: string, details: Details): string {
 
 /** Names what a command that only reads has found, or returns ''. */
 function nameFound(action: Action, details: Details): string {
-  const { keys, rejection } = action;
+  const { keys, rejection, read } = action;
   if (keys.length === 0) return rejection ? '' : nameList(action, details);
-  if (rejection?.code === 404)
-    return translate('proposal:result.missing', { objects: nameObjects(keys) });
-  return rejection ? '' : nameObject(keys[0]!, details);
+  if (!rejection) return nameObject(keys[0]!, details);
+  if (rejection.code !== 404 || read?.do !== 'request') return '';
+  const objects = nameObjects(keys);
+  // An object can exist without its metrics, its endpoints or its log.
+  if (read.path.startsWith('/apis/metrics.k8s.io/'))
+    return translate('proposal:result.unmeasured', { objects });
+  const { resource, subresource } = objectRef(read.path);
+  if (subresource || resource === 'endpoints') return '';
+  return translate('proposal:result.missing', { objects });
 }
 
 /** Names what has become of the objects of an action that has caused no problem, or returns ''. */
@@ -97,10 +108,13 @@ function nameChange(action: Action, effects: Effects, details: Details): string 
     const objects = nameObjects(made);
     return related || nameState(key, details) || translate('proposal:result.exists', { objects });
   }
-  const told = nameDeletion(effects, keys, details) || nameUse(action, details);
+  const told =
+    nameDeletion(effects, keys, details) || nameUse(action, details) || nameMark(effects);
   if (told) return told;
-  // A command in a Pod is run for its output, and a machine that has just failed is still Ready.
-  if (action.what === 'exec' || changes.some((one) => one.do !== 'request')) return '';
+  if (action.what === 'exec') return nameExit(action, details);
+  if (action.what === 'load' || action.what === 'stopLoad') return nameLoad(details);
+  const other = changes.find((one) => one.do !== 'request');
+  if (other) return other.do === 'fault' ? nameFault(other.fault, details) : '';
   const isOnlyMarked = /^(?:Node|Pod)\//.test(key) && written.length > 0 && !titleField(action);
   const state = isOnlyMarked ? '' : whole || nameState(written[0] ?? key, details);
   if (state || written.length === 0) return state;
@@ -134,7 +148,9 @@ function nameOutcome(action: Action, details: Details): string {
     return translate('proposal:result.unselects', names);
   }
   const decided = (ruling && nameRuling(ruling)) || nameJob(key, details);
-  const problem = problemOf(keys, details);
+  // A process of a machine has no key.
+  const problem =
+    problemOf(keys, details) ?? details.problems.find(({ at }) => at === action.subject);
   return decided || (problem ? nameProblem(problem) : nameChange(action, effects, details));
 }
 

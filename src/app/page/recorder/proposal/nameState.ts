@@ -1,3 +1,4 @@
+import type { AppWorkload } from '../../../../protocol/application.ts';
 import type { Effects } from '../../../../protocol/effects.ts';
 import type { Journey } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
@@ -5,12 +6,10 @@ import { literal, literals } from '../../../../protocol/markup.ts';
 import type { Rollout } from '../../../../protocol/rollout.ts';
 import { translate } from '../../../base/kit/translate.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { objectRef } from '../../../base/story/objectKey.ts';
 import { isStuck } from '../../../views/application/rollout/isStuck.ts';
 import { nameObjects } from './nameAction.ts';
-import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
-import { workloadIn } from './readDetails.ts';
+import { isReady, workloadIn } from './readDetails.ts';
 
 const REPLICATED = /^(?:Deployment|ReplicaSet|StatefulSet|DaemonSet)\//;
 /** With more workloads, a manifest is about all of them. */
@@ -21,19 +20,20 @@ function nameReplicas(key: string, { application }: Details): string {
   if (!workload) return '';
   const { ready, wanted, pods } = workload;
   const values = { objects: nameObjects([key]), ready, count: wanted };
-  if (wanted === 0 && pods.length === 0) return translate('proposal:result.noEndpoints', values);
+  if (wanted === 0 && pods.length === 0) return translate('proposal:result.noPods', values);
   if (ready > wanted || wanted === 0) return translate('proposal:result.shrinks', values);
   return translate(ready === wanted ? 'proposal:result.runs' : 'proposal:result.ready', values);
 }
 
 function namePod(key: string, { application, pods }: Details): string {
   const objects = nameObjects([key]);
-  const { metadata, status: { conditions = [] } = {} } = pods.get(key) ?? {};
+  const pod = pods.get(key);
   const { status } = workloadIn(application, key)?.pods.find((one) => one.key === key) ?? {};
-  if (!status || !metadata) return '';
-  const isReady = conditions.some((one) => one.type === 'Ready' && one.status === 'True');
+  if (!status || !pod) return '';
   if (status !== 'Running') return translate('proposal:result.status', { objects, status });
-  return translate(isReady ? 'proposal:result.isReady' : 'proposal:result.unready', { objects });
+  return translate(isReady(pod) ? 'proposal:result.isReady' : 'proposal:result.unready', {
+    objects,
+  });
 }
 
 function nameService(key: string, { application }: Details): string {
@@ -60,36 +60,20 @@ export function nameState(key: string, details: Details): string {
   return key.startsWith('Node/') ? nameNode(key) : nameService(key, details);
 }
 
-/** Says how many of the workloads of a whole application are ready, or returns ''. */
-export function nameApplication(keys: readonly string[], { application }: Details): string {
+/** Returns the replicated workloads among some keys, if they are enough to be a whole application. */
+export function wholeApplication(keys: readonly string[], { application }: Details): AppWorkload[] {
   const workloads = keys.flatMap(
     (key) => (REPLICATED.test(key) && workloadIn(application, key)) || [],
   );
-  if (workloads.length <= FEW_WORKLOADS) return '';
-  const ready = workloads.filter((one) => one.ready >= one.wanted).length;
-  return translate('proposal:result.workloads', { ready, total: workloads.length });
+  return workloads.length > FEW_WORKLOADS ? workloads : [];
 }
 
-/** Says how many Pods of a Namespace or how many nodes are ready, if a command has listed them all; or returns ''. */
-export function nameList({ read }: Action, { pods }: Details): string {
-  if (read?.do !== 'request' || read.query?.['labelSelector'] || read.query?.['fieldSelector'])
-    return '';
-  const { resource, namespace, name } = objectRef(read.path);
-  const { nodes, large } = readCluster();
-  if (name || large) return '';
-  if (resource === 'nodes') {
-    const all = Object.values(nodes).filter(({ status }) => status !== 'Absent');
-    const ready = all.filter(({ status }) => status === 'Ready').length;
-    return translate('proposal:result.nodes', { ready, count: all.length });
-  }
-  if (resource !== 'pods' || !namespace) return '';
-  const all = [...pods.values()].filter(({ metadata }) => metadata?.namespace === namespace);
-  const ready = all.filter(({ status }) =>
-    status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True'),
-  ).length;
-  const objects = nameObjects([`Namespace/${namespace}`]);
-  if (all.length === 0) return translate('proposal:result.noEndpoints', { objects });
-  return translate('proposal:result.ready', { objects, ready, count: all.length });
+/** Says how many of the workloads of a whole application are ready, or returns ''. */
+export function nameApplication(keys: readonly string[], details: Details): string {
+  const workloads = wholeApplication(keys, details);
+  if (workloads.length === 0) return '';
+  const ready = workloads.filter((one) => one.ready >= one.wanted).length;
+  return translate('proposal:result.workloads', { ready, total: workloads.length });
 }
 
 /** Names what has become of the objects that an action has deleted or evicted, or returns ''. */

@@ -135,5 +135,7 @@ it('names the Pod that a drain has left without a node', async () => {
   await teacher.type(
     `kubectl drain $(kubectl get pod db-0 -o jsonpath='{.spec.nodeName}') --ignore-daemonsets`,
   );
-  expect(await teacher.slide(MAP)).toContain('evicted. Pod db-0 cannot be scheduled.');
+  expect(await teacher.slide(MAP)).toMatch(
+    /\| Draining Node worker-\d evicted 1 Pod\. Pod db-0 cannot be scheduled\./,
+  );
 });

@@ -1,19 +1,20 @@
 import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { DeniedAccess } from '../../../../engine/api/Request.ts';
+import type { ExecResult } from '../../../../engine/api/Request.ts';
 import type { Effects, RuleName, Ruling } from '../../../../protocol/effects.ts';
 import type { Exchange } from '../../../../protocol/Exchange.ts';
 import { isChange } from '../../../../protocol/isChange.ts';
 import type { LastAction } from '../../../../protocol/lastAction.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { NotedScript } from '../../../../protocol/Script.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
 import { can } from '../../../base/stores/permissions.ts';
-import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
 import { writesSecret } from '../../../panels/share/secrets.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
+import type { Look, Rejection } from './readLook.ts';
+import { keysInPath, readLook } from './readLook.ts';
 
 /** What the teacher did last. `what` is `read` for a line that changed nothing. */
-export interface Action extends Pick<LastAction, 'what' | 'subject'> {
+export interface Action
+  extends Pick<LastAction, 'what' | 'subject'>, Partial<Pick<Look, 'read' | 'listed'>> {
   /** It happened after the previous slide. */
   readonly isNew: boolean;
   /** Absent for a line that only reads, and while the causes of faults are hidden. */
@@ -21,27 +22,21 @@ export interface Action extends Pick<LastAction, 'what' | 'subject'> {
   readonly changes: readonly ClusterCommand[];
   /** The last update since the previous slide, even if a command in a Pod has followed it. */
   readonly written?: Effects['written'] | undefined;
-  /** The last request of a line that only reads. */
-  readonly read?: ClusterCommand | undefined;
+  /** How its only command in a Pod has ended. */
+  readonly exitCode?: number | undefined;
   /** The rules that have decided something only because an earlier subject has left them behind. */
   readonly leftovers: readonly RuleName[];
   /** The keys of its objects, the most telling one first. */
   readonly keys: readonly string[];
   /** What was aimed at since the slide before the previous one, and is therefore fresh in the audience's mind. */
   readonly recent: readonly string[];
-  /** The objects that were updated since then, but before this action. */
-  readonly updatedBefore: readonly string[];
+  /** The objects that were updated or deleted since then, but before this action. */
+  readonly changedBefore: readonly string[];
   /** The last line since the previous slide, which may only have looked at its result; or ''. */
   readonly lastLine: string;
   /** The line that was typed for it, if that may be shown; or ''. */
   readonly line: string;
-  readonly rejection:
-    | {
-        readonly code: number;
-        readonly message: string;
-        readonly denied?: DeniedAccess | undefined;
-      }
-    | undefined;
+  readonly rejection: Rejection | undefined;
 }
 
 /** Where the teacher's actions are read from. */
@@ -64,11 +59,14 @@ function ranked(all: readonly string[]): string[] {
   return [...new Set(RANKS.flatMap((rank) => keys.filter((key) => rank.test(key))))];
 }
 
-/** Returns the error with which the API server has answered a request that only reads. */
-function readError({ reply }: Exchange): Action['rejection'] {
-  const { code = 0, body } = reply?.response ?? {};
-  const { message = '' } = (body ?? {}) as { message?: string };
-  return code >= 400 ? { code, message, denied: reply?.denied } : undefined;
+/** Returns the exit code of the only command that some requests have run in a Pod, unless that was a shell session. */
+function exitCodeOf(all: readonly Exchange[]): number | undefined {
+  if (all.some(({ command }) => command.do === 'request' && command.query?.['tty'] === 'true'))
+    return undefined;
+  const codes = all.flatMap(
+    ({ reply }) => (reply?.response.body as Partial<ExecResult> | undefined)?.exitCode ?? [],
+  );
+  return codes.length === 1 ? codes[0] : undefined;
 }
 
 async function rejectionOf(
@@ -88,22 +86,18 @@ function drainedNodes(line = ''): string[] {
   return name ? [`Node/${name}`] : [];
 }
 
-function readKeys({ command }: Pick<Exchange, 'command'>): string[] {
-  const read = objectRef(command.do === 'request' ? command.path : '');
-  const resource = read.resource === 'endpoints' ? 'services' : read.resource;
-  return read.name ? [keyOfRow(kindNameOf(resource), read)] : [];
-}
-
-/** Returns the keys of the objects that were updated between two times, including those that were created only then. */
-function updatedKeys(
+/** Returns the keys of the objects that were updated or deleted between two times. */
+function changedKeys(
   commands: readonly { readonly at: number; readonly command: ClusterCommand }[],
   from: number,
   until: number,
 ): string[] {
   return commands
     .filter(({ at }) => from < at && at < until)
-    .filter(({ command }) => command.do === 'request' && ['PATCH', 'PUT'].includes(command.method))
-    .flatMap(readKeys);
+    .filter(
+      ({ command }) => command.do === 'request' && /^(?:PATCH|PUT|DELETE)$/.test(command.method),
+    )
+    .flatMap(keysInPath);
 }
 
 /** A taint, a default or a warning touches every later Pod, but is the subject only soon after it was set. */
@@ -121,6 +115,13 @@ function isLeftover(ruling: Ruling, recent: readonly string[]): boolean {
 
 function leftoversOf(effects: Effects | undefined, recent: Effects | undefined): Ruling[] {
   return effects?.rulings.filter((one) => isLeftover(one, recent?.targets ?? [])) ?? [];
+}
+
+/** A label on a workload changes nothing for its Pods, so whatever refuses them did so before. */
+function precedesLabel({ outcome, code, subject }: Ruling, { written, created }: Effects): boolean {
+  const { fields } = written.find(({ key }) => key === subject.workload) ?? {};
+  const isLabeled = fields?.every(({ path }) => path.startsWith('metadata.')) ?? false;
+  return outcome === 'refused' && code === undefined && isLabeled && created.length === 0;
 }
 
 const namesOf = (rulings: readonly Ruling[]): RuleName[] => [
@@ -161,31 +162,16 @@ export async function readAction(
   const isNew = last !== undefined && last.at > since;
   const typed = lineAt(commands.at(-1)?.at);
   const lastLine = typed && typed.from > since ? typed.text : '';
-  const updatedBefore = updatedKeys(commands, earlier, last?.at ?? 0);
-  const context = { recent: recent?.targets ?? [], updatedBefore, lastLine };
+  const changedBefore = changedKeys(commands, earlier, last?.at ?? 0);
+  const context = { recent: recent?.targets ?? [], changedBefore, lastLine };
   // Reading a response would boot a second cluster of a preset's size.
   const exchangesFrom = async (from: number) =>
     input.config.preset ? [] : (await order({ ask: 'exchanges', from, to: commands.length })).all;
   if (!isNew && lastLine) {
     const all = await exchangesFrom(commands.findIndex((one) => one.at >= typed!.from));
-    // `describe` and `logs` read their object first, and then what belongs to it.
-    const named =
-      all.length > 1 && /\sget\s/.test(lastLine)
-        ? undefined
-        : all.find((one) => readKeys(one).length > 0);
-    const read = all.at(-1);
-    const told = named ?? read;
-    const result = { keys: told ? readKeys(told) : [], rejection: read && readError(read) };
     const nothing = { subject: '', changes: [], leftovers: namesOf(leftoversOf(last, recent)) };
-    return {
-      what: 'read',
-      isNew: true,
-      line: lastLine,
-      ...context,
-      read: read?.command,
-      ...nothing,
-      ...result,
-    };
+    const look = readLook(lastLine, all);
+    return { what: 'read', isNew: true, line: lastLine, ...context, ...nothing, ...look };
   }
   if (!last) return undefined;
   const { what = 'other', subject = '' } =
@@ -200,8 +186,10 @@ export async function readAction(
       : undefined;
   const whole = (drain && (await order({ ask: 'effects', since: drain.from, until: at }))) ?? last;
   const stale = leftoversOf(whole, recent);
-  const effects = { ...whole, rulings: whole.rulings.filter((one) => !stale.includes(one)) };
+  const rulings = whole.rulings.filter((one) => !stale.includes(one) && !precedesLabel(one, whole));
+  const effects = { ...whole, rulings };
   const sent = commands.filter((one) => one.at >= effects.at && isChange(one.command));
+  const readExchanges = () => exchangesFrom(commands.indexOf(sent[0]!));
   return {
     what,
     subject,
@@ -213,6 +201,7 @@ export async function readAction(
     keys: ranked([...drainedNodes(drain?.text), ...effects.targets]),
     leftovers: namesOf(stale),
     line: writesSecret(sent) ? '' : (lineAt(effects.at)?.text ?? ''),
-    rejection: await rejectionOf(effects, () => exchangesFrom(commands.indexOf(sent[0]!))),
+    rejection: await rejectionOf(effects, readExchanges),
+    exitCode: what === 'exec' ? exitCodeOf(await readExchanges()) : undefined,
   };
 }

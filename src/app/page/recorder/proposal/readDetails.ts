@@ -4,6 +4,7 @@ import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { ObjectMeta } from '../../../../engine/api/meta/ObjectMeta.ts';
 import type { Application, AppWorkload } from '../../../../protocol/application.ts';
 import type { StandingRule } from '../../../../protocol/effects.ts';
+import type { EndlessLoad } from '../../../../protocol/load.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Finding } from '../../../../protocol/problems.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
@@ -14,6 +15,7 @@ export interface Details {
   readonly application: Application;
   readonly standing: readonly StandingRule[];
   readonly problems: readonly Finding[];
+  readonly load: EndlessLoad | undefined;
   readonly pods: ReadonlyMap<string, Pod>;
   readonly jobs: ReadonlyMap<string, Job>;
   readonly cronJobs: ReadonlyMap<string, CronJob>;
@@ -35,16 +37,17 @@ export async function readDetails(
   order: SendOrder,
   problems: readonly Finding[],
 ): Promise<Details> {
-  const [{ facts }, { standing }, pods, jobs, cronJobs, nodes] = await Promise.all([
+  const [{ facts }, { standing }, { load }, pods, jobs, cronJobs, nodes] = await Promise.all([
     order({ ask: 'application', open: [], known: 0 }),
     order({ ask: 'rulesInForce' }),
+    order({ ask: 'load' }),
     readKind<Pod>('Pod', order),
     readKind<Job>('Job', order),
     readKind<CronJob>('CronJob', order),
     readKind<{ metadata?: ObjectMeta }>('Node', order),
   ]);
   const application = facts ?? { namespaces: [], calls: [] };
-  return { application, standing, problems, pods, jobs, cronJobs, nodes };
+  return { application, standing, problems, load, pods, jobs, cronJobs, nodes };
 }
 
 /** Returns the workload that has a key, or that has a Pod with it. */
@@ -58,6 +61,11 @@ export function workloadIn({ namespaces }: Application, key: string): AppWorkloa
 export function podOf(key: string, { application, pods }: Details): Pod | undefined {
   const newest = workloadIn(application, key)?.pods.findLast(({ updated }) => updated);
   return pods.get(key) ?? (newest && pods.get(newest.key));
+}
+
+/** Returns whether a Pod's Ready condition is true. */
+export function isReady({ status }: Pod): boolean {
+  return status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True') ?? false;
 }
 
 /** Returns the first problem of any of some objects. */

@@ -137,6 +137,17 @@ it('leaves out the first of two faults that have no slide between them', async (
   `);
 });
 
+it('leaves out an earlier fault that was created or deleted, with no slide after it', async () => {
+  const teacher = await startCinema();
+  await teacher.type('kubectl -n cinema create deploy ads --image=nginx:typo', 5);
+  await teacher.type('kubectl -n cinema create svc clusterip lost --tcp=80', 5);
+  await teacher.type('kubectl -n cinema delete svc seats', 30);
+  await teacher.type('kubectl -n data set image deploy/redis redis=redis:typo', 15);
+  const { unrelated } = await teacher.add(DIAGRAM);
+  expect(unrelated).toMatchInlineSnapshot();
+  expect(useProblems.getState()).toHaveLength(unrelated.length + 1);
+});
+
 it('keeps a new problem that an action has caused elsewhere', async () => {
   const teacher = await startCinema();
   await slideOf(teacher);
