@@ -80,11 +80,11 @@ export async function proposeSlide(
   const details = without(subject);
   const problem = details.problems.find((one) => one === open);
   const others = slides.map((slide) => slide.at);
-  const hasUnrelated = subject.unrelated.length > 0;
+  const unrelated = subject.unrelated.flatMap((one) => [one.object, one.at]);
   const { named, isLook } = subject;
   const pointed = await withSubject(
     chosen.picture,
-    { at, others, named, isLook, hasUnrelated },
+    { at, others, named, isLook, unrelated },
     order,
   );
   const isRuled = traitsOf(pointed).parameters.includes('hide') && action?.leftovers.length;

@@ -22,8 +22,8 @@ interface Basis {
   readonly named?: readonly string[];
   /** The slide only looks at those keys, and is not about the last action. */
   readonly isLook?: boolean;
-  /** The slide leaves out a problem, so it needs a focus even if all workloads are connected. */
-  readonly hasUnrelated?: boolean;
+  /** The objects whose problems the slide leaves out. With any, it needs a focus even if all workloads are connected. */
+  readonly unrelated?: readonly string[];
 }
 
 /** So many workloads are large enough side by side, and are often there to be compared. */
@@ -37,7 +37,7 @@ const DETAIL =
  * that began. Earlier updates and deletions usually clear away the previous subject.
  */
 async function readTouched(basis: Basis, order: SendOrder) {
-  const { others, at, named = [], isLook, hasUnrelated } = basis;
+  const { others, at, named = [], isLook, unrelated = [] } = basis;
   const last = isLook ? undefined : await order({ ask: 'effects', until: at });
   const since = Math.max(0, ...others.filter((other) => other <= (last?.at ?? 0)));
   const [all, { commands }, rules] = await Promise.all([
@@ -46,7 +46,10 @@ async function readTouched(basis: Basis, order: SendOrder) {
     order({ ask: 'rulesInForce' }),
   ]);
   const from = all?.at ?? at;
-  const created = all?.created.flatMap(({ key, isDirect }) => (isDirect ? key : [])) ?? [];
+  const made = all?.created.flatMap(({ key, isDirect }) => (isDirect ? key : [])) ?? [];
+  // If one of them has a problem of its own, they were created for another subject.
+  const created = made.some((key) => unrelated.includes(key)) ? [] : made;
+  const hasUnrelated = unrelated.length > 0;
   const latest = [...new Set([...named, ...(last?.targets ?? [])])];
   const targets = [...new Set([...latest, ...created])];
   const governed = rules.standing

@@ -85,14 +85,12 @@ export function describeDeletedService({ keys: [key = ''], effects }: Action, de
   return translate('proposal:deletedService', { service: nameObjects([key]) });
 }
 
-/** Says how many Pods a whole new application has and where, or returns ''. */
+/** Says how many Pods a whole new application has, or returns ''. */
 export function describeApplication({ keys, effects }: Action, details: Details): string {
   const workloads = wholeApplication(keys, details);
   const isNew = workloads.every(({ key }) => effects?.created.some((one) => one.key === key));
   if (workloads.length === 0 || !isNew) return '';
-  const namespaces = new Set(workloads.map(({ key }) => `Namespace/${parseKey(key).namespace}`));
   return translate('proposal:application', {
-    namespaces: nameObjects([...namespaces]),
     ready: workloads.reduce((sum, { ready }) => sum + ready, 0),
     count: workloads.reduce((sum, { wanted }) => sum + wanted, 0),
   });

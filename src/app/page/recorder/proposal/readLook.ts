@@ -18,7 +18,7 @@ export interface Look {
   /** The request that has failed, or else the most telling one. */
   readonly read: ClusterCommand | undefined;
   readonly rejection: Rejection | undefined;
-  /** The number of objects in its only list. */
+  /** The number of objects that it has listed. */
   readonly listed: number | undefined;
 }
 
@@ -30,6 +30,8 @@ interface ListBody {
 
 const targetOf = ({ command }: Pick<Exchange, 'command'>) =>
   objectRef(command.do === 'request' ? command.path : '');
+
+const isList = (one: Exchange): boolean => targetOf(one).resource !== '' && !targetOf(one).name;
 
 /** Returns the key of the object in the path of a request, if it has one. */
 export function keysInPath(exchange: Pick<Exchange, 'command'>): string[] {
@@ -56,17 +58,17 @@ export function readLook(line: string, all: readonly Exchange[]): Look {
   const isGet = /\sget\s/.test(line);
   // `describe` and `logs` read their object first, and then what belongs to it.
   const named = isGet ? [] : all.filter((one) => keysInPath(one).length > 0);
-  const lists = all.filter((one) => targetOf(one).resource && !targetOf(one).name);
+  const { namespace } = targetOf(last);
+  const lists = all.filter((one) => isList(one) && targetOf(one).namespace === namespace);
   // Of several kinds, as with `get all`, the Pods tell the most.
-  const pods = lists.includes(last) && lists.find((one) => targetOf(one).resource === 'pods');
-  const told = errorOf(last)
-    ? last
-    : (named.find((one) => !errorOf(one)) ?? named[0] ?? (pods || last));
+  const list = lists.find((one) => targetOf(one).resource === 'pods') ?? lists[0];
+  const found = named.find((one) => !errorOf(one)) ?? named[0] ?? (isList(last) ? list : undefined);
+  const told = errorOf(last) ? last : (found ?? last);
   const rejection = errorOf(told);
   return {
     keys: keysInPath(told),
     read: (rejection || named.length === 0 ? told : last).command,
     rejection,
-    listed: lists.length === 1 && lists[0] === told ? lengthOf(told) : undefined,
+    listed: isList(told) ? lengthOf(told) : undefined,
   };
 }

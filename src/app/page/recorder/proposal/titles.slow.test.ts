@@ -28,8 +28,9 @@ it('states a finding as a polite sentence in Korean', () => {
 
 it('says what a command has found, and that an object is missing only if it is', async () => {
   const teacher = Teacher.start();
-  await teacher.type('minikube addons enable metrics-server', 30);
+  await teacher.type('minikube addons enable metrics-server', 60);
   await teacher.type('kubectl run web --image=nginx; kubectl expose pod web --port=80', 0);
+  await teacher.add(DIAGRAM);
   expect(
     await titlesOf(teacher, [
       'top pod web',
@@ -43,7 +44,18 @@ it('says what a command has found, and that an object is missing only if it is',
       'get all',
       'get svc,cm',
     ]),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    "top pod web → The status of Pod web is ContainerCreating
+    get pod lost → Pod lost does not exist
+    describe pod lost → Pod lost does not exist
+    logs web; kubectl logs lost → Pod lost does not exist
+    get svc → Namespace default has 2 Services
+    get networkpolicies → Namespace default has 0 NetworkPolicies
+    get ns → The cluster has 4 Namespaces
+    get pods -l run=web → 1 Pod matches run=web
+    get all → Namespace default has 1 of 1 Pod ready
+    get svc,cm → Running kubectl get svc,cm"
+  `);
   await teacher.type('kubectl run client --image=busybox -- sleep 9999', 15);
   expect(
     await titlesOf(teacher, [
@@ -51,7 +63,11 @@ it('says what a command has found, and that an object is missing only if it is',
       'exec client -- ls /',
       'exec client -- cat /lost',
     ]),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    "exec client -- nslookup web.default.svc.cluster.local → Pod client finds Service web by its name
+    exec client -- ls / → ls / succeeds in Pod client
+    exec client -- cat /lost → cat /lost fails in Pod client with exit code 1"
+  `);
 });
 
 it('names a taint, a label and a Pod Security level', async () => {
@@ -66,7 +82,16 @@ it('names a taint, a label and a Pod Security level', async () => {
       'label ns default pod-security.kubernetes.io/warn=restricted',
       'label ns default pod-security.kubernetes.io/enforce-',
     ]),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    "taint node worker-1 gpu=true:NoSchedule → Node worker-1 has the taint gpu=true:NoSchedule
+    taint node worker-1 spot:PreferNoSchedule → Node worker-1 has the taint spot:PreferNoSchedule
+    taint node worker-1 gpu- → Node worker-1 no longer has the taint gpu=true:NoSchedule
+    label node worker-1 worker-2 disk=ssd → Node worker-1 and Node worker-2 have the label disk=ssd
+    label node worker-1 disk- → Node worker-1 no longer has the label disk
+    label ns default pod-security.kubernetes.io/enforce-version=latest pod-security.kubernetes.io/enforce=baseline → Namespace default enforces baseline
+    label ns default pod-security.kubernetes.io/warn=restricted → Namespace default warns about violations of restricted
+    label ns default pod-security.kubernetes.io/enforce- → Namespace default no longer enforces baseline"
+  `);
 });
 
 it('is about an older problem of an object only if the change has touched its cause', async () => {
@@ -86,7 +111,15 @@ it('is about an older problem of an object only if the change has touched its ca
       ],
       15,
     ),
-  ).toMatchInlineSnapshot();
+  ).toMatchInlineSnapshot(`
+    "label deploy job team=a → Deployment job has the label team=a
+    scale deploy job --replicas=2 → Deployment job has 0 of 2 Pods ready
+    set image deploy/job busybox=busybox:typo → The image of Deployment job cannot be pulled
+    scale deploy job --replicas=0 → Deployment job has no Pods
+    scale deploy job --replicas=1 → The image of Deployment job cannot be pulled
+    set resources deploy job --requests=cpu=64 → Pod job-6c5c88cd87-bksmv stays Pending
+    label deploy job tier=b → Deployment job has the label tier=b"
+  `);
 });
 
 it('says what the cluster makes of a load and of a fault', async () => {
@@ -111,5 +144,13 @@ it('says what the cluster makes of a load and of a fault', async () => {
     await teacher.click({ do: 'fault', fault }, seconds);
     titles.push((await teacher.add(MAP)).title);
   }
-  expect(titles.join('\n').replaceAll('`', '')).toMatchInlineSnapshot();
+  expect(titles.join('\n').replaceAll('`', '')).toMatchInlineSnapshot(`
+    "Requests to web/ succeed under load
+    All requests to web/lost fail
+    Pod web has had 1 container restart
+    Node worker-1 is off, but its status is still Ready
+    Node worker-1 is ready
+    Node worker-2 is still Ready
+    kubelet has a problem on worker-3"
+  `);
 });

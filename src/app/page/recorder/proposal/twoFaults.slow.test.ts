@@ -44,14 +44,14 @@ it('keeps each slide to its own subject while an application has two faults', as
     return slideOf(teacher);
   };
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
-    "**9 of 9 workloads are ready** CronJob \`report\` creates a Job on the schedule \`0 3 * * *\`.
-    **워크로드 9개 중 9개가 준비됨** CronJob \`report\`는 \`0 3 * * *\` 일정에 따라 Job을 만듭니다.
+    "**9 of 9 workloads are ready** The application has 14 of 14 Pods ready in Namespace \`cinema\` and 2 other objects.
+    **워크로드 9개 중 9개가 준비되었습니다** Namespace \`cinema\` 외 오브젝트 2개에 있는 애플리케이션의 Pod 14개 중 14개가 준비되었습니다.
     focus: undefined
     problems: none"
   `);
   expect(await after(selectPayment('pay'))).toMatchInlineSnapshot(`
     "**Service \`payment\` selects no Pods** 0 Pods match \`app=pay\`; 1 has \`app=payment\`.
-    **Service \`payment\`가 선택하는 Pod가 없음** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
+    **Service \`payment\`가 선택하는 Pod가 없습니다** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
     focus: Service/cinema/payment
     problems: Service/cinema/payment"
   `);
@@ -59,21 +59,21 @@ it('keeps each slide to its own subject while an application has two faults', as
   suggestProblem(payment);
   expect(await after(STOP_REDIS)).toMatchInlineSnapshot(`
     "**Service \`redis\` has no Pods** seats calls redis, but the Deployment redis has 0 replicas.
-    **Service \`redis\`에 Pod가 없음** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
+    **Service \`redis\`에 Pod가 없습니다** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
     focus: Deployment/data/redis
     problems: Service/data/redis"
   `);
   // Nothing has happened since, and the page's caption is still that of the first problem.
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
     "**Service \`redis\` has no Pods** seats calls redis, but the Deployment redis has 0 replicas.
-    **Service \`redis\`에 Pod가 없음** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
+    **Service \`redis\`에 Pod가 없습니다** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
     focus: Deployment/data/redis
     problems: Service/data/redis"
   `);
   useCurrentProblem.setState({ key: payment }, true);
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
     "**Service \`payment\` selects no Pods** 0 Pods match \`app=pay\`; 1 has \`app=payment\`.
-    **Service \`payment\`가 선택하는 Pod가 없음** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
+    **Service \`payment\`가 선택하는 Pod가 없습니다** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
     focus: Service/cinema/payment
     problems: Service/cinema/payment"
   `);
@@ -81,7 +81,7 @@ it('keeps each slide to its own subject while an application has two faults', as
   const select = 'Deployment/cinema/movies';
   expect(await slideOf(teacher, { ...DIAGRAM, select })).toMatchInlineSnapshot(`
     "**Deployment \`movies\` runs 1 Pod** Deployment \`movies\` has 1 of 1 Pod ready.
-    **Deployment \`movies\`가 Pod 1개를 실행** Deployment \`movies\`의 Pod 1개 중 1개가 준비되었습니다.
+    **Deployment \`movies\`가 Pod 1개를 실행합니다** Deployment \`movies\`의 Pod 1개 중 1개가 준비되었습니다.
     focus: Deployment/cinema/movies
     problems: none"
   `);
@@ -94,32 +94,32 @@ it('keeps each slide to its own subject while an application has two faults', as
   `);
   expect(await after(`${curl} mailer:8080`, 3)).toMatchInlineSnapshot(`
     "**\`mailer:8080/\` returns 200** The Service mailer routes to mailer…4kwjt. kube-proxy’s rules have no other ready Pod to pick.
-    **\`mailer:8080/\`의 응답은 200** Service mailer가 mailer…4kwjt로 연결합니다. kube-proxy의 규칙이 엔드포인트 1개 중 하나를 고릅니다.
+    **\`mailer:8080/\`의 응답은 200입니다** Service mailer가 mailer…4kwjt로 연결합니다. kube-proxy의 규칙이 엔드포인트 1개 중 하나를 고릅니다.
     focus: Pod/cinema/frontend-58574fb568-7mtp4
     problems: none"
   `);
   // It calls redis, which has failed before.
   expect(await after('kubectl -n cinema scale deploy seats --replicas=3')).toMatchInlineSnapshot(`
     "**Deployment \`seats\` runs 3 Pods** In Deployment \`seats\`, \`replicas\` changed from \`2\` to \`3\`. Deployment \`seats\` has 3 of 3 Pods ready.
-    **Deployment \`seats\`가 Pod 3개를 실행** Deployment \`seats\`의 \`replicas\` 값이 \`2\`에서 \`3\`으로 바뀌었습니다. Deployment \`seats\`의 Pod 3개 중 3개가 준비되었습니다.
+    **Deployment \`seats\`가 Pod 3개를 실행합니다** Deployment \`seats\`의 \`replicas\` 값이 \`2\`에서 \`3\`으로 바뀌었습니다. Deployment \`seats\`의 Pod 3개 중 3개가 준비되었습니다.
     focus: Deployment/cinema/seats
     problems: none"
   `);
   expect(await after('kubectl -n cinema describe svc payment', 1)).toMatchInlineSnapshot(`
     "**Service \`payment\` selects no Pods** 0 Pods match \`app=pay\`; 1 has \`app=payment\`.
-    **Service \`payment\`가 선택하는 Pod가 없음** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
+    **Service \`payment\`가 선택하는 Pod가 없습니다** \`app=pay\`인 Pod는 0개, \`app=payment\`인 Pod는 1개입니다.
     focus: Service/cinema/payment
     problems: Service/cinema/payment"
   `);
   expect(await after('kubectl -n data get pods', 1)).toMatchInlineSnapshot(`
     "**Namespace \`data\` has 1 of 1 Pod ready**
-    **Namespace \`data\`의 Pod 1개 중 1개가 준비됨**
+    **Namespace \`data\`의 Pod 1개 중 1개가 준비되었습니다**
     focus: Deployment/data/redis,StatefulSet/data/postgres,CronJob/data/report,Service/data/redis,Service/data/postgres
     problems: Service/data/redis"
   `);
   expect(await after(selectPayment('payment'))).toMatchInlineSnapshot(`
     "**Service \`payment\` has 1 ready Pod** In Service \`payment\`, \`app\` changed from \`pay\` to \`payment\`. Service \`payment\` selects 1 ready Pod.
-    **Service \`payment\`의 준비된 Pod는 1개** Service \`payment\`의 \`app\` 값이 \`pay\`에서 \`payment\`로 바뀌었습니다. Service \`payment\`는 준비된 Pod 1개를 선택합니다.
+    **Service \`payment\`의 준비된 Pod는 1개입니다** Service \`payment\`의 \`app\` 값이 \`pay\`에서 \`payment\`로 바뀌었습니다. Service \`payment\`는 준비된 Pod 1개를 선택합니다.
     focus: Service/cinema/payment
     problems: none"
   `);
@@ -131,8 +131,8 @@ it('leaves out the first of two faults that have no slide between them', async (
   await teacher.type(STOP_REDIS, 10);
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
     "**Service \`redis\` has no Pods** seats calls redis, but the Deployment redis has 0 replicas.
-    **Service \`redis\`에 Pod가 없음** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
-    focus: Deployment/data/redis
+    **Service \`redis\`에 Pod가 없습니다** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
+    focus: Deployment/data/redis,DaemonSet/monitoring/node-exporter,ConfigMap/cinema/frontend,Secret/cinema/postgres,Secret/data/postgres
     problems: Service/data/redis"
   `);
 });
@@ -143,8 +143,15 @@ it('leaves out an earlier fault that was created or deleted, with no slide after
   await teacher.type('kubectl -n cinema create svc clusterip lost --tcp=80', 5);
   await teacher.type('kubectl -n cinema delete svc seats', 30);
   await teacher.type('kubectl -n data set image deploy/redis redis=redis:typo', 15);
-  const { unrelated } = await teacher.add(DIAGRAM);
-  expect(unrelated).toMatchInlineSnapshot();
+  const { unrelated, picture } = await teacher.add(DIAGRAM);
+  expect(picture['focus']).toEqual(['Deployment/data/redis']);
+  expect(unrelated).toMatchInlineSnapshot(`
+    [
+      "name-not-resolved Deployment/cinema/booking seats",
+      "image-not-found Deployment/cinema/ads",
+      "selector-matches-nothing Service/cinema/lost",
+    ]
+  `);
   expect(useProblems.getState()).toHaveLength(unrelated.length + 1);
 });
 
@@ -153,8 +160,8 @@ it('keeps a new problem that an action has caused elsewhere', async () => {
   await slideOf(teacher);
   await teacher.type('kubectl -n cinema delete svc seats', 30);
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
-    "**Service \`seats\` is deleted**
-    **Service \`seats\`가 삭제됨**
+    "**Service \`seats\` is deleted** The DNS name of Service \`seats\` is gone with it. Deleting a Service does not delete any Pods.
+    **Service \`seats\`가 삭제되었습니다** Service \`seats\`의 DNS 이름도 함께 사라집니다. Service를 삭제해도 Pod는 삭제되지 않습니다.
     focus: Service/cinema/seats
     problems: Deployment/cinema/booking"
   `);
