@@ -20,11 +20,11 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
   await teacher.apply(await teacher.world.template('ingress'), 90);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "Ingress shop routes to Service front and Service cart | Requests for shop.example.com/ go to Service front. Requests for shop.example.com/cart go to Service cart.
-    Ingress shop이 Service front, Service cart로 라우팅 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
+    Ingress shop이 Service front, Service cart로 라우팅합니다 | shop.example.com/ 요청은 Service front에 전달됩니다. shop.example.com/cart 요청은 Service cart에 전달됩니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
     "shop.example.com/ returns 200 | The Ingress shop has a rule for shop.example.com/. The rule routes to port 80 of the Service front.
-    shop.example.com/의 응답은 200 | Ingress shop에 shop.example.com/ 규칙이 있습니다. 이 규칙은 Service front의 80 포트를 가리킵니다."
+    shop.example.com/의 응답은 200입니다 | Ingress shop에 shop.example.com/ 규칙이 있습니다. 이 규칙은 Service front의 80 포트를 가리킵니다."
   `);
   showClaim();
   await teacher.apply(
@@ -33,7 +33,7 @@ it('is about the rule that routes a request, and the policy that blocks it', asy
   );
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "NetworkPolicy deny controls incoming traffic | Traffic to Deployment front and Deployment cart is dropped unless a NetworkPolicy allows it.
-    NetworkPolicy deny가 들어오는 트래픽을 제어 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
+    NetworkPolicy deny가 들어오는 트래픽을 제어합니다 | Deployment front, Deployment cart에 들어오는 트래픽은 NetworkPolicy가 허용해야만 통과합니다."
   `);
   expect(await teacher.slide(await teacher.visit('shop.example.com'))).toMatchInlineSnapshot(`
     "A NetworkPolicy drops the request. | No rule in deny allows traffic from ingress-nginx-controller on port 80.

@@ -25,7 +25,7 @@ it('is about permissions and rejections, also long after the response', async ()
   await teacher.type('kubectl delete deploy php --as=student');
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
     "The API server refuses to delete Deployment php | student does not have permission, so the API server rejected the request (403).
-    API 서버가 Deployment php의 삭제를 거부 | student에게 권한이 없어 API 서버가 요청을 거부했습니다(403)."
+    API 서버가 Deployment php의 삭제를 거부합니다 | student에게 권한이 없어 API 서버가 요청을 거부했습니다(403)."
   `);
   await teacher.type('kubectl get secrets --as=student');
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
@@ -35,7 +35,7 @@ it('is about permissions and rejections, also long after the response', async ()
   await teacher.apply(pod('bad', 'image: ""'));
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
     "The API server refuses to create Pod bad | The request failed validation (422).
-    API 서버가 Pod bad의 생성을 거부 | 요청이 유효성 검사를 통과하지 못했습니다(422)."
+    API 서버가 Pod bad의 생성을 거부합니다 | 요청이 유효성 검사를 통과하지 못했습니다(422)."
   `);
 });
 
@@ -52,12 +52,12 @@ it('is about the Pod that preempts, and not about the replacement of its victim'
   expect((await teacher.propose(shown)).picture).toEqual(MAP);
   expect(await teacher.slide(shown)).toMatchInlineSnapshot(`
     "Pod pay gets a node through preemption | Pod pay (priority 1000) preempted Pod batch-576b6b675b-mdf97 (priority 0) on Node worker-3. The status of Pod pay is Running.
-    Pod pay가 우선순위가 낮은 Pod를 선점 | 우선순위가 1000인 Pod pay가 Node worker-3에서 우선순위가 0인 Pod batch-576b6b675b-mdf97을 선점했습니다. Pod pay의 상태는 Running입니다."
+    Pod pay가 우선순위가 낮은 Pod를 선점합니다 | 우선순위가 1000인 Pod pay가 Node worker-3에서 우선순위가 0인 Pod batch-576b6b675b-mdf97을 선점했습니다. Pod pay의 상태는 Running입니다."
   `);
   await teacher.type('kubectl scale deploy batch --replicas=4', 1);
   expect(await teacher.slide(MAP)).toMatchInlineSnapshot(`
     "2 Pods of Deployment batch stay Pending | 2 Pods of Deployment batch cannot be scheduled. Node worker-3 comes closest, but lacks 1.1 of the requested cpu=3.
-    Deployment batch의 Pod 2개가 Pending 상태로 대기 | Deployment batch의 Pod 2개를 배정할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
+    Deployment batch의 Pod 2개가 Pending 상태에 머뭅니다 | Deployment batch의 Pod 2개를 배정할 노드가 없습니다. 여유가 가장 많은 Node worker-3에도 요청한 cpu=3 중 1.1이 부족합니다."
   `);
 });
 
@@ -71,7 +71,7 @@ it('names the other users of a quota, and keeps them in the picture', async () =
   await teacher.type('kubectl create quota team --hard=pods=4', 2);
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "The cluster now has ResourceQuota team | ResourceQuota team allows pods=4, with 2 in use.
-    ResourceQuota team이 생성됨 | ResourceQuota team의 한도는 pods=4이고 사용량은 2입니다."
+    ResourceQuota team이 생성되었습니다 | ResourceQuota team의 한도는 pods=4이고 사용량은 2입니다."
   `);
   await teacher.type('kubectl create deploy shop --image=nginx --replicas=5');
   const kept = [
@@ -84,7 +84,7 @@ it('names the other users of a quota, and keeps them in the picture', async () =
   showClaim({ owner: 'problem', beat: 0, note: { text: '**The quota allows 4 Pods.**' } });
   expect(await teacher.slide()).toMatchInlineSnapshot(`
     "ResourceQuota team rejects 3 Pods of Deployment shop | 3 Pods of Deployment shop could not be created. ResourceQuota team allows 4 Pods, with 2 taken by Pod db and Pod client.
-    ResourceQuota team이 Deployment shop의 Pod 3개를 거부 | Deployment shop의 Pod 3개를 생성하지 못했습니다. ResourceQuota team은 Pod를 4개까지 허용하며, 그중 2개는 Pod db, Pod client가 쓰고 있습니다."
+    ResourceQuota team이 Deployment shop의 Pod 3개를 거부합니다 | Deployment shop의 Pod 3개를 생성하지 못했습니다. ResourceQuota team은 Pod를 4개까지 허용하며, 그중 2개는 Pod db, Pod client가 쓰고 있습니다."
   `);
 });
 
@@ -125,27 +125,27 @@ it('is about a StatefulSet, headless DNS, a DaemonSet, a blocked drain and Pod S
   }
   expect(texts.join('\n')).toMatchInlineSnapshot(`
     "StatefulSet db runs 3 Pods | StatefulSet db created Pods with numbered names, from db-0 to db-2. StatefulSet db has 3 of 3 Pods ready.
-    StatefulSet db가 Pod 3개를 실행 | StatefulSet db가 db-0부터 db-2까지 Pod를 만들었습니다. StatefulSet db의 Pod 3개 중 3개가 준비되었습니다.
+    StatefulSet db가 Pod 3개를 실행합니다 | StatefulSet db가 db-0부터 db-2까지 Pod를 만들었습니다. StatefulSet db의 Pod 3개 중 3개가 준비되었습니다.
     DaemonSet agent runs 3 Pods | DaemonSet agent has a ready Pod on 3 of 3 eligible nodes.
-    DaemonSet agent가 Pod 3개를 실행 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.
+    DaemonSet agent가 Pod 3개를 실행합니다 | DaemonSet agent의 Pod가 대상 노드 3개 중 3개에서 준비되었습니다.
     Service db exposes StatefulSet db | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
-    Service db로 StatefulSet db 노출 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
-    Running nslookup db.default.svc.cluster.local in Pod client | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
-    Pod client에서 nslookup db.default.svc.cluster.local 실행 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
+    Service db가 StatefulSet db를 노출합니다 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
+    Pod client finds Service db by its name | Service db is headless, so its name resolves to the addresses of its 3 Pods. Service db selects 3 ready Pods.
+    Pod client가 이름으로 Service db를 찾습니다 | Service db는 헤드리스이므로 이름을 조회하면 Pod 3개의 주소가 나옵니다. Service db는 준비된 Pod 3개를 선택합니다.
     StatefulSet db replaces the deleted Pod | StatefulSet db created a new Pod with the same name. The status of Pod db-1 is Running.
-    StatefulSet db가 삭제된 Pod 1개를 새 Pod로 대체 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
+    StatefulSet db가 삭제된 Pod 1개를 새 Pod로 대체합니다 | StatefulSet db가 같은 이름으로 새 Pod를 만들었습니다. Pod db-1의 상태는 Running입니다.
     The cluster now has PodDisruptionBudget db | PodDisruptionBudget db requires 3 ready Pods and has 3. It allows no evictions.
-    PodDisruptionBudget db가 생성됨 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다. Pod를 하나도 축출할 수 없습니다.
+    PodDisruptionBudget db가 생성되었습니다 | PodDisruptionBudget db에는 준비된 Pod가 3개 필요하며 지금 3개 있습니다. Pod를 하나도 축출할 수 없습니다.
     PodDisruptionBudget db blocks the drain of Node worker-1 | Pod db-0 could not be evicted. PodDisruptionBudget db requires 3 ready Pods, and the eviction would leave 2.
-    PodDisruptionBudget db가 Node worker-1의 드레인을 차단 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요한데, 축출하면 2개만 남습니다.
-    Namespace default has changed | Namespace default enforces the Pod Security level baseline.
-    Namespace default가 변경됨 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
+    PodDisruptionBudget db가 Node worker-1의 드레인을 차단합니다 | Pod db-0을 축출하지 못했습니다. PodDisruptionBudget db에는 준비된 Pod가 3개 필요한데, 축출하면 2개만 남습니다.
+    Namespace default enforces baseline | Namespace default enforces the Pod Security level baseline.
+    Namespace default가 baseline 수준을 적용합니다 | Namespace default에 Pod Security baseline 수준이 적용됩니다.
     Pod Security rejects Pod tool | Pod tool could not be created. The Pod Security level baseline forbids privileged: true.
-    Pod Security가 Pod tool을 거부 | Pod tool을 생성하지 못했습니다. Pod Security baseline 수준은 privileged: true 설정을 금지합니다.
-    Namespace default has changed | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
-    Namespace default가 변경됨 | API 서버가 Pod client에 대해 경고했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다. Namespace default에 Pod Security restricted 수준이 적용됩니다.
+    Pod Security가 Pod tool을 거부합니다 | Pod tool을 생성하지 못했습니다. Pod Security baseline 수준은 privileged: true 설정을 금지합니다.
+    Namespace default enforces restricted | The API server warned about Pod client. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations. Namespace default enforces the Pod Security level restricted.
+    Namespace default가 restricted 수준을 적용합니다 | API 서버가 Pod client에 대해 경고했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다. Namespace default에 Pod Security restricted 수준이 적용됩니다.
     Pod Security rejects 2 Pods of Deployment web | 2 Pods of Deployment web could not be created. The Pod Security level restricted requires allowPrivilegeEscalation: false. There are 3 more violations.
-    Pod Security가 Deployment web의 Pod 2개를 거부 | Deployment web의 Pod 2개를 생성하지 못했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다."
+    Pod Security가 Deployment web의 Pod 2개를 거부합니다 | Deployment web의 Pod 2개를 생성하지 못했습니다. Pod Security restricted 수준에는 allowPrivilegeEscalation: false 설정이 필요합니다. 위반이 3건 더 있습니다."
   `);
 });
 
@@ -177,14 +177,14 @@ it('is about the LimitRange, the selector or the taint that has decided', async 
   texts.push(await teacher.slide(MAP));
   expect(texts.join('\n')).toMatchInlineSnapshot(`
     "LimitRange sizes rejects Pod big | Pod big could not be created. limits.memory is 1Gi, but LimitRange sizes allows at most 512Mi.
-    LimitRange sizes가 Pod big를 거부 | Pod big를 생성하지 못했습니다. limits.memory 값은 1Gi인데 LimitRange sizes의 최댓값은 512Mi입니다.
+    LimitRange sizes가 Pod big를 거부합니다 | Pod big를 생성하지 못했습니다. limits.memory 값은 1Gi인데 LimitRange sizes의 최댓값은 512Mi입니다.
     LimitRange sizes sets defaults for Pod app | LimitRange sizes filled in limits.memory=512Mi, requests.memory=64Mi for Pod app. Pod app requests memory=64Mi and is limited to memory=512Mi.
-    LimitRange sizes가 Pod app에 기본값을 적용 | LimitRange sizes가 Pod app에 기본값 limits.memory=512Mi, requests.memory=64Mi를 넣었습니다. Pod app의 리소스 요청은 memory=64Mi, 한도는 memory=512Mi입니다.
+    LimitRange sizes가 Pod app에 기본값을 적용합니다 | LimitRange sizes가 Pod app에 기본값 limits.memory=512Mi, requests.memory=64Mi를 넣었습니다. Pod app의 리소스 요청은 memory=64Mi, 한도는 memory=512Mi입니다.
     Pod fast is ready | The scheduler placed Pod fast on Node worker-2, matching disk=ssd. Pod fast requests memory=64Mi and is limited to memory=64Mi.
-    Pod fast가 준비됨 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배정했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
+    Pod fast가 준비되었습니다 | 스케줄러가 Pod fast를 disk=ssd 조건에 맞는 Node worker-2에 배정했습니다. Pod fast의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다.
     Pod lost stays Pending | Pod lost cannot be scheduled. No worker node matches disk=tape.
-    Pod lost가 Pending 상태로 대기 | Pod lost를 배정할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
+    Pod lost가 Pending 상태에 머뭅니다 | Pod lost를 배정할 노드가 없습니다. disk=tape 조건에 맞는 워커 노드가 없습니다.
     Pod plain is ready | Pod plain does not tolerate the taint gpu:NoSchedule of Node worker-1. Pod plain requests memory=64Mi and is limited to memory=64Mi.
-    Pod plain이 준비됨 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
+    Pod plain이 준비되었습니다 | Pod plain에는 Node worker-1의 테인트 gpu:NoSchedule에 맞는 톨러레이션이 없습니다. Pod plain의 리소스 요청은 memory=64Mi, 한도는 memory=64Mi입니다."
   `);
 });

@@ -45,7 +45,7 @@ it('says what a command has found, and that an object is missing only if it is',
       'get svc,cm',
     ]),
   ).toMatchInlineSnapshot(`
-    "top pod web → The status of Pod web is ContainerCreating
+    "top pod web → No metrics are available for Pod web
     get pod lost → Pod lost does not exist
     describe pod lost → Pod lost does not exist
     logs web; kubectl logs lost → Pod lost does not exist
@@ -54,7 +54,7 @@ it('says what a command has found, and that an object is missing only if it is',
     get ns → The cluster has 4 Namespaces
     get pods -l run=web → 1 Pod matches run=web
     get all → Namespace default has 1 of 1 Pod ready
-    get svc,cm → Running kubectl get svc,cm"
+    get svc,cm → Namespace default has 2 Services"
   `);
   await teacher.type('kubectl run client --image=busybox -- sleep 9999', 15);
   expect(

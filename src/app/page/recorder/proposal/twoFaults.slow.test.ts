@@ -44,8 +44,8 @@ it('keeps each slide to its own subject while an application has two faults', as
     return slideOf(teacher);
   };
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
-    "**9 of 9 workloads are ready** The application has 14 of 14 Pods ready in Namespace \`cinema\` and 2 other objects.
-    **워크로드 9개 중 9개가 준비되었습니다** Namespace \`cinema\` 외 오브젝트 2개에 있는 애플리케이션의 Pod 14개 중 14개가 준비되었습니다.
+    "**9 of 9 workloads are ready** The application has 14 of 14 Pods ready.
+    **워크로드 9개 중 9개가 준비되었습니다** 애플리케이션의 Pod 14개 중 14개가 준비되었습니다.
     focus: undefined
     problems: none"
   `);
@@ -132,7 +132,7 @@ it('leaves out the first of two faults that have no slide between them', async (
   expect(await slideOf(teacher)).toMatchInlineSnapshot(`
     "**Service \`redis\` has no Pods** seats calls redis, but the Deployment redis has 0 replicas.
     **Service \`redis\`에 Pod가 없습니다** seats는 redis를 호출하지만 Deployment redis의 레플리카가 0개입니다.
-    focus: Deployment/data/redis,DaemonSet/monitoring/node-exporter,ConfigMap/cinema/frontend,Secret/cinema/postgres,Secret/data/postgres
+    focus: Deployment/data/redis
     problems: Service/data/redis"
   `);
 });
