@@ -1,5 +1,5 @@
 import { literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
+import { translate, wordingLanguage } from '../../../base/kit/translate.ts';
 import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
 import { fitsTitle, nameObjects } from './nameAction.ts';
@@ -21,6 +21,14 @@ function namePods(namespace: string, { pods }: Details): string {
   return translate('proposal:result.ready', { objects, ready, count: all.length });
 }
 
+/** Returns a kind as it follows a number. Korean has no plural. */
+function countedKind(resource: string, count: number): string {
+  const kind = kindNameOf(resource);
+  if (count === 1 || wordingLanguage() === 'ko') return kind;
+  // The resource has the ending of the plural, and the kind has the capitals.
+  return kind.slice(0, -1) + resource.slice(kind.length - 1);
+}
+
 /** Says how many of the objects that a command has listed are ready, or else how many there are; or returns ''. */
 export function nameList({ read, listed: count }: Action, details: Details): string {
   if (read?.do !== 'request') return '';
@@ -32,10 +40,8 @@ export function nameList({ read, listed: count }: Action, details: Details): str
     if (resource === 'pods' && namespace) return namePods(namespace, details);
   }
   if (count === undefined || (selector && !fitsTitle(selector))) return '';
-  const kind = kindNameOf(resource);
-  // The resource has the ending of the plural, and the kind has the capitals.
-  const kinds = kind.slice(0, -1) + resource.slice(kind.length - 1);
+  const kind = countedKind(resource, count);
   const place = selector ? 'selector' : namespace ? 'namespace' : 'cluster';
-  const values = { count, ...literals({ kind, kinds, selector, namespace }) };
+  const values = { count, ...literals({ kind, selector, namespace }) };
   return translate(`proposal:list.${place}`, values);
 }
