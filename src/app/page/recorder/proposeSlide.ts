@@ -67,9 +67,9 @@ export async function proposeSlide(
     readDetails(order, problems),
   ]);
   const clues = { previous, action, asked: isUnasked ? undefined : open };
-  const without = ({ unrelated }: Subject) => ({
+  const without = ({ unrelated, older = [] }: Subject) => ({
     ...all,
-    problems: problems.filter((one) => !unrelated.includes(one)),
+    problems: problems.filter((one) => !unrelated.includes(one) && !older.includes(one)),
   });
   // An older problem must not decide the picture either.
   const ofAction = without(findSubject({ ...clues, picture: {} }, all));
@@ -80,11 +80,11 @@ export async function proposeSlide(
   const details = without(subject);
   const problem = details.problems.find((one) => one === open);
   const others = slides.map((slide) => slide.at);
-  const hasUnrelated = subject.unrelated.length > 0;
+  const unrelated = subject.unrelated.flatMap((one) => [one.object, one.at]);
   const { named, isLook } = subject;
   const pointed = await withSubject(
     chosen.picture,
-    { at, others, named, isLook, hasUnrelated },
+    { at, others, named, isLook, unrelated },
     order,
   );
   const isRuled = traitsOf(pointed).parameters.includes('hide') && action?.leftovers.length;
