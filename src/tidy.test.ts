@@ -427,6 +427,7 @@ describe('the house', () => {
     const reasons: Readonly<Record<string, string>> = {
       'app/base/kit/escapeStack.ts': 'the stack itself',
       'app/base/kit/keys.ts': 'the list of keys',
+      'app/page/lectures/typedNumber.ts': 'forgets the number on every other key',
       'app/panels/canvas/explain/Explainer.tsx': 'closes on every other key',
       'app/panels/editor/monaco/letTabLeave.ts': "Monaco's own key",
       'app/panels/editor/text/plainIndent.ts': 'lets Tab leave, as in Monaco',
@@ -486,8 +487,7 @@ describe('the house', () => {
     // A new picture needs no edit in any of these.
     const reasons: Readonly<Record<string, string>> = {
       'app/base/picture/oneSpelling.ts': 'the released spellings',
-      'app/page/lectures/useDemoOfWorkers.ts':
-        'tells the one scene on the live map from the guides',
+      'app/page/lectures/live/PictureFollower.ts': 'chooses between the map and the diagram',
       'app/page/lessons/playerStore.ts': 'a tab of the live Traffic view',
       'app/page/lessons/showTask.ts': 'the tabs of the live Application view',
       'app/page/recorder/differencesFromPage.ts': 'what only the live views have',

@@ -67,7 +67,9 @@ function useSlidesEntry(): MenuEntry {
   const newest = useDocuments(() =>
     documentsOf('lecture').findLast((lecture) => contentOf(lecture) !== undefined),
   );
-  useEffect(() => void loadDocuments(), []);
+  useEffect(() => {
+    void loadDocuments();
+  }, []);
   const entry = { id: 'present/slides', label: t('mySlides') };
   // Its last slide or text may not be stored yet.
   if (hasStrip && recording?.slides.length)

@@ -37,7 +37,9 @@ interface Props extends MenuState {
 export function ShareEntries({ waits, onSlide, ...state }: Props) {
   const { t } = useTranslation(['menus', 'frame']);
   const [isSharing, setSharing] = useState(false);
-  useEffect(() => LateShareDialog.prefetch(), []);
+  useEffect(() => {
+    LateShareDialog.prefetch();
+  }, []);
   const entries = (): readonly MenuEntry[] => {
     // A phone may show a task or the terminal in the view's place.
     const hasPicture = Boolean(shownPicture()[0]?.offsetWidth);

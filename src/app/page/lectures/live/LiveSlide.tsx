@@ -12,7 +12,7 @@ import { beginLiveUse } from '../../../base/stores/lectureStore.ts';
 import { ReturnButton } from '../LectureTools.tsx';
 import { EDITOR_WIDTH, isUpright, pictureWidth } from '../slideSize.ts';
 import { LiveConsole } from './LiveConsole.tsx';
-import { useLiveSlide } from './liveSlideStore.ts';
+import { toggleLiveEditor, useLiveSlide } from './liveSlideStore.ts';
 import { useFollowing } from './useFollowing.ts';
 import './liveSlide.css';
 
@@ -35,8 +35,7 @@ function LiveTools() {
   const { t } = useTranslation(['liveSlide', 'frame', 'lecture']);
   const { follower, picture, hasEditor = false } = useLiveSlide();
   const choose = useFollowing();
-  const toggleEditor = (): void => useLiveSlide.setState({ hasEditor: !hasEditor });
-  useEscape(hasEditor && toggleEditor);
+  useEscape(hasEditor && toggleLiveEditor);
   return (
     <aside className="live-tools flex-row" aria-label={t('lecture:live')} aria-busy={!picture}>
       {(['cluster', 'application'] as const).map((view) => (
@@ -57,7 +56,7 @@ function LiveTools() {
         label={t('editor')}
         aria-pressed={hasEditor}
         data-id="live/editor"
-        onClick={toggleEditor}
+        onClick={toggleLiveEditor}
       >
         <span>{t('editor')}</span>
       </Button>

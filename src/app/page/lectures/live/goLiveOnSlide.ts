@@ -8,7 +8,7 @@ import { beginLiveUse } from '../../../base/stores/lectureStore.ts';
 import { useCausesHidden } from '../../../base/stores/lessonStore.ts';
 import { holdKeysAhead, takeEarlyKeys } from '../../../panels/terminal/earlyKeys.ts';
 import { goLive, hasDemo, useOpenLecture } from '../lecturePlayer.ts';
-import { useLiveSlide } from './liveSlideStore.ts';
+import { resetLiveSlide, useLiveSlide } from './liveSlideStore.ts';
 
 /** The terminal and the buttons of a live slide. */
 export const LateLiveSlide = late(async () => (await import('./LiveSlide.tsx')).LiveSlide);
@@ -31,8 +31,7 @@ async function beginFollowing(): Promise<void> {
   if (!code) return continueInPage();
   const follower = new code.PictureFollower({ step, slide, moment: shown!.view }, orderWithCauses);
   await follower.begin();
-  if (useOpenLecture.getState()?.shown?.slides.includes(slide))
-    useLiveSlide.setState({ follower }, true);
+  if (useOpenLecture.getState()?.shown?.slides.includes(slide)) resetLiveSlide(follower);
 }
 
 /** Makes the slide on screen live, or continues its demo. What is typed meanwhile goes to the terminal. */
@@ -41,7 +40,7 @@ export async function goLiveOnSlide(): Promise<void> {
   const continues = hasDemo();
   // A slide draws whole answers, which would give away the demo's puzzle.
   if (continues && useCausesHidden.getState()) return goLive();
-  if (!continues || !isFollowed()) useLiveSlide.setState({}, true);
+  if (!continues || !isFollowed()) resetLiveSlide();
   LateLiveSlide.prefetch();
   holdKeysAhead();
   try {

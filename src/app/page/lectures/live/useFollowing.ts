@@ -4,7 +4,7 @@ import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';
 import type { LivePicture, LiveView } from './LivePicture.ts';
-import { useLiveSlide } from './liveSlideStore.ts';
+import { setLivePicture, useLiveSlide } from './liveSlideStore.ts';
 
 /** The least time between two readings, ms. */
 const APART_MS = 300;
@@ -28,7 +28,7 @@ export function useFollowing(): (view: LiveView | undefined) => void {
     let drawn = '';
     const take = (picture: LivePicture): void => {
       const content = contentOf(picture);
-      if (content !== drawn) useLiveSlide.setState({ picture });
+      if (content !== drawn) setLivePicture(picture);
       drawn = content;
     };
     const restMs = (tookMs: number): number => Math.max(APART_MS, Math.min(3000, 3 * tookMs));

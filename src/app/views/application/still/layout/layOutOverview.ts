@@ -69,8 +69,7 @@ function layoutOf(
   graph: Graph,
   stills: Stills,
   cut: readonly Application[],
-  host: Host,
-  place: Place,
+  { host, place }: { readonly host: Host; readonly place: Place },
 ): OverviewLayout {
   const { wording } = host;
   const { t } = wording;
@@ -109,7 +108,7 @@ export function layOutOverview(stills: Stills, host: Host): OverviewLayout {
   let best: OverviewLayout | undefined;
   for (const graph of foldingsOf(stills, cut))
     for (const place of floorsOf(host.place)) {
-      const layout = layoutOf(graph, stills, cut, host, place);
+      const layout = layoutOf(graph, stills, cut, { host, place });
       if (layout.share >= FITS || !host.isFinal) return layout;
       if (!best || layout.share > GAIN_MIN * best.share) best = layout;
     }
