@@ -189,3 +189,18 @@ it('offers to fail the pull of an image that a real cluster cannot pull', async 
     'image set nginx:1.7.9 tag=missing',
   );
 });
+
+it('names the cloud whose nodes need no Secret for a registry', async () => {
+  expect(await run('k run azure --image=acme.azurecr.io/web:1')).toContain(
+    'hint: on AKS, nodes can pull it without a Secret. To assume that, run: image set acme.azurecr.io/web:1 pull=node\n',
+  );
+});
+
+it('notes an autoscaler that would make separate databases', async () => {
+  const template = '{metadata: {labels: {app: db}}, spec: {containers: [{name: a, image: redis}]}}';
+  const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}}, template: ${template}}}`;
+  expect(await run(`echo '${set}' | k create -f -`)).toBe('');
+  expect(await run('k autoscale statefulset db --max=3')).toContain(
+    'note: Each replica of db is a separate database',
+  );
+});

@@ -7,8 +7,10 @@ import { isOnInternet } from '../engine/network/client/tools/NetAccess.ts';
 import { shellWord } from '../engine/shell/text/quoting.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
+import { designNotes } from '../kubectl/manifest/designNotes.ts';
 import type { Json } from '../kubectl/print/read.ts';
 import { listAt, mapAt, textAt, textsAt, valueAt } from '../kubectl/print/read.ts';
+import { plainText } from '../protocol/markup.ts';
 import { missingNodeHint } from './missingNodeHint.ts';
 import { standInHints } from './standInHints.ts';
 import { startHints } from './startHints.ts';
@@ -209,9 +211,32 @@ function internetHint(object: KubeObject): string {
     : '';
 }
 
+/** A database is often given its autoscaler by a later command. */
+async function scaledStatefulSets(
+  w: Workstation,
+  object: KubeObject,
+): Promise<readonly KubeObject[]> {
+  if (textAt(object, 'spec.scaleTargetRef.kind') !== 'StatefulSet') return [];
+  const path = `/apis/apps/v1/namespaces/${object.metadata?.namespace}/statefulsets`;
+  const fieldSelector = `metadata.name=${textAt(object, 'spec.scaleTargetRef.name')}`;
+  const found = (await listed(w, path, { fieldSelector })) ?? [];
+  return found.map((one) => ({ ...one, kind: 'StatefulSet' }));
+}
+
+async function designHints(w: Workstation, written: readonly KubeObject[]) {
+  const all = [...written];
+  for (const object of written) all.push(...(await scaledStatefulSets(w, object)));
+  const keyOf = ({ kind, metadata }: KubeObject) =>
+    `${kind}/${metadata?.namespace}/${metadata?.name}`;
+  return designNotes(new Map(all.map((object) => [keyOf(object), object]))).map(
+    ({ says }) => `note: ${plainText(says.en).slice(0, -1)}\n`,
+  );
+}
+
 async function hintsAbout(w: Workstation, { created, updated }: Written) {
   const hints = new Set(await standInHints(w, created, updated));
   for (const hint of await startHints(w, [...created, ...updated])) hints.add(hint);
+  for (const hint of await designHints(w, [...created, ...updated])) hints.add(hint);
   const hasWorkload = created.some((object) => templateOf(object)?.spec);
   for (const object of created) {
     hints.add(hostPathHint(object)).add(internetHint(object)).add(usageHint(object));

@@ -26,6 +26,7 @@ memory=200Mi     uses this much memory at startup
 grow=10Mi/m      leaks memory
 stop=ignore      ignores the stop signal (or: drain, exit)
 tag=missing      cannot be pulled (or: exists)
+pull=node        is pulled with the nodes' own credentials, as on EKS
 listen=80,443    listens on these ports (or: none)
 calls=db:5432    calls these hosts for each request (or: none)
 needs=DB_URL     crashes without these environment variables
@@ -41,6 +42,7 @@ const CHOICES = [
   'stop=ignore',
   'tag=missing',
   'tag=exists',
+  'pull=node',
   'probes=run',
 ];
 

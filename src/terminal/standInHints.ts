@@ -1,5 +1,6 @@
 import type { Container } from '../engine/api/core/pod/containerFields.ts';
 import { standInText } from '../engine/api/core/pod/standIn.ts';
+import { cloudOf } from '../engine/api/helpers/cloudOf.ts';
 import { templateOf } from '../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import type { ImageEntry, ImageNote } from '../protocol/imageAnswers.ts';
@@ -57,6 +58,14 @@ function pullNote({ kind, image, meant }: ImageNote): string {
     : '';
 }
 
+function cloudHint({ kind, image }: ImageNote): string {
+  const cloud = kind === 'private' && cloudOf(image);
+  const command = describeCommand(image, 'pull=node');
+  return cloud
+    ? `hint: on ${cloud}, nodes can pull it without a Secret. To assume that, run: ${command}\n`
+    : '';
+}
+
 function retiredHints({ image, repository, tag, isAbsent }: ImageEntry): readonly string[] {
   const note = isAbsent ? '' : retiredImageNote(`${repository}:${tag}`);
   const command = describeCommand(image, 'tag=missing');
@@ -105,7 +114,7 @@ export async function standInHints(
       .map(
         (image) => `hint: to make this version fail, run: ${describeCommand(image, 'exit=1')}\n`,
       ),
-    ...notes.map(pullNote),
+    ...notes.flatMap((note) => [pullNote(note), cloudHint(note)]),
     ...plain.flatMap(retiredHints),
     ...containers.filter(isPlayed).flatMap(assumptionsOf),
     apiClients &&

@@ -1,7 +1,10 @@
 import type { AppliedObject } from '../../kubectl/apply/applyText.ts';
-import { writtenObjects } from '../../kubectl/apply/fieldPlace.ts';
+import { fieldPlace, writtenObjects } from '../../kubectl/apply/fieldPlace.ts';
+import { missingKindHint } from '../../kubectl/client/notNeeded.ts';
+import { designNotes } from '../../kubectl/manifest/designNotes.ts';
 import { textAt } from '../../kubectl/print/read.ts';
 import { kindAndName, parseKey } from '../../protocol/keys.ts';
+import { plainText } from '../../protocol/markup.ts';
 import type { ManifestFile } from './readManifests.ts';
 
 /** The result for one object of a file. */
@@ -58,6 +61,12 @@ function unknownKindSentence(failed: AppliedFrom, all: readonly AppliedFrom[]): 
   );
 }
 
+/** Returns the terminal's hint on a kind of a well-known product, as a sentence. */
+function productSentence({ message }: AppliedFrom): string | undefined {
+  const hint = missingKindHint(message).slice('hint: '.length, -1);
+  return hint ? `${hint[0]!.toUpperCase()}${hint.slice(1)}.` : undefined;
+}
+
 /** `-n` creates one namespace, so it helps only if no other one needs it. */
 function namespaceSentence(name: string, all: readonly AppliedFrom[], given: string): string {
   const written = new Set(
@@ -82,7 +91,7 @@ function rejectionSentence(
   all: readonly AppliedFrom[],
   namespace: string,
 ): string | undefined {
-  if (failed.key === '') return unknownKindSentence(failed, all);
+  if (failed.key === '') return unknownKindSentence(failed, all) ?? productSentence(failed);
   const needed = prerequisites(failed, namespace);
   const later = all
     .slice(all.indexOf(failed))
@@ -98,6 +107,18 @@ function rejectionSentence(
     if (kind === 'Namespace') return namespaceSentence(name, all, namespace);
   }
   return undefined;
+}
+
+function designHints(
+  accepted: ReadonlyMap<string, AppliedFrom>,
+  namespace: string,
+): readonly Hint[] {
+  const objects = new Map([...accepted].map(([key, { after }]) => [key, after]));
+  return designNotes(objects).map(({ object, field, says }) => {
+    const own = accepted.get(object)!;
+    const { line } = fieldPlace(own.file.text, object, field, namespace) ?? own;
+    return { file: own.file.name, line, sentence: plainText(says.en) };
+  });
 }
 
 /** Explains the results that depend on other objects of the files. Each cause is named once. */
@@ -118,5 +139,5 @@ export function applyHints(all: readonly AppliedFrom[], namespace: string): read
     if (sentence && !hints.has(sentence)) hints.set(sentence, { file: file.name, line, sentence });
     if (verb !== 'failed') accepted.set(key, result);
   }
-  return [...hints.values()];
+  return [...hints.values(), ...designHints(accepted, namespace)];
 }

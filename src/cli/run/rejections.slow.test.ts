@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { openCluster } from '../../library/openCluster.ts';
 import { checkManifests } from './checkManifests.ts';
 import { reportText } from './reportText.ts';
+import { withImageFlag } from './withImageFlag.ts';
 
 function check(...texts: readonly string[]) {
   const files = texts.map((text, i) => ({ name: `${i}.yaml`, text }));
@@ -140,4 +141,27 @@ it.each<readonly [string, (text: string) => string]>([
   const report = await check(...NEEDED.map(broken), ...USERS);
   expect(report).toMatchObject({ ok: false, problems: [], notCalled: [] });
   expect(report.workloads[0]!.waitsFor).toContain('the error at 3.yaml');
+});
+
+it('hints at the project of an unknown kind, and at a design that cannot work', async () => {
+  const caches = deployment('cache')
+    .replace('nginx', 'redis')
+    .replace('spec: {', '$&replicas: 2, ');
+  const monitor = object('monitoring.coreos.com/v1', 'ServiceMonitor', 'cache');
+  const { hints, problems } = await check(monitor, caches);
+  expect(
+    hints.map(({ file, line, sentence }) => `${file}:${line} ${sentence.split(',')[0]}`),
+  ).toEqual([
+    '0.yaml:1 ServiceMonitor belongs to Prometheus Operator',
+    '1.yaml:4 Each replica of cache is a separate database',
+  ]);
+  expect(problems).toEqual([]);
+});
+
+it('names the flag with which a cloud’s nodes pull an image', async () => {
+  const image = '111122223333.dkr.ecr.ap-northeast-2.amazonaws.com/shop/orders-api:2027.01.05';
+  const report = await check(deployment('api').replace('nginx', image));
+  expect(withImageFlag(reportText(report))).toContain(
+    `To assume EKS, run with --image '${image} pull=node' [image-not-found]`,
+  );
 });

@@ -2,5 +2,5 @@
 export function withImageFlag(report: string): string {
   return report
     .replaceAll('the command "image set"', 'the flag --image')
-    .replace(/run: image set ([^'\n]+)$/gm, "run with --image '$1'");
+    .replace(/run: image set ([^'\n]+?)(?= \[[a-z-]+\]$|$)/gm, "run with --image '$1'");
 }

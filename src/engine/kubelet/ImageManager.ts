@@ -14,7 +14,7 @@ import type { CriAnswer, PullCause } from '../runtime/Cri.ts';
 import type { WaitingReason } from './status/containerStatuses.ts';
 import { hasCredentialsFor } from '../runtime/images/registry.ts';
 import type { BuiltImage } from '../api/DockerCall.ts';
-import { describedTag } from '../runtime/described/describedImages.ts';
+import { describedTag, isPulledByNodes } from '../runtime/described/describedImages.ts';
 import { standInText } from '../api/core/pod/standIn.ts';
 
 /** A pull that waits or runs. */
@@ -146,7 +146,9 @@ export class ImageManager implements Part {
     }
     const policy = c.imagePullPolicy ?? 'IfNotPresent';
     const full = fullImageName(image);
-    const hasCredentials = dockerConfigs.some((text) => hasCredentialsFor(image, text));
+    const hasCredentials =
+      dockerConfigs.some((text) => hasCredentialsFor(image, text)) ||
+      isPulledByNodes(this.#actor.sim, image, standInText(pod.metadata?.annotations, name));
     const { images, builtImages } = this.#runtime().state;
     const built = builtImages[full];
     const isCached = built !== undefined || images.has(full);

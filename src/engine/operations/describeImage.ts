@@ -52,10 +52,11 @@ export function containersWith(
     .filter((c) => c.state !== 'exited' && isDescribedBy(sim, c.specImage, full));
 }
 
-/** The word `tag` concerns only the registry. */
+/** The words `tag` and `pull` concern only the registry. */
 function behaviour(description = '', annotation = ''): string {
   const words = wordsByKey(`${description} ${annotation}`);
   words.delete('tag');
+  words.delete('pull');
   return [...words.values()].sort().join(' ');
 }
 

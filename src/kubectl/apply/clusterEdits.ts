@@ -61,6 +61,13 @@ function alignedMap(versions: Versions): Json | undefined {
   const entries = Object.keys({ ...asMap(written), ...asMap(live) }).flatMap((name) => {
     const inside = (map: unknown): unknown =>
       Object.hasOwn(asMap(map), name) ? asMap(map)[name] : undefined;
+    // The API server overwrites this deprecated field with `serviceAccountName`.
+    if (
+      name === 'serviceAccount' &&
+      field?.struct?.().go === 'v1.PodSpec' &&
+      asMap(written)['serviceAccountName']
+    )
+      return inside(written) === undefined ? [] : [[name, inside(written)] as const];
     const value = aligned({
       ...versions,
       written: inside(written),

@@ -31,6 +31,7 @@ describe('[KC90] what is stored without effect', () => {
     ],
     ['huge pages', pod('containers: [{resources: {limits: {hugepages-2Mi: 2Mi}}}]')],
     ['huge pages', object('Node', 'status: {capacity: {hugepages-2Mi: 4Mi}}')],
+    ['time zone', object('CronJob', 'spec: {timeZone: Europe/Berlin}', 'batch/v1')],
     ['the internet', pod('initContainers: [{command: [wget, -O, a, "http://example.org/a"]}]')],
     ['node-problem-detector', pod('containers: [{image: "a/node-problem-detector:v1"}]')],
     ['replication', pod('containers: [{image: a/xtrabackup}]')],

@@ -1,3 +1,4 @@
+import { zoneOffset } from '../../engine/api/batch/cronjob/timeZone.ts';
 import { unmodelledFields } from '../../engine/api/fields/unmodelledFields.ts';
 import { templateOf } from '../../engine/api/helpers/podTemplate.ts';
 import { kindOfObject } from '../../engine/api/kinds.ts';
@@ -134,6 +135,12 @@ const GAPS: readonly Gap[] = [
     word: 'xtrabackup',
     test: (_, pod) => containersIn(pod).some((c) => textAt(c, 'image').includes('xtrabackup')),
     text: "MySQL's tables and replication; a replica that copies them does not start",
+  },
+  {
+    kinds: 'CronJob',
+    word: 'timeZone',
+    test: (o) => zoneOffset(textAt(o, 'spec.timeZone') || 'UTC') === undefined,
+    text: 'this time zone; the CronJob does not run here. Use a fixed offset, such as Etc/GMT-1 for UTC+1',
   },
   {
     kinds: 'HorizontalPodAutoscaler',

@@ -22,6 +22,8 @@ export interface RunningDatabase {
 export interface FailureInternals {
   /** `id` is a `containerID` of the status. A run that has been removed is replaced by the next one. */
   endOf(pod: Pod, container: string, id: string): EndedRun | undefined;
+  /** Returns whether the Pod has got another image or memory limit since that run of a container. */
+  isReplaced(pod: Pod, container: string, id: string): boolean;
   /** Returns why a container is not created; for the name '', the Pod's sandbox. */
   refusalOf(pod: Pod, container: string): FailureReason | undefined;
   /** Returns why the last run of a container has not got the lock on its data. */

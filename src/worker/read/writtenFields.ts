@@ -6,8 +6,10 @@ import type { Stored } from './ObjectSource.ts';
 type Branch = Readonly<Record<string, unknown>>;
 
 const FIELDS_MAX = 20;
-const VALUE_MAX = 80;
-const HIDDEN = '…';
+/** The most characters of a value. */
+export const VALUE_MAX = 80;
+/** Stands for a Secret's value. */
+export const HIDDEN = '…';
 /** Annotations that tools and controllers keep for themselves. */
 const BOOKKEEPING =
   /^metadata\.annotations\.(?:kubectl\.kubernetes\.io|deployment\.kubernetes\.io|deprecated\.daemonset|(?:volume|pv)\.(?:beta\.)?kubernetes\.io|meta\.helm\.sh)/;

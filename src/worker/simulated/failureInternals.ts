@@ -1,3 +1,5 @@
+import type { Pod } from '../../engine/api/core/pod/fields.ts';
+import { containerNamed } from '../../engine/kubelet/podSpec.ts';
 import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import type { FailureInternals } from '../read/FailureInternals.ts';
@@ -19,14 +21,25 @@ function ifReadable(read: () => readonly Login[]): readonly Login[] {
 /** Reads the reasons of one node's runtime. */
 export function failureInternals(runtime: Containerd): FailureInternals {
   const { reasons } = runtime.processes;
+  const endedRun = (pod: Pod, name: string, containerID: string) => {
+    const ended = runtime
+      .containersOf(uidOnNode(pod))
+      .filter((c) => c.name === name && c.state === 'exited');
+    return ended.find(({ id }) => containerID.endsWith(id)) ?? ended.at(-1);
+  };
   return {
     endOf(pod, name, containerID) {
-      const ended = runtime
-        .containersOf(uidOnNode(pod))
-        .filter((c) => c.name === name && c.state === 'exited');
-      const run = ended.find(({ id }) => containerID.endsWith(id)) ?? ended.at(-1);
+      const run = endedRun(pod, name, containerID);
       const failure = run && reasons.ofRun(run.id);
       return failure && { failure, env: runtime.state.specs.get(run.id)?.env };
+    },
+    isReplaced(pod, name, containerID) {
+      const run = endedRun(pod, name, containerID);
+      if (!run) return false;
+      const { image, resources } = containerNamed(pod, name) ?? {};
+      const limit = run.resources?.limits?.['memory'];
+      const isResized = run.reason === 'OOMKilled' && limit !== resources?.limits?.['memory'];
+      return run.specImage !== image || isResized;
     },
     refusalOf: (pod, name) => reasons.ofRefused(uidOnNode(pod), name),
     lockOf(pod, name) {

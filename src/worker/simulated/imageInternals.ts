@@ -1,6 +1,6 @@
 import { uidOnNode } from '../../engine/api/core/pod/mirror.ts';
 import { statusNamed } from '../../engine/kubelet/status/statusNamed.ts';
-import { describedTag } from '../../engine/runtime/described/describedImages.ts';
+import { describedTag, isPulledByNodes } from '../../engine/runtime/described/describedImages.ts';
 import type { DockerRuntime } from '../../engine/runtime/docker/DockerRuntime.ts';
 import { dockerOf } from '../../engine/runtime/docker/DockerRuntime.ts';
 import type { DockerState } from '../../engine/runtime/docker/DockerState.ts';
@@ -90,7 +90,8 @@ function registryOf(sim: Simulation, image: string, annotation?: string): Origin
   if (tag === 'missing') state = 'removed';
   const docker = dockerOf(sim);
   const others = docker ? otherImages(docker, image, digest) : { earlier: [], otherTags: [] };
-  return { host: parseImageName(image).registry, state, digest, isPrivate, ...others };
+  const needsSecret = isPrivate && !isPulledByNodes(sim, image, annotation);
+  return { host: parseImageName(image).registry, state, digest, isPrivate: needsSecret, ...others };
 }
 
 function placesOf(sim: Simulation, image: string, annotation?: string): ImagePlaces {

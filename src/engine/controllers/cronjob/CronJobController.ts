@@ -18,7 +18,7 @@ import { isNamespaceTerminating, refusalMessage } from '../common/refusal.ts';
 import { doomedJobs, finishedType, isActive, jobOf, pathOfJob, withoutActive } from './jobs.ts';
 import type { Calendar } from './schedule.ts';
 import { calendarOf, dueTime, rfc1123, untilNext } from './schedule.ts';
-import { zoneOffset } from './timeZone.ts';
+import { zoneOffset } from '../../api/batch/cronjob/timeZone.ts';
 
 /** One sync of a CronJob, with the status that it will write. */
 interface Look {

@@ -5,7 +5,7 @@ import { parseRfc3339, rfc3339 } from '../../sim/rfc3339.ts';
 import type { SimTime } from '../../sim/time.ts';
 import { MINUTE, MS, SECOND } from '../../sim/time.ts';
 import { nextTime } from './nextTime.ts';
-import { zoneOffset } from './timeZone.ts';
+import { zoneOffset } from '../../api/batch/cronjob/timeZone.ts';
 
 /** Padding added to a scheduled time, to allow for clock skew. */
 const PADDING_US = 100 * MS;

@@ -63,3 +63,10 @@ export function describedTag(
   );
   return 'invalid' in parsed ? undefined : parsed.tag;
 }
+
+/** Returns whether the user says that nodes can pull a private image without a Secret. */
+export function isPulledByNodes(sim: Simulation, image: string, annotation = ''): boolean {
+  return (
+    wordsByKey(`${describedImage(sim, image) ?? ''} ${annotation}`).get('pull') === 'pull=node'
+  );
+}

@@ -234,8 +234,8 @@ const CAUSES: Readonly<Record<string, readonly [manifest: string, ...problems: s
       '{ podSelector: {}, ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: a } } }] }] }',
       plus({ 'v1 Pod client': `spec: ${calling(LOOP, 'api')}` }),
     ),
-    `policy-drops-call ${FENCE}: web’s calls are dropped: the policy allows ingress only from Namespaces with team=a.`,
-    `policy-drops-call ${FENCE}: client’s calls are dropped: the policy allows ingress only from Namespaces with team=a.`,
+    `policy-drops-call ${FENCE}: web’s calls to api:5678 are dropped: the policy allows ingress only from Namespaces with team=a.`,
+    `policy-drops-call ${FENCE}: client’s calls to api:5678 are dropped: the policy allows ingress only from Namespaces with team=a.`,
   ],
 };
 

@@ -12,6 +12,7 @@ import { examine, subjectKind } from './examine.ts';
 import { tagsOf } from './ObjectIndex.ts';
 import { requestOrder } from './requestOrder.ts';
 import { Sources } from './Sources.ts';
+import { toldApart } from './toldApart.ts';
 
 /** A problem is shown if it also existed this long ago. */
 const LASTED_US = 3 * SECOND;
@@ -90,7 +91,7 @@ export class Diagnosis {
     const shown = causesOnly(all).filter((c) => lasting.has(c.identity));
     const place = ({ finding }: Candidate): number =>
       (this.#order ??= requestOrder(this.#examined)).get(finding.at) ?? 0;
-    return merged(shown.sort((a, b) => place(a) - place(b) || a.rank - b.rank));
+    return toldApart(merged(shown.sort((a, b) => place(a) - place(b) || a.rank - b.rank)));
   }
 
   /** Returns the problems with the evidence of the present, for readers that do not wait until a fault has lasted. */

@@ -10,6 +10,9 @@ import type { Container } from '../../../engine/api/core/pod/containerFields.ts'
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 
+/** The annotations that name a certificate which AWS or Google Cloud keeps. */
+const CLOUD_CERTIFICATE = /\/(?:certificate-arn|managed-certificates|pre-shared-cert)$/;
+
 /** A Service that an Ingress names, and the field that names it. */
 interface Backend extends NonNullable<IngressBackend['service']> {
   readonly key: string;
@@ -58,7 +61,7 @@ export class IngressSubject extends Subject<Ingress> {
   /** Only ingress-nginx is known to need them. */
   get certificates(): readonly CertificateUse[] {
     const { tls = [] } = this.object.spec ?? {};
-    if (tls.length === 0) return [];
+    if (tls.length === 0 || this.#hasCloudCertificate()) return [];
     const hasAddress = this.evidence.isReal && this.object.status?.loadBalancer?.ingress?.length;
     if (!hasAddress && this.controllers.length === 0) return [];
     return tls.flatMap(({ hosts = [], secretName }, i) => {
@@ -86,6 +89,19 @@ export class IngressSubject extends Subject<Ingress> {
 
   override next(): readonly string[] {
     return this.backends.map((backend) => backend.key);
+  }
+
+  /** AWS's controller never reads a Secret, and GKE's needs none beside a certificate of its own. */
+  #hasCloudCertificate(): boolean {
+    const { className, evidence, object } = this;
+    const keys = Object.keys(object.metadata?.annotations ?? {});
+    if (className === undefined || className.startsWith('gce'))
+      return keys.some((key) => CLOUD_CERTIFICATE.test(key));
+    const { controller = className } =
+      (!evidence.hides('IngressClass') &&
+        evidence.get<IngressClass>(`IngressClass/${className}`)?.spec) ||
+      {};
+    return /(?:^|\/)alb$/.test(controller);
   }
 
   #isInstalled(controller: string): boolean {

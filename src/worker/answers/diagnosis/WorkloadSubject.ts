@@ -12,6 +12,7 @@ import { namedHosts } from '../../../engine/runtime/calls/namedHosts.ts';
 import { Revisions } from '../rollout/Revisions.ts';
 import type { Rolled } from '../rollout/Rolled.ts';
 import type { Evidence } from './Evidence.ts';
+import { matchesTemplate } from './matchesTemplate.ts';
 import { Subject } from './Subject.ts';
 
 /** The fields of several kinds of workloads. */
@@ -20,6 +21,8 @@ export type WorkloadObject = Stored & {
   readonly spec?: {
     readonly paused?: boolean;
     readonly suspend?: boolean;
+    readonly activeDeadlineSeconds?: number;
+    readonly jobTemplate?: { readonly spec?: { readonly activeDeadlineSeconds?: number } };
     readonly volumeClaimTemplates?: readonly Stored[];
     readonly podManagementPolicy?: string;
     readonly updateStrategy?: {
@@ -57,6 +60,9 @@ const isLive = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined && !isTerminalPhase(status?.phase);
 
 const isTroubled = (s: ContainerStatus): boolean => !s.ready || Boolean(s.restartCount);
+
+const hasTrouble = ({ status }: Pod) =>
+  status?.containerStatuses?.some(isTroubled) || status?.initContainerStatuses?.some(isTroubled);
 
 /** Returns a condition of a workload or a Pod if it has this status. */
 export function conditionOf(o: Pick<WorkloadObject, 'status'>, type: string, status = 'True') {
@@ -96,18 +102,34 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
     return (this.#all ??= this.makers.flatMap((o) => this.evidence.ownedBy<Pod>(o, 'Pod')));
   }
 
-  /** The Pods that have not ended, and that no rollout is going to replace. */
+  /** The Pods that have not ended, and that neither a rollout nor the user has to replace. */
   get pods(): readonly Pod[] {
     return (this.#pods ??= this.allPods.filter(isLive).filter(this.#isCurrent()));
+  }
+
+  /** The Pods of its present template that have failed. */
+  get failedPods(): readonly Pod[] {
+    const failed = this.allPods.filter((pod) => pod.status?.phase === 'Failed');
+    return failed.length > 0 ? failed.filter(this.#isCurrent()) : [];
+  }
+
+  /** Its Pods stay as they are when its template changes. */
+  get keepsPods(): boolean {
+    const { paused, updateStrategy } = this.object.spec ?? {};
+    return (
+      /^(?:Replica|CronJob)/.test(this.kind) ||
+      paused === true ||
+      updateStrategy?.type === 'OnDelete'
+    );
   }
 
   /** The Pods whose calls count: `pods`, and those of a Job that have failed. */
   get callers(): readonly Pod[] {
     if (!this.isJob || this.makers.every((job) => conditionOf(job, 'Complete'))) return this.pods;
-    return [...this.pods, ...this.allPods.filter((pod) => pod.status?.phase === 'Failed')];
+    return [...this.pods, ...this.failedPods];
   }
 
-  /** The Pods that a rollout is going to replace. */
+  /** The Pods of an earlier template: those that a rollout is going to replace, or else the troubled ones. */
   get oldPods(): readonly Pod[] {
     const current = new Set(this.pods);
     return this.allPods.filter((pod) => isLive(pod) && !current.has(pod));
@@ -164,10 +186,7 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
 
   /** The containers of `pods` that are not ready or have restarted. */
   get troubled(): readonly PodContainer[] {
-    const has = ({ status }: Pod) =>
-      status?.containerStatuses?.some(isTroubled) ||
-      status?.initContainerStatuses?.some(isTroubled);
-    return (this.#troubled ??= this.containersIn(this.pods.filter(has)).filter((c) =>
+    return (this.#troubled ??= this.containersIn(this.pods.filter(hasTrouble)).filter((c) =>
       isTroubled(c.status),
     ));
   }
@@ -219,6 +238,9 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
   }
 
   #isCurrent(): (pod: Pod) => boolean {
+    // In a real cluster, webhooks also make a Pod differ from its template.
+    if (this.keepsPods && !this.evidence.isReal && (this.object.metadata?.generation ?? 1) > 1)
+      return (pod) => (isReady(pod) && !hasTrouble(pod)) || matchesTemplate(pod, this.spec);
     const hashOf = (o?: Stored) =>
       o?.metadata?.labels?.[
         this.kind === 'Deployment' ? 'pod-template-hash' : 'controller-revision-hash'

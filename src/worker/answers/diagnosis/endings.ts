@@ -80,6 +80,8 @@ function endingOf(evidence: Evidence, c: PodContainer): Ending | undefined {
   const { state = {}, lastState, restartCount = 0 } = c.status;
   const end = state.terminated ?? lastState?.terminated;
   if (!end || end.reason?.endsWith('Unknown')) return undefined;
+  if (evidence.failuresOn(c.pod)?.isReplaced(c.pod, c.name, end.containerID ?? ''))
+    return undefined;
   const { exitCode = 0, reason } = end;
   const isInit = c.field.includes('initContainers') && !isSidecar(c.container);
   const isRestarted = shouldRestart(c.container, c.pod.spec ?? {}, exitCode);

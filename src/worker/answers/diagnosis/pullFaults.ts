@@ -1,4 +1,6 @@
+import { describeCommand } from '../../../engine/api/core/pod/descriptionText.ts';
 import { standInText } from '../../../engine/api/core/pod/standIn.ts';
+import { cloudOf } from '../../../engine/api/helpers/cloudOf.ts';
 import type { OriginComputer, OriginNode, PullSecret } from '../../../protocol/imageOrigin.ts';
 import type { Worded } from '../../../protocol/problems.ts';
 import type { ImagePlaces } from '../../read/Internals.ts';
@@ -74,6 +76,26 @@ function useSecret(w: WorkloadSubject, secret: PullSecret, name: string): Action
   return setField(button, w.key, [...w.field, 'imagePullSecrets'], [...kept, { name }]);
 }
 
+const NODE_IDENTITIES = {
+  EKS: { en: 'IAM role', ko: 'IAM 역할로' },
+  GKE: { en: 'service account', ko: '서비스 계정으로' },
+  AKS: { en: 'managed identity', ko: '관리 ID로' },
+};
+
+/** A cloud's registry needs no Secret in the same cloud, so the manifest may be right. */
+function cloudFault({ evidence }: WorkloadSubject, image: string): PullFault | undefined {
+  const cloud = cloudOf(image);
+  if (!cloud) return undefined;
+  const { en, ko } = NODE_IDENTITIES[cloud];
+  const line = describeCommand(image, `${evidence.describedImage(image) ?? ''} pull=node`);
+  const command = `\`${plain(line, Infinity)}\``;
+  const says = {
+    en: `**These nodes have no access to the registry.** On ${cloud}, nodes can pull with their ${en}, but other clusters need a Secret. To assume ${cloud}, run: ${command}`,
+    ko: `**이 클러스터의 노드에는 레지스트리 접근 권한이 없습니다.** ${cloud}에서는 노드의 ${ko} 이미지를 가져올 수 있지만, 다른 클러스터에서는 Secret이 필요합니다. ${cloud}라고 가정하려면 ${command} 명령을 실행하세요.`,
+  };
+  return { says, action: typeLine({ en: `Assume ${cloud}`, ko: `${cloud}로 가정하기` }, line) };
+}
+
 function secretFault(
   w: WorkloadSubject,
   { image, pod }: Pick<FailedPull, 'image' | 'pod'>,
@@ -87,6 +109,8 @@ function secretFault(
   };
   const secret = pullSecretOf(image, pod.spec!, secrets);
   if (secret.state === 'valid') return undefined;
+  const ofCloud = secret.state === 'none' && !secret.usable && cloudFault(w, image);
+  if (ofCloud) return ofCloud;
   const { name, create } = workingSecretOf(image, secret, secrets);
   const action =
     typeLine({ en: 'Create a Secret', ko: 'Secret 만들기' }, create) ?? useSecret(w, secret, name);

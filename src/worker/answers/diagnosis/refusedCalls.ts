@@ -1,5 +1,6 @@
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
+import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { RefusedCall } from '../../read/ObservedCall.ts';
 import { endings } from './endings.ts';
 import { endedRun } from './reasons/explainEnding.ts';
@@ -28,9 +29,10 @@ function hasFailedAfter({ status }: PodContainer, { first, last }: RefusedCall):
 /** Returns the Jobs that show how the present template fares: those from the last finished one on. */
 export function recentJobs(w: WorkloadSubject): readonly WorkloadObject[] {
   if (!w.isJob || w.object.spec?.suspend) return [];
-  const spec = JSON.stringify(w.spec);
+  const deadline = (w.object.spec?.jobTemplate ?? w.object).spec?.activeDeadlineSeconds;
   const jobs = w.makers
-    .filter((job) => JSON.stringify(templateOf(job)?.spec) === spec)
+    .filter((job) => equalJson(templateOf(job)?.spec, w.spec))
+    .filter((job) => job.spec?.activeDeadlineSeconds === deadline)
     .sort((a, b) => timeOf(b.metadata?.creationTimestamp) - timeOf(a.metadata?.creationTimestamp));
   const last = jobs.findIndex((job) => conditionOf(job, 'Complete') ?? conditionOf(job, 'Failed'));
   return last < 0 ? jobs : jobs.slice(0, last + 1);

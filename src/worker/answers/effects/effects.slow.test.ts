@@ -463,3 +463,24 @@ it('[WE1] joins the requests that a drain or Helm sends after a wait', async () 
     rulings: [{ rule: 'budget', code: 429 }],
   });
 });
+
+it('shows a variable that has moved to a ConfigMap or Secret as kept or changed, and not as lost', async () => {
+  const user = new User();
+  const names = ['SAME', 'CHANGED', 'HIDDEN', 'REFERRED', 'LOST'];
+  const env = names.map((name) => `{name: ${name}, value: old}`);
+  await user.does(
+    'kubectl create configmap a --from-literal=SAME=old --from-literal=CHANGED=new',
+    1,
+  );
+  await user.does('kubectl create secret generic b --from-literal=DEN=secret', 1);
+  await user.applies(deployment('web', 0, '', `env: [${env.join()}]`), 1);
+  const moved = `envFrom: [{configMapRef: {name: a}}, {prefix: HID, secretRef: {name: b}}],
+    env: [{name: REFERRED, valueFrom: {configMapKeyRef: {name: a, key: SAME}}}]`;
+  const { written } = await user.applies(deployment('web', 0, '', moved), 1);
+  const { fields } = written.find(({ key }) => key === WEB)!;
+  expect(fields.filter(({ before }) => before).map(({ name, after }) => [name, after])).toEqual([
+    ['CHANGED', 'new'],
+    ['HIDDEN', '…'],
+    ['LOST', undefined],
+  ]);
+});

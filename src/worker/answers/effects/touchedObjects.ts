@@ -2,6 +2,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { DeletionCause, Effects, Touched } from '../../../protocol/effects.ts';
 import { writtenFields } from '../../read/writtenFields.ts';
 import { isHelmRecord } from './helmReleases.ts';
+import { withMovedVariables } from './movedVariables.ts';
 import type { ObjectChange } from './ObjectChange.ts';
 import type { Snapshot } from './Snapshot.ts';
 
@@ -30,13 +31,13 @@ function causeOf(
 }
 
 /** Stops at a full list, because one command may write thousands of nodes. */
-function writtenObjects(changes: readonly ObjectChange[]): Effects['written'] {
+function writtenObjects(objects: Snapshot, changes: readonly ObjectChange[]): Effects['written'] {
   const written: Effects['written'][number][] = [];
   for (const change of changes) {
     const { before, latest, isGone, isDirect } = change;
     if (written.length === LISTED_MAX) break;
     if (!before || isGone) continue;
-    const fields = writtenFields(before, latest).filter(
+    const fields = withMovedVariables(objects, latest, writtenFields(before, latest)).filter(
       ({ path }) => isDirect || path.startsWith('spec.'),
     );
     if (fields.length > 0) written.push({ ...touched(change), fields });
@@ -52,7 +53,7 @@ export function touchedObjects(
   const all = changes
     .filter(({ key }) => !isHelmRecord(key))
     .toSorted((a, b) => Number(b.isDirect) - Number(a.isDirect));
-  const written = writtenObjects(all);
+  const written = writtenObjects(objects, all);
   const created = all.filter(({ before, isGone }) => !before && !isGone).slice(0, LISTED_MAX);
   const deleted = all.filter(({ before, isGone }) => before && isGone).slice(0, LISTED_MAX);
   return {

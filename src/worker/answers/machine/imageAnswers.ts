@@ -1,5 +1,6 @@
 import { retiredImage } from '../../../engine/api/helpers/retiredImage.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
+import { isPulledByNodes } from '../../../engine/runtime/described/describedImages.ts';
 import { ownNames, pullFromRegistry } from '../../../engine/runtime/docker/registries.ts';
 import { hasOpenPorts } from '../../../engine/runtime/hasOpenPorts.ts';
 import { lookUpImage } from '../../../engine/runtime/images/registry.ts';
@@ -16,6 +17,8 @@ export function imageNotes(cluster: Cluster, images: readonly string[]): readonl
     if (built || own.includes(fullImageName(image))) return [];
     if (error && own.length > 0) return { image, kind: 'noTag' };
     const { kind, ...more } = lookUpImage(image);
+    if (kind === 'private' && isPulledByNodes(cluster.sim, image))
+      return { image, kind: 'standIn' };
     if (kind !== 'known') return { image, kind, ...more };
     const retired = retiredImage(fullImageName(image));
     return retired ? { image, kind: retired.kind } : [];

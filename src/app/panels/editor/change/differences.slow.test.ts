@@ -77,6 +77,21 @@ it('a file does not differ before its Apply, or by what the API server normalize
   expect(await differences(TEXT)).toEqual([]);
 });
 
+it.each(['default', 'earlier'])(
+  'serviceAccount: %s is no difference beside serviceAccountName',
+  async (old) => {
+    const text = TEXT.replace(
+      'hostNetwork: false',
+      `serviceAccountName: default\n  serviceAccount: ${old}`,
+    );
+    await apply(text);
+    expect(await differences(text)).toEqual([]);
+    expect(await differences(text.replace('Name: default', 'Name: other'))).toEqual([
+      { sort: 'value', line: 5, name: 'serviceAccountName', value: 'default' },
+    ]);
+  },
+);
+
 it.each([
   [
     'set image pod/web web=nginx:1.28',

@@ -394,6 +394,16 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     });
   });
 
+  it('notes a design that cannot work, at its line', async () => {
+    await paste(DEPLOYMENT.replace(/image: [^\s}]+/, 'image: redis:7').replace('s: 1', 's: 2'));
+    const line =
+      text()
+        .split('\n')
+        .findIndex((one) => one.includes('replicas')) + 1;
+    const sentence = expect.stringContaining('Each replica of `web` is a separate database');
+    expect(findings()).toMatchObject({ notes: [{ line, sentence }] });
+  });
+
   it('marks the lines that are not applied', async () => {
     await apply(DEPLOYMENT, SECRET);
     expect(useUnapplied.getState()).toEqual({ files: [], lines: [] });

@@ -2,6 +2,7 @@ import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
 import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejection.ts';
+import { designNotes } from '../../../../kubectl/manifest/designNotes.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import type { Finding, Worded } from '../../../../protocol/problems.ts';
@@ -143,6 +144,18 @@ function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Di
   });
 }
 
+/** Returns the notes on the open file's objects, which may depend on those of the other files. */
+function designNotesOf({ others, language }: Sources, documents: Documents): Diagnostic[] {
+  const written = [...others.flatMap((one) => one.documents), ...documents]
+    .flatMap(({ objects }) => objects)
+    .map(({ key, info }) => [key, info?.object] as const);
+  return designNotes(new Map(written)).flatMap(({ object, field, says }): Diagnostic[] => {
+    const line = lineIn(documents, object, field);
+    const sentence = says[language];
+    return line ? [{ code: 'design', group: 'note', tone: 'amber', line, sentence }] : [];
+  });
+}
+
 /** Returns what a draft adds to the list of diagnostics. */
 export function draftDiagnostics(sources: Sources): DraftFindings {
   return sources.details.run.withKinds(() => {
@@ -150,6 +163,7 @@ export function draftDiagnostics(sources: Sources): DraftFindings {
     const rejections = sources.checked.sent.flatMap((one) => rejectionsOf(one, sources.details));
     const problems = problemsOf(sources, documents);
     const draft = { rejections, problems, problemCount: sources.problems.length };
-    return { notes: duplicatesOf(sources, documents), draft };
+    const notes = [...duplicatesOf(sources, documents), ...designNotesOf(sources, documents)];
+    return { notes, draft };
   });
 }

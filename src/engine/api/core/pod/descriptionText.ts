@@ -19,6 +19,7 @@ const EXPECTED: Readonly<Record<DescriptionKey, string>> = {
   grow: 'a size per second, minute or hour, such as 5Mi/s or 10Mi/m',
   stop: '"drain", "exit" or "ignore"',
   tag: '"missing" or "exists"',
+  pull: '"node"',
   listen: 'ports from 1 to 65535, such as 80,443, or "none"',
   calls: 'hosts such as db:5432,http://api/items, or "none"',
   needs: 'names of environment variables, such as DB_URL,DB_USER',

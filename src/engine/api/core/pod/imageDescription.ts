@@ -10,6 +10,8 @@ export interface DescribedPath {
 export interface ImageDescription {
   /** Whether the registry has the tag. */
   readonly tag?: 'missing' | 'exists';
+  /** The nodes have credentials of their own for its registry, as a cloud gives them. */
+  readonly pull?: 'node';
   /** CPU time before the server listens, which is the wall time at one core. */
   readonly start?: number;
   /** CPU time per request. */
@@ -77,6 +79,7 @@ function list(text: string, isValid: (item: string) => unknown): string[] | unde
 
 const PARSERS: { readonly [K in DescriptionKey]: (value: string) => ImageDescription[K] } = {
   tag: (value) => (['missing', 'exists'] as const).find((known) => known === value),
+  pull: (value) => (value === 'node' ? value : undefined),
   start: seconds,
   cpu: seconds,
   threads: (value) => integer(value, 1, 1024),

@@ -267,6 +267,14 @@ const ingressFor = (...hosts: string[]) => [
     status: { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } },
   }),
 ];
+const ofClass = (ingressClassName: string, annotations: object = {}) => [
+  real(),
+  object('Ingress', 'shop', ingressFor('shop.test')[1]!, {
+    metadata: { annotations },
+    spec: { ingressClassName },
+  }),
+];
+const GKE_CERTIFICATE = { 'networking.gke.io/managed-certificates': 'shop' };
 const AT_GATEWAY = {
   object: 'Gateway/edge',
   field: 'spec.listeners[0].tls.certificateRefs[0].name',
@@ -287,6 +295,11 @@ describeRule('certificate-missing', {
   reports: {
     'the Secret of a Gateway': [secured()],
     'the Secret of an Ingress': [ingressFor('shop.test'), AT_INGRESS],
+    'the Secret of nginx beside a cloud’s annotation': [
+      ofClass('nginx', GKE_CERTIFICATE),
+      AT_INGRESS,
+    ],
+    'the Secret of GKE’s controller': [ofClass('gce'), AT_INGRESS],
     'no similar Secret of another type': [
       [secured(), object('Secret', 'shop-tsl', { type: 'Opaque' })],
     ],
@@ -309,6 +322,12 @@ describeRule('certificate-missing', {
   ignores: {
     'a valid Secret': [secured(), tlsSecret()],
     'an invalid Secret': [secured(), WRONG_KEY],
+    'the class alb': ofClass('alb'),
+    'another class of AWS’s controller': [
+      ofClass('public'),
+      object('IngressClass', 'public', { spec: { controller: 'ingress.k8s.aws/alb' } }),
+    ],
+    'a certificate that GKE manages': ofClass('gce', GKE_CERTIFICATE),
   },
 });
 

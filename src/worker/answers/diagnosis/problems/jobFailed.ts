@@ -2,23 +2,18 @@ import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { showLogs } from '../actions.ts';
 import { needs } from '../calls.ts';
 import { lacksModel } from '../endings.ts';
+import { recentJobs } from '../refusedCalls.ts';
 import type { Rule } from '../Rule.ts';
-import { timeOf } from '../times.ts';
 import { code } from '../wording.ts';
 import { conditionOf } from '../WorkloadSubject.ts';
 import { explainEnding } from '../reasons/explainEnding.ts';
 
-/** A Job has failed for good, or the last finished Job of a CronJob has. */
+/** A Job has failed for good, or the last finished Job of a CronJob's present template has. */
 export const jobFailed: Rule<'workload'> = {
   id: 'job-failed',
   of: 'workload',
   find(w) {
-    if (!w.isJob || w.object.spec?.suspend) return [];
-    const job = w.makers
-      .filter((o) => conditionOf(o, 'Failed') ?? conditionOf(o, 'Complete'))
-      .sort(
-        (a, b) => timeOf(b.metadata?.creationTimestamp) - timeOf(a.metadata?.creationTimestamp),
-      )[0];
+    const job = recentJobs(w).at(-1);
     const { reason } = (job && conditionOf(job, 'Failed')) ?? {};
     if (!job || reason === undefined) return [];
     const pods = w.evidence

@@ -29,6 +29,13 @@ describeRule('hpa-target-missing', {
   },
   reports: {
     'a target of another kind': [[autoscaler(), workload({ kind: 'StatefulSet' })]],
+    'a target in another Namespace': [
+      [autoscaler(), workload({ name: 'other/web' })],
+      {
+        says: 'The HPA cannot find the Deployment web in default. There is one in other, but an HPA scales only within its own Namespace.',
+        korean: 'other에는 있지만',
+      },
+    ],
     'a similar name, at that workload': [
       [autoscaler(), workload({ name: 'webs' })],
       {

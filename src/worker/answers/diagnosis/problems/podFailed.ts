@@ -14,7 +14,7 @@ export const podFailed: Rule<'workload'> = {
   id: 'pod-failed',
   of: 'workload',
   find(w) {
-    const pods = w.allPods.filter((pod) => pod.status?.phase === 'Failed');
+    const pods = w.failedPods;
     const [pod] = pods;
     if (!pod || w.isJob) return [];
     if (

@@ -31,7 +31,7 @@ const NO_ADDRESS = { pods: [{ status: { podIP: null } }] };
 const IN_ARGUMENTS = caller({ container: { args: ['curl', 'http://api'] } });
 const TEAM = { namespaceSelector: { matchLabels: { team: 'shop' } } };
 
-const dropped = (why: string) => ({ says: `web’s calls are dropped: ${why}.` });
+const dropped = (why: string) => ({ says: `web’s calls to api:80 are dropped: ${why}.` });
 const FROM_WEB = '{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":8080}]}';
 const TO_API = '{"to":[{"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":8080}]}';
 const APPENDS = { fix: `Allow web: append ${FROM_WEB}` };
@@ -75,7 +75,7 @@ describeRule('policy-drops-call', {
     'a closed port if the open one is dropped too': [[BOTH, DENY, listens(3000, { pod: 'api-0' })]],
     'a real policy without claiming that it is enforced': [
       [real(), BOTH, DENY],
-      { says: 'web’s calls are not allowed: no rule in the policy fence lets them in.' },
+      { says: 'web’s calls to api:80 are not allowed: no rule in the policy fence lets them in.' },
     ],
     'the only admitted Pods': [
       [BOTH, ingress([{ from: [app('admin')], ports: [tcp(8080)] }])],

@@ -10,6 +10,7 @@ import { callingPod, droppingPolicy, hasAddress } from '../policies.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
 import { only } from '../similarName.ts';
+import type { Subject } from '../Subject.ts';
 import { numberIn } from '../targetPorts.ts';
 import { code, plain } from '../wording.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
@@ -92,10 +93,12 @@ export function allowedInstead(
 }
 
 /** The API does not show whether the network of a real cluster enforces policies. */
-function fateOf({ name, evidence }: WorkloadSubject): Worded {
-  return evidence.isReal
-    ? { en: `${name}’s calls are not allowed`, ko: `${name}의 호출이 허용되지 않습니다` }
-    : { en: `${name}’s calls are dropped`, ko: `${name}의 호출이 차단됩니다` };
+function fateOf({ name, namespace, evidence }: WorkloadSubject, to: Subject, port: number): Worded {
+  const target = `${to.name}${to.namespace === namespace ? '' : `.${to.namespace}`}:${port}`;
+  const [en, ko] = evidence.isReal
+    ? ['not allowed', '허용되지 않습니다']
+    : ['dropped', '차단됩니다'];
+  return { en: `${name}’s calls to ${target} are ${en}`, ko: `${name}의 ${target} 호출이 ${ko}` };
 }
 
 /** The labels that a CronJob's Pods get from their Job change with each run. */
@@ -146,7 +149,7 @@ function faultOf(
       name: `${caller.name}-to-${callee.name}`,
     });
   const called = (service ?? callee).key;
-  const fate = fateOf(caller);
+  const fate = fateOf(caller, service ?? callee, port);
   const button = { en: `Allow ${other.name}`, ko: `${other.name} 허용하기` };
   return [
     {
