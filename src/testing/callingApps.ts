@@ -168,7 +168,7 @@ export const CALLING_APPS: readonly BrokenApp[] = [
     id: 'policy-drops-call',
     variant: 'the port of the Service',
     object: POLICY,
-    sentence: 'api’s calls to web:80 are dropped: the policy fence does not allow port 80.',
+    sentence: 'api’s calls to web:8080 are dropped: the policy fence does not allow port 80.',
     does: 'edit',
     manifest: withPolicy(
       '{ podSelector: { matchLabels: { app: web } }, ingress: [{ ports: [{ port: 8080 }] }] }',

@@ -58,20 +58,18 @@ function isSameScalar({ written, live, field }: Versions): boolean {
 
 function alignedMap(versions: Versions): Json | undefined {
   const { written, live, applied, before, field, path } = versions;
+  // The API server copies `serviceAccountName` over the deprecated field.
+  const isOverwritten = (name: string): boolean =>
+    name === 'serviceAccount' &&
+    field?.struct?.().go === 'v1.PodSpec' &&
+    Boolean(asMap(written)['serviceAccountName']);
   const entries = Object.keys({ ...asMap(written), ...asMap(live) }).flatMap((name) => {
     const inside = (map: unknown): unknown =>
       Object.hasOwn(asMap(map), name) ? asMap(map)[name] : undefined;
-    // The API server overwrites this deprecated field with `serviceAccountName`.
-    if (
-      name === 'serviceAccount' &&
-      field?.struct?.().go === 'v1.PodSpec' &&
-      asMap(written)['serviceAccountName']
-    )
-      return inside(written) === undefined ? [] : [[name, inside(written)] as const];
     const value = aligned({
       ...versions,
       written: inside(written),
-      live: inside(live),
+      live: inside(isOverwritten(name) ? written : live),
       applied: inside(applied),
       before: inside(before),
       field: fieldsIn(field)(name),

@@ -119,7 +119,8 @@ function lockedOutBalancer(key: string, ingress: unknown, objects: Objects): Des
   const { namespace, name } = parseKey(key);
   const selectors = pathsOf(ingress)
     .map((path) => objects.get(`Service/${namespace}/${textAt(path, 'backend.service.name')}`))
-    .flatMap((service) => (service ? labelsAt(service, 'spec.selector') : []));
+    .filter((service) => service !== undefined)
+    .map((service) => labelsAt(service, 'spec.selector'));
   const [fence] = policies.find(([, policy]) => selectors.some((s) => isolates(policy, s))) ?? [];
   if (!fence) return [];
   const says = {

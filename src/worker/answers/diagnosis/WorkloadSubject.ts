@@ -82,6 +82,8 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
   readonly field: FieldPath = SPEC_FIELDS[this.kind] ?? ['spec', 'template', 'spec'];
   /** Its Pods may fail and be tried again. */
   readonly isJob = this.kind === 'Job' || this.kind === 'CronJob';
+  /** Its spec has changed since its creation. */
+  readonly isEdited = (this.object.metadata?.generation ?? 1) > 1;
   /** It replaces its Pods, also broken ones, when its template changes. */
   readonly replacesPods = ['Deployment', 'DaemonSet'].includes(this.kind) && this.#rollsOut();
   #makers: readonly WorkloadObject[] | undefined;
@@ -138,10 +140,11 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
   /** The number of Pods that it wants and that do not exist. */
   get lacking(): number {
     if (this.kind === 'Pod' || this.object.spec?.suspend || this.object.spec?.paused) return 0;
-    if (!this.isJob) return Math.max(0, rolloutOf(this.object).wanted - this.pods.length);
+    const present = this.pods.length + (this.keepsPods ? this.oldPods.length : 0);
+    if (!this.isJob) return Math.max(0, rolloutOf(this.object).wanted - present);
     const isOpen = (job: WorkloadObject) =>
       !conditionOf(job, 'Complete') && !conditionOf(job, 'Failed');
-    return this.pods.length === 0 && this.makers.some(isOpen) ? 1 : 0;
+    return present === 0 && this.makers.some(isOpen) ? 1 : 0;
   }
 
   /** It is a CronJob that will run again. */
@@ -239,7 +242,7 @@ export class WorkloadSubject extends Subject<WorkloadObject> {
 
   #isCurrent(): (pod: Pod) => boolean {
     // In a real cluster, webhooks also make a Pod differ from its template.
-    if (this.keepsPods && !this.evidence.isReal && (this.object.metadata?.generation ?? 1) > 1)
+    if (this.keepsPods && !this.evidence.isReal && this.isEdited)
       return (pod) => (isReady(pod) && !hasTrouble(pod)) || matchesTemplate(pod, this.spec);
     const hashOf = (o?: Stored) =>
       o?.metadata?.labels?.[

@@ -91,9 +91,12 @@ function cloudFault({ evidence }: WorkloadSubject, image: string): PullFault | u
   const command = `\`${plain(line, Infinity)}\``;
   const says = {
     en: `**These nodes have no access to the registry.** On ${cloud}, nodes can pull with their ${en}, but other clusters need a Secret. To assume ${cloud}, run: ${command}`,
-    ko: `**이 클러스터의 노드에는 레지스트리 접근 권한이 없습니다.** ${cloud}에서는 노드의 ${ko} 이미지를 가져올 수 있지만, 다른 클러스터에서는 Secret이 필요합니다. ${cloud}라고 가정하려면 ${command} 명령을 실행하세요.`,
+    ko: `**이 클러스터의 노드에는 레지스트리 접근 권한이 없습니다.** ${cloud}에서는 노드의 ${ko} 이미지를 가져올 수 있지만, 다른 클러스터에서는 Secret이 필요합니다. ${cloud} 환경으로 가정하려면 ${command} 명령을 실행하세요.`,
   };
-  return { says, action: typeLine({ en: `Assume ${cloud}`, ko: `${cloud}로 가정하기` }, line) };
+  return {
+    says,
+    action: typeLine({ en: `Assume ${cloud}`, ko: `${cloud} 환경으로 가정하기` }, line),
+  };
 }
 
 function secretFault(

@@ -30,9 +30,10 @@ function hasFailedAfter({ status }: PodContainer, { first, last }: RefusedCall):
 export function recentJobs(w: WorkloadSubject): readonly WorkloadObject[] {
   if (!w.isJob || w.object.spec?.suspend) return [];
   const deadline = (w.object.spec?.jobTemplate ?? w.object).spec?.activeDeadlineSeconds;
+  const isCurrent = (job: WorkloadObject): boolean =>
+    equalJson(templateOf(job)?.spec, w.spec) && job.spec?.activeDeadlineSeconds === deadline;
   const jobs = w.makers
-    .filter((job) => equalJson(templateOf(job)?.spec, w.spec))
-    .filter((job) => job.spec?.activeDeadlineSeconds === deadline)
+    .filter((job) => !w.isEdited || isCurrent(job))
     .sort((a, b) => timeOf(b.metadata?.creationTimestamp) - timeOf(a.metadata?.creationTimestamp));
   const last = jobs.findIndex((job) => conditionOf(job, 'Complete') ?? conditionOf(job, 'Failed'));
   return last < 0 ? jobs : jobs.slice(0, last + 1);

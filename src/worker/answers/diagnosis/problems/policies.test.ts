@@ -31,7 +31,10 @@ const NO_ADDRESS = { pods: [{ status: { podIP: null } }] };
 const IN_ARGUMENTS = caller({ container: { args: ['curl', 'http://api'] } });
 const TEAM = { namespaceSelector: { matchLabels: { team: 'shop' } } };
 
-const dropped = (why: string) => ({ says: `web’s calls to api:80 are dropped: ${why}.` });
+const dropped = (why: string, target = 'api:80') => ({
+  says: `web’s calls to ${target} are dropped: ${why}.`,
+});
+const NO_RULE = 'no rule in the policy fence lets them in';
 const FROM_WEB = '{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":8080}]}';
 const TO_API = '{"to":[{"podSelector":{"matchLabels":{"app":"api"}}}],"ports":[{"port":8080}]}';
 const APPENDS = { fix: `Allow web: append ${FROM_WEB}` };
@@ -48,7 +51,7 @@ describeRule('policy-drops-call', {
   usual: {
     object: 'NetworkPolicy/fence',
     field: 'spec.ingress',
-    ...dropped('no rule in the policy fence lets them in'),
+    ...dropped(NO_RULE),
     fix: `Allow web: set [${FROM_WEB}]`,
     at: 'Deployment/api',
     other: 'Deployment/web',
@@ -62,7 +65,11 @@ describeRule('policy-drops-call', {
     'a dropped call once': [[BOTH, DENY, observed(80, 'ingress')], FAILED],
     'a dropped call to another port too': [
       [BOTH, DENY, observed(79, 'egress')],
-      { ...FAILED, fix: `Allow web: set [${FROM_WEB.replace('8080', '80')}]` },
+      {
+        ...FAILED,
+        ...dropped(NO_RULE, 'api:79'),
+        fix: `Allow web: set [${FROM_WEB.replace('8080', '80')}]`,
+      },
       {},
     ],
     'a dropped call from the host network': [
@@ -71,6 +78,7 @@ describeRule('policy-drops-call', {
     ],
     'the port of the call behind a headless Service': [
       [caller({}, 'http://api:8080'), callee(), service('api', [{}], { clusterIP: 'None' }), DENY],
+      dropped(NO_RULE, 'api:8080'),
     ],
     'a closed port if the open one is dropped too': [[BOTH, DENY, listens(3000, { pod: 'api-0' })]],
     'a real policy without claiming that it is enforced': [
@@ -134,7 +142,10 @@ describeRule('policy-drops-call', {
         ingress([{ from: [app('web')] }], {}, 'other/fence'),
       ],
       {
-        ...dropped('the policy allows ingress only from app=web, but web is in another Namespace'),
+        ...dropped(
+          'the policy allows ingress only from app=web, but web is in another Namespace',
+          'api.other:80',
+        ),
         object: 'NetworkPolicy/other/fence',
         at: 'Deployment/other/api',
         identity: 'NetworkPolicy/other/fence ingress Deployment/web Service/other/api',
@@ -170,6 +181,7 @@ describeRule('policy-drops-call', {
         observed(80, 'ingress'),
       ],
       {
+        ...dropped(NO_RULE, 'web:80'),
         ...FAILED,
         at: 'Deployment/canary',
         identity: 'NetworkPolicy/fence ingress Deployment/web Service/web',
