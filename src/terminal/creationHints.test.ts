@@ -170,7 +170,7 @@ it.each([
   ],
   [
     `echo '{apiVersion: serving.knative.dev/v1beta1, kind: Service, metadata: {name: a}}' | k apply -f -`,
-    /installed first\n$/,
+    /installed first\nhint: Service belongs to Knative[^\n]*\n$/,
   ],
   [`k get svc -o jsonpath='{..loadBalancer.ingress[0].*}'`, /also matches the ipMode/],
 ])('explains a command for another cluster: %s', async (line, expected) => {
