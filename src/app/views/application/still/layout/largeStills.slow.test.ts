@@ -9,6 +9,7 @@ import { randomApplication } from '../../../../../testing/randomApplication.ts';
 import { sweep } from '../../../../../testing/sweep.ts';
 import { fitPicture, PLACES } from '../../../../base/draw/fitPicture.ts';
 import { workloadsOf } from '../../diagram/changes/withGonePods.ts';
+import { SMALL } from '../../overview/labels.ts';
 import { narrowedApplication } from '../focusedApplication.ts';
 import { type DiagramFacts, stillsOf } from '../stillsOf.ts';
 import type { DiagramFields } from '../traits.ts';
@@ -32,7 +33,9 @@ function draw(states: readonly DiagramFacts[], fields: object = {}, host = SLIDE
   const overview = details ? undefined : layOutOverview(stills, host);
   const size = details ? { width: details.bounds.w, height: details.bounds.h } : overview!;
   const layouts = [{ ...size, smallestText: SMALLEST_TEXT }];
-  expect(fitPicture((details ?? overview)!.box, host.place, layouts).isCramped).toBe(false);
+  const { place } = overview ?? host;
+  expect(place.leastText).toBeGreaterThanOrEqual(Math.min(host.place.leastText, 16 * SMALL));
+  expect(fitPicture((details ?? overview)!.box, place, layouts).isCramped).toBe(false);
   expect([
     ...(details?.states.flat().flatMap(({ sheet }) => diagramFaults(sheet)) ?? []),
     ...(overview?.states.flatMap(overviewFaults) ?? []),
