@@ -15,7 +15,7 @@ import { subjectOf } from '../diagram/changes/lastAction.ts';
 import { useDiagram } from '../diagram/diagramStore.ts';
 import { matchesOf } from '../diagram/matches.ts';
 import { useRequest } from '../request/requestStore.ts';
-import { connectedKeys } from './focusedApplication.ts';
+import { connectedKeys, narrowedApplication } from './focusedApplication.ts';
 import { readJourney } from './readJourney.ts';
 import { readService } from './readService.ts';
 import type { DiagramFields } from './traits.ts';
@@ -92,7 +92,8 @@ export const entry: PictureEntry<ApplicationFacts, DiagramFields, undefined, Dia
     const drawn = connectedKeys(application, picture.focus ?? []);
     const problem = problems.find(({ at }) => drawn.size === 0 || drawn.has(at));
     if (problem) return problem.says[i18next.language === 'ko' ? 'ko' : 'en'];
-    return statusSentence(applicationStatus(application), problems.length);
+    const healthy = problems.length > 0 ? narrowedApplication(application, drawn) : application;
+    return statusSentence(applicationStatus(healthy), 0);
   },
   drawing: async () => (await import('./RunApplication.tsx')).RunApplication,
 };
