@@ -119,6 +119,19 @@ export const CALLING_APPS: readonly BrokenApp[] = [
   },
   {
     id: 'name-not-resolved',
+    variant: 'a variable that is defined later',
+    object: API,
+    sentence:
+      'DB_URL keeps $(DB_HOST) as text: DB_HOST is defined later, and a value can use only the variables above it.',
+    does: 'edit',
+    manifest: ownApp({
+      api: { env: { DB_URL: 'jdbc:postgresql://$(DB_HOST):5432/postgres', DB_HOST: 'db' } },
+      db: POSTGRES,
+    }),
+    seconds: 8,
+  },
+  {
+    id: 'name-not-resolved',
     variant: 'a workload without a Service',
     object: API,
     sentence: 'DB_URL refers to db, but db has no Service.',

@@ -11,6 +11,7 @@ import { mistakeHints } from './mistakeHints.ts';
 import type { PlacedProblem } from './placeProblems.ts';
 import { placeProblems } from './placeProblems.ts';
 import type { ManifestFile, Skipped } from './readManifests.ts';
+import { settingHints } from './settingHints.ts';
 import { longestDelay, waitOf } from './waiting.ts';
 import { followsFromRejection, wouldResolve } from '../../kubectl/apply/followsFromRejection.ts';
 import { applyResult } from '../../library/openCluster.ts';
@@ -290,7 +291,11 @@ export async function checkManifests(
     seconds: ms / 1000,
     hash,
     objects,
-    hints: [...files.flatMap((f) => mistakeHints(f, applied)), ...applyHints(applied, namespace)],
+    hints: [
+      ...files.flatMap((f) => mistakeHints(f, applied)),
+      ...applyHints(applied, namespace),
+      ...settingHints(applied, namespace),
+    ],
     workloads: workloads.map((w) => ({
       ...w,
       ...logs.get(w.key),

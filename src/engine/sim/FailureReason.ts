@@ -66,6 +66,8 @@ export interface ExitReasons {
   variableMissing: { readonly variables: readonly string[] };
   /** `NAME_FILE` is set too. */
   variableDoubled: InVariable;
+  /** It does not start while this is set. A Service may have set it. */
+  variableRefused: InVariable;
   userReserved: InVariable;
   argumentInvalid: { readonly argument?: string };
   addressInvalid: { readonly address: string };

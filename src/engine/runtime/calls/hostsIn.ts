@@ -36,7 +36,7 @@ const KEYWORDS = /\b(?:database|dbname|initial catalog|user(?: id|name)?|uid)=/i
 const NO_HOST = /^(?:file|unix|s3|gs|sqlite|jdbc:sqlite|secret|vault)$/i;
 
 /** Names of variables, options and settings whose value is a host. */
-const HOST_KEY = /(?:host|hostname|addr|address|endpoint|fqdn)(?:e?s)?:?$/i;
+export const HOST_KEY = /(?:host|hostname|addr|address|endpoint|fqdn)(?:e?s)?:?$/i;
 /** Names whose value is often a host. */
 const SERVER_KEY =
   /(?:^-h|server|service|svc|backend|upstream|broker|master|leader|target|url|uri|_pass|replicaof|slaveof)s?:?$/i;

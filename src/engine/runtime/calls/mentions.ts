@@ -1,3 +1,4 @@
+import type { Container } from '../../api/core/pod/containerFields.ts';
 import type { PodSpec } from '../../api/core/pod/fields.ts';
 import { STAND_IN_ANNOTATION, standInKey, standInText } from '../../api/core/pod/standIn.ts';
 import type { PodTemplate } from '../../api/helpers/podTemplate.ts';
@@ -8,7 +9,14 @@ import { containersOf } from './podSources.ts';
 import type { PodText } from './podTexts.ts';
 import { podTexts } from './podTexts.ts';
 import { schemePort } from './protocols.ts';
-import { WORDPRESS_HOST, wordPressHost } from './wordPressHost.ts';
+import {
+  isWordPressImage,
+  knownClient,
+  WORDPRESS_DEFAULT_HOST,
+  WORDPRESS_HOST,
+  wordPressHost,
+} from './knownClients.ts';
+import { urlFlaw } from './urlFlaw.ts';
 import { parseDescription } from '../../api/core/pod/imageDescription.ts';
 
 /** A host in the configuration of a container. Plain data, which does not depend on Services. */
@@ -17,11 +25,19 @@ export interface Mention extends Omit<PodText, 'text'>, Omit<HostWord, 'key'> {
   readonly port: number;
   /** Ports in other variables, which may replace one that is not certain. */
   readonly otherPorts?: readonly number[];
+  /** Why the real program is unlikely to make this call. A stand-in does not make it either. */
+  readonly doubt?: 'browser' | 'url' | 'ignored';
+  /** A known application does not get this host from its value: it is a URL's scheme, or a default. */
+  readonly misread?: 'scheme' | 'unset';
 }
 
 /** Names of settings for a program's own addresses, or for those of its clients. */
 const NOT_CALLED =
   /^hostname$|listen|bind|advertis|allowed|trusted|no_?proxy|cors|origin|virtual_host/i;
+
+/** Variables that frontend frameworks put into the code for the browser. That of a proxy is for a development server. */
+const IN_BROWSER_CODE =
+  /^(?:REACT_APP|VUE_APP|NG_APP|VITE|GATSBY|(?:NEXT|NUXT|EXPO)_PUBLIC)_(?!.*PROXY)/;
 
 /** Names of settings whose `localhost` is the machine with the browser. */
 const FOR_BROWSERS =
@@ -30,6 +46,28 @@ const FOR_BROWSERS =
 /** Returns whether a host is the Pod itself. */
 export function isLocalhost(host: string): boolean {
   return host === 'localhost' || host === '127.0.0.1';
+}
+
+/** Returns whether the name of a variable allows that a container itself calls the address in it. */
+export function mayBeCalled(name: string): boolean {
+  return ![NOT_CALLED, FOR_BROWSERS, IN_BROWSER_CODE].some((names) => names.test(name));
+}
+
+/** Returns whether a known image, run as it is, takes no address from a variable. Another of its texts may refer to it. */
+export function isIgnored(
+  { image = '', command = [] }: Pick<Container, 'image' | 'command'>,
+  name: string,
+  texts: readonly PodText[],
+): boolean {
+  if (command.length > 0 || knownClient(image)?.addresses.test(name) !== false) return false;
+  return !texts.some(({ text }) => text.includes(name));
+}
+
+function doubtAbout({ how, where, text }: PodText, c: Container, texts: readonly PodText[]) {
+  if (how !== 'env') return undefined;
+  if (isIgnored(c, where, texts)) return 'ignored';
+  if (IN_BROWSER_CODE.test(where)) return 'browser';
+  return urlFlaw(text) && 'url';
 }
 
 const portIn = (text = ''): number =>
@@ -42,22 +80,66 @@ function mentionsIn(
   const name = place.how === 'env' ? place.where : '';
   const portName = name.replace(/(?:HOST(?:NAME)?|SERVER|ADDR(?:ESS)?)$/, 'PORT');
   const isWordPress = name === WORDPRESS_HOST;
-  return hostsIn(isWordPress ? wordPressHost(text) : text, name).flatMap(({ key, ...word }) => {
-    if (NOT_CALLED.test(key) || NOT_CALLED.test(name)) return [];
-    if (isLocalhost(word.host) && (place.how === 'file' || FOR_BROWSERS.test(name || key)))
-      return [];
-    // WordPress has no variable for the port.
-    if (isWordPress) return { ...place, ...word, port: word.port || schemePort('mysql') };
-    const written = word.port || portIn(variables.find((v) => v.where === portName)?.text);
-    const others = variables.flatMap((v) => (/.PORT/i.test(v.where) && portIn(v.text)) || []);
-    const isOpen = others.length > 0 && (written === 0 || name === '');
-    return {
-      ...place,
-      ...word,
-      port: written || schemePort(word.scheme),
-      ...(isOpen && { otherPorts: others }),
-    };
-  });
+  return hostsIn(isWordPress ? wordPressHost(text) : text, name).flatMap<Mention>(
+    ({ key, ...word }) => {
+      if (NOT_CALLED.test(key) || NOT_CALLED.test(name)) return [];
+      if (isLocalhost(word.host) && (place.how === 'file' || FOR_BROWSERS.test(name || key)))
+        return [];
+      // WordPress has no variable for the port.
+      if (isWordPress) {
+        const port = word.port || schemePort('mysql');
+        return { ...place, ...word, port, ...(text.includes('://') && { misread: 'scheme' }) };
+      }
+      const written = word.port || portIn(variables.find((v) => v.where === portName)?.text);
+      const others = variables.flatMap((v) => (/.PORT/i.test(v.where) && portIn(v.text)) || []);
+      const isOpen = others.length > 0 && (written === 0 || name === '');
+      return {
+        ...place,
+        ...word,
+        port: written || schemePort(word.scheme),
+        ...(isOpen && { otherPorts: others }),
+      };
+    },
+  );
+}
+
+/** Returns the database of a WordPress that has other settings for it, but no host. */
+function defaultHost(
+  c: Container,
+  field: Mention['field'],
+  texts: readonly PodText[],
+): readonly Mention[] {
+  const names = texts.map(({ where }) => where);
+  const isUnset =
+    isWordPressImage(c.image ?? '') &&
+    !c.command &&
+    names.some((name) => name.startsWith('WORDPRESS_DB_')) &&
+    !names.some((name) => /^WORDPRESS_DB_HOST(?:_FILE)?$|wp-config/.test(name)) &&
+    !c.env?.some(({ name, valueFrom }) => name === WORDPRESS_HOST && valueFrom);
+  if (!isUnset) return [];
+  const place = { how: 'env', where: WORDPRESS_HOST, container: c.name ?? '', holder: '' } as const;
+  const text = {
+    ...place,
+    field: [...field, c.env ? 'env' : 'envFrom'],
+    text: WORDPRESS_DEFAULT_HOST,
+  };
+  return mentionsIn(text, []).map((m) => ({ ...m, misread: 'unset' }));
+}
+
+/** Returns the hosts in the texts of a container. */
+function configured(
+  c: Container,
+  field: Mention['field'],
+  texts: readonly PodText[],
+): readonly Mention[] {
+  const variables = texts.filter((t) => t.how === 'env');
+  const written = texts.flatMap((t) =>
+    mentionsIn(t, variables).map((m): Mention => {
+      const doubt = m.misread ? undefined : doubtAbout(t, c, texts);
+      return doubt ? { ...m, doubt } : m;
+    }),
+  );
+  return [...written, ...defaultHost(c, field, texts)];
 }
 
 /** Returns the hosts of `calls=` in a description; undefined without that word. */
@@ -114,14 +196,14 @@ export function mentionsOf(
   const texts = podTexts(objects, namespace, spec);
   const aliases = new Set(spec.hostAliases?.flatMap((a) => a.hostnames ?? []));
   return containersOf(spec)
-    .flatMap(({ container: { name = '', image = '' }, field }) => {
+    .flatMap(({ container, field }) => {
+      const { name = '', image = '' } = container;
       const own = texts.filter((t) => t.container === name);
-      const variables = own.filter((t) => t.how === 'env');
       const atImage = { how: 'image', container: name, field: [...field, 'image'] } as const;
       return (
         annotated(template, name) ??
         described(objects.describedImage?.(image), atImage) ??
-        own.flatMap((t) => mentionsIn(t, variables))
+        configured(container, field, own)
       );
     })
     .filter((m) => !aliases.has(m.host) && !(isLocalhost(m.host) && mayBeOwn(m, spec, texts)));

@@ -53,17 +53,25 @@ describe('[KU92] a named host', () => {
   describe('in a ConfigMap that several workloads take whole', () => {
     const whole = { envFrom: [{ configMapRef: { name: 'urls' } }] };
     const cartAndDb = { CART_ADDR: 'cart:8080', DB_HOST: 'db' };
-    const all = { ...cartAndDb, API_ADDR: 'api:8080' };
+    const few = { ...cartAndDb, API_ADDR: 'api:8080' };
+    const all = { ...few, WEB_ADDR: 'web:8080', MAIL_ADDR: 'mail:8080' };
     const among = (data: object, more: object = whole) => [
       { kind: 'ConfigMap', metadata: { name: 'urls', namespace: 'default' }, data },
       ...ownObjects('web', { more }),
       ...ownObjects('cart'),
+      ...ownObjects('mail'),
       ...DB,
     ];
 
     it('is no call of a workload that is listed too, unless it is a database', () => {
       expect(judged({ more: whole }, among(all))).toBe('db:5432');
       expect(judged({ more: whole, port: 6379 }, among(all))).toBe('');
+    });
+
+    it('is a call if fewer than four applications are listed, but not of a database', () => {
+      const three = among({ ...few, WEB_ADDR: 'web:8080' });
+      expect(judged({ more: whole }, three)).toBe('cart:8080, db:5432, api not called, web:8080');
+      expect(judged({ more: whole, port: 6379 }, three)).toBe('');
     });
 
     it('is a call of a workload that is not listed, is the only user, or picks the key', () => {
@@ -75,14 +83,14 @@ describe('[KU92] a named host', () => {
         judged({ more: picking }, among(all)),
       ]).toEqual([
         'cart:8080, db:5432',
-        'cart:8080, db:5432, api not called',
+        'cart:8080, db:5432, api not called, web:8080, mail:8080',
         'cart:8080, db:5432',
       ]);
     });
 
     it('is still reported if it is misspelled', () => {
-      expect(judged({ more: whole }, among({ ...all, CART_ADDR: 'cartt:8080' }))).toBe(
-        'cartt:8080 means service cart, db:5432',
+      expect(judged({ more: whole }, among({ ...all, PAY_ADDR: 'cartt:8080' }))).toBe(
+        'db:5432, cartt:8080 means service cart',
       );
     });
   });

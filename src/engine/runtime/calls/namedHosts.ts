@@ -56,7 +56,7 @@ function toService({ objects, namespace, template }: Caller, m: Mention, key: st
 function unresolved({ objects }: Caller, m: Mention, meant: Meant | undefined): NamedHost {
   const [usual = 80] =
     meant && 'host' in meant ? tcpPorts(objects.get(meant.object) as Service) : [];
-  const isUnfilled = m.how === 'env' && PLACEHOLDER.test(m.host);
+  const isUnfilled = m.misread === 'unset' || (m.how === 'env' && PLACEHOLDER.test(m.host));
   const isCalled = meant !== undefined || isUnfilled || m.how === 'annotation' || m.how === 'image';
   return { ...m, service: '', meant, calledPort: isCalled ? m.port || usual : 0 };
 }

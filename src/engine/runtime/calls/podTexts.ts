@@ -22,6 +22,9 @@ export interface PodText {
   readonly text: string;
 }
 
+/** The variables that Services add. */
+type Links = Readonly<Record<string, string>>;
+
 type Value = Pick<PodText, 'holder' | 'field' | 'text'>;
 
 /** Returns the values of a ConfigMap or Secret by key. */
@@ -36,7 +39,13 @@ function valuesOf(objects: ObjectReader, holder: string): ReadonlyMap<string, Va
   );
 }
 
-function variablesOf(objects: ObjectReader, namespace: string, c: Container, at: FieldPath) {
+function variablesOf(
+  objects: ObjectReader,
+  namespace: string,
+  c: Container,
+  at: FieldPath,
+  links: Links,
+) {
   const read = (isSecret: boolean, name = '') =>
     valuesOf(objects, `${isSecret ? 'Secret' : 'ConfigMap'}/${namespace}/${name}`);
   const variables = new Map<string, Value>();
@@ -47,16 +56,18 @@ function variablesOf(objects: ObjectReader, namespace: string, c: Container, at:
   (c.env ?? []).forEach(({ name = '', value = '', valueFrom }, i) => {
     const ref = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
     const held = ref && read(ref === valueFrom?.secretKeyRef, ref.name).get(ref.key ?? '');
+    if (ref?.optional && !held) return;
     const isNamespace = valueFrom?.fieldRef?.fieldPath === 'metadata.namespace';
-    const text = isNamespace ? namespace : expanded(value, variables);
+    const text = isNamespace ? namespace : expanded(value, variables, links);
     variables.set(name, held ?? { holder: '', field: [...at, 'env', i, 'value'], text });
   });
   return variables;
 }
 
-function expanded(text: string, variables: ReadonlyMap<string, Value>): string {
+function expanded(text: string, variables: ReadonlyMap<string, Value>, links: Links): string {
   if (!text.includes('$(')) return text;
-  return expand(text, Object.fromEntries([...variables].map(([name, v]) => [name, v.text])));
+  const own = [...variables].map(([name, v]) => [name, v.text] as const);
+  return expand(text, { ...links, ...Object.fromEntries(own) });
 }
 
 function filesOf(objects: ObjectReader, namespace: string, spec: PodSpec, c: Container) {
@@ -69,11 +80,16 @@ function filesOf(objects: ObjectReader, namespace: string, spec: PodSpec, c: Con
   );
 }
 
-/** Returns the variables, arguments and mounted files of a Pod's containers, as they are now. */
-export function podTexts(objects: ObjectReader, namespace: string, spec: PodSpec): PodText[] {
+/** Returns the variables, arguments and mounted files of a Pod's containers, as they are now. References to `links` are expanded too. */
+export function podTexts(
+  objects: ObjectReader,
+  namespace: string,
+  spec: PodSpec,
+  links: Links = {},
+): PodText[] {
   return containersOf(spec).flatMap(({ container: c, field }) => {
     const container = c.name ?? '';
-    const variables = variablesOf(objects, namespace, c, field);
+    const variables = variablesOf(objects, namespace, c, field, links);
     const env = [...variables].map(([where, v]): PodText => ({
       ...v,
       how: 'env',
@@ -81,7 +97,7 @@ export function podTexts(objects: ObjectReader, namespace: string, spec: PodSpec
       container,
     }));
     const args = (['command', 'args'] as const).flatMap((where): PodText[] => {
-      const text = expanded((c[where] ?? []).join(' '), variables);
+      const text = expanded((c[where] ?? []).join(' '), variables, links);
       return [{ how: 'args', where, container, holder: '', field: [...field, where], text }];
     });
     const files = filesOf(objects, namespace, spec, c).map((f): PodText => ({

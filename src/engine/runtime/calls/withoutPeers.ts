@@ -9,6 +9,9 @@ import { isServerPort } from './protocols.ts';
 /** A host with the key of its Service, or ''. */
 type Host = Mention & { readonly service: string };
 
+/** A shorter list is that of one application, whose parts do call each other. */
+const LISTED_MIN = 4;
+
 /** Returns whether a variable comes from `envFrom`, and is not chosen by its name. */
 function isTakenWhole(
   { spec = {} }: PodTemplate,
@@ -34,7 +37,7 @@ function isShared({ objects, namespace }: Caller, holder: string): boolean {
 
 /**
  * Leaves out the addresses that a workload only gets along with its own. A ConfigMap or Secret that several
- * workloads take whole, and that lists the caller too, says where the Services are, and not which of them it calls.
+ * workloads take whole, and that lists the caller among many applications, says where the Services are, and not which of them it calls.
  * A database or a queue in such a list stays, unless the caller is one itself.
  */
 export function withoutPeers<T extends Host>(caller: Caller, hosts: readonly T[]): readonly T[] {
@@ -43,9 +46,14 @@ export function withoutPeers<T extends Host>(caller: Caller, hosts: readonly T[]
   const serviceOf = ({ service }: Host) => objects.get(service) as Service;
   const isServer = (host: Host): boolean =>
     serviceOf(host).spec?.ports?.some(({ port = 0 }) => isServerPort(port)) ?? false;
+  const isLong = ({ holder }: Host): boolean => {
+    const applications = listed.filter((host) => host.holder === holder && !isServer(host));
+    return new Set(applications.map(({ service }) => service)).size >= LISTED_MIN;
+  };
   const peers = listed
     .filter((own) => own.service.startsWith(`Service/${namespace}/`))
     .filter((own) => isBehind(serviceOf(own), template) && isShared(caller, own.holder))
+    .filter((own) => isServer(own) || isLong(own))
     .flatMap((own) =>
       listed.filter((host) => host.holder === own.holder && (isServer(own) || !isServer(host))),
     );

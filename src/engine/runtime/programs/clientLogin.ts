@@ -1,6 +1,12 @@
+import { splitUrl, urlMistake } from '../../../go/url.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
-import { WORDPRESS_HOST } from '../calls/wordPressHost.ts';
+import {
+  CACHE_VARIABLE,
+  isWordPressImage,
+  knownClient,
+  WORDPRESS_HOST,
+} from '../calls/knownClients.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { filesOf } from './common.ts';
 import type { Login } from './Login.ts';
@@ -21,17 +27,7 @@ const DATABASE_URL = /^(?:postgres|mysql|mariadb|redis|tcp)[\w+]*:\/\/([^:@/]*):
 const INJECTED = /^vault:|^\w+:\/\/|\$\{vault:/;
 
 /** A value that a program may replace before it is used. */
-const PLACEHOLDER = /^\$\w+$|\$[({]|\{\{|^ENC\(|^\{cipher\}|^\//;
-
-/** Applications that use the account in their variables, and create neither it nor their database. */
-const KNOWN_CLIENTS: readonly (readonly [image: RegExp, prefix: string])[] = [
-  [/\/library\/redmine$/, 'REDMINE_DB_'],
-  [/\/library\/sonarqube$/, 'SONAR_JDBC_'],
-  [/\/keycloak$/, 'KC_DB_'],
-  [/\/gitea$/, 'GITEA__database__'],
-  [/\/n8n$/, 'DB_POSTGRESDB_'],
-  [/\/xwiki$/, 'DB_'],
-];
+const PLACEHOLDER = /^\$\w+$|\$\{|\{\{|^ENC\(|^\{cipher\}|^\//;
 
 type Credentials = Omit<Login, 'variables'>;
 
@@ -107,13 +103,24 @@ function isCustomized({ built, command, mounts = [] }: ProgramHost['spec']): boo
 
 /** Returns whether a container runs the official WordPress as it is. */
 export function isWordPress({ image, spec }: ProgramHost): boolean {
-  return image.repository.endsWith('/library/wordpress') && !isCustomized(spec);
+  return isWordPressImage(image.repository) && !isCustomized(spec);
+}
+
+/** podinfo takes its whole login from the URL, and sends a user only along with a password. */
+function cacheLogin(url: string): Login | undefined {
+  const { userinfo, path, query, fragment } = splitUrl(url);
+  if (urlMistake(url) || `${path}${query}${fragment}`.includes('@')) return undefined;
+  const [user = '', password = ''] = userinfo.split(/:(.*)/s).map(unescapeUrl);
+  const variables = { user: CACHE_VARIABLE, password: CACHE_VARIABLE };
+  return { user: password && user, password, variables };
 }
 
 /** Returns the login that a container was given for the server in one of its variables. */
 export function clientLogin(variable: string, host: ProgramHost): Login | undefined {
   if (isWordPress(host)) return variable === WORDPRESS_HOST ? wordPressLogin(host) : undefined;
   const { spec, image } = host;
+  const known = isCustomized(spec) ? undefined : knownClient(image.repository);
+  if (known && variable === CACHE_VARIABLE) return cacheLogin(spec.env[variable] ?? '');
   const [, user, password = ''] = DATABASE_URL.exec(spec.env[variable] ?? '') ?? [];
   if (user === undefined && !HOST_SUFFIX.test(variable)) return undefined;
   const prefix = variable.replace(HOST_SUFFIX, '');
@@ -126,10 +133,8 @@ export function clientLogin(variable: string, host: ProgramHost): Login | undefi
           variables: { password: variable },
         };
   if ([INJECTED, PLACEHOLDER].some((form) => form.test(login.password ?? ''))) return undefined;
-  if (
-    isCustomized(spec) ||
-    !KNOWN_CLIENTS.some(([name, own]) => own === prefix && name.test(image.repository))
-  )
-    return login.password ? { ...login, isGuessed: true } : undefined;
-  return login;
+  // No program creates an account or a database that is named after a reference.
+  const isCertain = known?.login === prefix || `${login.user}${login.database}`.includes('$(');
+  if (isCertain) return login;
+  return login.password ? { ...login, isGuessed: true } : undefined;
 }

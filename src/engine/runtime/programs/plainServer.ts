@@ -9,6 +9,7 @@ import { readCalls, replyAfterCalls } from './standInCalls.ts';
 import { unreadBinding } from './unreadBinding.ts';
 import { hasUnknownPorts } from './listenSettings.ts';
 import { missingConfig } from './missingConfig.ts';
+import { refusedVariable } from './refusedVariable.ts';
 import { isNodeAgent } from './standIn.ts';
 import { builtPage, placeName } from './builtPage.ts';
 import { wordPressDatabase, wordPressReply } from './wordPress.ts';
@@ -61,7 +62,7 @@ export const plainServer: Model<CallSettings> = {
     const { argv } = command;
     const isQuery = /^(--?)?(v|version|h|help)$/i.test(argv[1] ?? '') && argv.length === 2;
     if (isQuery || host.servers.length > 0) return unmodelled(argv.slice(0, 2).join(' '));
-    const refusal = missingConfig(command, host);
+    const refusal = missingConfig(command, host) ?? refusedVariable(command, host);
     if (refusal) return refusal;
     const sockets = socketsOf(command, host);
     const settings = settingsOf(command, host);

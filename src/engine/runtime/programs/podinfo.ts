@@ -20,9 +20,6 @@ const COLOR = /^(?:#[\da-f]{3,8}|[a-z]+|(?:rgb|hsl)\([\d\s.,%]+\))$/i;
 /** Its limit both for connecting to Redis and for writing a response. */
 const TIMEOUT_US = 30 * SECOND;
 
-/** The variable with the URL of Redis. */
-export const CACHE_VARIABLE = 'PODINFO_CACHE_SERVER';
-
 const CACHE_COMMANDS = new Map(
   Object.entries({ GET: 'GET', POST: 'SET', PUT: 'SET', DELETE: 'DEL' }),
 );
@@ -78,9 +75,11 @@ function cacheReply(request: ServerRequest, key: string, url: string, version: s
   if (last && value === undefined)
     return cacheFailure(command, `dial tcp ${host}:${port}: ${last.outcome}`);
   if (value instanceof Object && 'error' in value) return cacheFailure(command, value.error);
-  const password = unescapeUrl(userinfo.replace(/^[^:]*:?/, ''));
+  const [user = '', password = ''] = userinfo.split(/:(.*)/s).map(unescapeUrl);
   const own = command === 'SET' ? [command, key, body] : [command, key];
-  const next = (password ? [['AUTH', password], own] : [own])[dialled.length];
+  const next = (password ? [['AUTH', ...(user ? [user] : []), password], own] : [own])[
+    dialled.length
+  ];
   if (next)
     return { dial: proxyRequest(redisRequest(host, next, Number(port), password), 0, TIMEOUT_US) };
   if (command !== 'GET') return text('', 202);

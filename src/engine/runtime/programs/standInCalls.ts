@@ -3,11 +3,15 @@ import type { Finding, Outcome } from '../../network/client/NetTask.ts';
 import { proxyRequest } from '../../network/client/proxyRequest.ts';
 import { SECOND } from '../../sim/time.ts';
 import type { Mention } from '../calls/mentions.ts';
-import { mentionsOf } from '../calls/mentions.ts';
+import { isIgnored, mayBeCalled, mentionsOf } from '../calls/mentions.ts';
 import type { NamedHost } from '../calls/namedHosts.ts';
 import { judgeHosts } from '../calls/namedHosts.ts';
 import type { ObjectLookup } from '../calls/ObjectLookup.ts';
 import { isHttp } from '../calls/protocols.ts';
+import { podTexts } from '../calls/podTexts.ts';
+import type { Unexpanded } from '../calls/unexpanded.ts';
+import { unexpandedIn } from '../calls/unexpanded.ts';
+import { descriptionOf } from '../descriptionOf.ts';
 import { headerOf } from './common.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
@@ -16,7 +20,10 @@ import { clientLogin } from './clientLogin.ts';
 import type { Endpoints } from '../../api/core/endpoints/fields.ts';
 
 /** A backend that a program calls. */
-export type Call = Pick<NamedHost, 'host' | 'calledPort' | 'scheme' | 'path' | 'where' | 'service'>;
+export type Call = Pick<
+  NamedHost,
+  'host' | 'calledPort' | 'scheme' | 'path' | 'where' | 'service' | 'doubt'
+>;
 
 /** What a stand-in has read from its configuration at its start. */
 export interface CallSettings {
@@ -25,6 +32,8 @@ export interface CallSettings {
   readonly mentions: readonly Mention[];
   /** It is called even if nothing in the cluster resembles its name. */
   readonly required?: Call;
+  /** An address that it cannot call at all. */
+  readonly unusable?: Pick<Unexpanded, 'where' | 'literal'>;
   /** Its logins, by the variable that names the server. */
   readonly logins?: Readonly<Record<string, Login>>;
 }
@@ -49,8 +58,30 @@ const REASONS: Readonly<Partial<Record<Outcome, string>>> = {
   'not http': 'the answer is not HTTP',
 };
 
+const DOUBTS: Readonly<Record<NonNullable<Call['doubt']>, string>> = {
+  browser: 'the variable is meant for the browser, which cannot resolve this name',
+  url: 'the URL is not valid',
+  ignored: 'this image does not read the variable',
+};
+
 /** Derived: the calls of each stand-in while the objects stay the same. */
 const planned = new WeakMap<ObjectLookup, Map<CallSettings, readonly Call[]>>();
+
+function unusableAddress(
+  { spec }: ProgramHost,
+  objects: ObjectLookup,
+  pod: Pod,
+): CallSettings['unusable'] {
+  if (descriptionOf(spec).calls) return undefined;
+  const container = pod.spec?.containers?.find(({ name }) => name === spec.name) ?? {};
+  const texts = () =>
+    podTexts(objects, pod.metadata?.namespace ?? '', { ...pod.spec, containers: [container] });
+  const found = unexpandedIn(spec).find(
+    ({ where, key, isInAddress }) =>
+      isInAddress && [where, key].every(mayBeCalled) && !isIgnored(container, where, texts()),
+  );
+  return found && { where: found.where, literal: found.literal };
+}
 
 /** Returns the hosts that a container names, or undefined without any. */
 export function readCalls(host: ProgramHost, required?: Call): CallSettings | undefined {
@@ -60,7 +91,8 @@ export function readCalls(host: ProgramHost, required?: Call): CallSettings | un
   const { namespace = '', name, labels, ownerReferences } = pod.metadata ?? {};
   const reader = { ...objects(), describedImage: () => spec.description };
   const mentions = mentionsOf(reader, namespace, pod).filter((m) => m.container === spec.name);
-  if (mentions.length === 0 && !required) return undefined;
+  const unusable = unusableAddress(host, reader, pod);
+  if (mentions.length === 0 && !required && !unusable) return undefined;
   const owner = ownerReferences?.find((r) => r.controller)?.name ?? name ?? '';
   const workload = owner.replace(`-${labels?.['pod-template-hash']}`, '');
   const likely = mentions.toSorted((a, b) => Number(b.certain) - Number(a.certain));
@@ -74,6 +106,7 @@ export function readCalls(host: ProgramHost, required?: Call): CallSettings | un
     id: `${namespace}/${workload}/${spec.name}`,
     mentions: kept,
     ...(required && { required }),
+    ...(unusable && { unusable }),
     ...(logins.length > 0 && { logins: Object.fromEntries(logins) }),
   };
 }
@@ -96,9 +129,10 @@ function callsOf(
     const all: Call[] = judgeHosts(caller, settings.mentions).filter((c) => c.calledPort > 0);
     const { required } = settings;
     if (required && !all.some(({ where }) => where === required.where)) all.push(required);
+    const made = all.toSorted((a, b) => Number(Boolean(a.doubt)) - Number(Boolean(b.doubt)));
     known.set(
       settings,
-      all.filter((c, i) => all.findIndex((d) => targetOf(d) === targetOf(c)) === i),
+      all.filter((c) => made.find((d) => targetOf(d) === targetOf(c)) === c),
     );
   }
   return known.get(settings)!;
@@ -169,7 +203,15 @@ function nextCall(
 ): Pick<Reply, 'dial'> | Called {
   const { dialled = [] } = request;
   const before = headerOf(request, VISITED_KEY);
-  const calls = before?.split(',').includes(settings.id) ? [] : callsOf(settings, host);
+  const isVisited = before?.split(',').includes(settings.id);
+  if (settings.unusable && !isVisited) {
+    const { where, literal } = settings.unusable;
+    return {
+      lines: [`cannot call the address in ${where}: it contains ${literal}\n`],
+      hasFailed: true,
+    };
+  }
+  const calls = isVisited ? [] : callsOf(settings, host);
   // Each list includes those before it.
   const returned = dialled.findLast((f) => f.response?.headers?.[VISITED])?.response?.headers;
   const own = before === undefined ? settings.id : `${before},${settings.id}`;
@@ -178,11 +220,15 @@ function nextCall(
   const lines: string[] = [];
   let failure: string | undefined;
   for (const call of calls) {
+    const named = `${targetOf(call)} (${call.where})`;
+    if (call.doubt) {
+      lines.push(`did not call ${named}: ${DOUBTS[call.doubt]}\n`);
+      continue;
+    }
     const first = findings.shift();
     if (!first) return { dial: dialOf(call, visited) };
     const finding = isCutOff(call, first) ? findings.shift() : first;
     if (!finding) return { dial: greetingOf(call) };
-    const named = `${targetOf(call)} (${call.where})`;
     failure = failureOf(call, finding);
     const login = failure ? undefined : settings.logins?.[call.where];
     const rejected =

@@ -1,6 +1,6 @@
 import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
-import { WORDPRESS_HOST, wordPressHost } from '../calls/wordPressHost.ts';
+import { WORDPRESS_DEFAULT_HOST, WORDPRESS_HOST, wordPressHost } from '../calls/knownClients.ts';
 import { isWordPress, valueOrFile } from './clientLogin.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { Call, CallSettings } from './standInCalls.ts';
@@ -11,7 +11,9 @@ import { isProbe, replyAfterCalls } from './standInCalls.ts';
 /** Returns the database that WordPress cannot do without. A name with dots may be outside of the cluster. */
 export function wordPressDatabase(container: ProgramHost): Call | undefined {
   if (!isWordPress(container) || !isConfigured(container)) return undefined;
-  const address = wordPressHost(valueOrFile(WORDPRESS_HOST, container, 'mysql') ?? '');
+  const address = wordPressHost(
+    valueOrFile(WORDPRESS_HOST, container, WORDPRESS_DEFAULT_HOST) ?? '',
+  );
   const [, host, port = 3306] = /^([\w-]+)(?::(\d+))?$/.exec(address) ?? [];
   if (!host || host === 'localhost') return undefined;
   return {

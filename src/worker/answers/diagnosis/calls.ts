@@ -63,12 +63,17 @@ export function isAssumedDone(w: WorkloadSubject): boolean {
   return w.spec.containers?.some((c) => isPlayed(c, templateOf(w.object) ?? {})) ?? false;
 }
 
+/** Returns whether the settings of a workload matter: it has or wants Pods. */
+export function isInUse(w: WorkloadSubject): boolean {
+  if (w.callers.length > 0 || isAssumedDone(w)) return true;
+  // A run that has succeeded did not need the hosts that only look wrong.
+  return w.wantsPods && !recentJobs(w).some((job) => conditionOf(job, 'Complete'));
+}
+
 /** Returns the hosts that a workload names, if it has or wants Pods. A request typed by hand names none. */
 export function hostsInUse(w: WorkloadSubject): readonly UsedHost[] {
-  // A run that has succeeded did not need the hosts that only look wrong.
-  const isUntried = () => w.wantsPods && !recentJobs(w).some((job) => conditionOf(job, 'Complete'));
   const called = commandHosts(w);
-  if (w.callers.length === 0 && !isAssumedDone(w) && !isUntried()) return called;
+  if (!isInUse(w)) return called;
   const named = w.hosts.filter(({ how }) => how !== 'args' || !w.isByHand);
   return [...lookedUp(w), ...named, ...called];
 }

@@ -1,3 +1,4 @@
+import { settingNotes } from '../../../../errors/settingNotes.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
@@ -128,6 +129,25 @@ function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic
   });
 }
 
+/** Returns the notes on the open file's variables. Of a Service in another file, only the name counts. */
+function settingNotesOf(
+  { details, others, language }: Sources,
+  documents: Documents,
+): Diagnostic[] {
+  const services = others
+    .flatMap((one) => one.documents.flatMap(({ objects }) => objects))
+    .flatMap(({ key, kind }) => (kind === 'Service' ? [[key, { kind }] as const] : []));
+  const applied = details.run.applied.map(({ key, after }) => [key, after] as const);
+  return settingNotes(new Map([...services, ...applied])).flatMap(
+    ({ object, field, says }): Diagnostic[] => {
+      const line = lineIn(documents, object, field);
+      return line
+        ? [{ code: 'setting', group: 'note', tone: 'amber', line, sentence: says[language] }]
+        : [];
+    },
+  );
+}
+
 /** Names the other place of each object that is written twice. */
 function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Diagnostic[] {
   return documents.flatMap((document, index) => {
@@ -150,6 +170,7 @@ export function draftDiagnostics(sources: Sources): DraftFindings {
     const rejections = sources.checked.sent.flatMap((one) => rejectionsOf(one, sources.details));
     const problems = problemsOf(sources, documents);
     const draft = { rejections, problems, problemCount: sources.problems.length };
-    return { notes: duplicatesOf(sources, documents), draft };
+    const notes = [...duplicatesOf(sources, documents), ...settingNotesOf(sources, documents)];
+    return { notes, draft };
   });
 }

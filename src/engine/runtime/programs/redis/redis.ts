@@ -130,6 +130,11 @@ function rejects({ settings: { requirepass } }: RedisState, password: string | u
   return Boolean(requirepass) && password !== requirepass;
 }
 
+/** Access control lists and included files, which may add users, are not modelled. */
+function mayHaveUsers({ settings: { aclfile, include, user } }: RedisState): boolean {
+  return (aclfile ?? include ?? user) !== undefined;
+}
+
 function execute(request: ServerRequest, state: RedisState, host: ProgramHost): Reply {
   const argv = parseStrings(request.path);
   const [word = '', key = '', ...args] = argv;
@@ -137,7 +142,8 @@ function execute(request: ServerRequest, state: RedisState, host: ProgramHost): 
   const { requirepass, replicaof, appendonly } = state.settings;
   if (name === 'auth') {
     const error = 'WRONGPASS invalid username-password pair or user is disabled.';
-    return reply(argv.at(-1) === requirepass ? OK : { error });
+    const hasUser = args.length === 0 || key === 'default' || mayHaveUsers(state);
+    return reply(hasUser && argv.at(-1) === requirepass ? OK : { error });
   }
   if (rejects(state, request.headers['Password'])) {
     return reply({ error: 'NOAUTH Authentication required.' });
@@ -235,14 +241,15 @@ export const redis: Model<RedisState> = {
     if (protocol === 'raw') return executeInline(request, config, host);
     return protocol === 'redis' ? execute(request, config, host) : text('', 0);
   },
-  judgeLogin({ user, password }, { config = EMPTY }) {
-    const { requirepass: expected = '', aclfile, include, user: acl } = config.settings;
-    // Access control lists, included files and quoting are not modelled.
-    const isKnown =
-      !(aclfile ?? include ?? acl) && !/['"\\]/.test(expected) && (!user || user === 'default');
+  judgeLogin({ user, password, isGuessed }, { config = EMPTY }) {
+    const { requirepass: expected = '' } = config.settings;
+    // Quoting is not modelled.
+    if (password === undefined || mayHaveUsers(config) || /['"\\]/.test(expected)) return undefined;
+    // Old clients leave out the user.
+    if (user && user !== 'default') return isGuessed ? undefined : { part: 'user' };
     // Its settings are read without the white space around them.
-    const isWrong = password && rejects(config, password) && rejects(config, password.trim());
-    return isKnown && isWrong ? { part: 'password', expected } : undefined;
+    const isWrong = rejects(config, password) && rejects(config, password.trim());
+    return isWrong ? { part: 'password', expected } : undefined;
   },
   onStop({ config = EMPTY }, host) {
     if (config.settings['save'] !== '') save(config, host);

@@ -16,6 +16,7 @@ import { clauseFor, faultWith } from '../reasons/explainEnding.ts';
 import { invisibleIn, visiblePart } from '../reasons/invisibleIn.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
+import { unexpandedFaults } from '../unexpandedFaults.ts';
 import { code } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { workloadSubjects } from '../WorkloadSubject.ts';
@@ -232,12 +233,13 @@ function cacheFaults(w: WorkloadSubject): readonly Fault[] {
   });
 }
 
-/** A database would reject a login. Its own code decides, before any login is attempted. */
+/** A login keeps a `$(NAME)`, or a database would reject it. Its own code decides, before any login is attempted. */
 export const loginFails: Rule<'workload'> = {
   id: 'login-fails',
   of: 'workload',
   find(w) {
     const server = serverIn(w);
-    return [...(server ? ownFaults(server) : []), ...clientFaults(w), ...cacheFaults(w)];
+    const rejected = [...(server ? ownFaults(server) : []), ...clientFaults(w), ...cacheFaults(w)];
+    return [...unexpandedFaults(w, 'login'), ...rejected];
   },
 };

@@ -1,14 +1,15 @@
 import type { StatefulSet } from '../../../../engine/api/apps/statefulset/fields.ts';
 import { isLocalhost } from '../../../../engine/runtime/calls/mentions.ts';
 import type { NamedHost } from '../../../../engine/runtime/calls/namedHosts.ts';
-import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
-import { WORDPRESS_HOST } from '../../../../engine/runtime/calls/wordPressHost.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { breaksCalls, hostsInUse, isJudged, placeOf } from '../calls.ts';
 import { createService, replaceHost } from '../hostRemedies.ts';
+import { ContainerPlaces } from '../reasons/ContainerPlaces.ts';
 import type { Fault, Rule } from '../Rule.ts';
-import { code, plain } from '../wording.ts';
+import { similarName } from '../similarName.ts';
+import { unexpandedFaults } from '../unexpandedFaults.ts';
+import { code, followedBy, plain } from '../wording.ts';
 import type { WorkloadObject } from '../WorkloadSubject.ts';
 import { WorkloadSubject } from '../WorkloadSubject.ts';
 import { isGivenUp } from '../refusedCalls.ts';
@@ -90,26 +91,44 @@ function wrongSubdomain(w: WorkloadSubject, named: NamedHost, object: string) {
   return { object, field: ['spec', 'serviceName'], identity: object, says };
 }
 
-/** Returns whether a host is the scheme of a URL, which WordPress has taken for its database. */
-function isScheme(w: WorkloadSubject, { where, container }: NamedHost): boolean {
-  return (
-    where === WORDPRESS_HOST &&
-    podTexts(w.evidence, w.namespace, w.spec).some(
-      (t) => t.container === container && t.where === where && t.text.includes('://'),
-    )
+/** Says what a known application makes of a variable, if that is not the host that it seems to name. */
+function misreading(w: WorkloadSubject, { misread, where, host, container }: NamedHost) {
+  if (misread === 'scheme')
+    return {
+      says: {
+        en: `**${where} takes a host, not a URL.** Write only \`HOST\` or \`HOST:PORT\`.`,
+        ko: `**${where}에는 URL을 쓸 수 없습니다.** \`HOST\`나 \`HOST:PORT\` 형식으로 적으세요.`,
+      },
+    };
+  if (misread !== 'unset') return undefined;
+  const unset = {
+    en: `**${where} is not set,** so ${w.name} calls ${code(host)}, but there is no such Service.`,
+    ko: `**${where}[이/가] 없습니다.** 그래서 ${w.name}[이/가] 없는 Service인 ${code(host)}[을/를] 호출합니다.`,
+  };
+  const places = new ContainerPlaces(
+    w,
+    w.containers.find(({ name }) => name === container)!,
   );
+  const ignored =
+    w.hosts.find((other) => other.container === container && other.doubt === 'ignored')?.where ??
+    similarName(
+      where,
+      places.texts.map((text) => text.where),
+    );
+  if (ignored === undefined) return { says: unset };
+  const says = followedBy(unset, {
+    en: `It ignores ${code(ignored)}.`,
+    ko: `${code(ignored)}[은/는] 무시합니다.`,
+  });
+  return { ...places.entry(ignored), says };
 }
-
-const NO_URL: Worded = {
-  en: `**${WORDPRESS_HOST} takes a host, not a URL.** Write only \`HOST\` or \`HOST:PORT\`.`,
-  ko: `**${WORDPRESS_HOST}에는 URL을 쓸 수 없습니다.** \`HOST\`나 \`HOST:PORT\` 형식으로 적으세요.`,
-};
 
 function faultOf(w: WorkloadSubject, named: NamedHost): Fault {
   const { meant, host } = named;
   if (meant?.is === 'subdomain') return wrongSubdomain(w, named, meant.object);
   const place = placeOf(w, named);
-  if (isScheme(w, named)) return { ...place, says: NO_URL };
+  const misread = misreading(w, named);
+  if (misread) return { ...place, ...misread };
   const callee =
     meant?.is === 'workload' &&
     new WorkloadSubject(w.evidence, w.evidence.get<WorkloadObject>(meant.object)!);
@@ -127,12 +146,13 @@ function isAbandoned(w: WorkloadSubject, { host, container: name }: NamedHost): 
   return !/\b(?:while|until)\s/.test(before) && tries.every((call) => isGivenUp(w, call));
 }
 
-/** A named host is no Service. It counts if something is plainly meant, or if a lookup has failed. */
+/** An address keeps a `$(NAME)`, or a named host is no Service. That counts if something is plainly meant, or if a lookup has failed. */
 export const nameNotResolved: Rule<'workload'> = {
   id: 'name-not-resolved',
   of: 'workload',
-  find: (w) =>
-    hostsInUse(w).flatMap((named) => {
+  find: (w) => [
+    ...unexpandedFaults(w, 'address'),
+    ...hostsInUse(w).flatMap((named) => {
       const { service, host } = named;
       if (service !== '') return [];
       const lookups = w.evidence
@@ -147,4 +167,5 @@ export const nameNotResolved: Rule<'workload'> = {
       const other = isSecret(named) ? '' : host;
       return { ...faultOf(w, named), other, pods: w.pods, ...breaksCalls(w, isObserved) };
     }),
+  ],
 };

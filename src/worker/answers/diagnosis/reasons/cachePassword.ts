@@ -1,4 +1,4 @@
-import { CACHE_VARIABLE } from '../../../../engine/runtime/programs/podinfo.ts';
+import { CACHE_VARIABLE } from '../../../../engine/runtime/calls/knownClients.ts';
 import { splitUrl, urlMistake } from '../../../../go/url.ts';
 import { code } from '../wording.ts';
 import type { Clause } from './Clause.ts';

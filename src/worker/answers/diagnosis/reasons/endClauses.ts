@@ -17,6 +17,7 @@ import { isInSecret } from './ContainerPlaces.ts';
 import { lockClause } from './lockClause.ts';
 import { fileFailed } from './fileClauses.ts';
 import { invisibleIn } from './invisibleIn.ts';
+import { variableRefused } from './variableRefused.ts';
 
 /** What a server rejects in a login. */
 export const LOGIN_PARTS: Readonly<Record<LoginPart, Worded>> = {
@@ -172,6 +173,7 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
       ko: `${own}, ${file} 중 하나만 지정해야 합니다`,
     };
   },
+  variableRefused,
   userReserved: (p, { variable }) => ({
     at: p.variable(variable),
     also: [p.entry(variable)],

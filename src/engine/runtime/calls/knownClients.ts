@@ -1,0 +1,56 @@
+import { parseImageName } from '../images/imageName.ts';
+
+/** How a known application reads its variables. */
+export interface KnownClient {
+  /** The variables in which it takes the address of a backend. */
+  readonly addresses: RegExp;
+  /** How the variables of its login begin, if it creates neither that account nor its database. */
+  readonly login?: string;
+}
+
+/** The variable that names the database of WordPress. */
+export const WORDPRESS_HOST = 'WORDPRESS_DB_HOST';
+
+/** The host of that database unless the variable is set. */
+export const WORDPRESS_DEFAULT_HOST = 'mysql';
+
+/** The variable with the URL of podinfo's Redis. */
+export const CACHE_VARIABLE = 'PODINFO_CACHE_SERVER';
+
+/** By the end of the repository. Those of WordPress and podinfo follow their source, and the others are model-written. */
+const KNOWN_CLIENTS: Readonly<Record<string, KnownClient>> = {
+  'library/wordpress': { addresses: /^WORDPRESS_(?:DB_HOST|CONFIG_EXTRA)$/ },
+  'stefanprodan/podinfo': { addresses: /^(?:PODINFO|OTEL)_/ },
+  'library/ghost': { addresses: /__/ },
+  'library/joomla': { addresses: /^JOOMLA_/ },
+  'library/matomo': { addresses: /^MATOMO_/ },
+  'library/mongo-express': { addresses: /^ME_CONFIG_/ },
+  'library/redmine': { addresses: /^REDMINE_|^(?:DATABASE|REDIS)_URL$/, login: 'REDMINE_DB_' },
+  'library/sonarqube': { addresses: /^sonar/i, login: 'SONAR_JDBC_' },
+  'library/yourls': { addresses: /^YOURLS_/ },
+  phpmyadmin: { addresses: /^PMA_/ },
+  // These have too many names, old names, or settings that can read any variable.
+  keycloak: { addresses: /./, login: 'KC_DB_' },
+  gitea: { addresses: /./, login: 'GITEA__database__' },
+  n8n: { addresses: /./, login: 'DB_POSTGRESDB_' },
+  xwiki: { addresses: /./, login: 'DB_' },
+};
+
+/** Returns what is known of the variables of an image. */
+export function knownClient(image: string): KnownClient | undefined {
+  const { repository } = parseImageName(image);
+  return Object.entries(KNOWN_CLIENTS).find(([end]) => repository.endsWith(`/${end}`))?.[1];
+}
+
+/** Returns whether an image is the official WordPress. */
+export function isWordPressImage(image: string): boolean {
+  return knownClient(image) === KNOWN_CLIENTS['library/wordpress'];
+}
+
+/**
+ * Returns the host and port that WordPress reads in its variable. It takes all from `:/` on for
+ * the path of a socket, so the host of a URL is its scheme. Models: wpdb::parse_db_host
+ */
+export function wordPressHost(text: string): string {
+  return text.includes('://') ? text.slice(0, text.indexOf(':')) : text;
+}
