@@ -68,6 +68,7 @@ export interface ExitReasons {
   variableDoubled: InVariable;
   /** It does not start while this is set. A Service may have set it. */
   variableRefused: InVariable;
+  hashInvalid: InVariable;
   userReserved: InVariable;
   argumentInvalid: { readonly argument?: string };
   addressInvalid: { readonly address: string };

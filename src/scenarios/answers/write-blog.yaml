@@ -12,6 +12,10 @@ blog:
       - "sed -i 's/value: wordpress/value: blog/' blog/db.yaml && kubectl apply -f blog/"
     a URL: { edit: blog/blog.yaml, replace: { 'value: db': 'value: mysql://db:3306' } }
     a misspelled namespace: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.defualt' } }
+    a space after the host: { edit: blog/blog.yaml, replace: { 'value: db': 'value: "db "' } }
+    a Pod that has no name: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db-0.db' } }
+    a password as its hash:
+      { edit: blog/db.yaml, replace: { MARIADB_PASSWORD: MARIADB_PASSWORD_HASH } }
     a host outside: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.example.com' } }
     a database from a command:
       - { edit: blog/db.yaml, replace: { 'spec:': "spec:\n  replicas: 0" } }

@@ -23,6 +23,7 @@ cart:
   right:
     the full host name:
       { edit: shop/web.yaml, replace: { '@cart': '@cart.default.svc.cluster.local' } }
+    the default user: { edit: shop/web.yaml, replace: { '//:': '//default:' } }
   wrong:
     the password spelled out: { edit: shop/web.yaml, replace: { $(PASSWORD): practice-only } }
     a password in Hangul:
@@ -30,4 +31,5 @@ cart:
       - kubectl apply -f shop/ && kubectl rollout restart deployment cart
       - { edit: shop/web.yaml, replace: {} }
     braces: { edit: shop/web.yaml, replace: { $(PASSWORD): '${PASSWORD}' } }
+    a user that Redis lacks: { edit: shop/web.yaml, replace: { '//:': '//web:' } }
     another port: { edit: shop/web.yaml, replace: { 'cart:6379': 'cart:80' } }

@@ -67,6 +67,19 @@ it('a probe on a misspelled path fails', async () => {
   );
 });
 
+it.each([
+  ['tcp://web:$(PASSWORD)@cart:6379', 'rejects the user name'],
+  ['tcp://cart:6379', 'has no password'],
+  ['tcp://:$(PASSWORD)@cart', 'must have the form'],
+  ['tcp://:$(PW)@cart:6379', 'keeps `$(PW)` as text'],
+])('the cart stores nothing at %s, which is one problem', async (url, why) => {
+  await change(`kubectl set env deploy/web 'PODINFO_CACHE_SERVER=${url}'`);
+  expect(await world.order({ ask: 'problems' })).toMatchObject([
+    { says: { en: expect.stringContaining(why) } },
+  ]);
+  expect(await curl(`-d pen ${CART}`)).toMatch(/^200 .*"code": 500/s);
+});
+
 it('the cart survives its Pod, and needs the right password', async () => {
   expect(await curl(`-d book ${CART}`)).toBe('202');
   await change('kubectl delete pod -l app=cart --wait=false');
@@ -132,6 +145,8 @@ it.each([
     'from `WORDPRESS_DB_NAME`, and ignores `WORDPRESS_DB_DATABASE`',
   ],
   ['s|value: db|value: mysql://db:3306|', 'takes a host, not a URL'],
+  ['s/value: db/value: "db "/', 'starts or ends with a space'],
+  ['s/_DB_HOST/_DB_HOSTNAME/', 'blog ignores `WORDPRESS_DB_HOSTNAME`'],
   ['s/value: db/value: db.defualt/', 'no Service `db` in defualt'],
 ])('the blog fails after %s, which is a problem before any request', async (edit, why) => {
   await change(

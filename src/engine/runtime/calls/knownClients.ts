@@ -1,3 +1,4 @@
+import { splitUrl, urlMistake } from '../../../go/url.ts';
 import { parseImageName } from '../images/imageName.ts';
 
 /** How a known application reads its variables. */
@@ -40,6 +41,11 @@ const KNOWN_CLIENTS: Readonly<Record<string, KnownClient>> = {
 export function knownClient(image: string): KnownClient | undefined {
   const { repository } = parseImageName(image);
   return Object.entries(KNOWN_CLIENTS).find(([end]) => repository.endsWith(`/${end}`))?.[1];
+}
+
+/** Returns whether podinfo finds a host and a port in the URL of its Redis. It has no default port. */
+export function isCacheUrl(url: string): boolean {
+  return !urlMistake(url) && /:\d+$/.test(splitUrl(url).host);
 }
 
 /** Returns whether an image is the official WordPress. */

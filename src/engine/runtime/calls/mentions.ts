@@ -27,8 +27,8 @@ export interface Mention extends Omit<PodText, 'text'>, Omit<HostWord, 'key'> {
   readonly otherPorts?: readonly number[];
   /** Why the real program is unlikely to make this call. A stand-in does not make it either. */
   readonly doubt?: 'browser' | 'url' | 'ignored';
-  /** A known application does not get this host from its value: it is a URL's scheme, or a default. */
-  readonly misread?: 'scheme' | 'unset';
+  /** A known application does not call the host that is meant. This one is a URL's scheme, has spaces around it, or is a default. */
+  readonly misread?: 'scheme' | 'spaces' | 'unset';
 }
 
 /** Names of settings for a program's own addresses, or for those of its clients. */
@@ -73,6 +73,14 @@ function doubtAbout({ how, where, text }: PodText, c: Container, texts: readonly
 const portIn = (text = ''): number =>
   /^\d{1,5}$/.test(text) && Number(text) < 65_536 ? Number(text) : 0;
 
+/** WordPress has no variable for the port, and does not trim the host. */
+function asWordPressReads(word: Omit<HostWord, 'key'>, text: string) {
+  const read = { ...word, port: word.port || schemePort('mysql') };
+  if (text.includes('://')) return { ...read, misread: 'scheme' } as const;
+  const [host = ''] = text.split(':');
+  return host === host.trim() ? read : ({ ...read, host, misread: 'spaces' } as const);
+}
+
 function mentionsIn(
   { text, ...place }: PodText,
   variables: readonly PodText[],
@@ -85,11 +93,7 @@ function mentionsIn(
       if (NOT_CALLED.test(key) || NOT_CALLED.test(name)) return [];
       if (isLocalhost(word.host) && (place.how === 'file' || FOR_BROWSERS.test(name || key)))
         return [];
-      // WordPress has no variable for the port.
-      if (isWordPress) {
-        const port = word.port || schemePort('mysql');
-        return { ...place, ...word, port, ...(text.includes('://') && { misread: 'scheme' }) };
-      }
+      if (isWordPress) return { ...place, ...asWordPressReads(word, text) };
       const written = word.port || portIn(variables.find((v) => v.where === portName)?.text);
       const others = variables.flatMap((v) => (/.PORT/i.test(v.where) && portIn(v.text)) || []);
       const isOpen = others.length > 0 && (written === 0 || name === '');

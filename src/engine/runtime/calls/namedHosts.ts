@@ -56,8 +56,9 @@ function toService({ objects, namespace, template }: Caller, m: Mention, key: st
 function unresolved({ objects }: Caller, m: Mention, meant: Meant | undefined): NamedHost {
   const [usual = 80] =
     meant && 'host' in meant ? tcpPorts(objects.get(meant.object) as Service) : [];
-  const isUnfilled = m.misread === 'unset' || (m.how === 'env' && PLACEHOLDER.test(m.host));
-  const isCalled = meant !== undefined || isUnfilled || m.how === 'annotation' || m.how === 'image';
+  const isUnfilled = m.how === 'env' && PLACEHOLDER.test(m.host);
+  const isCalled =
+    (meant ?? m.misread) !== undefined || isUnfilled || m.how === 'annotation' || m.how === 'image';
   return { ...m, service: '', meant, calledPort: isCalled ? m.port || usual : 0 };
 }
 
@@ -68,6 +69,7 @@ function unresolved({ objects }: Caller, m: Mention, meant: Meant | undefined): 
  */
 export function judgeHost(caller: Caller, m: Mention): NamedHost | undefined {
   const { objects, namespace } = caller;
+  if (m.misread === 'spaces') return unresolved(caller, m, undefined);
   const pod = podOfSet(caller, m.host);
   if (pod?.meant) return unresolved(caller, m, pod.meant);
   const service = pod?.service ?? serviceNamed(objects, m.host, namespace);

@@ -42,8 +42,7 @@ function valuesOf(objects: ObjectReader, holder: string): ReadonlyMap<string, Va
 function variablesOf(
   objects: ObjectReader,
   namespace: string,
-  c: Container,
-  at: FieldPath,
+  { container: c, field: at }: { readonly container: Container; readonly field: FieldPath },
   links: Links,
 ) {
   const read = (isSecret: boolean, name = '') =>
@@ -89,7 +88,7 @@ export function podTexts(
 ): PodText[] {
   return containersOf(spec).flatMap(({ container: c, field }) => {
     const container = c.name ?? '';
-    const variables = variablesOf(objects, namespace, c, field, links);
+    const variables = variablesOf(objects, namespace, { container: c, field }, links);
     const env = [...variables].map(([where, v]): PodText => ({
       ...v,
       how: 'env',

@@ -1,4 +1,5 @@
 import { hostMistake, splitUrl } from '../../../go/url.ts';
+import { schemePort } from './protocols.ts';
 
 /** Why most programs cannot parse a URL. */
 export type UrlFlaw =
@@ -26,6 +27,7 @@ export function urlFlaw(value: string): UrlFlaw | undefined {
   const [character] = /[#?/@]|%(?![\da-f]{2})/i.exec(PASSWORD.exec(url)?.[1] ?? '') ?? [];
   if (character) return { is: 'password', character };
   // Drivers have their own forms for options, further hosts and protocols.
-  const [host = ''] = splitUrl(url).host.split(/[;,(%]/);
-  return hostMistake(host, true) ? { is: 'host' } : undefined;
+  const { scheme, host } = splitUrl(url);
+  const isWrong = schemePort(scheme) > 0 && hostMistake(host.split(/[;,(%]/)[0]!, true);
+  return isWrong ? { is: 'host' } : undefined;
 }

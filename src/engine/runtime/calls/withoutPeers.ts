@@ -47,7 +47,9 @@ export function withoutPeers<T extends Host>(caller: Caller, hosts: readonly T[]
   const isServer = (host: Host): boolean =>
     serviceOf(host).spec?.ports?.some(({ port = 0 }) => isServerPort(port)) ?? false;
   const isLong = ({ holder }: Host): boolean => {
-    const applications = listed.filter((host) => host.holder === holder && !isServer(host));
+    const applications = hosts.filter(
+      (host) => host.holder === holder && host.service !== '' && !isServer(host),
+    );
     return new Set(applications.map(({ service }) => service)).size >= LISTED_MIN;
   };
   const peers = listed

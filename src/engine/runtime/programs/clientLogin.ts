@@ -1,8 +1,9 @@
-import { splitUrl, urlMistake } from '../../../go/url.ts';
+import { splitUrl } from '../../../go/url.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import {
   CACHE_VARIABLE,
+  isCacheUrl,
   isWordPressImage,
   knownClient,
   WORDPRESS_HOST,
@@ -109,7 +110,7 @@ export function isWordPress({ image, spec }: ProgramHost): boolean {
 /** podinfo takes its whole login from the URL, and sends a user only along with a password. */
 function cacheLogin(url: string): Login | undefined {
   const { userinfo, path, query, fragment } = splitUrl(url);
-  if (urlMistake(url) || `${path}${query}${fragment}`.includes('@')) return undefined;
+  if (!isCacheUrl(url) || `${path}${query}${fragment}`.includes('@')) return undefined;
   const [user = '', password = ''] = userinfo.split(/:(.*)/s).map(unescapeUrl);
   const variables = { user: CACHE_VARIABLE, password: CACHE_VARIABLE };
   return { user: password && user, password, variables };

@@ -157,6 +157,19 @@ export function passwordFailure({ image }: ProgramHost): Start {
   );
 }
 
+/** MariaDB's entry point passes a hash to `IDENTIFIED BY PASSWORD`. */
+function hashFailure({ env }: Command, { image, spec }: ProgramHost): Start | undefined {
+  if (image.main !== 'mariadbd' || spec.isLenient) return undefined;
+  const variable = ['MARIADB_ROOT_PASSWORD_HASH', 'MARIADB_PASSWORD_HASH'].find(
+    (name) => ![0, 16, 41].includes(env[name]?.length ?? 0),
+  );
+  if (variable === undefined) return undefined;
+  return failure('ERROR 1372 (HY000): Password hash should be a 41-digit hexadecimal number', {
+    is: 'hashInvalid',
+    variable,
+  });
+}
+
 /** Returns the failure of the first start of MySQL or MariaDB. */
 export function initializeFailure(
   command: Command,
@@ -170,6 +183,8 @@ export function initializeFailure(
       { is: 'userReserved', variable: 'MYSQL_USER' },
     );
   }
+  const invalid = hashFailure(command, host);
+  if (invalid) return invalid;
   const reason = writeError(host, directory);
   if (reason) {
     const number = ERROR_NUMBERS[reason] ?? 13;

@@ -1,6 +1,7 @@
 import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
 import { WORDPRESS_DEFAULT_HOST, WORDPRESS_HOST, wordPressHost } from '../calls/knownClients.ts';
+import { serviceNamed } from '../calls/serviceNamed.ts';
 import { isWordPress, valueOrFile } from './clientLogin.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { Call, CallSettings } from './standInCalls.ts';
@@ -8,14 +9,21 @@ import { isProbe, replyAfterCalls } from './standInCalls.ts';
 
 // The statuses follow `wp_not_installed`, `dead_db` and wp-load.php in the source of WordPress 6.1.
 
-/** Returns the database that WordPress cannot do without. A name with dots may be outside of the cluster. */
+/** A name with dots may be outside of the cluster, unless it is below that of a Service. */
+function mayBeOutside(host: string, { objects, podKey }: ProgramHost): boolean {
+  const [, parent] = host.split(/\.(.*)/);
+  if (parent === undefined) return false;
+  return !objects || serviceNamed(objects(), parent, podKey.split('/')[0]!) === '';
+}
+
+/** Returns the database that WordPress cannot do without. */
 export function wordPressDatabase(container: ProgramHost): Call | undefined {
   if (!isWordPress(container) || !isConfigured(container)) return undefined;
   const address = wordPressHost(
     valueOrFile(WORDPRESS_HOST, container, WORDPRESS_DEFAULT_HOST) ?? '',
   );
-  const [, host, port = 3306] = /^([\w-]+)(?::(\d+))?$/.exec(address) ?? [];
-  if (!host || host === 'localhost') return undefined;
+  const [, host, port = 3306] = /^([\w.-]+)(?::(\d+))?$/.exec(address) ?? [];
+  if (!host || host === 'localhost' || mayBeOutside(host, container)) return undefined;
   return {
     host,
     calledPort: Number(port),

@@ -5,7 +5,7 @@ import { unexpandedIn } from '../../../engine/runtime/calls/unexpanded.ts';
 import { expand } from '../../../engine/runtime/expand.ts';
 import type { Worded } from '../../../protocol/problems.ts';
 import { restart } from './actions.ts';
-import { breaksCalls, isInUse } from './calls.ts';
+import { isInUse } from './calls.ts';
 import { ContainerPlaces } from './reasons/ContainerPlaces.ts';
 import { faultWith } from './reasons/explainEnding.ts';
 import { unexpandedClause } from './reasons/unexpandedClause.ts';
@@ -109,7 +109,16 @@ function faultsIn(
   return [
     ...expected.filter(isReceived).flatMap((found) => writtenFault(receiver, found)),
     ...outdated.flatMap((found) => startedEarly(receiver, found)).slice(0, 1),
-  ].map((fault): Fault => ({ ...fault, pods: w.pods, ...breaksCalls(w) }));
+  ].map((fault): Fault => ({
+    ...fault,
+    pods: w.pods,
+    breaks: [`calls ${w.key}`, referencesOf(w)],
+  }));
+}
+
+/** Returns what a reference that stays literal breaks, besides the workload's calls. */
+export function referencesOf(w: WorkloadSubject): string {
+  return `references ${w.key}`;
 }
 
 /** Returns the faults of the references that stay literal in a workload's addresses, or in its logins. */

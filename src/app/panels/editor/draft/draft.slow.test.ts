@@ -394,6 +394,24 @@ describe('while a file is written', { timeout: 60_000 }, () => {
     });
   });
 
+  it('has a note on a variable that the program may not be able to use', async () => {
+    writeFile('other.yaml', SERVICE);
+    await paste(`apiVersion: v1
+kind: Pod
+metadata: { name: shop }
+spec:
+  containers:
+    - name: shop
+      image: example/shop:1
+      env:
+        - { name: VITE_API_URL, value: 'http://web' }
+`);
+    expect(findings()).toMatchObject({
+      notes: [{ line: 9, group: 'note', sentence: expect.stringContaining('browser') }],
+      problems: [],
+    });
+  });
+
   it('marks the lines that are not applied', async () => {
     await apply(DEPLOYMENT, SECRET);
     expect(useUnapplied.getState()).toEqual({ files: [], lines: [] });

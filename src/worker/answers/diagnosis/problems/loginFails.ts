@@ -8,7 +8,7 @@ import type { LoginPart } from '../../../../engine/sim/FailureReason.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { RunningDatabase } from '../../../read/FailureInternals.ts';
 import { breaksCalls, namedCalls } from '../calls.ts';
-import { brokenCachePassword } from '../reasons/cachePassword.ts';
+import { brokenCacheUrl } from '../reasons/cacheUrl.ts';
 import type { Clause } from '../reasons/Clause.ts';
 import { ContainerPlaces, isInSecret } from '../reasons/ContainerPlaces.ts';
 import { LOGIN_PARTS } from '../reasons/endClauses.ts';
@@ -16,7 +16,7 @@ import { clauseFor, faultWith } from '../reasons/explainEnding.ts';
 import { invisibleIn, visiblePart } from '../reasons/invisibleIn.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
-import { unexpandedFaults } from '../unexpandedFaults.ts';
+import { referencesOf, unexpandedFaults } from '../unexpandedFaults.ts';
 import { code } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { workloadSubjects } from '../WorkloadSubject.ts';
@@ -153,6 +153,8 @@ function mismatch(
   const [name, { en, ko }] = [code(variable), LOGIN_PARTS[part]];
   if (!client.setting(variable) && !client.setting(`${variable}_FILE`))
     return unsetClause(client, variable, part);
+  if (theirs === undefined && login[part] === '')
+    return { en: `${name} has no ${en}`, ko: `${name}에 ${ko}[이/가] 없습니다` };
   return theirs === undefined
     ? {
         en: `the server rejects the ${en} in ${name}`,
@@ -198,6 +200,12 @@ function clientFault(client: ContainerPlaces, pod: Pod, login: Login, server: Se
   return {
     ...faultWith(lead, clause),
     pods: client.workload.pods,
+    dependsOn: [
+      ...(login[part]?.includes('$(') ? [referencesOf(client.workload)] : []),
+      ...((expected ?? account?.[part])?.includes('$(')
+        ? [referencesOf(server.places.workload)]
+        : []),
+    ],
     ...breaksCalls(client.workload),
   };
 }
@@ -227,7 +235,7 @@ function cacheFaults(w: WorkloadSubject): readonly Fault[] {
   return w.containers.flatMap((container) => {
     if (programOf(w, pod, container) !== 'podinfo') return [];
     const places = new ContainerPlaces(w, container);
-    const broken = brokenCachePassword(places, startedWith(places, pod));
+    const broken = brokenCacheUrl(places, startedWith(places, pod));
     if (!broken || isOutdated(places, pod, broken.variable)) return [];
     return { ...faultWith(lead, broken.clause), pods: w.pods, ...breaksCalls(w) };
   });

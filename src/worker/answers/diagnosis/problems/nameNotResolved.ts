@@ -6,6 +6,7 @@ import type { Worded } from '../../../../protocol/problems.ts';
 import { breaksCalls, hostsInUse, isJudged, placeOf } from '../calls.ts';
 import { createService, replaceHost } from '../hostRemedies.ts';
 import { ContainerPlaces } from '../reasons/ContainerPlaces.ts';
+import { invisibleIn } from '../reasons/invisibleIn.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
 import { unexpandedFaults } from '../unexpandedFaults.ts';
@@ -92,7 +93,7 @@ function wrongSubdomain(w: WorkloadSubject, named: NamedHost, object: string) {
 }
 
 /** Says what a known application makes of a variable, if that is not the host that it seems to name. */
-function misreading(w: WorkloadSubject, { misread, where, host, container }: NamedHost) {
+function misreading(w: WorkloadSubject, { misread, where, host, holder, container }: NamedHost) {
   if (misread === 'scheme')
     return {
       says: {
@@ -100,10 +101,19 @@ function misreading(w: WorkloadSubject, { misread, where, host, container }: Nam
         ko: `**${where}에는 URL을 쓸 수 없습니다.** \`HOST\`나 \`HOST:PORT\` 형식으로 적으세요.`,
       },
     };
+  const invisible =
+    misread === 'spaces' && invisibleIn(host, code(where), holder.startsWith('Secret/'));
+  if (invisible)
+    return {
+      says: {
+        en: `**${w.name} cannot resolve its host:** ${invisible.en}.`,
+        ko: `**${w.name}[이/가] 호스트를 찾을 수 없습니다.** ${invisible.ko}.`,
+      },
+    };
   if (misread !== 'unset') return undefined;
   const unset = {
-    en: `**${where} is not set,** so ${w.name} calls ${code(host)}, but there is no such Service.`,
-    ko: `**${where}[이/가] 없습니다.** 그래서 ${w.name}[이/가] 없는 Service인 ${code(host)}[을/를] 호출합니다.`,
+    en: `**${where} has no value,** and no Service has the default name ${code(host)}.`,
+    ko: `**${where}에 값이 없습니다.** 기본 이름인 Service ${code(host)}도 없습니다.`,
   };
   const places = new ContainerPlaces(
     w,
@@ -117,8 +127,8 @@ function misreading(w: WorkloadSubject, { misread, where, host, container }: Nam
     );
   if (ignored === undefined) return { says: unset };
   const says = followedBy(unset, {
-    en: `It ignores ${code(ignored)}.`,
-    ko: `${code(ignored)}[은/는] 무시합니다.`,
+    en: `${w.name} ignores ${code(ignored)}.`,
+    ko: `${w.name}[은/는] ${code(ignored)}[을/를] 무시합니다.`,
   });
   return { ...places.entry(ignored), says };
 }

@@ -20,7 +20,7 @@ const USUAL = {
   object: 'Deployment/web',
   field: `${CONTAINER}.env[0].value`,
   pods: 'web-0',
-  breaks: ['calls Deployment/web'],
+  breaks: ['calls Deployment/web', 'references Deployment/web'],
 };
 const NO_LINK =
   'URL keeps $(API_SERVICE_HOST) as text: no Service sets API_SERVICE_HOST. It must be in the same namespace and have a cluster IP, and enableServiceLinks must be on.';

@@ -174,6 +174,14 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
     };
   },
   variableRefused,
+  hashInvalid: (p, { variable }) => {
+    const [own, plain] = [code(variable), code(variable.replace(/_HASH$/, ''))];
+    return {
+      at: p.entry(variable),
+      en: `${own} takes the hash of a password. For the password itself, use ${plain}`,
+      ko: `${own}에는 비밀번호의 해시를 적어야 합니다. 비밀번호 자체는 ${plain}에 적으세요`,
+    };
+  },
   userReserved: (p, { variable }) => ({
     at: p.variable(variable),
     also: [p.entry(variable)],
