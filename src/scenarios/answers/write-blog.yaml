@@ -16,6 +16,7 @@ blog:
     a Pod that has no name: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db-0.db' } }
     a password as its hash:
       { edit: blog/db.yaml, replace: { MARIADB_PASSWORD: MARIADB_PASSWORD_HASH } }
+    a password as its file: { edit: blog/blog.yaml, replace: { DB_PASSWORD: DB_PASSWORD_FILE } }
     a host outside: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.example.com' } }
     a database from a command:
       - { edit: blog/db.yaml, replace: { 'spec:': "spec:\n  replicas: 0" } }

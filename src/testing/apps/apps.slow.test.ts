@@ -147,6 +147,8 @@ it.each([
   ['s|value: db|value: mysql://db:3306|', 'takes a host, not a URL'],
   ['s/value: db/value: "db "/', 'starts or ends with a space'],
   ['s/_DB_HOST/_DB_HOSTNAME/', 'blog ignores `WORDPRESS_DB_HOSTNAME`'],
+  ['s/_DB_USER/_DB_USER_FILE/', 'must be the path of a mounted file'],
+  ['/WORDPRESS_DB_USER/,+1s/blog/root/', 'rejects the password in `WORDPRESS_DB_PASSWORD`'],
   ['s/value: db/value: db.defualt/', 'no Service `db` in defualt'],
 ])('the blog fails after %s, which is a problem before any request', async (edit, why) => {
   await change(

@@ -11,6 +11,7 @@ import {
 import { parseImageName } from '../images/imageName.ts';
 import { filesOf } from './common.ts';
 import type { Login } from './Login.ts';
+import { mountAt } from './mountAt.ts';
 import type { ProgramHost } from './Program.ts';
 
 /** The end of a variable that names a server. The variables of its login begin in the same way. */
@@ -53,13 +54,22 @@ export function valueOrFile(name: string, host: ProgramHost, unset?: string): st
   return path ? filesOf(host).find(path)?.text.trimEnd() : value;
 }
 
+/** PHP reads a missing file as empty. A volume or Vault's injector may have a file that is not simulated. */
+function isMissingFile(path: string | undefined, host: ProgramHost): boolean {
+  return Boolean(path) && !path!.startsWith('/vault/') && !mountAt(host, path!);
+}
+
 /** WordPress reads only its own variables. An old image creates the database, and also reads those of a Docker link. */
 function wordPressLogin(host: ProgramHost): Login | undefined {
   const { tag, digest } = parseImageName(host.spec.image);
   const isOld = /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(tag);
   const isUnknown = !isOld && Boolean(digest) && !/^\d/.test(tag);
   const defaults = isUnknown ? {} : isOld ? OLD_WORDPRESS_DEFAULTS : WORDPRESS_DEFAULTS;
-  const read = (part: LoginPart) => valueOrFile(WORDPRESS_VARIABLES[part], host, defaults[part]);
+  const read = (part: LoginPart) => {
+    const name = WORDPRESS_VARIABLES[part];
+    const isEmpty = isMissingFile(host.spec.env[`${name}_FILE`], host);
+    return valueOrFile(name, host, defaults[part]) ?? (isEmpty ? '' : undefined);
+  };
   const isLinked =
     isOld && Object.keys(host.spec.env).some((name) => name.startsWith('MYSQL_ENV_'));
   if (isLinked || INJECTED.test(read('password') ?? '')) return undefined;

@@ -153,6 +153,13 @@ function mismatch(
   const [name, { en, ko }] = [code(variable), LOGIN_PARTS[part]];
   if (!client.setting(variable) && !client.setting(`${variable}_FILE`))
     return unsetClause(client, variable, part);
+  const path = client.setting(`${variable}_FILE`)?.text;
+  if (path && login[part] === '' && !client.file(path))
+    return {
+      en: `${code(`${variable}_FILE`)} must be the path of a mounted file`,
+      ko: `${code(`${variable}_FILE`)}에는 마운트된 파일의 경로를 적어야 합니다`,
+      at: client.entry(`${variable}_FILE`),
+    };
   if (theirs === undefined && login[part] === '')
     return { en: `${name} has no ${en}`, ko: `${name}에 ${ko}[이/가] 없습니다` };
   return theirs === undefined
@@ -169,7 +176,9 @@ function mismatch(
 function clientFault(client: ContainerPlaces, pod: Pod, login: Login, server: Server): Fault | [] {
   const { part, expected } = server.judge(login) ?? {};
   if (!part) return [];
-  const account = server.stated.find(({ user }) => user === login.user) ?? server.stated.at(-1);
+  const own = server.stated.find(({ user }) => user === login.user);
+  // The password of another account explains nothing.
+  const account = part === 'password' ? own : (own ?? server.stated.at(-1));
   const [mine, theirs] = [login.variables[part], account?.variables[part]];
   if (isOutdated(client, pod, mine) || isOutdated(server.places, server.pod, theirs)) return [];
   if (account && account[part] === login[part]) return keptByData(server, account, part);
