@@ -29,12 +29,13 @@ const KNOWN_CLIENTS: Readonly<Record<string, KnownClient>> = {
   'library/redmine': { addresses: /^REDMINE_|^(?:DATABASE|REDIS)_URL$/, login: 'REDMINE_DB_' },
   'library/sonarqube': { addresses: /^sonar/i, login: 'SONAR_JDBC_' },
   'library/yourls': { addresses: /^YOURLS_/ },
-  phpmyadmin: { addresses: /^PMA_/ },
+  'library/phpmyadmin': { addresses: /^PMA_/ },
+  'phpmyadmin/phpmyadmin': { addresses: /^PMA_/ },
   // These have too many names, old names, or settings that can read any variable.
   keycloak: { addresses: /./, login: 'KC_DB_' },
   gitea: { addresses: /./, login: 'GITEA__database__' },
   n8n: { addresses: /./, login: 'DB_POSTGRESDB_' },
-  xwiki: { addresses: /./, login: 'DB_' },
+  'library/xwiki': { addresses: /./, login: 'DB_' },
 };
 
 /** Returns what is known of the variables of an image. */

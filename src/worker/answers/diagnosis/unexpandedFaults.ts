@@ -88,18 +88,16 @@ function faultsIn(
   const env = Object.fromEntries(
     texts.flatMap((t) => (t.how === 'env' ? [[t.where, t.text]] : [])),
   );
-  const declared = Object.fromEntries((c.container.env ?? []).map(({ name = '' }) => [name, '']));
-  const all = { ...added, ...declared, ...env };
+  const all = { ...added, ...env };
   const [command = [], args = []] = [c.container.command, c.container.args].map((words) =>
     words?.map((word) => expand(word, all)),
   );
   const expected = unexpandedIn({ env, command, args }).filter(isWanted);
   const started = w
     .containersIn(w.pods)
-    .flatMap(
-      ({ name, pod, status }) =>
-        (name === c.name && w.evidence.containerOf(pod, status.containerID)?.env) || [],
-    );
+    .filter(({ name }) => name === c.name)
+    .map(({ pod, status }) => w.evidence.containerOf(pod, status.containerID)?.env)
+    .filter((own) => own !== undefined);
   const isReceived = ({ where, literal }: Unexpanded): boolean =>
     started.length === 0 || started.some((own) => own[where]?.includes(literal) ?? true);
   const outdated = started

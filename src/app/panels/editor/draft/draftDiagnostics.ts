@@ -1,3 +1,4 @@
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { settingNotes } from '../../../../errors/settingNotes.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
@@ -138,14 +139,13 @@ function settingNotesOf(
     .flatMap((one) => one.documents.flatMap(({ objects }) => objects))
     .flatMap(({ key, kind }) => (kind === 'Service' ? [[key, { kind }] as const] : []));
   const applied = details.run.applied.map(({ key, after }) => [key, after] as const);
-  return settingNotes(new Map([...services, ...applied])).flatMap(
-    ({ object, field, says }): Diagnostic[] => {
-      const line = lineIn(documents, object, field);
-      return line
-        ? [{ code: 'setting', group: 'note', tone: 'amber', line, sentence: says[language] }]
-        : [];
-    },
-  );
+  const all = new Map<string, KubeObject | undefined>([...services, ...applied]);
+  return settingNotes(all).flatMap(({ object, field, says }): Diagnostic[] => {
+    const line = lineIn(documents, object, field);
+    return line
+      ? [{ code: 'setting', group: 'note', tone: 'amber', line, sentence: says[language] }]
+      : [];
+  });
 }
 
 /** Names the other place of each object that is written twice. */

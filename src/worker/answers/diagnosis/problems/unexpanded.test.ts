@@ -101,6 +101,10 @@ describeRule('name-not-resolved', {
       having(URL, from({ secretRef: { name: 'urls', optional: true } })),
       real('Secret'),
     ],
+    'a reference to a Secret whose values are hidden': [
+      having({}, { container: { envFrom: [{ secretRef: { name: 'urls' } }], args: [URL.URL] } }),
+      object('Secret', 'urls', { data: { API: '' } }),
+    ],
     'a reference in a workload without replicas': having(URL, { pods: [] }),
   },
 });

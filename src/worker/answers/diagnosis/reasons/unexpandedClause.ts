@@ -75,7 +75,7 @@ export function unexpandedClause(
       at,
       also: [p.entry(where)],
       en: `Kubernetes does not expand references in a ${kind}. Write this value under \`env\``,
-      ko: `Kubernetes는 ${kind}에 적힌 참조를 치환하지 않습니다. 이 값은 \`env\`에 적으세요`,
+      ko: `쿠버네티스는 ${kind}에 적힌 참조를 치환하지 않습니다. 이 값은 \`env\`에 적으세요`,
     };
   }
   const index = how === 'env' ? env.findLastIndex((entry) => entry.name === where) : env.length;
