@@ -159,6 +159,11 @@ export interface ObjectField {
   readonly field: FieldPath;
 }
 
+/** A note on a field that the API server accepts, but that probably does not do what it is meant for. */
+export interface FieldNote extends ObjectField {
+  readonly says: Worded;
+}
+
 /** A problem as the page shows it. Lists of them are in the order in which a request meets them. */
 export interface Finding extends Pick<Problem, 'id' | 'object'> {
   /** The wrong field of `object`. The longest part of it that a file has is underlined. */

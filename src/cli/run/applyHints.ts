@@ -1,3 +1,4 @@
+import { settingNotes } from '../../errors/settingNotes.ts';
 import type { AppliedObject } from '../../kubectl/apply/applyText.ts';
 import { fieldPlace, writtenObjects } from '../../kubectl/apply/fieldPlace.ts';
 import { missingKindHint } from '../../kubectl/client/notNeeded.ts';
@@ -109,12 +110,9 @@ function rejectionSentence(
   return undefined;
 }
 
-function designHints(
-  accepted: ReadonlyMap<string, AppliedFrom>,
-  namespace: string,
-): readonly Hint[] {
+function noteHints(accepted: ReadonlyMap<string, AppliedFrom>, namespace: string): readonly Hint[] {
   const objects = new Map([...accepted].map(([key, { after }]) => [key, after]));
-  return designNotes(objects).map(({ object, field, says }) => {
+  return [...designNotes(objects), ...settingNotes(objects)].map(({ object, field, says }) => {
     const own = accepted.get(object)!;
     const { line } = fieldPlace(own.file.text, object, field, namespace) ?? own;
     return { file: own.file.name, line, sentence: plainText(says.en) };
@@ -139,5 +137,5 @@ export function applyHints(all: readonly AppliedFrom[], namespace: string): read
     if (sentence && !hints.has(sentence)) hints.set(sentence, { file: file.name, line, sentence });
     if (verb !== 'failed') accepted.set(key, result);
   }
-  return [...hints.values(), ...designHints(accepted, namespace)];
+  return [...hints.values(), ...noteHints(accepted, namespace)];
 }

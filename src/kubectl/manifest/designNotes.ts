@@ -2,13 +2,8 @@ import { templatePath } from '../../engine/api/helpers/podTemplate.ts';
 import { annotationField } from '../../engine/api/networking/ingress/nginxAnnotations.ts';
 import { parseKey } from '../../protocol/keys.ts';
 import { literal } from '../../protocol/markup.ts';
-import type { ObjectField, Worded } from '../../protocol/problems.ts';
+import type { FieldNote, Worded } from '../../protocol/problems.ts';
 import { labelsAt, listAt, mapAt, numberAt, textAt, textsAt, valueAt } from '../print/read.ts';
-
-/** A note on objects that are valid and start well, but cannot do what they seem to be meant for. */
-export interface DesignNote extends ObjectField {
-  readonly says: Worded;
-}
 
 /** Objects by key. They may be as a user has typed them, so no field is trusted to have its type. */
 type Objects = ReadonlyMap<string, unknown>;
@@ -38,7 +33,7 @@ function classOf(ingress: unknown): unknown {
   return valueAt(ingress, 'spec.ingressClassName') ?? annotated;
 }
 
-function discardedPaths(key: string, ingress: unknown): DesignNote | [] {
+function discardedPaths(key: string, ingress: unknown): FieldNote | [] {
   const target = mapAt(ingress, 'metadata.annotations')[REWRITE_TARGET.at(-1)!];
   if (typeof target !== 'string' || target.includes('$') || classOf(ingress) === 'alb') return [];
   const prefix = pathsOf(ingress)
@@ -71,7 +66,7 @@ function hasOwnDatabases(workload: unknown): boolean {
   return DATABASE.test(textAt(server, 'image')) && !mayBeSetUp && !sharesClaim;
 }
 
-function separateDatabases(key: string, workload: unknown, objects: Objects): DesignNote | [] {
+function separateDatabases(key: string, workload: unknown, objects: Objects): FieldNote | [] {
   if (!hasOwnDatabases(workload)) return [];
   const { kind, name } = parseKey(key);
   const [autoscaler] =
@@ -113,7 +108,7 @@ function isolates(policy: unknown, labels: Readonly<Record<string, string>>): bo
 }
 
 /** AWS's load balancer is no Pod, so no selector admits it. */
-function lockedOutBalancer(key: string, ingress: unknown, objects: Objects): DesignNote | [] {
+function lockedOutBalancer(key: string, ingress: unknown, objects: Objects): FieldNote | [] {
   const policies = classOf(ingress) === 'alb' ? neighbors(objects, key, 'NetworkPolicy') : [];
   if (policies.some(([, policy]) => admitsAddresses(policy))) return [];
   const { namespace, name } = parseKey(key);
@@ -131,7 +126,7 @@ function lockedOutBalancer(key: string, ingress: unknown, objects: Objects): Des
 }
 
 /** Returns the notes on a set of objects. They are no problems, because nothing in the cluster fails. */
-export function designNotes(objects: Objects): readonly DesignNote[] {
+export function designNotes(objects: Objects): readonly FieldNote[] {
   return [...objects].flatMap(([key, object]) => {
     const { kind } = parseKey(key);
     if (kind === 'Ingress')

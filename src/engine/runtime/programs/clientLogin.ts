@@ -1,9 +1,17 @@
+import { splitUrl } from '../../../go/url.ts';
 import { unescapeUrl } from '../../shell/text/unescapeUrl.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
-import { WORDPRESS_HOST } from '../calls/wordPressHost.ts';
+import {
+  CACHE_VARIABLE,
+  isCacheUrl,
+  isWordPressImage,
+  knownClient,
+  WORDPRESS_HOST,
+} from '../calls/knownClients.ts';
 import { parseImageName } from '../images/imageName.ts';
 import { filesOf } from './common.ts';
 import type { Login } from './Login.ts';
+import { mountAt } from './mountAt.ts';
 import type { ProgramHost } from './Program.ts';
 
 /** The end of a variable that names a server. The variables of its login begin in the same way. */
@@ -21,17 +29,7 @@ const DATABASE_URL = /^(?:postgres|mysql|mariadb|redis|tcp)[\w+]*:\/\/([^:@/]*):
 const INJECTED = /^vault:|^\w+:\/\/|\$\{vault:/;
 
 /** A value that a program may replace before it is used. */
-const PLACEHOLDER = /^\$\w+$|\$[({]|\{\{|^ENC\(|^\{cipher\}|^\//;
-
-/** Applications that use the account in their variables, and create neither it nor their database. */
-const KNOWN_CLIENTS: readonly (readonly [image: RegExp, prefix: string])[] = [
-  [/\/library\/redmine$/, 'REDMINE_DB_'],
-  [/\/library\/sonarqube$/, 'SONAR_JDBC_'],
-  [/\/keycloak$/, 'KC_DB_'],
-  [/\/gitea$/, 'GITEA__database__'],
-  [/\/n8n$/, 'DB_POSTGRESDB_'],
-  [/\/xwiki$/, 'DB_'],
-];
+const PLACEHOLDER = /^\$\w+$|\$\{|\{\{|^ENC\(|^\{cipher\}|^\//;
 
 type Credentials = Omit<Login, 'variables'>;
 
@@ -56,13 +54,22 @@ export function valueOrFile(name: string, host: ProgramHost, unset?: string): st
   return path ? filesOf(host).find(path)?.text.trimEnd() : value;
 }
 
+/** PHP reads a missing file as empty. A volume or Vault's injector may have a file that is not simulated. */
+function isMissingFile(path: string | undefined, host: ProgramHost): boolean {
+  return Boolean(path) && !path!.startsWith('/vault/') && !mountAt(host, path!);
+}
+
 /** WordPress reads only its own variables. An old image creates the database, and also reads those of a Docker link. */
 function wordPressLogin(host: ProgramHost): Login | undefined {
   const { tag, digest } = parseImageName(host.spec.image);
   const isOld = /^(?:[34](?!\d)|5\.[0-6](?!\d)|php(?:5|7\.[0-2]))/.test(tag);
   const isUnknown = !isOld && Boolean(digest) && !/^\d/.test(tag);
   const defaults = isUnknown ? {} : isOld ? OLD_WORDPRESS_DEFAULTS : WORDPRESS_DEFAULTS;
-  const read = (part: LoginPart) => valueOrFile(WORDPRESS_VARIABLES[part], host, defaults[part]);
+  const read = (part: LoginPart) => {
+    const name = WORDPRESS_VARIABLES[part];
+    const isEmpty = isMissingFile(host.spec.env[`${name}_FILE`], host);
+    return valueOrFile(name, host, defaults[part]) ?? (isEmpty ? '' : undefined);
+  };
   const isLinked =
     isOld && Object.keys(host.spec.env).some((name) => name.startsWith('MYSQL_ENV_'));
   if (isLinked || INJECTED.test(read('password') ?? '')) return undefined;
@@ -107,13 +114,24 @@ function isCustomized({ built, command, mounts = [] }: ProgramHost['spec']): boo
 
 /** Returns whether a container runs the official WordPress as it is. */
 export function isWordPress({ image, spec }: ProgramHost): boolean {
-  return image.repository.endsWith('/library/wordpress') && !isCustomized(spec);
+  return isWordPressImage(image.repository) && !isCustomized(spec);
+}
+
+/** podinfo takes its whole login from the URL, and sends a user only along with a password. */
+function cacheLogin(url: string): Login | undefined {
+  const { userinfo, path, query, fragment } = splitUrl(url);
+  if (!isCacheUrl(url) || `${path}${query}${fragment}`.includes('@')) return undefined;
+  const [user = '', password = ''] = userinfo.split(/:(.*)/s).map(unescapeUrl);
+  const variables = { user: CACHE_VARIABLE, password: CACHE_VARIABLE };
+  return { user: password && user, password, variables };
 }
 
 /** Returns the login that a container was given for the server in one of its variables. */
 export function clientLogin(variable: string, host: ProgramHost): Login | undefined {
   if (isWordPress(host)) return variable === WORDPRESS_HOST ? wordPressLogin(host) : undefined;
   const { spec, image } = host;
+  const known = isCustomized(spec) ? undefined : knownClient(image.repository);
+  if (known && variable === CACHE_VARIABLE) return cacheLogin(spec.env[variable] ?? '');
   const [, user, password = ''] = DATABASE_URL.exec(spec.env[variable] ?? '') ?? [];
   if (user === undefined && !HOST_SUFFIX.test(variable)) return undefined;
   const prefix = variable.replace(HOST_SUFFIX, '');
@@ -126,10 +144,8 @@ export function clientLogin(variable: string, host: ProgramHost): Login | undefi
           variables: { password: variable },
         };
   if ([INJECTED, PLACEHOLDER].some((form) => form.test(login.password ?? ''))) return undefined;
-  if (
-    isCustomized(spec) ||
-    !KNOWN_CLIENTS.some(([name, own]) => own === prefix && name.test(image.repository))
-  )
-    return login.password ? { ...login, isGuessed: true } : undefined;
-  return login;
+  // No program creates an account or a database that is named after a reference.
+  const isCertain = known?.login === prefix || `${login.user}${login.database}`.includes('$(');
+  if (isCertain) return login;
+  return login.password ? { ...login, isGuessed: true } : undefined;
 }

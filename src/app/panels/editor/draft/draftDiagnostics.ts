@@ -1,3 +1,5 @@
+import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
+import { settingNotes } from '../../../../errors/settingNotes.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
@@ -129,6 +131,25 @@ function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic
   });
 }
 
+/** Returns the notes on the open file's designs and variables, which may depend on the other files. */
+function notesOf({ details, others, language }: Sources, documents: Documents): Diagnostic[] {
+  const elsewhere = others.flatMap((one) => one.documents.flatMap(({ objects }) => objects));
+  const written = [...elsewhere, ...documents.flatMap(({ objects }) => objects)];
+  // Variables are read from accepted objects, and of another file's Service only the name counts.
+  const accepted = new Map<string, KubeObject | undefined>([
+    ...elsewhere.flatMap(({ key, kind }) => (kind === 'Service' ? [[key, { kind }] as const] : [])),
+    ...details.run.applied.map(({ key, after }) => [key, after] as const),
+  ]);
+  return [
+    ...designNotes(new Map(written.map(({ key, info }) => [key, info?.object]))),
+    ...settingNotes(accepted),
+  ].flatMap(({ object, field, says }): Diagnostic[] => {
+    const line = lineIn(documents, object, field);
+    const sentence = says[language];
+    return line ? [{ code: 'note', group: 'note', tone: 'amber', line, sentence }] : [];
+  });
+}
+
 /** Names the other place of each object that is written twice. */
 function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Diagnostic[] {
   return documents.flatMap((document, index) => {
@@ -144,18 +165,6 @@ function duplicatesOf({ checked, others, t }: Sources, documents: Documents): Di
   });
 }
 
-/** Returns the notes on the open file's objects, which may depend on those of the other files. */
-function designNotesOf({ others, language }: Sources, documents: Documents): Diagnostic[] {
-  const written = [...others.flatMap((one) => one.documents), ...documents]
-    .flatMap(({ objects }) => objects)
-    .map(({ key, info }) => [key, info?.object] as const);
-  return designNotes(new Map(written)).flatMap(({ object, field, says }): Diagnostic[] => {
-    const line = lineIn(documents, object, field);
-    const sentence = says[language];
-    return line ? [{ code: 'design', group: 'note', tone: 'amber', line, sentence }] : [];
-  });
-}
-
 /** Returns what a draft adds to the list of diagnostics. */
 export function draftDiagnostics(sources: Sources): DraftFindings {
   return sources.details.run.withKinds(() => {
@@ -163,7 +172,7 @@ export function draftDiagnostics(sources: Sources): DraftFindings {
     const rejections = sources.checked.sent.flatMap((one) => rejectionsOf(one, sources.details));
     const problems = problemsOf(sources, documents);
     const draft = { rejections, problems, problemCount: sources.problems.length };
-    const notes = [...duplicatesOf(sources, documents), ...designNotesOf(sources, documents)];
+    const notes = [...duplicatesOf(sources, documents), ...notesOf(sources, documents)];
     return { notes, draft };
   });
 }

@@ -8,7 +8,7 @@ import type { LoginPart } from '../../../../engine/sim/FailureReason.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { RunningDatabase } from '../../../read/FailureInternals.ts';
 import { breaksCalls, namedCalls } from '../calls.ts';
-import { brokenCachePassword } from '../reasons/cachePassword.ts';
+import { brokenCacheUrl } from '../reasons/cacheUrl.ts';
 import type { Clause } from '../reasons/Clause.ts';
 import { ContainerPlaces, isInSecret } from '../reasons/ContainerPlaces.ts';
 import { LOGIN_PARTS } from '../reasons/endClauses.ts';
@@ -16,6 +16,7 @@ import { clauseFor, faultWith } from '../reasons/explainEnding.ts';
 import { invisibleIn, visiblePart } from '../reasons/invisibleIn.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { similarName } from '../similarName.ts';
+import { referencesOf, unexpandedFaults } from '../unexpandedFaults.ts';
 import { code } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { workloadSubjects } from '../WorkloadSubject.ts';
@@ -152,6 +153,15 @@ function mismatch(
   const [name, { en, ko }] = [code(variable), LOGIN_PARTS[part]];
   if (!client.setting(variable) && !client.setting(`${variable}_FILE`))
     return unsetClause(client, variable, part);
+  const path = client.setting(`${variable}_FILE`)?.text;
+  if (path && login[part] === '' && !client.file(path))
+    return {
+      en: `${code(`${variable}_FILE`)} must be the path of a mounted file`,
+      ko: `${code(`${variable}_FILE`)}에는 마운트된 파일의 경로를 적어야 합니다`,
+      at: client.entry(`${variable}_FILE`),
+    };
+  if (theirs === undefined && login[part] === '')
+    return { en: `${name} has no ${en}`, ko: `${name}에 ${ko}[이/가] 없습니다` };
   return theirs === undefined
     ? {
         en: `the server rejects the ${en} in ${name}`,
@@ -166,7 +176,9 @@ function mismatch(
 function clientFault(client: ContainerPlaces, pod: Pod, login: Login, server: Server): Fault | [] {
   const { part, expected } = server.judge(login) ?? {};
   if (!part) return [];
-  const account = server.stated.find(({ user }) => user === login.user) ?? server.stated.at(-1);
+  const own = server.stated.find(({ user }) => user === login.user);
+  // The password of another account explains nothing.
+  const account = part === 'password' ? own : (own ?? server.stated.at(-1));
   const [mine, theirs] = [login.variables[part], account?.variables[part]];
   if (isOutdated(client, pod, mine) || isOutdated(server.places, server.pod, theirs)) return [];
   if (account && account[part] === login[part]) return keptByData(server, account, part);
@@ -197,6 +209,12 @@ function clientFault(client: ContainerPlaces, pod: Pod, login: Login, server: Se
   return {
     ...faultWith(lead, clause),
     pods: client.workload.pods,
+    dependsOn: [
+      ...(login[part]?.includes('$(') ? [referencesOf(client.workload)] : []),
+      ...((expected ?? account?.[part])?.includes('$(')
+        ? [referencesOf(server.places.workload)]
+        : []),
+    ],
     ...breaksCalls(client.workload),
   };
 }
@@ -226,18 +244,19 @@ function cacheFaults(w: WorkloadSubject): readonly Fault[] {
   return w.containers.flatMap((container) => {
     if (programOf(w, pod, container) !== 'podinfo') return [];
     const places = new ContainerPlaces(w, container);
-    const broken = brokenCachePassword(places, startedWith(places, pod));
+    const broken = brokenCacheUrl(places, startedWith(places, pod));
     if (!broken || isOutdated(places, pod, broken.variable)) return [];
     return { ...faultWith(lead, broken.clause), pods: w.pods, ...breaksCalls(w) };
   });
 }
 
-/** A database would reject a login. Its own code decides, before any login is attempted. */
+/** A login keeps a `$(NAME)`, or a database would reject it. Its own code decides, before any login is attempted. */
 export const loginFails: Rule<'workload'> = {
   id: 'login-fails',
   of: 'workload',
   find(w) {
     const server = serverIn(w);
-    return [...(server ? ownFaults(server) : []), ...clientFaults(w), ...cacheFaults(w)];
+    const rejected = [...(server ? ownFaults(server) : []), ...clientFaults(w), ...cacheFaults(w)];
+    return [...unexpandedFaults(w, 'login'), ...rejected];
   },
 };

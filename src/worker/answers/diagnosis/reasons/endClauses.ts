@@ -17,6 +17,7 @@ import { isInSecret } from './ContainerPlaces.ts';
 import { lockClause } from './lockClause.ts';
 import { fileFailed } from './fileClauses.ts';
 import { invisibleIn } from './invisibleIn.ts';
+import { variableRefused } from './variableRefused.ts';
 
 /** What a server rejects in a login. */
 export const LOGIN_PARTS: Readonly<Record<LoginPart, Worded>> = {
@@ -170,6 +171,15 @@ export const END_CLAUSES: Clauses<ExitReasons & KillReasons> = {
       also: [p.entry(`${variable}_FILE`)],
       en: `only one of ${own} and ${file} may be set`,
       ko: `${own}, ${file} 중 하나만 지정해야 합니다`,
+    };
+  },
+  variableRefused,
+  hashInvalid: (p, { variable }) => {
+    const [own, plain] = [code(variable), code(variable.replace(/_HASH$/, ''))];
+    return {
+      at: p.entry(variable),
+      en: `${own} takes the hash of a password. For the password itself, use ${plain}`,
+      ko: `${own}에는 비밀번호의 해시를 적어야 합니다. 비밀번호 자체는 ${plain}에 적으세요`,
     };
   },
   userReserved: (p, { variable }) => ({
