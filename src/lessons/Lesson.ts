@@ -43,6 +43,7 @@ const fileName = v.pipe(
   v.check((name) => v.is(id, name) || /^[a-z0-9-]+(?:\/\w[\w.-]*)+$/.test(name), 'id'),
 );
 const files = v.record(fileName, v.string());
+const example = v.pipe(v.string(), v.trimEnd(), v.nonEmpty('empty'));
 const pattern = parsedBy(goPattern);
 const target = parsedBy((t) => kindNamed(t.split('/')[0]!));
 const quantity = v.pipe(
@@ -166,7 +167,8 @@ const result = v.lazy((input) =>
 const task = v.strictObject({
   id,
   text,
-  example: v.optional(v.pipe(v.string(), v.trimEnd(), v.nonEmpty('empty'))),
+  example: v.optional(example),
+  fullExample: v.optional(example),
   files: v.optional(files),
   exam: v.optional(v.boolean(), false),
   let: v.optional(v.record(v.string(), check), {}),

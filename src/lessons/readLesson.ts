@@ -46,7 +46,7 @@ function referenceProblems(lesson: Lesson, { lineOf }: Located): readonly Proble
     if (lesson.tasks.findIndex((t) => t.id === task.id) < i)
       add(['tasks', i, 'id'], 'twice', task.id);
     for (const name of Object.keys(task.let)) defined.add(name);
-    const { example: _, files: supplied, writes, ...read } = task;
+    const { example: _, fullExample: __, files: supplied, writes, ...read } = task;
     for (const name of Object.keys(supplied ?? {})) files.add(name);
     visit(read, ['tasks', i]);
     for (const name of Object.keys(writes ?? {})) files.add(name);
@@ -77,6 +77,7 @@ function folderProblems(
       if (project) expectInFolder(Object.keys(task[field] ?? {}), ['tasks', i, field]);
       else if (task[field]) add(['tasks', i, field], 'missing', 'project');
     }
+    if (task.fullExample && !project) add(['tasks', i, 'fullExample'], 'missing', 'project');
     if (task.writes && task.solution.length === 0)
       add(['tasks', i, 'writes'], 'missing', 'solution');
   }

@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
+import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import { readOwnCourse } from './course/readOwnCourse.ts';
 import { readRevision } from './course/revision.ts';
 import { readExperiment } from './experiment/readExperiment.ts';
 import { lectureOutline } from './lecture/outline.ts';
 import { readLecture } from './lecture/readLecture.ts';
+import { mergeProgress, PROGRESS, PROGRESS_FORMAT } from './Progress.ts';
 import { readProgress } from './readProgress.ts';
 import { readLesson } from './readLesson.ts';
 
@@ -65,6 +68,21 @@ describe('a file of a release', () => {
       );
     },
   );
+});
+
+it('a blog that was finished in 1.4.0 stays finished, in the browser and in a file', () => {
+  const { tasks } = BUILT_IN_COURSES.flatMap((c) => c.lessons).find((l) => l.id === 'write-blog')!;
+  const all = expect.arrayContaining(tasks.map(({ id }) => `write-blog.${id}`));
+  const done = ['write-blog.blog'];
+  const none = v.parse(PROGRESS, {});
+  expect(mergeProgress(none, { done })).toMatchObject({ done: all, helped: [] });
+  expect(
+    readProgress(JSON.stringify({ format: PROGRESS_FORMAT, done, helped: done })),
+  ).toMatchObject({
+    value: { done: all, helped: all },
+  });
+  const helped = ['write-blog.address'];
+  expect(mergeProgress({ ...none, done: helped, helped }, { done })).toMatchObject({ helped });
 });
 
 describe('the course of 1.3.0', () => {

@@ -81,8 +81,23 @@ write-ingress/ingress:
         http:
           paths:
           - { path: /, pathType: Prefix, backend: { service: { name: web, port: { name: page } } } }
-write-blog/blog:
-  blog/all.yaml: |
+write-blog/wordpress:
+  blog/pages.yaml: |
+    apiVersion: apps/v1
+    kind: Deployment
+    metadata: { name: blog }
+    spec:
+      replicas: 2
+      selector: { matchLabels: { part: pages } }
+      template:
+        metadata: { labels: { part: pages } }
+        spec:
+          containers:
+          - name: pages
+            image: wordpress:7
+            readinessProbe: { tcpSocket: { port: 80 } }
+write-blog/address:
+  blog/door.yaml: |
     apiVersion: networking.k8s.io/v1
     kind: Ingress
     metadata: { name: posts }
@@ -97,23 +112,8 @@ write-blog/blog:
     kind: Service
     metadata: { name: posts }
     spec: { selector: { part: pages }, ports: [{ port: 8080, targetPort: 80 }] }
-    ---
-    apiVersion: apps/v1
-    kind: Deployment
-    metadata: { name: blog }
-    spec:
-      replicas: 2
-      selector: { matchLabels: { part: pages } }
-      template:
-        metadata: { labels: { part: pages } }
-        spec:
-          containers:
-          - name: pages
-            image: wordpress:7
-            envFrom: [{ prefix: WORDPRESS_DB_, secretRef: { name: login } }]
-            env: [{ name: WORDPRESS_DB_HOST, value: db }]
-            readinessProbe: { tcpSocket: { port: 80 } }
-    ---
+write-blog/database:
+  blog/tables.yaml: |
     apiVersion: v1
     kind: Service
     metadata: { name: db }
@@ -140,6 +140,12 @@ write-blog/blog:
     kind: Secret
     metadata: { name: login }
     stringData: { USER: writer, PASSWORD: '1234' }
+write-blog/blog:
+  blog/pages.yaml:
+    'readinessProbe:': |-
+      envFrom: [{ prefix: WORDPRESS_DB_, secretRef: { name: login } }]
+              env: [{ name: WORDPRESS_DB_HOST, value: db }]
+              readinessProbe:
 write-autoscaler/requests:
   shop/front.yml:
     'name: store': |-

@@ -36,6 +36,29 @@ export function setResultPlace(place: HTMLElement | null): void {
   useResultPlace.setState(place, true);
 }
 
+/** The element beside the editor in which a writing lesson shows its examples. */
+export const useExamplePlace = create<HTMLElement | null>(() => null);
+
+/** Is the `ref` of that element. */
+export function setExamplePlace(place: HTMLElement | null): void {
+  useExamplePlace.setState(place, true);
+}
+
+interface TaskCompletion {
+  /** The images that the task asks for. */
+  readonly images: readonly string[];
+  /** The kinds that the learner has written in earlier lessons. */
+  readonly kinds: readonly string[];
+}
+
+/** What completion knows about the open task. */
+export const useTaskCompletion = create<TaskCompletion>(() => ({ images: [], kinds: [] }));
+
+/** Records that for the task that begins. */
+export function setTaskCompletion(completion: TaskCompletion): void {
+  useTaskCompletion.setState(completion);
+}
+
 /** The element of the top bar in which the course page draws its own buttons. An embed has none. */
 export const useBarSlot = create<HTMLElement | null>(() => null);
 

@@ -17,7 +17,7 @@ const USUAL = {
   advise: true, // Say more about a file than its syntax errors and unknown fields.
   repair: true, // Explain errors, offer repairs, and name vi's keys.
   suggestValues: true, // Complete values from the cluster and from other files.
-  suggestSkeletons: true, // Complete whole objects in an empty file.
+  suggestSkeletons: true, // Complete whole objects, also of kinds that are new to the learner.
   suggestActions: true, // Invite the user to add something, or to break a component.
   suggestFixes: true, // Offer the changes that would let a Pod be scheduled.
   addExample: true, // Add the example of the Traffic view unasked.

@@ -8,8 +8,8 @@ vi.mock('../../panels/keep/tab.ts', () => ({ readTab: () => tab }));
 vi.mock('../../panels/keep/setAside.ts', () => ({ trashOutdatedCopy: vi.fn() }));
 vi.mock('../../base/stores/Director.ts', () => ({ director: {} }));
 
-function entryOf(text: string, task = 'a') {
-  const source = `id: lab\ntitle: Lab\ntasks: [{ id: ${task}, text: ${text}, check: [get: pod/a] }]`;
+function entryOf(text: string, task = 'a', head = '') {
+  const source = `${head}id: lab\ntitle: Lab\ntasks: [{ id: ${task}, text: ${text}, check: [get: pod/a] }]`;
   const read = readLesson(source);
   if ('problems' in read) throw new Error(JSON.stringify(read.problems));
   return { course: 'own:week', source, lesson: read.value };
@@ -49,6 +49,20 @@ it('finds the attempt in which the learner last worked, until the lesson is fini
   expect([found(entryOf('Corrected')), found(entryOf('Do it', 'b'))]).toEqual(['copy', undefined]);
   attempt('finished', false, {});
   expect(found()).toBeUndefined();
+});
+
+it('continues the first task of a writing lesson after that task was split', async () => {
+  const { found, storage, UNFINISHED_KEY } = await newBrowser();
+  const [whole, split] = ['whole', 'part'].map((task) => entryOf('Write', task, 'project: blog\n'));
+  const foundWith = (...records: readonly object[]) => {
+    storage.write(
+      UNFINISHED_KEY,
+      JSON.stringify([{ ...whole, copy: 'half', records, opened: [] }]),
+    );
+    return found(split);
+  };
+  expect(foundWith({ index: 0 })).toBe('half');
+  expect(foundWith({ index: 0, done: {} }, { index: 1 })).toBeUndefined();
 });
 
 it("keeps each learner's attempt for their return", async () => {

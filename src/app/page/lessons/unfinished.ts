@@ -85,12 +85,12 @@ function lessonIn(source: string): Lesson | undefined {
 }
 
 /** Returns what the cluster and the records of the first tasks depend on. */
-function setupOf({ id, start, files, tasks }: Lesson, begun: number): string {
+function setupOf({ id, project, start, files, tasks }: Lesson, begun: number): string {
   const applied = start.steps.map(({ apply = '' }) => files[apply]);
   const recorded = tasks
     .slice(0, begun)
     .map((task) => [task.id, task.let, task.check.map(({ same }) => same !== undefined)]);
-  return JSON.stringify([id, start, applied, recorded]);
+  return JSON.stringify([id, project, start, applied, recorded]);
 }
 
 /** An attempt outlasts a correction of its lesson's wording or later tasks. */
@@ -98,7 +98,11 @@ function isOf({ course, source, lesson }: Entry, left: Unfinished): boolean {
   if (left.course !== course || !isOfCurrentLearner(left)) return false;
   if (left.source === source) return true;
   const earlier = left.source.includes(lesson.id) && lessonIn(left.source);
-  const begun = left.records.length;
+  // In the first task of a writing lesson, the cluster has only what the learner has written.
+  const isAllOwn =
+    lesson.project &&
+    left.records.every(({ index, done, before }) => index === 0 && !done && !before);
+  const begun = isAllOwn ? 0 : left.records.length;
   return !!earlier && setupOf(earlier, begun) === setupOf(lesson, begun);
 }
 

@@ -42,6 +42,9 @@ tasks:
                 resources:
                   requests:
                     cpu: 250m
+                    memory: 32Mi
+                  limits:
+                    memory: 128Mi
     view: application
     open: shop/web.yaml
     hints:
@@ -129,14 +132,35 @@ tasks:
 
   - id: autoscaler
     text:
-      en: Write a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 2 to 5 Pods. Start with `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml`. Remove `replicas` from the Deployment’s file, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
-      ko: '`web`의 Pod를 2~5개로 조절해 CPU 사용률을 50%로 유지하는 HorizontalPodAutoscaler `web`을 작성하세요. `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml` 명령으로 시작하면 됩니다. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment 파일의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
+      en: Write a HorizontalPodAutoscaler `web` that keeps the Deployment `web` at 50% CPU, with 2 to 5 Pods. Remove `replicas` from the Deployment’s file, or every Apply would reset the number. **The shop then drops to one Pod** until the autoscaler acts.
+      ko: '`web`의 Pod를 2~5개로 조절해 CPU 사용률을 50%로 유지하는 HorizontalPodAutoscaler `web`을 작성하세요. 적용할 때마다 Pod 수가 되돌아가지 않도록 Deployment 파일의 `replicas`는 지우세요. 이때 **Pod가 잠시 1개로 줄어듭니다.**'
+    fullExample: |
+      apiVersion: autoscaling/v2
+      kind: HorizontalPodAutoscaler
+      metadata:
+        name: news
+      spec:
+        scaleTargetRef:
+          apiVersion: apps/v1
+          kind: Deployment
+          name: news
+        minReplicas: 1
+        maxReplicas: 10
+        metrics:
+          - type: Resource
+            resource:
+              name: cpu
+              target:
+                type: Utilization
+                averageUtilization: 80
     files:
       shop/autoscaler.yaml: ''
     open: shop/autoscaler.yaml
     hints:
-      - en: '`kubectl explain hpa.spec` describes the fields. You can delete `status` from the generated file.'
-        ko: 각 필드의 뜻은 `kubectl explain hpa.spec` 명령으로 확인하세요. 만들어진 파일의 `status`는 지워도 됩니다.
+      - en: '`scaleTargetRef` names the Deployment to scale. `averageUtilization` is the percentage, without `%`.'
+        ko: '`scaleTargetRef`에는 Pod 수를 조절할 Deployment를, `averageUtilization`에는 목표 사용률을 `%` 없이 적습니다.'
+      - en: 'kubectl can write the file for you: `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml`'
+        ko: 'kubectl로 파일을 만들 수도 있습니다: `kubectl autoscale deployment NAME --cpu=NUMBER% --min=NUMBER --max=NUMBER --dry-run=client -o yaml > shop/autoscaler.yaml`'
     check:
       - get: hpa/web
         jsonpath: '{.spec.minReplicas}–{.spec.maxReplicas}, {.spec.metrics[?(@.resource.name=="cpu")].resource.target.averageUtilization}%'

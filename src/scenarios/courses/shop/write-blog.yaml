@@ -6,8 +6,8 @@ minutes: 30
 domains: [ckad/design, ckad/configuration, ckad/networking]
 background: chapter-ingress/dry-run
 about:
-  en: Write a blog and its database from a specification alone.
-  ko: 요구 사항만 보고 블로그와 데이터베이스를 작성합니다.
+  en: Write a blog and its database from a specification, one part at a time.
+  ko: 요구 사항을 보고 블로그와 데이터베이스를 하나씩 작성합니다.
 captions: state
 project: blog
 start:
@@ -15,96 +15,286 @@ start:
     - run: minikube addons enable ingress
     - wait: 20s
 tasks:
-  - id: blog
+  - id: wordpress
     text:
-      en: The shop wants a blog. Write it from this specification, in any order.
-      ko: 요구 사항에 맞게 블로그의 매니페스트를 작성하세요. 순서는 상관없습니다.
+      en: The shop wants a blog, and you have written every kind of object that it needs. Start with a Deployment `blog` that runs `wordpress:7`. It is ready when `/readme.html` answers on port 80, so give it a readiness probe.
+      ko: 쇼핑몰에 블로그를 만듭니다. 필요한 오브젝트는 모두 작성해 본 것들입니다. 먼저 `wordpress:7`을 실행하는 Deployment `blog`를 작성하세요. 80번 포트의 `/readme.html`이 응답하면 준비된 것이므로 readiness 프로브도 넣으세요.
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                readinessProbe:
+                  httpGet:
+                    path: /index.html
+                    port: 80
     files:
-      blog/db.yaml: ''
       blog/blog.yaml: ''
+    view: application
+    open: blog/blog.yaml
+    visit: deployment/blog:80
+    hints:
+      - en: Your shop’s Deployment `web` has the same shape. To get one to start from, type `Deployment` in the empty file and press Tab.
+        ko: 쇼핑몰의 Deployment `web`과 구조가 같습니다. 빈 파일에 `Deployment`를 입력하고 Tab을 누르면 기본 매니페스트가 채워집니다.
+    check:
+      - ready: deployment/blog
+        jsonpath: '{.spec.template.spec.containers[*].image}'
+        contains: wordpress
+        label:
+          en: The Deployment `blog` runs WordPress
+          ko: Deployment `blog`가 WordPress를 실행합니다
+        found:
+          en: Its image is `${{ value }}`.
+          ko: 이미지는 `${{ value }}`입니다.
+      - get: deployment/blog
+        cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
+        label:
+          en: It receives traffic only when ready
+          ko: 준비된 뒤에만 요청을 받습니다
+        found:
+          en: It has no readiness probe.
+          ko: readiness 프로브가 없습니다.
+      - inFiles: [deployment/blog]
+    within: 2m
+    writes:
+      blog/blog.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: blog
+        spec:
+          selector:
+            matchLabels:
+              app: blog
+          template:
+            metadata:
+              labels:
+                app: blog
+            spec:
+              containers:
+                - name: wordpress
+                  image: wordpress:7
+                  readinessProbe:
+                    httpGet:
+                      path: /readme.html
+                      port: 80
+    solution:
+      - run: kubectl apply -f blog/
+    after:
+      en: WordPress is running, and its page asks for a database. Before you add one, give the blog an address.
+      ko: WordPress가 실행되었고, 페이지에는 데이터베이스가 필요하다고 나옵니다. 그 전에 블로그의 주소부터 만듭니다.
+
+  - id: address
+    text:
+      en: Open the blog to visitors. Add a Service for port 80 of its Pods, and an Ingress that sends every path of `blog.example.com` to that Service.
+      ko: 블로그를 외부에 공개하세요. Pod의 80번 포트로 연결되는 Service와, `blog.example.com`의 모든 경로를 그 Service로 보내는 Ingress를 추가합니다.
+    fullExample: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: news
+      spec:
+        selector:
+          app: news
+        ports:
+          - port: 8080
+            targetPort: 80
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: news
+      spec:
+        rules:
+          - host: news.example.com
+            http:
+              paths:
+                - path: /
+                  pathType: Prefix
+                  backend:
+                    service:
+                      name: news
+                      port:
+                        number: 8080
     let:
       ip:
         get: service/ingress-nginx-controller
         namespace: ingress-nginx
         jsonpath: '{.spec.externalIPs[0]}'
-    view: application
-    open: blog/db.yaml
+    open: blog/blog.yaml
     visit: http://blog.example.com/
     hints:
-      - en: You need a Secret, two Deployments with different labels, a Service for each, and an Ingress. Start with the database, and apply as you go.
-        ko: Secret 1개, 레이블이 서로 다른 Deployment 2개, 각각의 Service, Ingress 1개가 필요합니다. 데이터베이스부터 하나씩 적용해 보세요.
-      - en: '`kubectl create deployment NAME --image=IMAGE --dry-run=client -o yaml` prints a manifest to start from. `kubectl explain pod.spec.containers.env --recursive` lists the fields of a variable.'
-        ko: '`kubectl create deployment NAME --image=IMAGE --dry-run=client -o yaml` 명령은 기본 매니페스트를 출력합니다. 환경 변수의 필드는 `kubectl explain pod.spec.containers.env --recursive` 명령으로 확인하세요.'
-      - en: Choose a user name other than `root`, and give both containers the same user and password. The host is the name of the database’s Service. Values are strings, so `"1"` needs its quotes.
-        ko: 사용자 이름은 `root`가 아닌 것으로 정하고, 두 컨테이너에 같은 사용자와 비밀번호를 설정하세요. 호스트는 데이터베이스의 Service 이름입니다. 값은 문자열이어야 하므로 `"1"`에는 따옴표가 필요합니다.
-      - en: If a Pod crashes, read `kubectl logs deployment/NAME`. After you change the Secret, restart both Deployments with `kubectl rollout restart deployment NAME`.
-        ko: Pod가 계속 종료되면 `kubectl logs deployment/NAME` 명령으로 로그를 읽으세요. Secret을 고친 뒤에는 `kubectl rollout restart deployment NAME` 명령으로 두 Deployment를 재시작하세요.
+      - en: Put `---` before each new object. The Service’s `selector` repeats the label of your Pods, and the Ingress repeats the Service’s name and `port`.
+        ko: 새 오브젝트 앞에는 `---` 줄을 넣습니다. Service의 `selector`에는 Pod의 레이블을, Ingress에는 Service의 이름과 `port`를 적으세요.
     check:
-      - get: pods
-        cel: |-
-          [items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.matches('mariadb|wordpress')))].all(pods,
-            pods.size() > 0 && pods.all(p, p.spec.containers.filter(c, c.image.matches('mariadb|wordpress')).all(c,
-              (has(c.envFrom) && c.envFrom.exists(e, has(e.secretRef)) ||
-                has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)) ||
-                has(p.spec.volumes) && p.spec.volumes.exists(v, has(v.secret))) &&
-              !(has(c.env) && c.env.exists(e, e.name.matches('(DB|MYSQL)(_ROOT)?_PASSWORD$') &&
-                (has(e.value) && !e.value.contains('$(') || has(e.valueFrom) && !has(e.valueFrom.secretKeyRef)))))))
-        label:
-          en: '**Pods read the password from a Secret**'
-          ko: '**비밀번호는 Secret에서 읽습니다**'
-        found:
-          en: A container has it in plain text, or uses no Secret.
-          ko: 비밀번호를 직접 적었거나 Secret을 쓰지 않는 컨테이너가 있습니다.
-      - run: kubectl get service/db endpoints/db --ignore-not-found -o jsonpath='port {.items[0].spec.ports[*].port}, ready {.items[1].subsets[?(@.addresses)].ports[*].port}' || true
-        matches: port .*\b3306\b.*, ready .*\b3306\b
-        label:
-          en: '**A database answers at db:3306** Run `mariadb:12.3`. Choose a `MARIADB_USER` and `MARIADB_PASSWORD`. Set `MARIADB_DATABASE` to `wordpress` and `MARIADB_RANDOM_ROOT_PASSWORD` to `"1"`.'
-          ko: '**db:3306에서 데이터베이스가 응답합니다** 이미지는 `mariadb:12.3`입니다. `MARIADB_USER`, `MARIADB_PASSWORD`를 정하고 `MARIADB_DATABASE`는 `wordpress`, `MARIADB_RANDOM_ROOT_PASSWORD`는 `"1"`로 설정하세요.'
-        found:
-          en: No Service `db` leads to a ready Pod on this port.
-          ko: 이 포트로 준비된 Pod에 연결되는 Service `db`가 없습니다.
-      # A name with dots could be outside the cluster, so the simulated WordPress trusts it.
-      - run: kubectl exec deployment/blog -- sh -c 'cat "$WORDPRESS_DB_HOST_FILE" 2>/dev/null || echo "${WORDPRESS_DB_HOST:-mysql}"'
-        matches: ^(db|([\w-]+\.)?db\.default(\.svc(\.cluster\.local\.?)?)?|[\w-]+-\d+\.db)(:3306)?\s*$
-        label:
-          en: '**The blog finds it by name** Run `wordpress:7` as the Deployment `blog`. Set `WORDPRESS_DB_HOST` to the name of the database’s Service.'
-          ko: '**블로그가 데이터베이스를 이름으로 찾습니다** Deployment `blog`로 `wordpress:7`을 실행하고, `WORDPRESS_DB_HOST`에 데이터베이스의 Service 이름을 적으세요.'
-        found:
-          en: Its host is `${{ value }}`, but the Service is `db`.
-          ko: Service 이름은 `db`인데 호스트는 `${{ value }}`입니다.
-      - request: deployment/blog:80/wp-admin/install.php
-        contains: Install WordPress
-        label:
-          en: '**The blog logs in to it** Set `WORDPRESS_DB_USER` and `WORDPRESS_DB_PASSWORD`.'
-          ko: '**블로그가 데이터베이스에 로그인합니다** `WORDPRESS_DB_USER`와 `WORDPRESS_DB_PASSWORD`를 설정하세요.'
-      - ready: deployment/blog
-        cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
-        label:
-          en: '**It receives traffic only when ready** WordPress serves `/readme.html` on port 80.'
-          ko: '**준비된 뒤에만 요청을 받습니다** WordPress는 80번 포트에서 `/readme.html`을 제공합니다.'
-        found:
-          en: It has no readiness probe.
-          ko: readiness 프로브가 없습니다.
-      - request: http://${{ ip }}/wp-admin/install.php
+      - request: http://${{ ip }}/readme.html
         host: blog.example.com
-        contains: Install WordPress
         label:
-          en: '**blog.example.com opens the blog**'
-          ko: '**blog.example.com으로 접속됩니다**'
+          en: '`blog.example.com` reaches WordPress'
+          ko: '`blog.example.com`이 WordPress로 연결됩니다'
       - get: ingresses
         cel: |-
           ok && !items.exists(i, has(i.metadata.annotations) &&
             i.metadata.annotations.exists(key, i.metadata.annotations[key].contains('"ingressClassName"')))
         label:
-          en: '**The Ingress names no class**'
-          ko: '**Ingress의 클래스는 생략합니다**'
+          en: The Ingress names no class
+          ko: Ingress의 클래스는 생략합니다
         found:
           en: '`ingressClassName` ties your file to one controller. Remove it, delete the Ingress, and apply again.'
           ko: '`ingressClassName`을 적으면 다른 컨트롤러에서는 쓸 수 없습니다. 이 줄을 지우고 Ingress를 삭제한 뒤 다시 적용하세요.'
-      - inFiles: [pods, deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
+      - inFiles: [deployment/blog, services, ingresses]
+    writes:
+      blog/blog.yaml: |
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: blog
+        spec:
+          selector:
+            matchLabels:
+              app: blog
+          template:
+            metadata:
+              labels:
+                app: blog
+            spec:
+              containers:
+                - name: wordpress
+                  image: wordpress:7
+                  readinessProbe:
+                    httpGet:
+                      path: /readme.html
+                      port: 80
+        ---
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: blog
+        spec:
+          selector:
+            app: blog
+          ports:
+            - port: 80
+        ---
+        apiVersion: networking.k8s.io/v1
+        kind: Ingress
+        metadata:
+          name: blog
+        spec:
+          rules:
+            - host: blog.example.com
+              http:
+                paths:
+                  - path: /
+                    pathType: Prefix
+                    backend:
+                      service:
+                        name: blog
+                        port:
+                          number: 80
+    solution:
+      - run: kubectl apply -f blog/
+    after:
+      en: The same page now opens at `blog.example.com`, through your Ingress and your Service.
+      ko: 이제 같은 페이지가 Ingress와 Service를 거쳐 `blog.example.com`에서 열립니다.
+
+  - id: database
+    text:
+      en: Run `mariadb:12.3` as a Deployment `db`, behind a Service `db` on port 3306. Choose a `MARIADB_USER` other than `root`, and read `MARIADB_PASSWORD` from a Secret. Set `MARIADB_DATABASE` to `wordpress`, and `MARIADB_RANDOM_ROOT_PASSWORD` to `"1"`.
+      ko: '`mariadb:12.3`을 Deployment `db`로 실행하고, 3306번 포트의 Service `db`를 붙이세요. 환경 변수 `MARIADB_USER`는 `root`가 아닌 이름으로 정하고, `MARIADB_PASSWORD`는 Secret에서 읽습니다. `MARIADB_DATABASE`는 `wordpress`, `MARIADB_RANDOM_ROOT_PASSWORD`는 `"1"`로 설정하세요.'
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: archive
+      spec:
+        selector:
+          matchLabels:
+            app: archive
+        template:
+          metadata:
+            labels:
+              app: archive
+          spec:
+            containers:
+              - name: postgres
+                image: postgres:17
+                env:
+                  - name: POSTGRES_USER
+                    value: reader
+                  - name: POSTGRES_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: archive
+                        key: token
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: archive
+      stringData:
+        token: example123
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: archive
+      spec:
+        selector:
+          app: archive
+        ports:
+          - port: 5432
+    files:
+      blog/db.yaml: ''
+    open: blog/db.yaml
+    hints:
+      - en: You need three objects, as for your shop’s cart. Give the Pods another label than the blog’s. Values are strings, so `"1"` needs its quotes.
+        ko: 쇼핑몰의 장바구니처럼 오브젝트 3개가 필요합니다. Pod의 레이블은 블로그와 다르게 정하세요. 값은 문자열이어야 하므로 `"1"`에는 따옴표가 필요합니다.
+      - en: If the Pod crashes, `kubectl logs deployment/db` says why.
+        ko: Pod가 계속 종료되면 `kubectl logs deployment/db` 명령으로 이유를 확인하세요.
+    check:
+      - run: kubectl get service/db endpoints/db --ignore-not-found -o jsonpath='port {.items[0].spec.ports[*].port}, ready {.items[1].subsets[?(@.addresses)].ports[*].port}' || true
+        matches: port .*\b3306\b.*, ready .*\b3306\b
         label:
-          en: '**Everything is in your files**'
-          ko: '**모든 내용이 파일에 있습니다**'
+          en: A database answers at `db:3306`
+          ko: '`db:3306`에서 데이터베이스가 응답합니다'
+        found:
+          en: No Service `db` leads to a ready Pod on this port.
+          ko: 이 포트로 준비된 Pod에 연결되는 Service `db`가 없습니다.
+      - get: pods
+        cel: items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.contains('mariadb'))).size()
+        equals: 1
+        label:
+          en: MariaDB runs in one Pod
+          ko: MariaDB가 Pod 1개에서 실행됩니다
+        found:
+          en: It has ${{ value }}. Replicas would not share their data.
+          ko: ${{ value }}개입니다. 레플리카끼리는 데이터를 공유하지 않습니다.
+      - get: pods
+        cel: |-
+          items.exists(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.contains('mariadb') &&
+            (has(c.envFrom) && c.envFrom.exists(e, has(e.secretRef)) ||
+              has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)) ||
+              has(p.spec.volumes) && p.spec.volumes.exists(v, has(v.secret)))))
+        label:
+          en: It reads the password from a Secret
+          ko: 비밀번호를 Secret에서 읽습니다
+        found:
+          en: No MariaDB container uses a Secret.
+          ko: Secret을 쓰는 MariaDB 컨테이너가 없습니다.
+      - inFiles: [pods, deployments, statefulsets, services, secrets]
     within: 2m
     writes:
       blog/db.yaml: |
@@ -154,6 +344,94 @@ tasks:
             app: db
           ports:
             - port: 3306
+    solution:
+      - run: kubectl apply -f blog/
+    after:
+      en: 'The database is running, but no line leads to it from the blog yet. Its log shows that it is waiting for connections: `kubectl logs service/db`'
+      ko: '데이터베이스가 실행되었지만 블로그에서 오는 선은 아직 없습니다. 연결을 기다리고 있는지 로그로 확인해 보세요: `kubectl logs service/db`'
+
+  - id: blog
+    text:
+      en: Connect the blog to its database. Set `WORDPRESS_DB_HOST` to the name of the database’s Service, and `WORDPRESS_DB_USER` to the user that you chose. Read `WORDPRESS_DB_PASSWORD` from the same Secret.
+      ko: 블로그를 데이터베이스에 연결하세요. 환경 변수 `WORDPRESS_DB_HOST`에는 데이터베이스의 Service 이름을, `WORDPRESS_DB_USER`에는 앞에서 정한 사용자를 적습니다. `WORDPRESS_DB_PASSWORD`는 같은 Secret에서 읽으세요.
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                env:
+                  - name: ARCHIVE_HOST
+                    value: archive
+                  - name: ARCHIVE_PASSWORD
+                    valueFrom:
+                      secretKeyRef:
+                        name: archive
+                        key: token
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: archive
+      stringData:
+        token: example123
+    open: blog/blog.yaml
+    visit: http://blog.example.com/
+    hints:
+      - en: WordPress logs in to the database `wordpress`. Its user and password must be those in `db.yaml`.
+        ko: WordPress는 `wordpress` 데이터베이스에 로그인합니다. 사용자와 비밀번호가 `db.yaml`에 적은 것과 같아야 합니다.
+      - en: If a Pod crashes, read `kubectl logs deployment/NAME`. After you change the Secret, restart both Deployments with `kubectl rollout restart deployment NAME`.
+        ko: Pod가 계속 종료되면 `kubectl logs deployment/NAME` 명령으로 로그를 읽으세요. Secret을 고친 뒤에는 `kubectl rollout restart deployment NAME` 명령으로 두 Deployment를 재시작하세요.
+    check:
+      - get: pods
+        cel: |-
+          [items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.matches('mariadb|wordpress')))].all(pods,
+            pods.size() > 0 && pods.all(p, p.spec.containers.filter(c, c.image.matches('mariadb|wordpress')).all(c,
+              (has(c.envFrom) && c.envFrom.exists(e, has(e.secretRef)) ||
+                has(c.env) && c.env.exists(e, has(e.valueFrom) && has(e.valueFrom.secretKeyRef)) ||
+                has(p.spec.volumes) && p.spec.volumes.exists(v, has(v.secret))) &&
+              !(has(c.env) && c.env.exists(e, e.name.matches('(DB|MYSQL)(_ROOT)?_PASSWORD$') &&
+                (has(e.value) && !e.value.contains('$(') || has(e.valueFrom) && !has(e.valueFrom.secretKeyRef)))))))
+        label:
+          en: Pods read the password from a Secret
+          ko: 비밀번호를 Secret에서 읽습니다
+        found:
+          en: A container has it in plain text, or uses no Secret.
+          ko: 비밀번호를 직접 적었거나 Secret을 쓰지 않는 컨테이너가 있습니다.
+      # A name with dots could be outside the cluster, so the simulated WordPress trusts it.
+      - run: kubectl exec deployment/blog -- sh -c 'cat "$WORDPRESS_DB_HOST_FILE" 2>/dev/null || echo "${WORDPRESS_DB_HOST:-mysql}"'
+        matches: ^(db|([\w-]+\.)?db\.default(\.svc(\.cluster\.local\.?)?)?|[\w-]+-\d+\.db)(:3306)?\s*$
+        label:
+          en: The blog finds the database by name
+          ko: 블로그가 데이터베이스를 이름으로 찾습니다
+        found:
+          en: Its host is `${{ value }}`, but the Service is `db`.
+          ko: Service 이름은 `db`인데 호스트는 `${{ value }}`입니다.
+      - request: deployment/blog:80/wp-admin/install.php
+        contains: Install WordPress
+        label:
+          en: The blog logs in to it
+          ko: 블로그가 데이터베이스에 로그인합니다
+      - request: http://${{ ip }}/wp-admin/install.php
+        host: blog.example.com
+        contains: Install WordPress
+        label:
+          en: '`blog.example.com` opens the blog'
+          ko: '`blog.example.com`으로 접속됩니다'
+      - inFiles: [pods, deployments, statefulsets, services, ingresses, configmaps, secrets, pvc]
+    within: 2m
+    writes:
       blog/blog.yaml: |
         apiVersion: apps/v1
         kind: Deployment

@@ -39,12 +39,45 @@ start:
 tasks:
   - id: claim
     text:
-      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`, with `ReadWriteOnce` and no class. An update must not run two Pods on these files, so also set the Deployment’s strategy to `Recreate`.
-      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 접근 모드는 `ReadWriteOnce`이고 클래스는 생략합니다. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 Deployment의 배포 전략도 `Recreate`로 설정하세요.
-    example: |
+      en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`, with `ReadWriteOnce` and no class. The Deployment uses it through `volumes` and `volumeMounts`. An update must not run two Pods on these files, so also set its `strategy` to `Recreate`.
+      ko: 지금은 Pod가 사라지면 장바구니도 사라집니다. Redis의 `/data` 폴더를 `1Gi` 크기의 PersistentVolumeClaim `cart`에 저장하세요. 접근 모드는 `ReadWriteOnce`이고 클래스는 생략합니다. Deployment에는 `volumes`와 `volumeMounts`로 연결합니다. 업데이트 중에 Pod 2개가 같은 파일을 쓰면 안 되므로 배포 전략인 `strategy`도 `Recreate`로 설정하세요.
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
       spec:
         strategy:
-          type: RollingUpdate
+          type: Recreate
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                volumeMounts:
+                  - name: photos
+                    mountPath: /photos
+            volumes:
+              - name: photos
+                persistentVolumeClaim:
+                  claimName: news
+      ---
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: news
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 5Gi
     view: application
     open: shop/cart.yaml
     hints:

@@ -26,6 +26,34 @@ tasks:
                 envFrom:
                   - configMapRef:
                       name: news
+    fullExample: |
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: news
+      data:
+        TITLE: Morning News
+        EDITION: daily
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                envFrom:
+                  - configMapRef:
+                      name: news
     files:
       shop/config.yaml: ''
     view: application
@@ -120,6 +148,13 @@ tasks:
     text:
       en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password from A–Z, a–z, and 0–9.
       ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 한글이나 기호 없이 영문자와 숫자로 새로 만드세요.
+    fullExample: |
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: archive
+      stringData:
+        token: example123
     files:
       shop/cart.yaml: |
         apiVersion: apps/v1
@@ -201,6 +236,38 @@ tasks:
     text:
       en: Connect `web` to the cart. Give it the variable `PASSWORD` from the Secret, as Redis’s file does. Below that, set `PODINFO_CACHE_SERVER` to `tcp://:$(PASSWORD)@cart:6379`. Kubernetes fills in `$(PASSWORD)`.
       ko: '`web`을 장바구니에 연결하세요. Redis의 파일처럼 Secret에서 환경 변수 `PASSWORD`를 가져오고, 그 아래에 값이 `tcp://:$(PASSWORD)@cart:6379`인 `PODINFO_CACHE_SERVER`를 추가합니다. `$(PASSWORD)`는 쿠버네티스가 채워 줍니다.'
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                env:
+                  - name: TOKEN
+                    valueFrom:
+                      secretKeyRef:
+                        name: archive
+                        key: token
+                  - name: ARCHIVE_LOGIN
+                    value: reader:$(TOKEN)
+      ---
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: archive
+      stringData:
+        token: example123
     open: shop/web.yaml
     visit: deployment/web:9898
     hints:

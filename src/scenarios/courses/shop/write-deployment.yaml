@@ -36,6 +36,24 @@ tasks:
             labels:
               app: news
           spec: …
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        replicas: 2
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
     view: application
     open: shop/web.yaml
     visit: deployment/web:9898

@@ -6,8 +6,8 @@ minutes: 5
 domains: [cka/networking, ckad/networking]
 background: chapter-ingress/dry-run
 about:
-  en: Open your shop to visitors, with kubectl in place of an example.
-  ko: 예시 대신 kubectl의 도움을 받아 쇼핑몰을 외부에 공개합니다.
+  en: Open your shop to visitors, under its own host name.
+  ko: 쇼핑몰에 호스트 이름을 붙여 외부에 공개합니다.
 captions: state
 project: shop
 start:
@@ -26,8 +26,25 @@ start:
 tasks:
   - id: ingress
     text:
-      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Look up the fields with `kubectl explain ingress.spec --recursive`, or generate the file with `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml`. Leave out `ingressClassName`.
-      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `kubectl explain ingress.spec --recursive` 명령으로 필드를 찾거나, `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml` 명령으로 파일을 만들어 보세요. `ingressClassName`은 생략합니다.'
+      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Leave out `ingressClassName`.
+      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `ingressClassName`은 생략합니다.'
+    fullExample: |
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata:
+        name: news
+      spec:
+        rules:
+          - host: news.example.com
+            http:
+              paths:
+                - path: /
+                  pathType: Prefix
+                  backend:
+                    service:
+                      name: news
+                      port:
+                        number: 8080
     files:
       shop/ingress.yaml: ''
     let:
@@ -39,10 +56,10 @@ tasks:
     open: shop/ingress.yaml
     visit: http://shop.example.com/
     hints:
-      - en: Replace the four words in capitals, and choose any name. The command only writes the file, so read it in the editor and apply it.
-        ko: 대문자로 된 네 단어를 바꾸세요. 이름은 자유입니다. 이 명령은 파일만 만들므로 편집기에서 읽어 보고 적용하세요.
       - en: '`path: /` with `pathType: Prefix` matches every path. The backend’s port is the Service’s, not the container’s.'
         ko: '`path: /`와 `pathType: Prefix`를 함께 쓰면 모든 경로와 일치합니다. 백엔드의 포트에는 컨테이너가 아닌 Service의 포트를 적습니다.'
+      - en: 'kubectl can write the file for you. Replace the four words in capitals, and then apply the file: `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml`'
+        ko: 'kubectl로 파일을 만들 수도 있습니다. 대문자로 된 네 단어를 바꿔 실행한 뒤 파일을 적용하세요: `kubectl create ingress NAME --rule="HOST/*=SERVICE:PORT" --dry-run=client -o yaml > shop/ingress.yaml`'
     warnings:
       - when:
           get: ingresses

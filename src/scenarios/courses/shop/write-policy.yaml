@@ -40,18 +40,34 @@ start:
 tasks:
   - id: policy
     text:
-      en: Any Pod, such as `stranger`, can connect to the cart and guess its password. Write a NetworkPolicy that lets only the Pods of `web` in. The shop itself must stay open to everyone.
-      ko: 지금은 `stranger`를 비롯한 어떤 Pod든 장바구니에 연결해 비밀번호를 추측해 볼 수 있습니다. `web`의 Pod만 허용하는 NetworkPolicy를 작성하세요. 쇼핑몰에는 계속 누구나 접속할 수 있어야 합니다.
+      en: Any Pod, such as `stranger`, can connect to the cart and guess its password. Write a NetworkPolicy that lets only the Pods of `web` in, on port 6379. Its first `podSelector` chooses the Pods to protect, and the one under `from` those that may connect. Their labels are in your files.
+      ko: 지금은 `stranger`를 비롯한 어떤 Pod든 장바구니에 연결해 비밀번호를 추측해 볼 수 있습니다. 6379번 포트에 `web`의 Pod만 허용하는 NetworkPolicy를 작성하세요. 첫 `podSelector`는 보호할 Pod를, `from` 아래의 것은 연결을 허용할 Pod를 고릅니다. 레이블은 내 파일에서 확인하세요.
+    fullExample: |
+      apiVersion: networking.k8s.io/v1
+      kind: NetworkPolicy
+      metadata:
+        name: archive
+      spec:
+        podSelector:
+          matchLabels:
+            app: archive
+        ingress:
+          - from:
+              - podSelector:
+                  matchLabels:
+                    app: news
+            ports:
+              - port: 5432
     files:
       shop/policy.yaml: ''
     view: application
     open: shop/policy.yaml
     visit: service/web:80
     hints:
-      - en: '`kubectl explain networkpolicy.spec --recursive` lists the fields. The `apiVersion` is `networking.k8s.io/v1`.'
-        ko: 필드는 `kubectl explain networkpolicy.spec --recursive` 명령으로 확인하세요. `apiVersion`은 `networking.k8s.io/v1`입니다.
-      - en: The `podSelector` under `spec` chooses the Pods to protect. The one under `ingress` and `from` chooses who may connect. `kubectl get pods --show-labels` shows the labels.
-        ko: '`spec` 바로 아래의 `podSelector`는 보호할 Pod를, `ingress`의 `from` 아래에 있는 것은 연결을 허용할 Pod를 고릅니다. 레이블은 `kubectl get pods --show-labels` 명령으로 확인하세요.'
+      - en: In the example, only `news` may connect to `archive`. Your cart takes the place of `archive`. `kubectl get pods --show-labels` shows the labels.
+        ko: 예시에서는 `news`만 `archive`에 연결할 수 있습니다. `archive` 자리에 장바구니가 들어갑니다. 레이블은 `kubectl get pods --show-labels` 명령으로도 볼 수 있습니다.
+      - en: '`ports` lines up with `from`. With a `-` of its own, it would be a second rule that lets everyone in.'
+        ko: '`ports`는 `from`과 열을 맞춥니다. 앞에 `-`를 붙이면 누구나 허용하는 별개의 규칙이 됩니다.'
     check:
       - run: |-
           try() { kubectl exec stranger -- sh -c "sleep $1; nc -z -w 1 cart 6379 && echo open || echo closed"; }

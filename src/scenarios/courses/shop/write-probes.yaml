@@ -28,6 +28,31 @@ tasks:
                   httpGet:
                     path: /index.html
                     port: 80
+    fullExample: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: news
+      spec:
+        selector:
+          matchLabels:
+            app: news
+        template:
+          metadata:
+            labels:
+              app: news
+          spec:
+            containers:
+              - name: nginx
+                image: nginx:1.27
+                readinessProbe:
+                  httpGet:
+                    path: /index.html
+                    port: 80
+                livenessProbe:
+                  httpGet:
+                    path: /index.html
+                    port: 80
     view: application
     open: shop/web.yaml
     visit: deployment/web:9898

@@ -28,6 +28,17 @@ tasks:
         ports:
           - port: 8080
             targetPort: 3000
+    fullExample: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: news
+      spec:
+        selector:
+          app: news
+        ports:
+          - port: 8080
+            targetPort: 3000
     view: application
     open: shop/web.yaml
     visit: service/web:80

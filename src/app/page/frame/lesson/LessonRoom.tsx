@@ -9,7 +9,7 @@ import { late } from '../../../base/kit/late.tsx';
 import { Loading } from '../../../base/kit/Loading.tsx';
 import { useEscape } from '../../../base/kit/useEscape.ts';
 import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
-import { setResultPlace } from '../../../base/stores/lessonStore.ts';
+import { setExamplePlace, setResultPlace } from '../../../base/stores/lessonStore.ts';
 import { useIsOpen } from '../../../base/item/itemStore.ts';
 import {
   setVisiblePanes,
@@ -108,8 +108,10 @@ const TerminalPane = memo(function TerminalPane({ isShown }: { isShown: boolean 
 
 const EditorPane = memo(function EditorPane({ isShown }: { isShown: boolean }) {
   const wasShown = useWasShown(isShown);
+  const isPhone = useMedia(NARROW);
   return (
     <div id="panel-editor" className="panel lesson-editor" inert={!isShown}>
+      {isPhone && <div className="example-place" ref={setExamplePlace} />}
       <Guard what="panel">{wasShown && <Editor />}</Guard>
     </div>
   );
@@ -184,6 +186,7 @@ export function LessonRoom({ machines }: Props) {
         {shown === 'history' && <HistoryPane />}
         {shown === 'inspector' && <InspectorPane />}
         <div id="panel-picture" className="lesson-picture" inert={isPhone && shown !== 'picture'}>
+          {!isPhone && <div className="example-place" ref={setExamplePlace} />}
           <Picture machines={machines} />
         </div>
       </PicturePlace>

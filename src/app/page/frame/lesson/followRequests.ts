@@ -3,6 +3,7 @@ import { activeVerdicts, editorShown, useEditor } from '../../../base/stores/edi
 import { expectSelection, foldTools, showPane, usePanes } from '../../../base/stores/paneStore.ts';
 import { findSelection } from '../../../base/stores/selectedKey.ts';
 import { useView } from '../../../base/stores/viewStore.ts';
+import { useApplying } from '../../../panels/editor/apply/applying.ts';
 import { pictureWanted } from '../../../panels/editor/apply/besideApply.ts';
 
 /** Shows the inspector for what the learner selects, and afterwards what it has covered. */
@@ -53,9 +54,10 @@ export function followRequests(): () => void {
     followSelection(),
     followPicture(),
     // A phone shows what Apply does. A refusal is explained in the editor.
-    useEditor.subscribe((now, was) => {
-      if (now.applied === '' || now.applied === was.applied) return;
-      if (activeVerdicts(now).every(({ ok }) => ok)) showPane('picture');
+    useApplying.subscribe(({ pending }, was) => {
+      const editor = useEditor.getState();
+      if (pending || !was.pending || editor.applied === '') return;
+      if (activeVerdicts(editor).every(({ ok }) => ok)) showPane('picture');
     }),
     editorShown.subscribe((shown) => shown?.isOptional || showPane('editor')),
     pictureWanted.subscribe(() => showPane('picture')),

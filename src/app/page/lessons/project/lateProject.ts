@@ -6,6 +6,8 @@ import type { Entry } from '../../curriculum/catalogue.ts';
 
 export const Example = late(async () => (await import('./Example.tsx')).Example);
 
+export const ExamplePane = late(async () => (await import('./ExamplePane.tsx')).ExamplePane);
+
 export const ProjectStart = late(async () => (await import('./ProjectStart.tsx')).ProjectStart);
 
 export const SolutionFiles = late(async () => (await import('./SolutionFiles.tsx')).SolutionFiles);
@@ -13,7 +15,9 @@ export const SolutionFiles = late(async () => (await import('./SolutionFiles.tsx
 /** Fetches the parts of a writing lesson, so that none moves the task's text when it arrives. */
 export async function prepareProject(entry: Entry | undefined): Promise<void> {
   if (entry?.lesson.project)
-    await Promise.all([Example, ProjectStart, SolutionFiles].map((part) => part.prepare()));
+    await Promise.all(
+      [Example, ExamplePane, ProjectStart, SolutionFiles].map((part) => part.prepare()),
+    );
 }
 
 /** Downloads the learner's files. */

@@ -40,7 +40,8 @@ function writingLessons({ course }: Entry): readonly Entry[] {
   return listed.flatMap(entriesOf).filter(({ lesson }) => lesson.project);
 }
 
-function earlierLessons(entry: Entry): readonly Entry[] {
+/** Returns the writing lessons that come before a lesson in its course. */
+export function earlierLessons(entry: Entry): readonly Entry[] {
   const all = writingLessons(entry);
   return all.slice(
     0,
@@ -61,6 +62,14 @@ export function courseProjects(entry: Entry): ReadonlyMap<string, ProjectFiles> 
     if (files) projects.set(other.lesson.project!, files);
   }
   return projects;
+}
+
+/** Returns the files of the course's earlier projects, if a lesson begins a new one. */
+export function earlierProjects(entry: Entry): ProjectFiles {
+  const earlier = new Set(earlierLessons(entry).map(({ lesson }) => lesson.project));
+  if (earlier.has(entry.lesson.project)) return {};
+  const folders = [...courseProjects(entry)].filter(([project]) => earlier.has(project));
+  return Object.fromEntries(folders.flatMap(([, files]) => Object.entries(files)));
 }
 
 function carriedDocument(entry: Entry): SavedDocument | undefined {

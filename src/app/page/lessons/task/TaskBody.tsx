@@ -13,7 +13,7 @@ import { DRAFT } from '../../curriculum/catalogue.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { currentAttempt, fastForward, revealHint } from '../player.ts';
 import { usePlayer } from '../playerStore.ts';
-import { downloadFiles, Example, ProjectStart } from '../project/lateProject.ts';
+import { downloadFiles, Example, ExamplePane, ProjectStart } from '../project/lateProject.ts';
 import { ChangeLink } from './ChangeLink.tsx';
 import { Conditions } from './Conditions.tsx';
 import { keepInView } from './keepInView.ts';
@@ -128,6 +128,11 @@ export function TaskBody({ entry, status, solve }: Props & { readonly solve: Sol
                   {say(done && !exam ? task.after : task.text)}
                 </p>
                 {!done && task.example && <Example text={task.example} />}
+                {!done && lesson.project && (
+                  <ExamplePane entry={entry} task={task}>
+                    {say(task.text)}
+                  </ExamplePane>
+                )}
                 {!exam && <Prediction lesson={lesson} status={status} />}
               </div>
               {!done && <Conditions lesson={lesson} status={status} />}

@@ -9,7 +9,8 @@ import type { TextKey } from '../../../base/kit/translate.ts';
 import { HiddenNote } from '../../../base/kit/HiddenNote.tsx';
 import { late } from '../../../base/kit/late.tsx';
 import { RichText } from '../../../base/kit/RichText.tsx';
-import { useDraft } from '../../../base/stores/draftStore.ts';
+import { NARROW, useMedia } from '../../../base/kit/useMedia.ts';
+import { hasDraftCaption, useDraft } from '../../../base/stores/draftStore.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import {
   activeFile,
@@ -23,6 +24,7 @@ import { useProject } from '../../../base/stores/lessonStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { useProblems } from '../../../base/stores/problemStore.ts';
 import { rejectionsIn } from '../../../base/stores/rejections.ts';
+import { LateDraftText } from '../draft/lateDraft.ts';
 import { appliedWith } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
 import { useUnapplied } from '../text/unapplied.ts';
@@ -172,6 +174,8 @@ export function Outcome() {
   // The first file has no notes before its Apply, so the first screen needs no YAML parser.
   const noted = useEditor((s) => activeFile(s).text !== FIRST_FILE.text) || verdicts.length > 0;
   const isDraft = useDraft(({ shows }) => shows === 'draft');
+  // In a lesson on a phone, the draft and its caption are behind another tab.
+  const tellsOfDraft = [useDraft(hasDraftCaption), useMedia(NARROW), project].every(Boolean);
   const showsCauses = useCan('seeCauses');
   const troubled = useProblems((all) => all.length > 0);
   const isRejected = useEditor((s) =>
@@ -192,6 +196,12 @@ export function Outcome() {
   const result = (): ReactNode => {
     if (progress) return <ProgressText {...progress} />;
     if (pending && deleting) return <DeletionText object={deleting} />;
+    if (tellsOfDraft)
+      return (
+        <p className="draft-state" data-id="editor/draft">
+          <LateDraftText />
+        </p>
+      );
     if (!verdicts.some(({ verb }) => verb) || isDraft)
       return !note?.command && <Prompt first={first} />;
     if (single) return <Verdicts verdicts={verdicts} open />;

@@ -20,24 +20,31 @@ function toggleChanges(): void {
   document.querySelector<HTMLElement>('[data-id="editor/changes"] button')?.focus();
 }
 
-/** The caption of a draft, or the reason why there is none. */
-export function DraftCaption() {
+/** Says what Apply would do, or why there is no draft. */
+export function DraftText() {
   const { t } = useTranslation('draft');
   const { draft, noDraft, isUpdating } = useDraft();
   const details = useDraftDetails();
-  const isOpen = useChangesOpen();
-  const active = useEditor((state) => state.active);
-  const project = useProject();
-  const hasOthers = useUnapplied(({ files }) => files.some((id) => id !== active));
   const sentence = (): string => {
     if (isUpdating) return t('updating');
     if (noDraft) return t(`none.${noDraft.why}`, { message: literal(noDraft.message ?? '') });
     return details && draft ? draftSentence(details, draft, t) : '';
   };
+  return <RichText text={sentence()} />;
+}
+
+/** The caption of a draft. */
+export function DraftCaption() {
+  const { t } = useTranslation('draft');
+  const details = useDraftDetails();
+  const isOpen = useChangesOpen();
+  const active = useEditor((state) => state.active);
+  const project = useProject();
+  const hasOthers = useUnapplied(({ files }) => files.some((id) => id !== active));
   return (
     <>
       <output data-id="caption" data-owner="draft">
-        <RichText text={sentence()} />
+        <DraftText />
         {details && hasOthers && !project && ` ${t('onlyThisFile')}`}
       </output>
       {details?.run.applied.some(isWritten) && (

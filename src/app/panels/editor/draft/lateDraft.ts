@@ -5,3 +5,4 @@ const load = () => Promise.all([import('./Drafting.tsx'), import('./DraftCaption
 
 export const LateDrafting = late(async () => (await load())[0].Drafting);
 export const LateDraftCaption = late(async () => (await load())[1].DraftCaption);
+export const LateDraftText = late(async () => (await load())[1].DraftText);

@@ -1,6 +1,6 @@
 import * as monaco from 'monaco-editor/editor';
 import type { Completion } from '../../../../lessons/completions.ts';
-import { completeManifest } from '../writing/completeManifest.ts';
+import { completeManifest, isCompleted } from '../writing/completeManifest.ts';
 import { fieldSentence, suggestionNote } from '../writing/explainField.ts';
 import { valueSources } from '../writing/valueSources.ts';
 import { schemaFor } from './schemaFor.ts';
@@ -11,7 +11,8 @@ const { KeepWhitespace, InsertAsSnippet } = monaco.languages.CompletionItemInser
 
 const ICONS = { required: Property, optional: Property, value: EnumMember, skeleton: Snippet };
 
-const SUGGEST_NEXT = { id: 'editor.action.triggerSuggest', title: '' };
+/** A list that counts as automatic closes when nothing fits, and does not say "No suggestions". */
+const SUGGEST_NEXT = { id: 'editor.action.triggerSuggest', title: '', arguments: [{ auto: true }] };
 
 /** Returns a completion as a row of Monaco's list. Lower ranks come first. */
 export function asSuggestion(
@@ -32,8 +33,23 @@ export function asSuggestion(
   };
 }
 
+/** The last list. While its word is typed, Monaco filters it without asking again. */
+let offered: (Awaited<ReturnType<typeof completeManifest>> & { lineNumber: number }) | undefined;
+
+function hasTypedOffer(editor: monaco.editor.ICodeEditor): boolean {
+  const caret = editor.getPosition();
+  if (!caret || caret.lineNumber !== offered?.lineNumber) return false;
+  const text = editor.getModel()!.getLineContent(caret.lineNumber);
+  return isCompleted(text, caret.column - 1, offered);
+}
+
 /** Adds completion to manifests. */
 export function addSuggestions(): void {
+  monaco.editor.onDidCreateEditor((editor) => {
+    editor.onDidChangeCursorPosition(() => {
+      if (hasTypedOffer(editor)) editor.trigger('', 'hideSuggestWidget', undefined);
+    });
+  });
   monaco.languages.registerCompletionItemProvider('yaml', {
     triggerCharacters: [' '],
     async provideCompletionItems(model, { lineNumber, column }, { triggerCharacter }) {
@@ -50,6 +66,9 @@ export function addSuggestions(): void {
         schema,
         valueSources(),
       );
+      offered = { from, to, completions, lineNumber };
+      const editors = monaco.editor.getEditors().filter((editor) => editor.getModel() === model);
+      if (editors.some(hasTypedOffer)) return undefined;
       const range = new monaco.Range(lineNumber, from + 1, lineNumber, to + 1);
       const suggestions = completions.map((each, rank) => ({
         ...asSuggestion(each, range, rank, suggestionNote(each.kind, each.field, hints)),

@@ -11,10 +11,11 @@ import { hideCauses } from '../../../base/stores/lessonStore.ts';
 import { setSituations } from '../../../base/stores/permissions.ts';
 import { appliedOf } from '../apply/applyManifest.ts';
 import { COMMON_IMAGES } from './common.ts';
-import { completeManifest, type ValueSources } from './completeManifest.ts';
+import { completeManifest, isCompleted, type ValueSources } from './completeManifest.ts';
 import { withGatewayFields } from './gatewaySchema.ts';
 import { schemaKinds } from './schemaField.ts';
-import { SKELETONS } from './skeletons.ts';
+import { skeletonNames } from './skeletonNames.ts';
+import { skeletons } from './skeletons.ts';
 import { valueSources } from './valueSources.ts';
 
 const schema = withGatewayFields(builtIn as JsonSchema);
@@ -37,7 +38,11 @@ const SOURCES: ValueSources = {
   stored: (kinds, namespace) => world.order({ ask: 'objectsOfKinds', kinds, namespace }),
 };
 
-const skeleton = (kind: string): string => SKELETONS.get(kind)!.replaceAll(/\$\{\d:(.*?)\}/g, '$1');
+const SKELETONS = skeletons(skeletonNames([]));
+
+const filled = (text: string): string => text.replaceAll(/\$\{\d:(.*?)\}/g, '$1');
+
+const skeleton = (kind: string): string => filled(SKELETONS.get(kind)!);
 
 async function apply(text: string, dryRun = false): Promise<readonly string[]> {
   const applied = await applyText(text, world.transport, { namespace: 'default', dryRun });
@@ -167,6 +172,78 @@ it.each([
 ])('works below %j', async (mistake) => {
   const offered = await complete(`${POD}\n${mistake}\n      ports:\n        - §`);
   expect(offered[0]).toMatchObject({ text: 'containerPort: ', kind: 'required' });
+});
+
+it("offers a task's image first, and only the skeletons that a lesson allows", async () => {
+  const inLesson = () => ({ ...SOURCES, images: ['mariadb:12.3'], skeletonKinds: ['Service'] });
+  expect((await complete(`${POD}image: §`, inLesson))[0]!.label).toBe('mariadb:12.3');
+  const offered = await complete('§', inLesson);
+  expect(offered.filter(({ kind }) => kind === 'skeleton')).toMatchObject([{ label: 'Service' }]);
+});
+
+const LUNCH = `kind: Deployment
+metadata: { name: lunch }
+spec:
+  template:
+    metadata: { labels: { menu: "1", tier: front, odd: "a}" } }
+    spec: { containers: [{ ports: [{ containerPort: 3000 }] }] }
+---
+kind: Service
+metadata: { name: counter }
+spec: { ports: [{ port: 8080 }] }
+---
+kind: Role
+metadata: { name: cook }`;
+
+const LABELS = { menu: '1', tier: 'front' };
+
+it.each([
+  ['Service', { spec: { selector: LABELS, ports: [{ targetPort: 3000 }] } }],
+  ['NetworkPolicy', { spec: { podSelector: { matchLabels: LABELS } } }],
+  ['HorizontalPodAutoscaler', { spec: { scaleTargetRef: { name: 'lunch' } } }],
+  ['HTTPRoute', { spec: { rules: [{ backendRefs: [{ name: 'counter', port: 8080 }] }] } }],
+  ['RoleBinding', { roleRef: { name: 'cook' } }],
+  [
+    'Ingress',
+    {
+      spec: {
+        rules: [
+          {
+            http: {
+              paths: [{ backend: { service: { name: 'counter', port: { number: 8080 } } } }],
+            },
+          },
+        ],
+      },
+    },
+  ],
+])("the skeleton of a %s refers to the user's own objects", async (kind, expected) => {
+  for (const [text, sources] of [
+    [`${LUNCH}\n---\n§`, SOURCES],
+    [`§\n---\n${LUNCH}`, SOURCES],
+    ['§', { ...SOURCES, texts: () => [LUNCH] }],
+  ] as const) {
+    const offered = await complete(text, () => sources);
+    const manifest = filled(offered.find(({ label }) => label === kind)!.text);
+    expect(parse(manifest)).toMatchObject(expected);
+    expect(await apply(manifest, true)).toEqual([expect.stringContaining('(server dry run)')]);
+  }
+});
+
+it.each([
+  [`${POD}image: nginx:1.27§`, true],
+  [`${POD}image: nginx:1.2§`, false],
+  [`${POD}image: nginx:1.27§-alpine`, false],
+  [`${POD}image§`, false],
+  ['kind: PersistentVolumeClaim\nspec:\n  accessModes:\n    - ReadWriteOnce§', true],
+  [`${SERVICE}selector: { app: db }\n  ports:\n  - targetPort: 5432§ # SQL`, true],
+  ['kind: Service§', true],
+  ['Service§', false],
+])('nothing is left to complete in %j: %s', async (text, expected) => {
+  const lines = text.replace('§', '').split('\n');
+  const place = { line: lines.length - 1, column: text.split('\n').at(-1)!.indexOf('§') };
+  const offered = await completeManifest(lines, place, schema, SOURCES);
+  expect(isCompleted(lines.at(-1)!, place.column, offered)).toBe(expected);
 });
 
 it('reads only the nearby documents of a long file, each of them whole', async () => {

@@ -23,14 +23,18 @@ import {
   schemaField,
   schemaKinds,
 } from './schemaField.ts';
-import { SKELETONS } from './skeletons.ts';
+import { skeletonNames } from './skeletonNames.ts';
+import { skeletons } from './skeletons.ts';
 
 /** The user's other manifests and cluster. */
 export interface ValueSources {
   readonly texts: () => readonly string[];
   /** The Namespace of objects that name none. */
   readonly namespace: string;
-  readonly withholdsSkeletons?: boolean;
+  /** The images that a lesson's task asks for. */
+  readonly images?: readonly string[];
+  /** The only kinds whose skeletons are offered. */
+  readonly skeletonKinds?: readonly string[] | undefined;
   readonly stored: (kinds: readonly string[], namespace: string) => Promise<readonly unknown[]>;
 }
 
@@ -106,7 +110,7 @@ function kindsOrVersions({ schema, root, entry }: Caret): readonly string[] {
   const known = schemaKinds(schema);
   const all = inOrder(
     known.map(({ kind }) => kind),
-    [...SKELETONS.keys()],
+    [...skeletons(skeletonNames([])).keys()],
   ).flatMap((kind) => known.filter((each) => each.kind === kind));
   const [kind, version] = [scalarAt(root, 'kind'), scalarAt(root, 'apiVersion')];
   const fitting = all.filter((each) => each.kind === kind || each.version === version);
@@ -130,6 +134,7 @@ async function values(caret: Caret, field: SchemaField): Promise<readonly Comple
   const labels = (await labelsFor(caret, map)).filter(([key]) => key === entry.key);
   const all = [
     ...(map === root && ['apiVersion', 'kind'].includes(entry.key) ? kindsOrVersions(caret) : []),
+    ...(field.id === 'Container.image' ? (sources.images ?? []) : []),
     ...referred.map((each) => referredText(entry, each)).filter(isFinished),
     ...labels.map(([, value]) => value),
     ...(allowed ?? wordsIn(type === 'boolean' ? 'true false' : rowFor(COMMON_VALUES, field))),
@@ -183,6 +188,18 @@ async function itemStarts(caret: Caret, item: SchemaField): Promise<readonly Man
   return caret.entry.parent!.bracket || caret.isQuoted ? [] : keys(caret, caret.entry, item);
 }
 
+/** Returns skeletons that refer to the nearest objects above the caret, or else below it or in other files. */
+function wholeObjects({ lines, entry: { line } }: Caret, sources: ValueSources): Completion[] {
+  const names = skeletonNames([
+    ...scanDocuments(lines, line - NEARBY_LINES, line).toReversed(),
+    ...scanDocuments(lines, line, line + NEARBY_LINES),
+    ...sources.texts().flatMap((text) => scanDocuments(text.split(/\r?\n/))),
+  ]);
+  return [...skeletons(names)]
+    .filter(([kind]) => sources.skeletonKinds?.includes(kind) ?? true)
+    .map(([label, text]) => ({ label, text, kind: 'skeleton' }));
+}
+
 async function atKey(caret: Caret): Promise<readonly ManifestCompletion[]> {
   const { entry, root, schema, hasColon, isQuoted } = caret;
   const map = entry.parent!;
@@ -203,10 +220,8 @@ async function atKey(caret: Caret): Promise<readonly ManifestCompletion[]> {
       return { label: text, text, kind: 'value' };
     });
   const isBlank = entriesBelow(root).length === 1 && !hasColon && !root.bracket;
-  const skeletons =
-    isBlank && caret.sources && !caret.sources.withholdsSkeletons ? [...SKELETONS] : [];
   return [
-    ...skeletons.map(([label, text]): Completion => ({ label, text, kind: 'skeleton' })),
+    ...(isBlank && caret.sources ? wholeObjects(caret, caret.sources) : []),
     ...labels,
     ...keys(caret, map, field),
   ];
@@ -250,4 +265,15 @@ export async function completeManifest(
     to,
     completions: unique.map((each) => ({ ...each, text: each.text + missingQuote })),
   };
+}
+
+/** Returns whether the text before the caret ends a value that was offered, so that nothing is left to complete. */
+export function isCompleted(
+  text: string,
+  column: number,
+  { from, completions }: { from: number; completions: readonly Completion[] },
+): boolean {
+  const typed = text.slice(from, column);
+  const isAtEnd = !/^[\w./:@-]/.test(text.slice(column));
+  return isAtEnd && completions.some((each) => each.kind === 'value' && each.text === typed);
 }

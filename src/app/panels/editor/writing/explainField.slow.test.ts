@@ -8,7 +8,8 @@ import en from './hints.en.json';
 import ko from './hints.ko.json';
 import { entriesBelow, ITEM, scanDocuments, type YamlEntry } from './scanYaml.ts';
 import { schemaField } from './schemaField.ts';
-import { SKELETONS } from './skeletons.ts';
+import { skeletonNames } from './skeletonNames.ts';
+import { skeletons } from './skeletons.ts';
 
 const schema = withGatewayFields(builtIn as JsonSchema);
 
@@ -41,7 +42,10 @@ function entryData({ children, value }: YamlEntry): unknown {
 
 it('has a sentence in both languages for every field of the course, the templates and the skeletons', () => {
   const [seen, missing] = [new Set<string>(), new Set<string>()];
-  for (const text of [...Object.values(FILES).flatMap(manifestsIn), ...SKELETONS.values()]) {
+  for (const text of [
+    ...Object.values(FILES).flatMap(manifestsIn),
+    ...skeletons(skeletonNames([])).values(),
+  ]) {
     const lines = text.split('\n');
     for (const entry of scanDocuments(lines).flatMap((root) => entriesBelow(root))) {
       const name = schemaField(schema, entry)?.names[0];

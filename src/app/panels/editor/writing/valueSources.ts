@@ -2,6 +2,7 @@ import { pageClock } from '../../../base/kit/pageClock.ts';
 import { session } from '../../../base/session/session.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import { useEditor } from '../../../base/stores/editorStore.ts';
+import { useTaskCompletion } from '../../../base/stores/lessonStore.ts';
 import { can } from '../../../base/stores/permissions.ts';
 import { isManifest } from '../../../../kubectl/manifest/isManifest.ts';
 import type { ValueSources } from './completeManifest.ts';
@@ -31,6 +32,7 @@ const stored: ValueSources['stored'] = (kinds, namespace) =>
 /** Returns where completion finds values, unless a value could give away an answer. */
 export function valueSources(): ValueSources | undefined {
   if (!can('suggestValues')) return undefined;
-  const withholdsSkeletons = !can('suggestSkeletons');
-  return { texts, stored, withholdsSkeletons, namespace: namespaceOf(useContextOf.getState()) };
+  const { images, kinds } = useTaskCompletion.getState();
+  const skeletonKinds = can('suggestSkeletons') ? undefined : kinds;
+  return { texts, stored, images, skeletonKinds, namespace: namespaceOf(useContextOf.getState()) };
 }
