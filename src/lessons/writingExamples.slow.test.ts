@@ -11,12 +11,12 @@ const TASKS = LESSONS.flatMap((lesson) =>
 );
 
 /** The keys of these maps are the author's own words. */
-const FREE_KEY = /(?<=\.(?:labels|matchLabels|data|stringData)|Service\.spec\.selector)\..*/;
+const FREE_KEY = /(?<=\.(?:labels|matchLabels|data|stringData|selector))\.(?!matchLabels).*/;
 
 /** The learner chooses these values. */
-const CHOSEN = ['Corner Books', 'practice-only', 'data', 'shop'];
+const CHOSEN = ['Corner Books', 'password', 'practice-only', 'data', 'shop'];
 
-/** Returns each value in some YAML with its field, such as `Service.spec.ports.port`. An excerpt has no kind. */
+/** Returns each value in some YAML with its field, such as `Service.spec.ports.port`. A Pod's `spec` counts as that of a template, and an excerpt has no kind. */
 function valuesIn(...texts: readonly string[]) {
   return texts
     .flatMap((text) => parseAllDocuments(text, { schema: 'failsafe' }))
@@ -27,6 +27,7 @@ function valuesIn(...texts: readonly string[]) {
       field: path
         .filter((step) => typeof step === 'string')
         .join('.')
+        .replace(/^Pod(?=\.spec)/, 'Deployment.spec.template')
         .replace(FREE_KEY, ''),
     }));
 }
@@ -50,7 +51,9 @@ it.each(TASKS.filter(({ task }) => task.writes))(
 
     for (const text of Object.values(task.text)) {
       const known = [text, ...CHOSEN, ...shown.map(({ value }) => value)].join('\n');
-      expect(needed.filter(({ value }) => !known.includes(value))).toEqual([]);
+      // An image and its tag may be in different places.
+      const parts = needed.flatMap(({ value }) => value.split(':'));
+      expect(parts.filter((part) => !known.includes(part))).toEqual([]);
     }
 
     const kindsIn = (texts: readonly string[]) => texts.join('\n').match(/^kind: .*/gm) ?? [];
@@ -86,7 +89,7 @@ it('the cluster accepts every whole example, and its Pods get ready', async () =
       output: expect.not.stringMatching(/Warn/),
     });
   }
-  await world.advance(90);
+  await world.advance(45);
   const { output } = await world.run('kubectl get pods -A --no-headers | grep ^example-');
   const pods = output.split('\n').filter((line) => line.startsWith('example-'));
   expect(pods.length).toBeGreaterThan(8);

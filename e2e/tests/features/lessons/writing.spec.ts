@@ -70,11 +70,49 @@ test('on a low screen, the diagram gets its room back after a rollout, and a pro
   await expect.poll(zoom).toBeGreaterThan(0.78);
 
   await page.goto('/?lang=en&lesson=write-blog');
-  await task.solve();
-  await task.expectPhase('done');
+  await task.expectPhase('open');
+  const example = page.getByRole('region', { name: 'For reference' });
+  await task.press('open-earlier');
+  await example.getByRole('radio', { name: 'shop/ingress.yaml' }).click();
+  await expect(example.getByText('shop.example.com')).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await expect(task.part('open-earlier')).toBeFocused();
+  for (let index = 0; index < 4; index++) {
+    if (index > 0) await task.press('continue');
+    await task.solve();
+    await task.expectPhase('done');
+  }
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await new TerminalPanel(page).enter('kubectl set env deployment/blog WORDPRESS_DB_USER=nobody');
   const problem = page.locator('.problem-spare');
   await expect(problem).toContainText('WORDPRESS_DB_USER');
   await expect(problem).toBeInViewport({ ratio: 1 });
+});
+
+test('on a phone, the editor has the example, the image and the draft, and the result is whole', async ({
+  page,
+}) => {
+  const [task, editor] = [new TaskStrip(page), new EditorPanel(page)];
+  const suggestions = page.locator('.suggest-widget.visible');
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/?lang=en&lesson=write-pod');
+  await task.expectPhase('open');
+  await page.getByRole('tab', { name: 'Editor' }).click();
+  const example = page.getByRole('region', { name: 'For reference' });
+  await expect(example.locator('pre')).toBeInViewport({ ratio: 1 });
+  await editor.paste(POD.replace(/prodan.*\n/, ''));
+  await page.locator('.monaco-editor').first().waitFor();
+  await page.keyboard.type('p');
+  await expect(suggestions.locator('.focused')).toContainText('podinfo:6.14.0');
+  await page.keyboard.type('rodan/podinfo:6.14.0');
+  await expect(suggestions).toBeHidden();
+  await expect(editor.region).toContainText('Apply would create Pod web');
+  await editor.apply.click();
+  await task.expectPhase('done');
+  await expect(page.getByRole('tab', { name: 'Picture' })).toHaveAttribute('aria-selected', 'true');
+  const result = task.region.locator('.task-goal');
+  await expect(result).toBeInViewport({ ratio: 1 });
+  expect(await result.evaluate((p) => p.scrollWidth - p.clientWidth)).toBe(0);
+  await task.press('continue');
+  await task.expectPhase('open');
 });

@@ -59,7 +59,7 @@ tasks:
           en: Its image is `${{ value }}`.
           ko: 이미지는 `${{ value }}`입니다.
       - get: deployment/blog
-        cel: object.spec.template.spec.containers.filter(c, c.image.contains('wordpress')).exists(c, has(c.readinessProbe))
+        cel: object.spec.template.spec.containers.exists(c, has(c.readinessProbe))
         label:
           en: It receives traffic only when ready
           ko: 준비된 뒤에만 요청을 받습니다

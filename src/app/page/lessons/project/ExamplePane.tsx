@@ -70,17 +70,22 @@ export function ExamplePane({ entry, task, children }: Props) {
       {label}
     </Button>
   );
+  const nameOf = (tab: string): string => (tab === TEXT || tab === EXAMPLE ? t(tab) : tab);
   const pane = (isPhone || shown) && (
     <section className="example-pane" aria-label={t('examples')} data-id="region/example">
       <header>
-        <Segmented
-          label={t('examples')}
-          idPrefix="example"
-          values={tabs}
-          value={shown}
-          textOf={(tab) => (tab === TEXT || tab === EXAMPLE ? t(tab) : tab)}
-          onChoose={choose}
-        />
+        {tabs.length === 1 && !isPhone ? (
+          <b>{nameOf(tabs[0]!)}</b>
+        ) : (
+          <Segmented
+            label={t('examples')}
+            idPrefix="example"
+            values={tabs}
+            value={shown}
+            textOf={nameOf}
+            onChoose={choose}
+          />
+        )}
         {!isPhone && <CloseButton onClick={close} />}
         {isPhone && shown && <IconButton icon={ChevronUp} label={t('fold')} onClick={close} />}
       </header>
