@@ -14,7 +14,7 @@ export const TYPING_OPTIONS = {
   // A closing mark is left over when the user types it on a later line, or never.
   autoClosingBrackets: 'never',
   autoClosingQuotes: 'never',
-  suggest: { showIcons: false },
+  suggest: { showIcons: false, snippetsPreventQuickSuggestions: false },
   wordBasedSuggestions: 'off',
 } as const satisfies monaco.editor.IStandaloneEditorConstructionOptions;
 
