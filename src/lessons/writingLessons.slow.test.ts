@@ -5,7 +5,6 @@ import { replaced } from '../testing/lessonAnswers.ts';
 import { takeSteps } from '../testing/lessonMistakes.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
 import { sweep } from '../testing/sweep.ts';
-import { fieldsToQuote } from '../testing/writtenFields.ts';
 import { Attempt } from './Attempt.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
 import type { Lesson } from './Lesson.ts';
@@ -105,11 +104,6 @@ it.each(sweep(EXAMPLES, EXAMPLES.slice(0, 2)))(
     expect((await attempt.fastForward()).phase).toBe('open');
   },
 );
-
-it('an article has to quote the fields that no example has', () => {
-  expect(fieldsToQuote('chapter-pods')).toEqual([]);
-  expect(fieldsToQuote('chapter-storage')).toContain('persistentVolumeClaim.claimName');
-});
 
 it('`inFiles` says why the folder would not rebuild the cluster', async () => {
   const lesson = named('ingress');

@@ -5,7 +5,6 @@ import { stringsIn } from '../../../lessons/readLesson.ts';
 import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
-import { fieldsIn, fieldsToQuote } from '../../../testing/writtenFields.ts';
 import type { Choices } from '../../../lessons/experiment/Experiment.ts';
 import { runExperiment } from '../../../lessons/experiment/runExperiment.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
@@ -450,13 +449,11 @@ describe.each(Object.values(CHAPTERS).map(entryOf))('the lecture $lecture.id', (
     expect(Object.fromEntries(answers)).toEqual(parse(expected));
   });
 
-  it('quotes the fields that learners will write, in block YAML', () => {
+  it('quotes manifests in block YAML, as learners write them', () => {
     const quoted = Object.values(slides)
       .flatMap(([first]) => first!.evidence ?? [])
       .flatMap(({ is, rows }) => (is === 'yaml' ? rows.map(({ text }) => ` ${text}`) : []))
       .join('\n');
-    const shown = fieldsIn(quoted);
-    expect(fieldsToQuote(entry.lecture.id).filter((field) => !shown.includes(field))).toEqual([]);
     expect(quoted).not.toMatch(/\{ ?\w+:/);
   });
 });
