@@ -84,7 +84,7 @@ test('on a low screen, the diagram gets its room back after a rollout, and a pro
   }
   await page.getByRole('tab', { name: 'Terminal' }).click();
   await new TerminalPanel(page).enter('kubectl set env deployment/blog WORDPRESS_DB_USER=nobody');
-  const problem = page.locator('.problem-spare');
+  const problem = page.locator('.lesson-picture .problem.framed').filter({ visible: true });
   await expect(problem).toContainText('WORDPRESS_DB_USER');
   await expect(problem).toBeInViewport({ ratio: 1 });
 });
