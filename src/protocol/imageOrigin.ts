@@ -21,6 +21,8 @@ export interface OriginQuestion {
 export interface OriginComputer {
   /** The image that has the name here. Is undefined if only other tags of the repository were built. */
   readonly digest: Digest | undefined;
+  /** The tag of a later build, which the manifest does not name yet. The other fields are then about that build. */
+  readonly newerTag?: string;
   /** The repository's other tags here. */
   readonly otherTags: readonly string[];
   /** Lines for the terminal. Each is undefined where it cannot work. */

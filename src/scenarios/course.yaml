@@ -56,7 +56,7 @@ chapters:
     predict: [experiment/ubuntu, experiment/local-image]
     practice: [lesson/write-pod, lesson/build-image]
     fix: [lesson/bad-image]
-    optional: [lesson/template]
+    optional: [lecture/more-pods, lesson/template]
 
   - id: controllers
     title:

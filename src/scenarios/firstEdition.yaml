@@ -24,7 +24,7 @@ chapters:
     predict: [experiment/ubuntu, experiment/local-image]
     practice: [lesson/template, lesson/build-image]
     fix: [lesson/bad-image]
-    optional: []
+    optional: [lecture/more-pods]
   - use: controllers
     understand: [lecture/chapter-controllers]
     predict: [experiment/controllers]

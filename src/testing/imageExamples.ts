@@ -33,6 +33,8 @@ export function imageExamples(name = 'hello', tag = 'v1') {
     never: [...push(), ...deploy(image, 2, { imagePullPolicy: 'Never' })],
     newerOnComputer: [...running, build(image, 2)],
     newerInRegistry: [...running, ...push(image, 2)],
+    tagOnComputer: [...running, build(`${image}.1`, 2)],
+    tagInRegistry: [...running, ...push(`${image}.1`, 2)],
     mixed: [...running, ...push(image, 2), ...deploy(image, 5)],
     wrongTag: [...running, ...deploy(`${image}1`, 2)],
     crashes: [

@@ -92,6 +92,9 @@ const measure = v.pipe(
 /** A line that is only shown, below the text. */
 const command = v.optional(words);
 
+/** What an article asks its reader to do to the live picture, when that is done, and what it shows. */
+const task = v.strictObject({ text, until: check, after: text });
+
 const step = v.variant('kind', [
   v.strictObject({
     kind: v.literal('title'),
@@ -100,8 +103,14 @@ const step = v.variant('kind', [
     figure: v.optional(figure),
   }),
   v.strictObject({ kind: v.literal('figure'), ...common, figure }),
-  v.strictObject({ kind: v.picklist(['tour', 'lab']), ...pictured, hop: v.optional(hop), command }),
-  v.strictObject({ kind: v.literal('file'), ...pictured, file: words }),
+  v.strictObject({
+    kind: v.picklist(['tour', 'lab']),
+    ...pictured,
+    hop: v.optional(hop),
+    command,
+    try: v.optional(task),
+  }),
+  v.strictObject({ kind: v.literal('file'), ...pictured, file: words, try: v.optional(task) }),
   v.strictObject({
     kind: v.literal('question'),
     ...pictured,
@@ -198,6 +207,8 @@ export type PicturedStep = Extract<LectureStep, { view: string }>;
 export type StepOf<K extends LectureStep['kind']> = Extract<LectureStep, { kind: K }>;
 /** A still image among a lecture's files, with its alternative text. */
 export type LectureFigure = v.InferOutput<typeof figure>;
+/** The `try` of a step. */
+export type ReaderTask = v.InferOutput<typeof task>;
 /** The name by which a step chooses a hop. */
 export type HopName = v.InferOutput<typeof hop>;
 /** A fact of the engine that answers a question. */

@@ -1,4 +1,9 @@
 const MOVED = [
+  [
+    'chapter-pods',
+    ['api-server', 'running', 'components', 'pod', 'tags', 'only-local'],
+    'more-pods',
+  ],
   ['chapter-pods', ['digest'], 'more-config'],
   ['chapter-controllers', ['init', 'never-ends', 'sidecar'], 'more-controllers'],
   ['chapter-services', ['headless', 'no-dns'], 'more-services'],

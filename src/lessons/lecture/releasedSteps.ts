@@ -8,6 +8,8 @@ const RELEASED = new Map(
     nftables tries-again retry no-retry race race-large objects basic-objects
     workloads namespaces same-name template kind metadata spec no-command
     back-off fix recap`,
+    'chapter-why': `start image run processes container ports by-hand cluster desired-state again
+    recap`,
     'chapter-pods': `start manifest api-server created scheduler kubelet running components pod
     restart crash-loop logs registry tags digest typo describe build local-image
     only-local recap`,

@@ -203,8 +203,8 @@ chapters:
           en: Base64 is not encryption. Anyone can reverse it.
           ko: base64는 암호화가 아닙니다. 누구나 되돌릴 수 있습니다.
         explanation:
-          en: There is our password. Base64 is only a way to write any bytes as text. So keep Secrets out of Git, and limit who may read them. Even in etcd, they are encrypted only if the cluster was set up for it.
-          ko: 비밀번호가 그대로 나왔습니다. base64는 어떤 데이터든 글자로 적기 위한 표기법일 뿐입니다. Secret은 Git에 올리지 말고, 읽을 수 있는 사람을 제한하세요. etcd에 저장할 때도 클러스터에 따로 설정해야 암호화됩니다.
+          en: There is our password. Base64 is only a way to write any bytes as text. So keep Secrets out of Git, and limit who may read them. Even in etcd, the cluster’s database, they are encrypted only if the cluster was set up for it.
+          ko: 비밀번호가 그대로 나왔습니다. base64는 어떤 데이터든 글자로 적기 위한 표기법일 뿐입니다. Secret은 Git에 올리지 말고, 읽을 수 있는 사람을 제한하세요. 클러스터의 데이터베이스인 etcd에 저장할 때도 따로 설정해야 암호화됩니다.
 
   - title: { en: Helm charts, ko: Helm 차트 }
     start: { cluster: small }

@@ -6,7 +6,11 @@ about:
   en: How controllers replace Pods, and which kind of controller suits which work.
   ko: 컨트롤러가 Pod를 어떻게 다시 만드는지, 어떤 일에 어떤 컨트롤러가 맞는지 알아봅니다.
 chapters:
-  - title: { en: The loop, ko: 루프 }
+  - title: { en: A first look, ko: 맛보기 }
+    start:
+      steps:
+        - apply: web
+        - wait: 10s
     steps:
       - id: start
         kind: title
@@ -20,9 +24,35 @@ chapters:
             en: One of three Pods is deleted. Something notices that it wants three and counts two, and creates a new Pod.
             ko: Pod 3개 중 하나가 지워지자, 누군가 2개뿐임을 알아채고 새 Pod를 만듭니다.
         prose:
-          en: Delete one of a Deployment’s Pods, and another appears before you can blink. Who noticed? Let’s slow it down, and follow the loop in the picture.
-          ko: Deployment의 Pod는 지워도 곧바로 다시 생깁니다. 누가 알아챈 걸까요? 그림의 화살표를 따라 천천히 살펴보겠습니다.
+          en: Delete one of a Deployment’s Pods, and another appears before you can blink. Who noticed? Try it once at full speed. Then we will slow it down, and follow the loop in the picture.
+          ko: Deployment의 Pod는 지워도 곧바로 다시 생깁니다. 누가 알아챈 걸까요? 먼저 직접 지워 본 다음, 그림의 화살표를 따라 천천히 살펴보겠습니다.
 
+      - id: first-look
+        kind: tour
+        view: application
+        takes: 30s
+        let:
+          first: { get: pods }
+        until: { ready: deployment/web }
+        text:
+          en: '**Can you get rid of a Pod?** This Deployment asks for three.'
+          ko: '**Pod를 하나 없앨 수 있을까요?** 이 Deployment는 3개를 요청했습니다.'
+        prose:
+          en: The shop runs as three Pods. Each name ends in five random characters, so you can tell them apart.
+          ko: 쇼핑몰이 Pod 3개로 실행 중입니다. 이름 끝의 다섯 글자가 저마다 달라서 서로 구별할 수 있습니다.
+        try:
+          text:
+            en: Select any Pod in the picture, and press **Delete Pod**. Keep an eye on the names.
+            ko: 그림에서 아무 Pod나 고른 다음 **Pod 삭제**를 눌러 보세요. 이름이 어떻게 되는지 지켜보세요.
+          until:
+            ready: pods
+            cel: items.size() == 3 && items.exists(p, !vars.first.contains(p.metadata.name))
+          after:
+            en: There are three again, and one has a new name. Something was counting. Let’s start over, and find out what.
+            ko: 다시 3개가 되었고, 하나는 처음 보는 이름입니다. 누군가 개수를 세고 있었습니다. 처음부터 따라가 보겠습니다.
+
+  - title: { en: The loop, ko: 루프 }
+    steps:
       - id: number
         kind: scene
         scene: reconcile
@@ -35,8 +65,8 @@ chapters:
           en: '**You write down a number.** The Deployment gets a ReplicaSet to hold it.'
           ko: '**원하는 개수만 지정합니다.** 이 개수를 맡을 ReplicaSet이 만들어집니다.'
         prose:
-          en: 'We apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server. Deployments belong to the API group `apps`, so the file says `apps/v1`. Core kinds, such as Pods and Services, say only `v1`.'
-          ko: '`replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다. Deployment는 `apps`라는 API 그룹에 속해서 `apps/v1`이라고 적습니다. Pod나 Service 같은 기본 종류는 `v1`만 적습니다.'
+          en: 'In an empty cluster, we apply a Deployment that says `replicas: 3`, and it gets a helper, a **ReplicaSet**, to hold that number. Nothing is running yet. So far, these are only two records in the large box, the API server. Deployments belong to the API group `apps`, so the file says `apps/v1`. Core kinds, such as Pods and Services, say only `v1`.'
+          ko: '빈 클러스터에 `replicas: 3`이라고 적은 Deployment를 적용하면, 이 개수를 맡을 **ReplicaSet**(레플리카셋)이 따라 생깁니다. 아직 실행 중인 것은 없습니다. 그림의 큰 상자인 API 서버에 기록 2개가 생겼을 뿐입니다. Deployment는 `apps`라는 API 그룹에 속해서 `apps/v1`이라고 적습니다. Pod나 Service 같은 기본 종류는 `v1`만 적습니다.'
 
       - id: count
         kind: scene
@@ -80,8 +110,8 @@ chapters:
           en: '**Your Pod did not come back.** This is a new Pod, with a new name.'
           ko: '**지운 Pod가 돌아온 것은 아닙니다.** 이름부터 다른 새 Pod입니다.'
         prose:
-          en: Look at the name in the last row. This is a new Pod, made from the same **Pod template**, the part of the Deployment that describes its Pods. It gets its own IP address and remembers nothing of the old one. Pods are never revived, only replaced.
-          ko: 맨 아랫줄의 이름을 보세요. Deployment에 적어 둔 틀인 **Pod 템플릿**으로 찍어 낸 새 Pod입니다. IP 주소도 새로 받고, 이전 Pod가 하던 일은 전혀 모릅니다. Pod는 되살아나지 않고 교체될 뿐입니다.
+          en: Look at the name in the last row. This is a new Pod, made from the same **Pod template**, the part of the Deployment that describes its Pods. It gets its own **IP address**, its number on the network, and remembers nothing of the old one. Pods are never revived, only replaced.
+          ko: 맨 아랫줄의 이름을 보세요. Deployment에 적어 둔 틀인 **Pod 템플릿**으로 찍어 낸 새 Pod입니다. 네트워크상의 번호인 **IP 주소**도 새로 받고, 이전 Pod가 하던 일은 전혀 모릅니다. Pod는 되살아나지 않고 교체될 뿐입니다.
 
       - id: delete-owner
         kind: question
@@ -167,8 +197,8 @@ chapters:
           en: We stop the scheduler and ask for a third Pod. Is it created?
           ko: 스케줄러를 중지하고 레플리카를 3개로 늘리면 Pod가 생길까요?
         prose:
-          en: Two programs in the control plane are easy to confuse. The controller manager runs the controllers, and the scheduler picks a node for each Pod. Let’s see how far we get without the scheduler.
-          ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. 컨트롤러 매니저는 컨트롤러들을 실행하고, 스케줄러는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
+          en: Two programs in the control plane are easy to confuse. The **controller manager** runs the controllers, and the scheduler picks a node for each Pod. Let’s see how far we get without the scheduler.
+          ko: 컨트롤 플레인에는 헷갈리기 쉬운 프로그램이 둘 있습니다. **컨트롤러 매니저**는 컨트롤러들을 실행하고, 스케줄러는 Pod가 갈 노드를 고릅니다. 스케줄러 없이 어디까지 되는지 보겠습니다.
         options:
           - { value: none, text: { en: 'No', ko: 생기지 않음 } }
           - { value: waits, text: { en: 'Yes, but it waits', ko: 생기지만 대기 } }
@@ -320,8 +350,8 @@ chapters:
           en: A Job counts successes, and by default one is enough.
           ko: Job은 성공한 횟수를 셉니다. 기본값은 1번입니다.
         explanation:
-          en: The bar ends, and no other follows. The backup ended with exit code 0, which means success, so the Job is complete.
-          ko: 막대가 끝난 뒤로 새 막대가 없습니다. 백업이 종료 코드 0(성공)으로 끝났으므로 Job이 완료되었습니다.
+          en: The bar ends, and no other follows. A program ends with an **exit code**, and 0 means success. The backup returned 0, so the Job is complete.
+          ko: 막대가 끝난 뒤로 새 막대가 없습니다. 프로그램은 끝날 때 **종료 코드**를 남기는데, 0이면 성공입니다. 백업이 0으로 끝났으므로 Job이 완료되었습니다.
 
       - id: retries
         kind: do

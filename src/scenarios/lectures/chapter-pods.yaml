@@ -40,22 +40,16 @@ chapters:
           en: '**A YAML manifest describes what you want.** This one asks for a Pod named `web`.'
           ko: '**원하는 것을 YAML 매니페스트에 적습니다.** `web`이라는 Pod를 요청하는 파일입니다.'
         prose:
-          en: 'Pods, Deployments, and Services are all **objects**, and a file that describes one is a **manifest**. In YAML, a field is `name: value`, with a space after the colon. Indent with two spaces, never tabs, to show what belongs to the field above. A dash starts a list item. Most manifests have the four highlighted fields.'
-          ko: 'Pod, Deployment, Service 같은 것을 통틀어 **오브젝트**, 이를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML입니다. 필드는 `이름: 값`으로 적고 콜론 뒤를 한 칸 띄웁니다. 하위 필드는 탭 대신 공백 2칸으로 들여 쓰고, 목록의 항목은 `-`로 시작합니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다.'
-
-      - id: api-server
-        kind: tour
-        light: [kube-apiserver, etcd]
-        remarks:
-          etcd: { en: stores objects, ko: 오브젝트 저장 }
-          kube-apiserver: { en: checks requests, ko: 요청 검사 }
-        until: { run: kubectl get --raw /readyz/etcd, equals: ok }
-        text:
-          en: '**kubectl talks to the API server.** It checks each object, and stores it in etcd.'
-          ko: '**kubectl의 요청은 API 서버가 받습니다.** 오브젝트를 검사한 뒤 etcd에 저장합니다.'
-        prose:
-          en: 'The Apply button does the same as `kubectl apply`: it creates the object, or updates it if it exists. The request goes to the **API server** (`kube-apiserver`), which checks who you are and whether the manifest is valid. A line connects it to **etcd**, the database where it keeps every object. The scheduler, controllers, and kubelets also coordinate through the API server.'
-          ko: 적용 버튼은 `kubectl apply`와 같습니다. 오브젝트가 없으면 만들고 있으면 고칩니다. 요청은 **API 서버**(`kube-apiserver`)가 받아서, 누가 보냈는지와 형식이 맞는지를 검사합니다. 통과한 오브젝트는 선으로 이어진 데이터베이스 **etcd**에 저장합니다. 뒤에 나올 스케줄러, 컨트롤러, kubelet도 서로 직접 연락하지 않고 API 서버를 거쳐 일을 주고받습니다.
+          en: 'This file, a **manifest**, describes one **object**: a Pod named `web`. Its format is YAML. A field is `name: value`, two spaces indent what belongs to the field above, and a dash starts a list item. Most manifests have the four highlighted fields.'
+          ko: 'Pod나 Deployment 같은 **오브젝트**를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML입니다. 필드는 `이름: 값`으로 적고, 하위 필드는 공백 2칸으로 들여 쓰며, 목록의 항목은 `-`로 시작합니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다.'
+        try:
+          text:
+            en: The workers are empty. Press **Apply** in the editor, and see which one gets `web`.
+            ko: 워커는 아직 비어 있습니다. 편집기에서 **적용**을 누르고 `web`이 어느 워커에 생기는지 보세요.
+          until: { ready: pods }
+          after:
+            en: Your Pod is running, though the file names no machine. Three programs passed it along. Let’s watch again, in slow motion.
+            ko: 파일에 머신을 적지 않았는데도 Pod가 실행되었습니다. 그사이 프로그램 3개를 거쳤습니다. 느린 화면으로 다시 보겠습니다.
 
       - id: created
         kind: question
@@ -74,18 +68,18 @@ chapters:
           en: kubectl prints “created”. How far has the Pod come?
           ko: kubectl에 “created”가 나온 순간, Pod는 어디까지 와 있을까요?
         prose:
-          en: The workers are empty. We apply the file, and stop the clock just as the API server responds.
-          ko: 워커는 아직 비어 있습니다. 파일을 적용하고, API 서버가 응답하는 순간에 시간을 멈춰 보겠습니다.
+          en: The Apply button does the same as `kubectl apply`. It sends the manifest to the **API server** (`kube-apiserver`), the cluster’s front door, which checks every request. We start with empty workers, apply the file, and stop the clock just as the API server responds.
+          ko: 적용 버튼은 `kubectl apply`와 같습니다. 매니페스트를 클러스터의 접수창구인 **API 서버**(`kube-apiserver`)에 보내 검사를 받습니다. 워커가 빈 상태에서 파일을 적용하고, API 서버가 응답하는 순간에 시간을 멈춰 보겠습니다.
         options:
           - { value: stored, text: { en: It is only stored, ko: 저장만 됨 } }
           - { value: starting, text: { en: A node is starting it, ko: 노드에서 시작 중 } }
           - { value: running, text: { en: It is running, ko: 실행 중 } }
         after:
-          en: '“Created” means that the object was stored in etcd.'
-          ko: '“created”는 etcd에 저장했다는 뜻입니다.'
+          en: “Created” means that the API server has stored the object.
+          ko: “created”는 API 서버가 오브젝트를 저장했다는 뜻입니다.
         explanation:
-          en: 'The highlighted message is all that it took: the API server wrote `web` to etcd. The workers are still empty, and the Pod does not even have a node. Such a Pod is **Pending**: accepted, but not started.'
-          ko: 그사이 일어난 일은 강조된 메시지가 전부입니다. API 서버가 `web`을 etcd에 기록했을 뿐, 워커는 여전히 비어 있고 노드도 정해지지 않았습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다.
+          en: 'The highlighted message is all that it took: the API server wrote `web` to its database, etcd. The workers are still empty, and the Pod does not even have a node. Such a Pod is **Pending**: accepted, but not started.'
+          ko: 그사이 일어난 일은 강조된 메시지가 전부입니다. API 서버가 `web`을 데이터베이스(etcd)에 기록했을 뿐, 워커는 여전히 비어 있고 노드도 정해지지 않았습니다. 접수만 되고 시작되지 않은 이 상태가 **Pending**입니다.
 
       - id: scheduler
         kind: tour
@@ -102,8 +96,8 @@ chapters:
           en: '**The scheduler picks the node.** The API server only records its choice.'
           ko: '**노드는 스케줄러가 고릅니다.** API 서버는 그 결정을 기록할 뿐입니다.'
         prose:
-          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-1`, which has enough room. Its `binding` message goes back to the API server, which writes the node’s name into the Pod. If no node fits, the Pod stays Pending.
-          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `web`을 발견하고 자리가 넉넉한 `worker-1`을 골랐습니다. 그림의 `binding` 메시지가 향하는 곳은 API 서버입니다. Pod에 노드 이름을 적어 달라는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
+          en: Another program, the **scheduler**, watches the API server for Pods that have no node. It finds ours and picks `worker-1`, which has enough room. The highlighted message takes that choice back to the API server, which writes it into the Pod. If no node fits, the Pod stays Pending.
+          ko: '**스케줄러**는 노드가 없는 Pod가 생기는지 API 서버를 지켜보는 프로그램입니다. `web`을 발견하고 자리가 넉넉한 `worker-1`을 골랐습니다. 강조된 메시지는 이 노드를 Pod에 적어 달라고 API 서버에 보내는 요청입니다. 맞는 노드가 없으면 Pod는 Pending으로 남습니다.'
 
       - id: kubelet
         kind: tour
@@ -111,73 +105,25 @@ chapters:
         hop: start
         until: { run: kubectl describe pod web, matches: 'Started .* kubelet' }
         text:
-          en: '**The kubelet starts the Pod on its node.** A container runtime does the work for it.'
-          ko: '**그 노드의 kubelet이 Pod를 시작합니다.** 컨테이너 실행은 런타임에 맡깁니다.'
+          en: '**The kubelet starts the Pod on its node.** Only then is the Pod Running.'
+          ko: '**그 노드의 kubelet이 Pod를 시작합니다.** 그러고 나서야 Running이 됩니다.'
         prose:
-          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `web`. It tells the **container runtime**, here containerd, to fetch the image and start the process. Meanwhile, kubectl shows ContainerCreating. Nodes don’t need Docker, because containerd runs the same images.
-          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `web`을 맡은 kubelet이 **컨테이너 런타임**인 containerd에 이미지를 받아 실행하라고 요청합니다. 그동안 kubectl에는 ContainerCreating이 표시됩니다. Docker로 만든 이미지를 containerd가 그대로 실행하므로 노드에 Docker는 없어도 됩니다.
+          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `web`. It has the node’s container runtime, which does Docker’s job here, fetch the image and start the process. Then it reports back to the API server, and only now does `kubectl get pods` say Running.
+          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `web`을 맡은 kubelet은 노드에서 Docker 역할을 하는 컨테이너 런타임을 시켜 이미지를 받고 프로세스를 시작합니다. 그 결과를 API 서버에 보고하면 비로소 `kubectl get pods`에 Running이 나옵니다.
 
-      - id: running
-        kind: tour
-        takes: 30s
-        parts: [kubelet, kube-apiserver]
-        hop: running
-        until: { ready: pod/web, jsonpath: '{.status.phase}', equals: Running }
-        text:
-          en: '**Now the Pod is Running.** You write its `spec`, and the kubelet reports its `status`.'
-          ko: '**이제야 Running입니다.** `spec`은 내가 적고, `status`는 kubelet이 보고합니다.'
-        prose:
-          en: 'One more message travels from the kubelet to the API server: the container has started. It is stored in the Pod’s **status**. The `spec` that you wrote says what you want, and the status says how things really are. `kubectl get pods` shows you this report.'
-          ko: kubelet에서 API 서버로 메시지가 하나 더 갑니다. 컨테이너가 시작되었다는 보고입니다. 이 내용은 Pod의 **status**에 저장됩니다. 내가 적은 `spec`이 원하는 상태라면, status는 실제 상태입니다. `kubectl get pods`가 보여 주는 것이 바로 이 보고입니다.
-
-      - id: components
-        kind: tour
-        light: [kube-controller-manager, kube-proxy, coredns, cni]
-        remarks:
-          kube-controller-manager: { en: replaces Pods, ko: Pod 개수 유지 }
-          kube-proxy: { en: sets up Services, ko: Service 경로 설정 }
-          cni: { en: connects Pods, ko: Pod 연결 }
-          coredns: { en: looks up names, ko: 이름으로 주소 찾기 }
-        until:
-          {
-            run: kubectl get pods -n kube-system,
-            matches: '(?s)coredns.*kube-controller-manager.*kube-proxy',
-          }
-        text:
-          en: '**Four more components complete the cluster’s architecture.** Each has one job.'
-          ko: '**클러스터에는 구성 요소가 4개 더 있습니다.** 저마다 맡은 일이 다릅니다.'
-        prose:
-          en: 'For now, you only need to recognize the highlighted ones. The **controller manager** creates and replaces a Deployment’s Pods. On each node, kube-proxy sets up the routes from Services to Pods. The other two are **add-ons**, which run as ordinary Pods: a network plugin (CNI) gives Pods their IP addresses, and CoreDNS turns names into addresses.'
-          ko: 강조된 것들은 일단 이름만 익혀 두세요. **컨트롤러 매니저**는 Deployment의 Pod를 만들고 개수를 유지합니다. kube-proxy는 노드마다 Service에서 Pod로 가는 길을 설정합니다. 나머지 둘은 일반 Pod로 실행되는 **애드온**입니다. 네트워크 플러그인(CNI)은 Pod에 IP 주소를 주고, CoreDNS는 이름으로 주소를 찾아 줍니다.
-
-  - title: { en: Inside the Pod, ko: Pod의 내부 }
+  - title: { en: When a program exits, ko: 프로그램이 끝나면 }
     start:
       cluster: small
       steps:
         - apply: with-cache
         - wait: 15s
     steps:
-      - id: pod
-        kind: tour
-        inside: Pod/default/web
-        let:
-          ip: { get: pod/web, jsonpath: '{.status.podIP}' }
-        until:
-          {
-            run: kubectl get pod web && kubectl exec web -c cache -- redis-cli -h localhost ping,
-            matches: '(?s)2/2.*PONG',
-          }
-        text:
-          en: '**What is the difference between a Pod and a container?** A Pod’s containers share one node and one IP address.'
-          ko: '**Pod와 컨테이너는 어떻게 다를까요?** 한 Pod의 컨테이너들은 노드와 IP 주소를 함께 씁니다.'
-        prose:
-          en: 'Most Pods hold one container, but this version of the shop has two: `nginx` and `cache`. The frame around them is the Pod. Its containers always run on the same node, and share one **IP address**, their number on the network. Both are ready for work, which `kubectl get pods` prints as `READY 2/2`.'
-          ko: Pod에는 보통 컨테이너가 1개지만, 이번 쇼핑몰에는 `nginx`와 `cache` 2개를 넣었습니다. 둘을 감싼 테두리가 Pod입니다. 한 Pod의 컨테이너는 늘 같은 노드에서 실행되고, 네트워크상의 번호인 **IP 주소**도 하나를 함께 씁니다. `kubectl get pods`에 나오는 `READY 2/2`는 컨테이너 2개 중 2개가 준비되었다는 뜻입니다.
-
       - id: restart
         kind: question
         takes: 90s
         inside: Pod/default/web
+        let:
+          ip: { get: pod/web, jsonpath: '{.status.podIP}' }
         do:
           - run: kubectl exec web -c nginx -- sh -c 'kill 1'
           - wait: 5s
@@ -191,8 +137,8 @@ chapters:
           en: The process in one container exits. What is restarted?
           ko: 한 컨테이너의 프로세스가 끝나면 무엇이 재시작될까요?
         prose:
-          en: A container lives as long as its **main process**, the program named in its image or in the manifest’s `command`. `kubectl exec` runs the command after `--` inside a container, and we use it to end the main process of `nginx`. This Pod has no Deployment to look after it.
-          ko: 컨테이너는 처음 실행한 프로그램인 **메인 프로세스**가 끝나면 함께 끝납니다. 어떤 프로그램인지는 이미지나 매니페스트의 `command`가 정합니다. `--` 뒤의 명령을 컨테이너 안에서 실행하는 `kubectl exec`로 `nginx`의 메인 프로세스를 종료해 보겠습니다. 이 Pod는 Deployment 없이 단독으로 만들었습니다.
+          en: This Pod has two containers, `nginx` and `cache`, and no Deployment to look after it. A container lives as long as its **main process**, the program named in its image or in the manifest’s `command`. Let’s end the main process of `nginx`.
+          ko: 이번 Pod에는 `nginx`와 `cache`, 컨테이너 2개가 있고 돌봐 줄 Deployment는 없습니다. 컨테이너는 처음 실행한 프로그램인 **메인 프로세스**가 끝나면 함께 끝납니다. 어떤 프로그램인지는 이미지나 매니페스트의 `command`가 정합니다. `nginx`의 메인 프로세스를 종료해 보겠습니다.
         options:
           - { value: 0, text: { en: Nothing, ko: 재시작 없음 } }
           - { value: 1, text: { en: That container, ko: 그 컨테이너만 } }
@@ -201,8 +147,8 @@ chapters:
           en: The kubelet restarts that container, inside the same Pod.
           ko: kubelet이 같은 Pod 안에서 그 컨테이너만 재시작합니다.
         explanation:
-          en: '`nginx` shows one restart, `cache` shows none, and the IP address is the same. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container no matter why it exited.'
-          ko: '`nginx`만 1번 재시작되었고 `cache`와 IP 주소는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다.'
+          en: '`nginx` shows one restart, and `cache` shows none. The kubelet follows the Pod’s **restartPolicy**. The default, `Always`, restarts a container no matter why it exited.'
+          ko: '`nginx`만 1번 재시작되었고 `cache`는 그대로입니다. kubelet은 Pod의 재시작 정책인 **restartPolicy**를 따릅니다. 기본값 `Always`는 끝난 이유를 가리지 않고 재시작합니다.'
 
       - id: crash-loop
         kind: do
@@ -222,8 +168,8 @@ chapters:
           en: '**CrashLoopBackOff is the wait between restarts.** It doubles each time, up to five minutes.'
           ko: '**CrashLoopBackOff는 재시작을 기다리는 상태입니다.** 대기 시간은 최대 5분까지 2배씩 늘어납니다.'
         prose:
-          en: We add a database, but it fails as soon as it starts. Each red mark on the timeline is an exit with an **exit code** other than 0, a program’s way of reporting failure. Notice the growing gaps. After one immediate restart, the kubelet waits at least 10 seconds, then 20, then 40, up to five minutes. While it waits, kubectl shows **CrashLoopBackOff**.
-          ko: 데이터베이스를 추가했는데 시작하자마자 실패합니다. 실패한 프로그램은 0이 아닌 **종료 코드**를 남기고 끝납니다. 시간 축의 빨간 눈금이 그 순간인데, 간격이 점점 벌어집니다. kubelet이 처음 한 번만 바로 재시작하고, 그 뒤로는 대기 시간을 10초, 20초, 40초 순으로 최대 5분까지 늘리기 때문입니다. 이 대기 상태가 **CrashLoopBackOff**입니다.
+          en: We add a database, but it fails as soon as it starts. Each red mark on the timeline is a crash. Notice the growing gaps. After one immediate restart, the kubelet waits at least 10 seconds, then 20, then 40, up to five minutes. While it waits, kubectl shows **CrashLoopBackOff**.
+          ko: 데이터베이스를 추가했는데 시작하자마자 실패합니다. 시간 축의 빨간 눈금이 그 순간인데, 간격이 점점 벌어집니다. kubelet이 처음 한 번만 바로 재시작하고, 그 뒤로는 대기 시간을 10초, 20초, 40초 순으로 최대 5분까지 늘리기 때문입니다. 이 대기 상태가 **CrashLoopBackOff**입니다.
 
       - id: logs
         kind: do
@@ -236,8 +182,8 @@ chapters:
           en: '**If a container crashes, read its logs.** `kubectl logs` shows what the program printed.'
           ko: '**컨테이너가 죽으면 로그를 읽습니다.** `kubectl logs`는 프로그램이 출력한 내용을 보여 줍니다.'
         prose:
-          en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, which the API server fetches from the kubelet, just as it relays `exec`. The highlighted line gives the reason: the database needs a password, and no restart will supply one. If the container is already running again, add `--previous` to read the run that crashed.'
-          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. `logs`와 `exec` 요청은 API 서버를 거쳐 kubelet에 전달됩니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
+          en: 'CrashLoopBackOff doesn’t tell you why a program fails. For that, read its **logs**, the lines that it has printed. The highlighted line gives the reason: the database needs a password, and no restart will supply one. If the container is already running again, add `--previous` to read the run that crashed.'
+          ko: CrashLoopBackOff만 봐서는 왜 실패했는지 알 수 없습니다. 프로그램이 출력한 내용인 **로그**를 읽어야 합니다. 강조된 줄에 이유가 있습니다. 비밀번호를 정해 주지 않았으니 몇 번을 재시작해도 소용없습니다. 컨테이너가 벌써 다시 실행 중이라면 `--previous`를 붙여 직전 실행의 로그를 읽으세요.
 
       - id: env
         kind: do
@@ -249,13 +195,13 @@ chapters:
           - apply: db
           - wait: 15s
         until: { ready: pod/db }
-        yaml: { lines: [1, 2, 4, 7, 8, 10, 12, 13] }
+        yaml: { lines: [1, 2, 4, 7, 8, 10, 11] }
         text:
           en: '**To fix CrashLoopBackOff, remove its cause.** This Pod gets its password under `env`.'
           ko: '**CrashLoopBackOff는 원인을 없애야 해결됩니다.** 비밀번호를 `env`에 적어 줍니다.'
         prose:
-          en: 'Most fields of a Pod cannot be changed, so we delete it and apply this manifest. `env` lists environment variables: names and values that the program receives when it starts. `ports` notes the port that it uses. Now the database keeps running.'
-          ko: Pod의 필드는 대부분 나중에 고칠 수 없으므로, 지운 뒤 이 매니페스트로 다시 만듭니다. `env`에는 프로그램이 시작할 때 건네받는 환경 변수를, `ports`에는 프로그램이 쓰는 포트를 적습니다. 이제 데이터베이스가 죽지 않고 실행됩니다.
+          en: 'Most fields of a Pod cannot be changed, so we delete it and apply this manifest. `env` lists environment variables: names and values that the program receives when it starts. Now the database keeps running.'
+          ko: Pod의 필드는 대부분 나중에 고칠 수 없으므로, 지운 뒤 이 매니페스트로 다시 만듭니다. `env`에는 프로그램이 시작할 때 건네받는 환경 변수를 적습니다. 이제 데이터베이스가 죽지 않고 실행됩니다.
 
   - title: { en: Images, ko: 이미지 }
     start:
@@ -273,23 +219,8 @@ chapters:
           en: '**Nodes pull images from a registry.** Each node keeps its own copy.'
           ko: '**노드는 레지스트리에서 이미지를 받습니다.** 받은 이미지는 노드마다 따로 보관합니다.'
         prose:
-          en: 'A manifest holds only the image’s name. The image itself is on a server called a **registry**: Docker Hub (`docker.io`), unless the name starts with another server. Here, the shop runs as two Pods. Follow the lines: each worker has downloaded, or **pulled**, the image. The crate in its cache is the copy that it keeps for next time. Matching numbers mean identical copies.'
-          ko: 매니페스트에는 이미지의 이름만 있습니다. 실물은 **레지스트리**라는 서버에 있고, 이름 앞에 주소를 적지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 쇼핑몰을 Pod 2개로 실행했습니다. 선을 따라가 보면 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다. 상자의 번호가 같으면 내용도 같습니다.
-
-      - id: tags
-        kind: tour
-        show: image
-        subject: Deployment/default/web
-        do:
-          - run: kubectl delete pods --all --wait=false
-          - wait: 10s
-        until: { run: kubectl get events | grep -c 'already present', equals: 2 }
-        text:
-          en: '**A tag names a version of an image.** `imagePullPolicy` decides whether a node asks for it again.'
-          ko: '**태그는 이미지의 버전 이름입니다.** 다시 받을지는 `imagePullPolicy`가 정합니다.'
-        prose:
-          en: The `1.27` after the colon is a **tag**. We replace both Pods, and neither node asks the registry, because each has an image with that tag. That is the usual **pull policy**, `IfNotPresent`. If you leave out the tag, you get `latest`, whose content can change any day. The policy then defaults to `Always`, and the node asks at every start.
-          ko: 콜론 뒤의 `1.27`이 **태그**입니다. Pod 2개를 교체했는데, 이번에는 두 노드 모두 레지스트리에 묻지 않았습니다. 같은 태그가 캐시에 있으면 그대로 쓰는 **pull 정책**인 `IfNotPresent` 때문입니다. 태그를 생략하면 `latest`가 됩니다. 내용이 언제든 바뀔 수 있어, 이때는 시작할 때마다 확인하는 `Always`가 기본값입니다.
+          en: 'A manifest holds only the image’s name, and after the colon its version, or **tag**. The image itself is on a server called a **registry**, by default Docker Hub (`docker.io`). Here, the shop runs as two Pods. Follow the lines: each worker has downloaded, or **pulled**, the image. The crate in its cache is the copy that it keeps for next time.'
+          ko: 매니페스트에는 이미지의 이름과, 콜론 뒤에 버전을 나타내는 **태그**만 적습니다. 실물은 **레지스트리**라는 서버에 있고, 따로 정하지 않으면 Docker Hub(`docker.io`)에서 찾습니다. 선을 따라가 보면 Pod를 하나씩 맡은 두 워커가 저마다 이미지(파란 상자)를 내려받아 캐시에 넣었습니다. 이를 **pull**이라고 합니다.
 
   - title: { en: Missing images, ko: 이미지가 없을 때 }
     start:
@@ -325,8 +256,8 @@ chapters:
           en: Only the node looks for the image, and reports ImagePullBackOff.
           ko: 이미지는 노드에 가서야 찾고, 없으면 ImagePullBackOff가 됩니다.
         explanation:
-          en: '`cart` got all the way to a worker before it failed. A failed pull is reported as **ErrImagePull**, and the wait before the next try as **ImagePullBackOff**.'
-          ko: '`cart`는 워커까지 가서야 실패했습니다. pull에 실패한 직후에는 **ErrImagePull**, 다음 시도를 기다리는 동안에는 **ImagePullBackOff**가 표시됩니다.'
+          en: '`cart` got all the way to a worker before it failed. A failed pull is reported as ErrImagePull, and the wait before the next try as **ImagePullBackOff**.'
+          ko: '`cart`는 워커까지 가서야 실패했습니다. pull에 실패한 직후에는 ErrImagePull, 다음 시도를 기다리는 동안에는 **ImagePullBackOff**가 표시됩니다.'
 
       - id: describe
         kind: do
@@ -396,25 +327,12 @@ chapters:
           en: kubectl sends only the image’s name, so the pull fails.
           ko: kubectl은 이미지의 이름만 보내므로 pull에 실패합니다.
         explanation:
-          en: Both Pods fail to pull the image, just as if we had mistyped its name.
-          ko: 오타를 냈을 때처럼 Pod 2개 모두 pull에 실패했습니다.
-
-      - id: only-local
-        kind: tour
-        takes: 30s
-        show: image
-        subject: Deployment/default/web
-        until: { run: kubectl get events | grep -c 'Failed to pull.*team/shop', atLeast: 2 }
-        text:
-          en: '**Nodes don’t look on your computer.** They try their cache and the registry.'
-          ko: '**노드는 내 컴퓨터를 보지 않습니다.** 자기 캐시와 레지스트리만 찾아봅니다.'
-        prose:
-          en: Each node looked in its cache, then asked the registry, and found nothing. The only copy is on your computer, where no node looks. The exception is a local cluster that shares Docker’s images, as in Docker Desktop.
-          ko: 노드는 자기 캐시를 보고 레지스트리에도 물었지만 찾지 못했습니다. 이미지는 내 컴퓨터에만 있고, 노드는 그곳을 볼 수 없습니다. Docker Desktop처럼 Docker와 이미지를 함께 쓸 수 있는 로컬 클러스터는 예외입니다.
+          en: Both Pods fail to pull the image, just as if we had mistyped its name. Each node looked in its cache, then asked the registry, and found nothing. The only copy is on your computer, where no node looks.
+          ko: 오타를 냈을 때처럼 Pod 2개 모두 pull에 실패했습니다. 노드는 자기 캐시를 보고 레지스트리에도 물었지만 찾지 못했습니다. 이미지는 내 컴퓨터에만 있고, 노드는 그곳을 볼 수 없습니다.
 
       - id: recap
         kind: recap
-        recalls: running
+        recalls: kubelet
         text:
           en: What to remember
           ko: 이것만 기억하세요
@@ -488,8 +406,6 @@ files:
       containers:
         - name: db
           image: postgres:17
-          ports:
-            - containerPort: 5432
           env:
             - name: POSTGRES_PASSWORD
               value: example

@@ -28,6 +28,31 @@ chapters:
           en: Our shop now has two parts. `web` shows the pages, and asks `catalog` what is for sale. But as the picture shows, the catalog doesn’t stay at one address for long.
           ko: 쇼핑몰이 두 부분으로 나뉘었습니다. 화면을 맡은 `web`은 어떤 상품이 있는지 상품 목록 앱 `catalog`에 물어봅니다. 그런데 그림처럼 `catalog`의 주소가 자꾸 바뀝니다.
 
+      - id: first-look
+        kind: tour
+        inside: Pod/default/catalog
+        takes: 30s
+        let:
+          first: { get: pods, labels: { app: catalog }, jsonpath: '{.items[0].status.podIP}' }
+        until: { ready: deployment/catalog }
+        text:
+          en: '**This is where the catalog is today.** Will the address still be right tomorrow?'
+          ko: '**지금은 `catalog`가 이 주소에 있습니다.** 내일도 같은 주소일까요?'
+        prose:
+          en: Here is the catalog’s only Pod, at the IP address `${{ first }}`. A Deployment will replace it if anything happens to it.
+          ko: 하나뿐인 `catalog` Pod이고, IP 주소는 `${{ first }}`입니다. 이 Pod에 무슨 일이 생기면 Deployment가 새로 만들어 줍니다.
+        try:
+          text:
+            en: Press **Delete Pod** in the picture, and see which address the new Pod gets.
+            ko: 그림에서 **Pod 삭제**를 누르고, 새 Pod가 어떤 주소를 받는지 보세요.
+          until:
+            ready: pods
+            labels: { app: catalog }
+            cel: items.all(p, p.status.podIP != vars.first)
+          after:
+            en: The catalog is back, but no longer at `${{ first }}`. What does that mean for `web`, which has to call it?
+            ko: '`catalog`는 돌아왔지만 이전 주소(`${{ first }}`)와 다른 곳에 있습니다. `catalog`를 호출해야 하는 `web`은 어떻게 될까요?'
+
       - id: pod-ip
         kind: scene
         scene: network
@@ -41,8 +66,8 @@ chapters:
           en: '**Every Pod has its own IP address.** Pods can talk directly, even across nodes.'
           ko: '**Pod마다 IP 주소가 있습니다.** 노드가 달라도 Pod끼리 바로 통신합니다.'
         prose:
-          en: '`web` calls from another node, and the thick line arrives at `catalog`. The request needs only the catalog’s IP address, because all Pods share one **Pod network**. The network plugin (CNI) sets up the small boxes along the way. You can ignore their names.'
-          ko: '`catalog`에 도착하는 굵은 선은 다른 노드의 `web`이 보낸 요청입니다. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 됩니다. 중간의 작은 상자들은 네트워크 플러그인(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
+          en: '`web` calls from another node, and the thick line arrives at `catalog`. The request needs only the catalog’s IP address, because all Pods share one **Pod network**. An add-on, the **network plugin** (CNI), sets up the small boxes along the way. You can ignore their names.'
+          ko: '`catalog`에 도착하는 굵은 선은 다른 노드의 `web`이 보낸 요청입니다. 모든 Pod가 하나의 **Pod 네트워크**에 있어서 상대의 IP 주소만 알면 됩니다. 중간의 작은 상자들은 클러스터에 따로 설치하는 애드온인 **네트워크 플러그인**(CNI)이 준비해 주므로 이름은 몰라도 됩니다.'
 
       - id: old-ip
         kind: do

@@ -401,8 +401,8 @@ chapters:
           en: '**A terminating Pod can still get traffic.** SIGTERM often arrives before the nodes have caught up.'
           ko: '**종료 중인 Pod에도 요청이 갈 수 있습니다.** 노드의 규칙이 바뀌기 전에 SIGTERM이 도착하곤 합니다.'
         prose:
-          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, kube-proxy must take the Pod out of each node’s forwarding rules. That often takes longer. In the striped stretch, the port is already closed, but the rules still send visitors there.
-          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, kube-proxy는 노드의 요청 전달 규칙에서 이 Pod를 뺍니다. 그런데 규칙 쪽이 한발 늦을 때가 많습니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
+          en: Let’s zoom in on that second. A deleted Pod is **Terminating**, and two things start at once. The kubelet sends **SIGTERM**, a signal that asks the app to exit. Meanwhile, **kube-proxy**, which sets up Services on each node, must take the Pod out of its forwarding rules. That often takes longer. In the striped stretch, the port is already closed, but the rules still send visitors there.
+          ko: 그 1초를 확대했습니다. 지운 Pod는 **Terminating**(종료 중)이 되고 두 가지 일이 동시에 시작됩니다. kubelet은 앱에 종료하라는 시그널인 **SIGTERM**을 보내고, 노드마다 Service의 경로를 설정하는 **kube-proxy**는 요청 전달 규칙에서 이 Pod를 뺍니다. 그런데 규칙 쪽이 한발 늦을 때가 많습니다. 빗금 친 구간을 보세요. 포트는 벌써 닫혔는데 규칙에는 아직 Pod가 남아 있습니다.
 
       - id: pre-stop
         kind: tour

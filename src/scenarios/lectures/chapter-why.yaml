@@ -6,11 +6,11 @@ about:
   en: What a container is, and why you need Kubernetes to keep containers running.
   ko: 컨테이너가 무엇인지, 컨테이너를 계속 실행하려면 왜 쿠버네티스가 필요한지 알아봅니다.
 chapters:
-  - title: { en: Containers, ko: 컨테이너 }
+  - title: { en: A first look, ko: 맛보기 }
     start:
       steps:
-        - run: docker pull busybox
-        - run: docker pull nginx:1.27
+        - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
+        - wait: 10s
     steps:
       - id: start
         kind: title
@@ -23,9 +23,34 @@ chapters:
             en: The request “Keep 3 copies running” leads to three machines, each running one copy of a shop.
             ko: “항상 3개를 실행해 줘”라는 요청에 따라 서버 3대가 쇼핑몰을 하나씩 실행합니다.
         prose:
-          en: You have built a small online shop, and it must stay open while you sleep. By the end, you will arrange that with a single request, like the one in the picture. We start with one program on one machine.
-          ko: 작은 쇼핑몰을 만들었다고 해 봅시다. 내가 자는 동안에도 쇼핑몰은 열려 있어야 합니다. 끝까지 따라오면 그림처럼 한마디로 이 일을 맡길 수 있습니다. 먼저 서버 1대에서 프로그램 하나를 실행해 보겠습니다.
+          en: You have built a small online shop, and it must stay open while you sleep. By the end, you will arrange that with a single request, like the one in the picture. Try the result first, and then we will build up to it from one program on one machine.
+          ko: 작은 쇼핑몰을 만들었다고 해 봅시다. 내가 자는 동안에도 쇼핑몰은 열려 있어야 합니다. 끝까지 따라오면 그림처럼 한마디로 이 일을 맡길 수 있습니다. 완성된 모습부터 만져 본 다음, 서버 1대의 프로그램 하나에서 차근차근 시작하겠습니다.
 
+      - id: first-look
+        kind: tour
+        view: application
+        until: { ready: deployment/web }
+        text:
+          en: '**Here is the shop, running on Kubernetes.** We asked for two copies, and it did the rest.'
+          ko: '**쿠버네티스에서 실행 중인 쇼핑몰입니다.** 2개를 요청했을 뿐, 나머지는 알아서 해 주었습니다.'
+        prose:
+          en: Each small box is a running copy of the shop, which we call `web`. Nobody logged in to a machine to start them. We only said how many we want.
+          ko: 작은 상자 하나하나가 실행 중인 쇼핑몰 `web`입니다. 서버에 접속해서 직접 실행한 사람은 없습니다. 몇 개가 필요한지만 알려 주었습니다.
+        try:
+          text:
+            en: More customers are coming. Press **+** in the picture to ask for a third copy.
+            ko: 손님이 늘고 있습니다. 그림에서 **+** 버튼을 눌러 쇼핑몰을 3개로 늘려 보세요.
+          until: { get: deployment/web, jsonpath: '{.status.readyReplicas}', atLeast: 3 }
+          after:
+            en: You changed one number, and Kubernetes found a machine and started the shop there. What exactly did it start? Let’s look inside one box.
+            ko: 숫자만 바꿨는데 쿠버네티스가 서버를 골라 쇼핑몰을 실행했습니다. 상자 안에는 무엇이 들어 있을까요?
+
+  - title: { en: Containers, ko: 컨테이너 }
+    start:
+      steps:
+        - run: docker pull busybox
+        - run: docker pull nginx:1.27
+    steps:
       - id: image
         kind: figure
         takes: 2m

@@ -58,6 +58,8 @@ export interface ContainerFacts {
 export interface ImagePlaces extends Pick<ImageOrigin, 'computer' | 'registry'> {
   /** The digests that the user has named in its repository, the newest of this name first. */
   readonly named: readonly Digest[];
+  /** The tag that the user has last given to an image of its repository. */
+  readonly lastTag?: string | undefined;
 }
 
 /** Where images are, and what the kubelets did about them. */

@@ -96,15 +96,18 @@ function registryOf(sim: Simulation, image: string, annotation?: string): Origin
 function placesOf(sim: Simulation, image: string, annotation?: string): ImagePlaces {
   const docker = dockerOf(sim);
   const { full, repository } = parseImageName(withoutDigest(image));
-  const named = (docker?.state.docker.namings ?? [])
-    .filter(({ name }) => parseImageName(name).repository === repository)
-    .sort((a, b) => Number(b.name === full) - Number(a.name === full))
+  const namings = (docker?.state.docker.namings ?? []).filter(
+    ({ name }) => parseImageName(name).repository === repository,
+  );
+  const named = namings
+    .toSorted((a, b) => Number(b.name === full) - Number(a.name === full))
     .map(({ digest }) => digest);
+  const lastTag = namings[0] && parseImageName(namings[0].name).tag;
   const registry = registryOf(sim, image, annotation);
   const computer = docker && computerOf(docker, image);
   const isForeign =
     registry.state === 'published' && (computer?.digest ?? registry.digest) === registry.digest;
-  return { computer: isForeign ? undefined : computer, registry, named };
+  return { computer: isForeign ? undefined : computer, registry, named, lastTag };
 }
 
 /** Reads the images of `docker`, of the registries and of the nodes. Names must be valid. */

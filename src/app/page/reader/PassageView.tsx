@@ -11,8 +11,9 @@ import { isRecorded } from '../lectures/Deck.ts';
 import { isOnCard } from '../lectures/evidence/isOnCard.ts';
 import { FurtherReading } from '../lectures/FurtherReading.tsx';
 import { SlideText } from '../lectures/SlideText.tsx';
+import { Invitation } from './Invitation.tsx';
 import type { Passage } from './passages.ts';
-import { figureOf, quotedCommands } from './passages.ts';
+import { figureOf, quotedCommands, taskOf } from './passages.ts';
 import { Points } from './Points.tsx';
 import { Answer, Options, VoteText } from './questionParts.tsx';
 import { useQuestion } from './useQuestion.ts';
@@ -93,6 +94,7 @@ export const PassageView = memo(function PassageView(props: Props) {
   const body = prose ?? (written.kind === 'title' ? written.about : undefined);
   const question = useQuestion(written);
   const figure = figureOf(passage);
+  const task = taskOf(passage);
   return (
     <section
       className="passage"
@@ -126,6 +128,7 @@ export const PassageView = memo(function PassageView(props: Props) {
       <FurtherReading step={written} language={language} heading={t('reading')} />
       {slide === 0 && <Remarks {...props} />}
       <Verbatim passage={passage} />
+      {task && <Invitation place={passage}>{say(task.text)}</Invitation>}
       {isAsking && <Options {...props} question={question} labelledBy={id} />}
     </section>
   );

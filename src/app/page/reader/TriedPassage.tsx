@@ -6,10 +6,12 @@ import { useView } from '../../base/stores/viewStore.ts';
 import { itemKeyOf } from '../curriculum/bar/itemKey.ts';
 import { useArticle } from '../lectures/articleStore.ts';
 import { traitsOf } from '../pictures/pictureTable.ts';
+import { taskOf } from './passages.ts';
 import { PassageView } from './PassageView.tsx';
 import { selectedPassages } from './selectedPassages.ts';
 import { triedCommand } from './triedCommand.ts';
 import { TriedFigure } from './TriedFigure.tsx';
+import { TriedTask } from './TriedTask.tsx';
 import { useIsUnanswered } from './useIsUnanswered.ts';
 import './triedPassage.css';
 
@@ -26,11 +28,20 @@ export function TriedPassage() {
   if (!article) return null;
   const itemKey = itemKeyOf('lecture', article.entry.name);
   const { language } = article.entry.lecture;
-  const { read, pictured = read } = selectedPassages(article);
+  const { read, next = read, pictured = read } = selectedPassages(article);
   const { written: step, run } = pictured;
   const figure = run && 'view' in step && traitsOf(step).hasNoView && (
     <TriedFigure {...{ step, run, language }} />
   );
+  const cover = place && clicks === firstClicks && createPortal(figure, place);
+  const task = taskOf(read);
+  if (task && run)
+    return (
+      <>
+        <TriedTask {...{ task, language, next }} vars={run.vars} />
+        {cover}
+      </>
+    );
   return (
     <article className="tried-passage" data-id="reader/tried">
       <PassageView
@@ -43,7 +54,7 @@ export function TriedPassage() {
       {run && 'do' in step && triedCommand(step, run).line !== '' && (
         <p>{t(step.choices?.forwards ? 'pressEnterToForward' : 'pressEnter')}</p>
       )}
-      {place && clicks === firstClicks && createPortal(figure, place)}
+      {cover}
     </article>
   );
 }

@@ -78,6 +78,11 @@ export function figureOf({ written }: Passage) {
   return 'figure' in written ? written.figure : undefined;
 }
 
+/** Returns what a passage asks its reader to do. */
+export function taskOf({ written }: Pick<Passage, 'written'>) {
+  return 'try' in written ? written.try : undefined;
+}
+
 function hasPicture(passage: Passage): boolean {
   return figureOf(passage) !== undefined || !['title', 'recap'].includes(passage.written.kind);
 }

@@ -1,6 +1,7 @@
+import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
-import { arrangePanes, beginWith } from '../../base/stores/paneStore.ts';
+import { arrangePanes, beginWith, showPane } from '../../base/stores/paneStore.ts';
 import { isOpen } from '../../base/item/itemStore.ts';
 import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -11,35 +12,48 @@ import { goLive } from '../lectures/lecturePlayer.ts';
 import { replacePage } from '../lectures/replacePage.ts';
 import { arrangementFor } from '../lessons/arrangement.ts';
 import { screenOfPicture, traitsOf } from '../pictures/pictureTable.ts';
+import { taskOf } from './passages.ts';
 import { selectedPassages } from './selectedPassages.ts';
 import { triedCommand } from './triedCommand.ts';
 
-/** Goes from the article to the lesson screen, with the selected passage, its picture and its command. */
+/** Puts the step's command at the prompt. */
+async function tryCommand(step: ActingStep): Promise<void> {
+  const isAboutFile = ('file' in step && !!step.file) || step.do.some(({ apply }) => apply);
+  const tools = ['terminal', isAboutFile ? 'editor' : undefined] as const;
+  const { drawsCommands, hasTimeAxis } = traitsOf(step);
+  // The terminal itself takes the place of a picture of commands. Above it, Over time would merge its rows.
+  const pictures = drawsCommands || hasTimeAxis ? [] : [step];
+  arrangePanes(arrangementFor(tools, pictures), 'terminal');
+  await goLive({
+    startsBefore: (slide) => triedCommand(step, slide).worksOnce,
+    async onReady(slide) {
+      const { line, worksOnce } = triedCommand(step, slide);
+      // The inspector would cover the prompt.
+      selectWhenThere('');
+      select('');
+      outdateHop();
+      proposeLine(line);
+      const { scene, about = '' } = await screenOfPicture(step, slide.vars);
+      if (!scene || !slide.scene || worksOnce) return;
+      navigate({ scene, about, beat: uniqueBeatNames(slide.scene.beats)[slide.scene.beat]! });
+    },
+  });
+  if (isOpen('liveUse')) beginWith('terminal');
+}
+
+/** A task is done with the picture's own controls, or in the editor if its step shows a file. */
+async function tryTask(step: ActingStep): Promise<void> {
+  const tool = 'file' in step && step.file ? 'editor' : undefined;
+  arrangePanes(arrangementFor([tool], [step]), tool);
+  await goLive();
+  if (isOpen('liveUse')) showPane(tool ?? 'picture');
+}
+
+/** Goes from the article to the lesson screen, with the selected passage, its picture, and its task or command. */
 export function tryPassage(): Promise<void> {
   return replacePage('playground', async () => {
-    const { pictured } = selectedPassages(useArticle.getState()!);
+    const { read, pictured } = selectedPassages(useArticle.getState()!);
     if (!pictured || !('do' in pictured.written)) return;
-    const step = pictured.written;
-    const isAboutFile = ('file' in step && !!step.file) || step.do.some(({ apply }) => apply);
-    const tools = ['terminal', isAboutFile ? 'editor' : undefined] as const;
-    const { drawsCommands, hasTimeAxis } = traitsOf(step);
-    // The terminal itself takes the place of a picture of commands. Above it, Over time would merge its rows.
-    const pictures = drawsCommands || hasTimeAxis ? [] : [step];
-    arrangePanes(arrangementFor(tools, pictures), 'terminal');
-    await goLive({
-      startsBefore: (slide) => triedCommand(step, slide).worksOnce,
-      async onReady(slide) {
-        const { line, worksOnce } = triedCommand(step, slide);
-        // The inspector would cover the prompt.
-        selectWhenThere('');
-        select('');
-        outdateHop();
-        proposeLine(line);
-        const { scene, about = '' } = await screenOfPicture(step, slide.vars);
-        if (!scene || !slide.scene || worksOnce) return;
-        navigate({ scene, about, beat: uniqueBeatNames(slide.scene.beats)[slide.scene.beat]! });
-      },
-    });
-    if (isOpen('liveUse')) beginWith('terminal');
+    await (taskOf(read) ? tryTask : tryCommand)(pictured.written);
   });
 }

@@ -12,6 +12,8 @@ about:
 start:
   nodes: [name: worker-1, name: worker-2]
   steps:
+    # Until the user has built something in a repository, all of its tags count as published.
+    - run: echo FROM nginx:1.27 | docker build -t team/shop:v0 - && docker rmi team/shop:v0
     - run: kubectl create deployment shop --image=team/shop:v1 --replicas=0
 tasks:
   - id: build
@@ -19,6 +21,8 @@ tasks:
       en: 'The Dockerfile in the editor starts from nginx and writes the shop’s page. Build an image from its folder, with a name after `-t`: `docker build -t team/shop:v1 lesson`'
       ko: '편집기의 Dockerfile은 nginx 이미지에 쇼핑몰 페이지를 넣습니다. `-t` 뒤에 이미지 이름을, 끝에 Dockerfile이 있는 폴더를 적어 빌드하세요: `docker build -t team/shop:v1 lesson`'
     view: application
+    show: image
+    subject: Deployment/default/shop
     panel: terminal
     open: lesson/Dockerfile
     check:

@@ -4,7 +4,7 @@ title:
   ko: 매니페스트로 만드는 Pod
 minutes: 3
 domains: [kcna/fundamentals, ckad/design]
-background: chapter-pods/api-server
+background: chapter-pods/manifest
 about:
   en: Follow a new Pod through the API server, etcd, the scheduler, and the kubelet.
   ko: 요청 하나가 API 서버, etcd, 스케줄러, kubelet을 차례로 거칩니다.

@@ -11,6 +11,7 @@ import type { ImageInternals, Source } from '../../read/Internals.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
+import { newerBuild } from './newerBuild.ts';
 import { originNodes } from './originNodes.ts';
 import type { OriginSubject } from './originSubject.ts';
 import { originSubject } from './originSubject.ts';
@@ -104,8 +105,10 @@ export function imageOrigin(source: Source, q: OriginQuestion): ImageOrigin | un
   const registry = withTagsInUse(places.registry, images, subject);
   const nodes = originNodes(index, { images, container, image }, template.spec ?? {}, pods);
   const statuses = pods.map((pod) => images.statusOf(pod, container));
+  const newer = newerBuild(images, { ...request, registry, nodes }, places.lastTag);
+  const computer = newer ?? places.computer;
   const digests = [
-    places.computer?.digest,
+    computer?.digest,
     registry.digest,
     ...registry.earlier,
     ...registry.otherTags.map(({ digest }) => digest),
@@ -113,11 +116,11 @@ export function imageOrigin(source: Source, q: OriginQuestion): ImageOrigin | un
     ...statuses.map(runningDigest),
     request.pinned,
   ];
-  const named = registry.digest ? [...places.named, registry.digest] : places.named;
+  const named = [newer?.digest ?? [], places.named, registry.digest ?? []].flat();
   return {
     ...request,
     digests: newestFirst(digests, named, statuses),
-    computer: places.computer,
+    computer,
     registry,
     secret: undefined,
     workingSecret: undefined,

@@ -13,6 +13,13 @@ export function digestsRun({ digests }: ImageOrigin, pods: readonly OriginPod[])
   return digests.filter((digest) => pods.some((pod) => pod.digest === digest));
 }
 
+/** Returns the user's later build with another tag, if the registry has it. */
+export function pushedNewer({ computer, registry }: ImageOrigin) {
+  return registry.otherTags.find(
+    ({ tag, digest }) => tag === computer?.newerTag && digest === computer.digest,
+  );
+}
+
 function whyAbsent(origin: ImageOrigin, failing: readonly OriginNode[]) {
   const { registry, computer, policy, pinned } = origin;
   const ignored = policy === 'Always' ? failing.flatMap(({ cache }) => cache ?? []) : [];
@@ -77,5 +84,6 @@ export function causeOf(origin: ImageOrigin) {
   if (origin.nodes.some(({ decision }) => decision?.did === 'pulling')) return 'pulling';
   if (!running) return 'notStarted';
   if (origin.pinned) return 'pinned';
+  if (origin.computer?.newerTag) return pushedNewer(origin) ? 'tagInRegistry' : 'tagOnComputer';
   return whyOutdated(origin, running) ?? howObtained(origin);
 }

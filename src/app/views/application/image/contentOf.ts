@@ -7,7 +7,7 @@ import type {
 } from '../../../../protocol/imageOrigin.ts';
 import { shortDigest } from '../../../../protocol/imageOrigin.ts';
 import type { Condition } from '../../../base/draw/things.ts';
-import { causeOf, digestsRun, placedPods } from './causeOf.ts';
+import { causeOf, digestsRun, placedPods, pushedNewer } from './causeOf.ts';
 import { groupNodes, groupPods } from './groupNodes.ts';
 import { computerRemark, registryRemark, type Say, whyNoPush } from './sentences.ts';
 
@@ -64,9 +64,14 @@ export function crateOf({ digests }: ImageOrigin, digest: Digest, tag = ''): Cra
   return { digest, text: shortDigest(digest), look, tag };
 }
 
-/** Returns what a place has under the name in the manifest. */
-function namedCrate(origin: ImageOrigin, digest: Digest | undefined, t: Say): Crate {
-  if (digest) return crateOf(origin, digest, origin.pinned ? '' : origin.tag);
+/** Returns what a place has under a tag, by default the one in the manifest. */
+function namedCrate(
+  origin: ImageOrigin,
+  digest: Digest | undefined,
+  t: Say,
+  tag = origin.tag,
+): Crate {
+  if (digest) return crateOf(origin, digest, origin.pinned ? '' : tag);
   return { digest, text: t('absent'), look: 'absent', tag: '' };
 }
 
@@ -102,7 +107,8 @@ function requestOf(
   if (!decision) return { look: 'unused', words: [], tone: 'ink-1', badge: undefined };
   const { did, cause = 'other' } = decision;
   // A solid line would say that the node has what the registry has now.
-  const isOutdated = did === 'pulled' && !origin.isReal && cache?.digest !== origin.registry.digest;
+  const { digest } = pushedNewer(origin) ?? origin.registry;
+  const isOutdated = did === 'pulled' && !origin.isReal && cache?.digest !== digest;
   const failure = cause === 'secret' && secret?.state === 'none' ? 'noSecret' : cause;
   const said = did === 'failed' ? t(`failed.${failure}`) : t(`did.${isOutdated ? 'earlier' : did}`);
   // A bar separates the words above the line from those below it.
@@ -144,6 +150,7 @@ function nodeGroup(origin: ImageOrigin, nodes: readonly OriginNode[], t: Say): N
 /** Returns the registry's second crate: the one that the tag has left, or another tag that matters. */
 function otherInRegistry(origin: ImageOrigin): Crate | undefined {
   const { earlier, otherTags, digest } = origin.registry;
+  if (digest && pushedNewer(origin)) return crateOf(origin, digest, origin.tag);
   const running = digestsRun(origin, placedPods(origin));
   const left = earlier.find((each) => running.includes(each)) ?? earlier[0];
   if (left && digest && !origin.pinned)
@@ -158,7 +165,8 @@ function registryContent(origin: ImageOrigin, t: Say) {
   const hasFailed = nodes.some(({ decision }) => decision?.did === 'failed');
   const isLacking = hasFailed && !registry.digest;
   const other = otherInRegistry(origin);
-  let crate = namedCrate(origin, registry.digest, t);
+  const newer = pushedNewer(origin);
+  let crate = namedCrate(origin, (newer ?? registry).digest, t, newer?.tag);
   if (isLacking) crate = { ...crate, look: 'wanted', tag: pinned ? '' : tag, isTagGone: true };
   if (registry.state === 'unknown' || registry.state === 'unreachable')
     crate = { ...crate, text: t(`registry.${registry.state}`), tag: '' };
@@ -178,9 +186,10 @@ function computerContent(origin: ImageOrigin, t: Say) {
   const { computer, registry, nodes } = origin;
   if (!computer) return undefined;
   const loaded = nodes.flatMap(({ cache }) => (cache?.isLoaded ? cache.digest : []));
-  const isPushed = computer.digest !== undefined && computer.digest === registry.digest;
+  const { digest: pushed } = pushedNewer(origin) ?? registry;
+  const isPushed = pushed !== undefined && computer.digest === pushed;
   return {
-    crate: namedCrate(origin, computer.digest, t),
+    crate: namedCrate(origin, computer.digest, t, computer.newerTag),
     remark: computerRemark(origin, causeOf(origin), t),
     isPushed,
     /** Why it cannot be pushed. */
@@ -209,6 +218,8 @@ export function contentOf(origin: ImageOrigin, t: Say) {
     omitted > 0 ? t('moreNodes', { count: omitted }) : [],
     origin.unscheduled > 0 ? t('unscheduled', { count: origin.unscheduled }) : [],
   ].flat();
-  const legend = second ? crateOf(origin, newest!, origin.tag) : undefined;
+  const legend = second
+    ? crateOf(origin, newest!, origin.computer?.newerTag ?? origin.tag)
+    : undefined;
   return { computer, registry, nodes, footnotes, legend };
 }

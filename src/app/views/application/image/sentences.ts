@@ -3,7 +3,7 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { shortName } from '../../../base/kit/shortName.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
-import { type Cause, causeOf, digestsRun, placedPods } from './causeOf.ts';
+import { type Cause, causeOf, digestsRun, placedPods, pushedNewer } from './causeOf.ts';
 
 /** Translates the picture's texts. */
 export type Say = Translate<'origin'>;
@@ -30,6 +30,7 @@ const REMARK_TONES = {
   oldPolicy: 'wait',
   retrying: 'api',
   newerInCache: 'wait',
+  tagInRegistry: 'wait',
   onlyCached: 'wait',
   pinned: 'ink-2',
   noPods: 'ink-2',
@@ -84,7 +85,10 @@ export function computerRemark(origin: ImageOrigin, cause: Cause, t: Say): Remar
     });
     return cause === 'wrongTag' && otherTags.length > 0 ? { text, tone: 'wait' } : undefined;
   }
-  const copies = [registry.digest, ...nodes.map(({ cache }) => cache?.digest)];
+  const copies = [
+    (pushedNewer(origin) ?? registry).digest,
+    ...nodes.map(({ cache }) => cache?.digest),
+  ];
   if (copies.includes(digest) || registry.state === 'removed') return undefined;
   return {
     text: t(copies.some(Boolean) ? 'remark.buildOnlyHere' : 'remark.onlyHere'),
@@ -105,6 +109,7 @@ export function originCaption(origin: ImageOrigin, t: Say): string {
   const running = digestsRun(origin, pods);
   const values = literals({
     image: origin.image,
+    newerTag: origin.computer?.newerTag,
     host: origin.registry.host,
     secret: secretSentence(origin, t, (name) => name),
     message: pods.find(({ failure }) => failure)?.failure?.message,

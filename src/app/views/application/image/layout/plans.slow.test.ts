@@ -127,6 +127,31 @@ it.each([
   expect(new Set(nodes.flatMap(({ pods }) => pods.map(({ age }) => age)))).toEqual(new Set([word]));
 });
 
+it('follows a new tag from the build to the nodes, and lets go of it after a rollback', async () => {
+  const lab = new TerminalLab(1, 2);
+  async function tagsAfter(...lines: readonly string[]): Promise<string> {
+    for (const line of lines) await lab.run(line);
+    const origin = QUESTIONS.imageOrigin(lab.driver.run, { key: 'Deployment/default/hello' })!;
+    const { computer, registry, nodes } = contentOf(origin, english);
+    const push = computer!.isPushed ? 'pushed' : origin.computer!.commands.push;
+    const inRegistry = [registry.crate.tag, registry.other?.tag ?? []].flat().join('+');
+    return [computer!.crate.tag, push, inRegistry, nodes[0]!.cached.tag].join(', ');
+  }
+  expect([
+    await tagsAfter(...EXAMPLES.tagOnComputer),
+    await tagsAfter('docker push team/hello:v1.1'),
+    await tagsAfter('kubectl set image deploy/hello app=team/hello:v1.1', 'sleep 20'),
+    await tagsAfter('kubectl rollout undo deploy/hello', 'sleep 20'),
+    await tagsAfter('docker tag team/hello:v1 team/hello:stable'),
+  ]).toEqual([
+    'v1.1, docker push team/hello:v1.1, v1, v1',
+    'v1.1, pushed, v1.1+v1, v1',
+    'v1.1, pushed, v1.1, v1.1',
+    'v1, pushed, v1, v1',
+    'v1, pushed, v1, v1',
+  ]);
+});
+
 it('says why an image cannot be pushed', async () => {
   const { computer } = await contentAfter(...EXAMPLES.alwaysAsks);
   expect(computer?.obstacle?.text).toBe('name has no account');

@@ -1,0 +1,78 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ReaderTask } from '../../../lessons/lecture/Lecture.ts';
+import type { Variables } from '../../../lessons/variables.ts';
+import { Button } from '../../base/kit/Button.tsx';
+import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
+import { repeatAsking } from '../../base/session/repeatAsking.ts';
+import { showPane } from '../../base/stores/paneStore.ts';
+import { LessonText } from '../curriculum/LessonText.tsx';
+import { selectPassage } from '../lectures/articleStore.ts';
+import { leaveLive } from '../lectures/switchReading.ts';
+import type { Place } from '../lectures/Walk.ts';
+import { isTaskDone } from './isTaskDone.ts';
+
+/** The least time between two checks, ms. */
+const APART_MS = 300;
+
+interface Props {
+  readonly task: ReaderTask;
+  readonly vars: Variables;
+  readonly language: string;
+  /** Where the article goes on. */
+  readonly next: Place;
+}
+
+/** A task stays done, whatever the reader tries after it. */
+function useIsDone({ task, vars }: Props): boolean {
+  const [isDone, setDone] = useState(false);
+  useEffect(() => {
+    if (isDone) return undefined;
+    const leaving = new AbortController();
+    const context = { order: orderWithCauses, vars, signal: leaving.signal };
+    const { stop } = repeatAsking(() => isTaskDone(task, context), setDone, {
+      restMs: APART_MS,
+      followsClock: true,
+    });
+    return () => {
+      stop();
+      leaving.abort();
+    };
+  }, [task, vars, isDone]);
+  return isDone;
+}
+
+/** A passage's task beside its live picture. Once it is done, it says what has happened and leads back. */
+export function TriedTask(props: Props) {
+  const { task, vars, language, next } = props;
+  const { t } = useTranslation('reader');
+  const isDone = useIsDone(props);
+  useEffect(() => {
+    // On a phone, the result may be behind the editor or the inspector.
+    if (isDone) showPane('picture');
+  }, [isDone]);
+  return (
+    <article
+      className="tried-passage tried-task"
+      data-id="reader/tried"
+      data-done={isDone || undefined}
+    >
+      <h2>{t(isDone ? 'done' : 'live')}</h2>
+      <output>
+        <LessonText text={isDone ? task.after : task.text} {...{ vars, language }} />
+      </output>
+      {isDone && (
+        <Button
+          look="primary"
+          data-id="reader/continue"
+          onClick={() => {
+            selectPassage(next);
+            leaveLive();
+          }}
+        >
+          {t('continue')}
+        </Button>
+      )}
+    </article>
+  );
+}
