@@ -42,8 +42,8 @@ chapters:
           ko: 쇼핑몰이 Pod 3개로 실행 중입니다. 이름 끝의 다섯 글자가 저마다 달라서 서로 구별할 수 있습니다.
         try:
           text:
-            en: Select any Pod in the picture, and press **Delete Pod**. Keep an eye on the names.
-            ko: 그림에서 아무 Pod나 고른 다음 **Pod 삭제**를 눌러 보세요. 이름이 어떻게 되는지 지켜보세요.
+            en: '**Delete one, and count again.** Open any of the three Pods in the picture, and press **Delete Pod**.'
+            ko: '**하나를 지우고 다시 세어 보세요.** 그림에서 아무 Pod나 연 다음 **Pod 삭제**를 누르면 됩니다.'
           until:
             ready: pods
             cel: items.size() == 3 && items.exists(p, !vars.first.contains(p.metadata.name))

@@ -44,8 +44,8 @@ chapters:
           ko: 'Pod나 Deployment 같은 **오브젝트**를 적은 파일을 **매니페스트**라고 합니다. 형식은 YAML입니다. 필드는 `이름: 값`으로 적고, 하위 필드는 공백 2칸으로 들여 쓰며, 목록의 항목은 `-`로 시작합니다. 강조된 네 필드는 거의 모든 매니페스트에 나옵니다.'
         try:
           text:
-            en: The workers are empty. Press **Apply** in the editor, and see which one gets `web`.
-            ko: 워커는 아직 비어 있습니다. 편집기에서 **적용**을 누르고 `web`이 어느 워커에 생기는지 보세요.
+            en: '**Apply this file, and see which worker gets the Pod.** Press **Apply** below the editor.'
+            ko: '**이 파일을 적용해서 Pod가 어느 워커에 생기는지 보세요.** 편집기 아래의 **적용**을 누르면 됩니다.'
           until: { ready: pods }
           after:
             en: Your Pod is running, though the file names no machine. Three programs passed it along. Let’s watch again, in slow motion.

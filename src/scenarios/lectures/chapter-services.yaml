@@ -43,8 +43,8 @@ chapters:
           ko: 하나뿐인 `catalog` Pod이고, IP 주소는 `${{ first }}`입니다. 이 Pod에 무슨 일이 생기면 Deployment가 새로 만들어 줍니다.
         try:
           text:
-            en: Press **Delete Pod** in the picture, and see which address the new Pod gets.
-            ko: 그림에서 **Pod 삭제**를 누르고, 새 Pod가 어떤 주소를 받는지 보세요.
+            en: '**Delete this Pod, and see which address the next one gets.** Press **Delete Pod** in the picture.'
+            ko: '**이 Pod를 지우고, 새 Pod가 어떤 주소를 받는지 보세요.** 그림의 **Pod 삭제**를 누르면 됩니다.'
           until:
             ready: pods
             labels: { app: catalog }

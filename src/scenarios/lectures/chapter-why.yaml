@@ -29,6 +29,7 @@ chapters:
       - id: first-look
         kind: tour
         view: application
+        select: Deployment/default/web
         until: { ready: deployment/web }
         text:
           en: '**Here is the shop, running on Kubernetes.** We asked for two copies, and it did the rest.'
@@ -38,11 +39,11 @@ chapters:
           ko: 작은 상자 하나하나가 실행 중인 쇼핑몰 `web`입니다. 서버에 접속해서 직접 실행한 사람은 없습니다. 몇 개가 필요한지만 알려 주었습니다.
         try:
           text:
-            en: More customers are coming. Press **+** in the picture to ask for a third copy.
-            ko: 손님이 늘고 있습니다. 그림에서 **+** 버튼을 눌러 쇼핑몰을 3개로 늘려 보세요.
+            en: '**More customers are coming. Ask for a third copy.** Press the + button above `web`.'
+            ko: '**손님이 늘고 있습니다. 쇼핑몰을 3개로 늘려 보세요.** `web` 위의 + 버튼을 누르면 됩니다.'
           until: { get: deployment/web, jsonpath: '{.status.readyReplicas}', atLeast: 3 }
           after:
-            en: You changed one number, and Kubernetes found a machine and started the shop there. What exactly did it start? Let’s look inside one box.
+            en: You changed one number, and Kubernetes found a machine and started the shop there. But what is inside those boxes?
             ko: 숫자만 바꿨는데 쿠버네티스가 서버를 골라 쇼핑몰을 실행했습니다. 상자 안에는 무엇이 들어 있을까요?
 
   - title: { en: Containers, ko: 컨테이너 }

@@ -94,6 +94,19 @@ test('an article is read before the engine arrives, pauses at a question, and is
   expect(await page.evaluate(() => localStorage.getItem('kubarium.details'))).toBe('0');
 });
 
+test('the task at the start of an article is done in the picture, and leads to the next passage', async ({
+  page,
+}) => {
+  await page.goto('/?lecture=chapter-why&read=1&lang=en');
+  await byId(page, 'reader/try').click();
+  await expect(byId(page, 'reader/tried')).toContainText('Press the + button');
+  await expect(byId(page, 'reader/continue')).toHaveCount(0);
+  await byId(page, 'action/scale/up').click();
+  await expect(byId(page, 'reader/tried')).toContainText('You changed one number');
+  await byId(page, 'reader/continue').click();
+  await expectStep(page, 'image.1');
+});
+
 test(
   'on a phone, the passage holds still while captions arrive above it',
   { tag: '@release' },

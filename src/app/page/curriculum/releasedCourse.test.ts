@@ -142,6 +142,16 @@ it.each(LECTURES)('opens each step of $id by its ID and by its number', async ({
   expect(await Promise.all(parts.map((_, index) => openedStep(id, index + 1)))).toEqual(parts);
 });
 
+it('opens a step that has left a chapter in its optional lecture, and a later one in place', async () => {
+  const found = ['components', 'env'].map((step) =>
+    findLecture({ search: `?lecture=chapter-pods&step=${step}`, hash: '' }),
+  );
+  expect(await Promise.all(found)).toMatchObject([
+    { value: { entry: { name: 'more-pods' } } },
+    { value: { entry: { name: 'chapter-pods' } } },
+  ]);
+});
+
 it.each(LECTURES)('numbers the class on $chapter as before', async ({ chapter, parts }) => {
   const votes = RELEASED.filter((item) => item.chapter === chapter && item.phase === 'predict');
   const steps = [...parts, ...votes.map((_, index) => `vote-${index + 1}`), 'lab'];

@@ -1,26 +1,38 @@
 import { MousePointerClick } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { splitHeadline } from '../../../lessons/lecture/prose.ts';
+import type { Text } from '../../../lessons/Lesson.ts';
+import { versionIn } from '../../base/i18n/versionIn.ts';
 import { Button } from '../../base/kit/Button.tsx';
+import { LessonText } from '../curriculum/LessonText.tsx';
 import { selectPassage, useRehearsed } from '../lectures/articleStore.ts';
-import type { Place } from '../lectures/Walk.ts';
+import type { Passage } from './passages.ts';
 import { openLiveCluster } from './readerActions.ts';
 
 interface Props {
-  readonly place: Place;
-  /** The text of the task. */
-  readonly children: ReactNode;
+  readonly passage: Passage;
+  /** The text of its task. */
+  readonly text: Text;
+  readonly language: string;
 }
 
-/** A passage's task in the article, with the button that makes its picture live. */
-export function Invitation({ place, children }: Props) {
-  const { t } = useTranslation('reader');
+/** The headline of a passage's task, with its button. The rest names controls that only the live picture has. */
+export function Invitation({ passage, text, language }: Props) {
+  const { t, i18n } = useTranslation('reader');
+  const { lang, words } = versionIn(text, i18n.language, language);
+  const [headline] = splitHeadline(words, true);
   const id = useId();
   const isOpen = useRehearsed((rehearsed) => rehearsed !== undefined);
   return (
     <div className="passage-invitation">
-      <p id={id}>{children}</p>
+      <p id={id}>
+        <LessonText
+          text={{ [lang]: headline }}
+          vars={passage.run?.vars ?? {}}
+          language={language}
+        />
+      </p>
       <Button
         look="primary"
         icon={MousePointerClick}
@@ -28,7 +40,7 @@ export function Invitation({ place, children }: Props) {
         aria-describedby={id}
         disabled={!isOpen}
         onClick={() => {
-          selectPassage(place);
+          selectPassage(passage);
           void openLiveCluster();
         }}
       >

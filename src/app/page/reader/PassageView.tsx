@@ -128,7 +128,7 @@ export const PassageView = memo(function PassageView(props: Props) {
       <FurtherReading step={written} language={language} heading={t('reading')} />
       {slide === 0 && <Remarks {...props} />}
       <Verbatim passage={passage} />
-      {task && <Invitation place={passage}>{say(task.text)}</Invitation>}
+      {task && <Invitation {...{ passage, language }} text={task.text} />}
       {isAsking && <Options {...props} question={question} labelledBy={id} />}
     </section>
   );

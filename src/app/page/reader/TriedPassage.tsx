@@ -38,7 +38,7 @@ export function TriedPassage() {
   if (task && run)
     return (
       <>
-        <TriedTask {...{ task, language, next }} vars={run.vars} />
+        <TriedTask {...{ task, step, language, next }} vars={run.vars} />
         {cover}
       </>
     );

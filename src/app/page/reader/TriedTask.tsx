@@ -1,13 +1,16 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ReaderTask } from '../../../lessons/lecture/Lecture.ts';
+import type { LectureStep, ReaderTask } from '../../../lessons/lecture/Lecture.ts';
 import type { Variables } from '../../../lessons/variables.ts';
 import { Button } from '../../base/kit/Button.tsx';
+import { navigate } from '../../base/screen/navigate.ts';
+import { FIRST_SCREEN, pickFields } from '../../base/screen/screenFields.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
 import { showPane } from '../../base/stores/paneStore.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { selectPassage } from '../lectures/articleStore.ts';
+import { screenOfStep } from '../lectures/liveView.ts';
 import { leaveLive } from '../lectures/switchReading.ts';
 import type { Place } from '../lectures/Walk.ts';
 import { isTaskDone } from './isTaskDone.ts';
@@ -17,6 +20,7 @@ const APART_MS = 300;
 
 interface Props {
   readonly task: ReaderTask;
+  readonly step: LectureStep;
   readonly vars: Variables;
   readonly language: string;
   /** Where the article goes on. */
@@ -42,15 +46,21 @@ function useIsDone({ task, vars }: Props): boolean {
   return isDone;
 }
 
+/** The result is in the step's own picture, which an opened Pod or a phone's other panes may cover. */
+async function showResult(step: LectureStep, vars: Variables): Promise<void> {
+  const screen = await screenOfStep(step, vars);
+  navigate(pickFields({ ...FIRST_SCREEN, ...screen }, ['show', 'subject']));
+  showPane('picture');
+}
+
 /** A passage's task beside its live picture. Once it is done, it says what has happened and leads back. */
 export function TriedTask(props: Props) {
-  const { task, vars, language, next } = props;
+  const { task, step, vars, language, next } = props;
   const { t } = useTranslation('reader');
   const isDone = useIsDone(props);
   useEffect(() => {
-    // On a phone, the result may be behind the editor or the inspector.
-    if (isDone) showPane('picture');
-  }, [isDone]);
+    if (isDone) void showResult(step, vars);
+  }, [isDone, step, vars]);
   return (
     <article
       className="tried-passage tried-task"

@@ -1,7 +1,9 @@
 import type { ActingStep } from '../../../lessons/lecture/Lecture.ts';
+import type { Variables } from '../../../lessons/variables.ts';
+import { fill } from '../../../lessons/variables.ts';
 import { navigate } from '../../base/screen/navigate.ts';
 import { uniqueBeatNames } from '../../base/stores/beatNames.ts';
-import { arrangePanes, beginWith, showPane } from '../../base/stores/paneStore.ts';
+import { arrangePanes, beginWith, expectSelection, showPane } from '../../base/stores/paneStore.ts';
 import { isOpen } from '../../base/item/itemStore.ts';
 import { outdateHop } from '../../base/stores/outdatedHop.ts';
 import { selectWhenThere } from '../../base/stores/selectWhenThere.ts';
@@ -42,9 +44,11 @@ async function tryCommand(step: ActingStep): Promise<void> {
 }
 
 /** A task is done with the picture's own controls, or in the editor if its step shows a file. */
-async function tryTask(step: ActingStep): Promise<void> {
+async function tryTask(step: ActingStep, vars: Variables): Promise<void> {
   const tool = 'file' in step && step.file ? 'editor' : undefined;
   arrangePanes(arrangementFor([tool], [step]), tool);
+  // The inspector would cover what the step selects.
+  expectSelection(fill(step.select ?? '', vars));
   await goLive();
   if (isOpen('liveUse')) showPane(tool ?? 'picture');
 }
@@ -53,7 +57,9 @@ async function tryTask(step: ActingStep): Promise<void> {
 export function tryPassage(): Promise<void> {
   return replacePage('playground', async () => {
     const { read, pictured } = selectedPassages(useArticle.getState()!);
-    if (!pictured || !('do' in pictured.written)) return;
-    await (taskOf(read) ? tryTask : tryCommand)(pictured.written);
+    if (!pictured) return;
+    const { written, run } = pictured;
+    if (!('do' in written)) return;
+    await (taskOf(read) ? tryTask(written, run?.vars ?? {}) : tryCommand(written));
   });
 }
