@@ -36,7 +36,7 @@ chapters:
           first: { get: pods, labels: { app: catalog }, jsonpath: '{.items[0].status.podIP}' }
         until: { ready: deployment/catalog }
         text:
-          en: '**This is where the catalog is today.** Will the address still be right tomorrow?'
+          en: '**The catalog answers at this address.** Will it still be there tomorrow?'
           ko: '**지금은 `catalog`가 이 주소에 있습니다.** 내일도 같은 주소일까요?'
         prose:
           en: Here is the catalog’s only Pod, at the IP address `${{ first }}`. A Deployment will replace it if anything happens to it.
@@ -50,8 +50,8 @@ chapters:
             labels: { app: catalog }
             cel: items.all(p, p.status.podIP != vars.first)
           after:
-            en: The catalog is back, but no longer at `${{ first }}`. What does that mean for `web`, which has to call it?
-            ko: '`catalog`는 돌아왔지만 이전 주소(`${{ first }}`)와 다른 곳에 있습니다. `catalog`를 호출해야 하는 `web`은 어떻게 될까요?'
+            en: The address under the Pod’s name is no longer `${{ first }}`. What does that mean for `web`? Let’s rewind, and watch it call the catalog.
+            ko: 이름 아래의 주소가 이전(`${{ first }}`)과 다릅니다. 이 Pod를 호출하던 `web`은 어떻게 될까요? 지우기 전으로 돌아가 보겠습니다.
 
       - id: pod-ip
         kind: scene

@@ -7,6 +7,7 @@ import { navigate } from '../../base/screen/navigate.ts';
 import { FIRST_SCREEN, pickFields } from '../../base/screen/screenFields.ts';
 import { orderWithCauses } from '../../base/session/orderWithCauses.ts';
 import { repeatAsking } from '../../base/session/repeatAsking.ts';
+import { director } from '../../base/stores/Director.ts';
 import { showPane } from '../../base/stores/paneStore.ts';
 import { LessonText } from '../curriculum/LessonText.tsx';
 import { selectPassage } from '../lectures/articleStore.ts';
@@ -58,6 +59,8 @@ export function TriedTask(props: Props) {
   const { task, step, vars, language, next } = props;
   const { t } = useTranslation('reader');
   const isDone = useIsDone(props);
+  // The hops name components that the article has not explained yet.
+  useEffect(() => director.captions.claimStory('lesson'), []);
   useEffect(() => {
     if (isDone) void showResult(step, vars);
   }, [isDone, step, vars]);

@@ -15,14 +15,18 @@ it.each([
   [
     'chapter-pods',
     'kubectl run typo --image=nginx:1.277',
-    'kubectl delete pod typo; kubectl run web --image=nginx:1.27',
+    'kubectl delete pod typo --wait=false; kubectl run web --image=nginx:1.27',
   ],
   [
     'chapter-controllers',
     `kubectl exec ${FIRST_POD} -- sh -c 'kill 1'`,
-    `kubectl delete ${FIRST_POD}`,
+    `kubectl delete ${FIRST_POD} --wait=false`,
   ],
-  ['chapter-services', 'kubectl delete pod web', 'kubectl delete pod -l app=catalog'],
+  [
+    'chapter-services',
+    'kubectl delete pod web --wait=false',
+    'kubectl delete pod -l app=catalog --wait=false',
+  ],
 ])(
   '%s has a task right after its cover, which only the right action finishes',
   async (id, wrong, right) => {
