@@ -33,8 +33,10 @@ describe.each(Object.entries(SOURCES))('%s', (_, source) => {
     expect(source).not.toMatch(/`(\| )?(grep|&&|for|cut|head|uniq)[ `]/);
   });
 
-  it('goes at most five steps without a question or an experiment', () => {
-    const marks = steps.map(({ kind }) => (['question', 'experiment'].includes(kind) ? '?' : '.'));
+  it('goes at most five steps without a question, a task or an experiment', () => {
+    const marks = steps.map((step) =>
+      'try' in step || ['question', 'experiment'].includes(step.kind) ? '?' : '.',
+    );
     expect(marks.join('')).not.toMatch(/\.{6}/);
   });
 

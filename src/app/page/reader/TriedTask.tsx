@@ -60,7 +60,9 @@ export function TriedTask(props: Props) {
   const { t } = useTranslation('reader');
   const isDone = useIsDone(props);
   // The hops name components that the article has not explained yet.
-  useEffect(() => director.captions.claimStory('lesson'), []);
+  useEffect(() => {
+    return director.captions.claimStory('lesson');
+  }, []);
   useEffect(() => {
     if (isDone) void showResult(step, vars);
   }, [isDone, step, vars]);
