@@ -101,15 +101,16 @@ chapters:
 
       - id: kubelet
         kind: tour
-        parts: [kubelet, containerd]
-        hop: start
-        until: { run: kubectl describe pod web, matches: 'Started .* kubelet' }
+        parts: [kubelet, containerd, kube-apiserver]
+        hop: running
+        until:
+          { run: kubectl describe pod web, matches: '(?s)Status: +Running.*Started .* kubelet' }
         text:
           en: '**The kubelet starts the Pod on its node.** Only then is the Pod Running.'
           ko: '**그 노드의 kubelet이 Pod를 시작합니다.** 그러고 나서야 Running이 됩니다.'
         prose:
-          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one has found `web`. It has the node’s container runtime, which does Docker’s job here, fetch the image and start the process. Then it reports back to the API server, and only now does `kubectl get pods` say Running.
-          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `web`을 맡은 kubelet은 노드에서 Docker 역할을 하는 컨테이너 런타임을 시켜 이미지를 받고 프로세스를 시작합니다. 그 결과를 API 서버에 보고하면 비로소 `kubectl get pods`에 Running이 나옵니다.
+          en: Every node has an agent, the **kubelet**, which watches for Pods with its node’s name. This one found `web`, and told the container runtime, which does Docker’s job here, to fetch the image and start it. The highlighted message reports that to the API server. Only now does `kubectl get pods` say Running.
+          ko: 노드마다 있는 **kubelet**은 자기 노드에 배정된 Pod를 돌보는 관리인입니다. `web`을 맡은 kubelet은 노드에서 Docker 역할을 하는 컨테이너 런타임을 시켜 이미지를 받고 프로세스를 시작했습니다. 강조된 메시지로 API 서버에 보고하고 나면 비로소 `kubectl get pods`에 Running이 나옵니다.
 
   - title: { en: When a program exits, ko: 프로그램이 끝나면 }
     start:
