@@ -32,6 +32,7 @@ import {
 } from './databaseEntryPoints.ts';
 import { MYSQL_DATA } from './dataOf.ts';
 import { readOnlyFailure } from './readOnlyRoot.ts';
+import { blogReply } from './wordPressData.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import type { Accounts } from './databaseLogins.ts';
 import {
@@ -285,6 +286,8 @@ export const mysqld: Model<Accounts> = {
   speaksFirst: () => true,
   respond(request, { config }, host) {
     if (request.headers['Protocol'] !== 'mysql') return text('mysql_native_password', 0);
+    const blog = blogReply(request, host);
+    if (blog) return blog;
     const accounts = config ?? mysqlAccounts(host.spec, host) ?? NO_ACCOUNTS;
     const login = loginOf(request);
     const { user, password, database } = login;

@@ -80,7 +80,8 @@ export function readCalls(host: ProgramHost, required?: Call): CallSettings | un
 
 const targetOf = ({ host, calledPort }: Call): string => `${host}:${calledPort}`;
 
-function callsOf(
+/** Returns the backends that a program calls for each request. */
+export function callsOf(
   settings: CallSettings,
   { objects: read, podKey, spec }: ProgramHost,
 ): readonly Call[] {

@@ -2,11 +2,21 @@ import { escapeHtml } from '../../../go/escapeHtml.ts';
 import { splitTarget } from '../../network/sockets/requestTarget.ts';
 import { WORDPRESS_HOST, wordPressHost } from '../calls/wordPressHost.ts';
 import { isWordPress, valueOrFile } from './clientLogin.ts';
+import { headerOf, parameterOf } from './common.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { Call, CallSettings } from './standInCalls.ts';
-import { isProbe, replyAfterCalls } from './standInCalls.ts';
+import { callsOf, isProbe, replyAfterCalls } from './standInCalls.ts';
+import type { Blog, BlogQuery } from './wordPressData.ts';
+import { blogRequest, storedIn } from './wordPressData.ts';
+import { INSTALL_PATH, NEW_POST_PATH, WordPressPages } from './wordPressPages.ts';
 
 // The statuses follow `wp_not_installed`, `dead_db` and wp-load.php in the source of WordPress 6.1.
+
+const SETUP_PATH = '/wp-admin/setup-config.php';
+const NO_CONNECTION = 'Error establishing a database connection';
+
+/** A page with its status, or a redirect. */
+type Page = { readonly status: number; readonly body: string } | { readonly location: string };
 
 /** Returns the database that WordPress cannot do without. A name with dots may be outside of the cluster. */
 export function wordPressDatabase(container: ProgramHost): Call | undefined {
@@ -28,7 +38,63 @@ function isConfigured({ spec }: ProgramHost): boolean {
   return Object.keys(spec.env).some((name) => name.startsWith('WORDPRESS_DB_'));
 }
 
-/** Returns the reply of a WordPress that is not installed yet; undefined for another image, a probe or a static file. */
+function message(status: number, heading: string, text: string): Page {
+  return { status, body: `<h1>${heading}</h1>\n<p>${escapeHtml(text.trim())}</p>\n` };
+}
+
+function queryOf({ method, path, body = '' }: ServerRequest): BlogQuery {
+  const field = (name: string): string => parameterOf(`?${body}`, name)?.trim() ?? '';
+  const posted = method === 'POST' && splitTarget(path)[0];
+  if (posted === INSTALL_PATH) return ['install', field('weblog_title')];
+  const [title, content] = [field('post_title'), field('content')];
+  return posted === NEW_POST_PATH && title + content !== '' ? ['post', title, content] : ['read'];
+}
+
+/** `blog` is null before the installation, and undefined if the database's data is not modelled. */
+function pageOf(request: ServerRequest, blog: Blog | null | undefined): Page {
+  const [path] = splitTarget(request.path);
+  const pages = new WordPressPages(headerOf(request, 'accept-language'));
+  const found = (body: string): Page => ({ status: 200, body });
+  if (!blog && path !== INSTALL_PATH) return { location: INSTALL_PATH };
+  if (blog === undefined) return found(pages.withoutData());
+  if (!blog) return found(pages.installer(false));
+  if (queryOf(request)[0] !== 'read') return { location: '/' };
+  if (path === INSTALL_PATH) return found(pages.installer(true));
+  if (path === NEW_POST_PATH) return found(pages.editor());
+  if (path !== '/' && path !== '/index.php') return found(pages.other());
+  const number = parameterOf(request.path, 'p');
+  if (number === undefined) return found(pages.home(blog));
+  const post = blog.posts[Number(number) - 1];
+  return { status: post ? 200 : 404, body: pages.post(post) };
+}
+
+/** Returns the page, or first the query for it. It follows the calls, which have checked the login. */
+function afterLogin(
+  request: ServerRequest,
+  settings: CallSettings | undefined,
+  host: ProgramHost,
+): Page | Pick<Reply, 'dial'> {
+  const call = settings && callsOf(settings, host).find(({ where }) => where === WORDPRESS_HOST);
+  if (!call) return pageOf(request, undefined);
+  const { dialled = [] } = request;
+  const earlier = { ...request, dialled: dialled.slice(0, -1) };
+  const hasQueried = dialled.length > 0 && !replyAfterCalls(earlier, settings, host, '').dial;
+  if (!hasQueried) {
+    const database = valueOrFile('WORDPRESS_DB_NAME', host) ?? 'wordpress';
+    const prefix = valueOrFile('WORDPRESS_TABLE_PREFIX', host) ?? 'wp_';
+    const server = { host: call.host, port: call.calledPort };
+    return { dial: blogRequest(server, [database, prefix], queryOf(request)) };
+  }
+  const { outcome, response } = dialled.at(-1)!;
+  if (outcome === 'timeout' || outcome === 'refused')
+    return message(500, NO_CONNECTION, `${call.host}:${call.calledPort}: ${outcome}`);
+  const stored = storedIn(response?.body);
+  return stored && 'error' in stored
+    ? message(500, 'Database error', stored.error)
+    : pageOf(request, stored?.blog);
+}
+
+/** Returns the reply of WordPress; undefined for another image, a probe or a static file. */
 export function wordPressReply(
   request: ServerRequest,
   settings: CallSettings | undefined,
@@ -40,19 +106,20 @@ export function wordPressReply(
   const { response } = reply;
   if (!response) return reply;
   const headers = { ...response.headers, 'Content-Type': 'text/html; charset=utf-8' };
-  const page = (status: number, heading: string, text: string): Reply => {
-    const body = `<h1>${heading}</h1>\n<p>${escapeHtml(text.replace(`${heading}: `, '').trim())}</p>\n`;
-    return { ...reply, response: { ...response, status, headers, body } };
-  };
+  const send = (page: Page): Reply => ({
+    ...reply,
+    response:
+      'location' in page
+        ? { ...response, status: 302, headers: { ...headers, Location: page.location }, body: '' }
+        : { ...response, ...page, headers },
+  });
   if (response.status !== 200)
-    return page(500, 'Error establishing a database connection', response.body);
-  const [Location, heading] = isConfigured(host)
-    ? ['/wp-admin/install.php', 'Install WordPress']
-    : ['/wp-admin/setup-config.php', 'WordPress needs a database'];
-  return path === Location
-    ? page(200, heading, 'The form is not modelled.')
-    : {
-        ...reply,
-        response: { ...response, status: 302, headers: { ...headers, Location }, body: '' },
-      };
+    return send(message(500, NO_CONNECTION, response.body.replace(`${NO_CONNECTION}: `, '')));
+  if (!isConfigured(host)) {
+    const advice = 'Set WORDPRESS_DB_HOST. The form that asks for it is not modelled.';
+    const setup = message(200, 'WordPress needs a database', advice);
+    return send(path === SETUP_PATH ? setup : { location: SETUP_PATH });
+  }
+  const next = afterLogin(request, settings, host);
+  return 'status' in next || 'location' in next ? send(next) : next;
 }
