@@ -163,6 +163,20 @@ const result = v.lazy((input) =>
   typeof input === 'object' && input && 'scene' in input ? sceneResult : viewResult,
 );
 
+const button = v.pipe(
+  v.strictObject({
+    label: text,
+    request: words,
+    method: v.optional(v.picklist(['GET', 'POST', 'PUT', 'PATCH', 'DELETE']), 'GET'),
+    body: v.optional(text),
+    responses: v.optional(
+      v.record(v.pipe(v.string(), v.regex(/^[2-5]\d\d$/, 'expected 200, 404 …')), text),
+      {},
+    ),
+  }),
+  v.check((b) => b.body === undefined || b.method !== 'GET', 'missing method'),
+);
+
 const task = v.strictObject({
   id,
   text,
@@ -185,12 +199,14 @@ const task = v.strictObject({
   subject: v.optional(words),
   namespace: v.optional(words),
   visit: v.optional(words),
+  buttons: v.optional(list(button)),
   causes: v.optional(v.picklist(['shown', 'hidden'])),
   panel: v.optional(
     v.picklist([
       'history',
       'timeline',
       'terminal',
+      'browser',
       'controlplane',
       'traffic',
       'rules',

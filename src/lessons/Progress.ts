@@ -5,6 +5,11 @@ export const PROGRESS_FORMAT = 'kubarium-progress-1';
 const EXAMS_MAX = 20;
 const EDITION = 2;
 
+/** Released tasks, each with the tasks that were later split off from it. */
+const SPLIT_TASKS: Readonly<Record<string, readonly string[]>> = {
+  'write-blog.blog': ['write-blog.wordpress', 'write-blog.address', 'write-blog.database'],
+};
+
 /** Carries along the fields that a later release adds, without making them a part of the type. */
 const extensible = v.looseObject as unknown as typeof v.object;
 
@@ -121,6 +126,20 @@ export function mergeGuesses(
   return Object.fromEntries(merged);
 }
 
+/** Counts the parts of a task that was done before it was split, so that its lesson stays finished. */
+export function withSplitTasks<P extends Progress>(progress: P): P {
+  const { done, helped } = progress;
+  const partsOf = (keys: readonly string[]): readonly string[] =>
+    Object.entries(SPLIT_TASKS)
+      .flatMap(([whole, parts]) => (keys.includes(whole) ? parts : []))
+      .filter((part) => !done.includes(part));
+  return {
+    ...progress,
+    done: [...done, ...partsOf(done)],
+    helped: [...helped, ...partsOf(helped)],
+  };
+}
+
 /** A whole progress, which has a name, brings its edition along. Other tasks were done just now. */
 function mergedEdition(own: Progress, given: Partial<Progress>): number | undefined {
   if (!given.done?.some((task) => !own.done.includes(task))) return own.edition;
@@ -138,7 +157,7 @@ export function mergeProgress(own: Progress, given: Partial<Progress>): Progress
   const name = own.name || added.name;
   const id = (own.done.length === 0 && !haveDifferentNames(own, added) && added.id) || own.id;
   const otherIds = new Set(both.flatMap(idsOf).filter((other) => other !== id));
-  return {
+  return withSplitTasks({
     ...added,
     ...own,
     id,
@@ -154,7 +173,7 @@ export function mergeProgress(own: Progress, given: Partial<Progress>): Progress
       both.flatMap((p) => Object.entries(p.guesses)),
       (first, later) => ({ ...later, ...first, result: first.result ?? later.result }),
     ),
-  };
+  });
 }
 
 /** Returns the text of a progress file. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { ProgressFile } from './Progress.ts';
-import { PROGRESS_FILE, PROGRESS_FORMAT } from './Progress.ts';
+import { PROGRESS_FILE, PROGRESS_FORMAT, withSplitTasks } from './Progress.ts';
 import type { Read } from './readDocument.ts';
 import { readDocument, refusal, validate, withHints } from './readDocument.ts';
 
@@ -17,5 +17,6 @@ export function readProgress(text: string): Read<ProgressFile> {
   const marked = v.safeParse(v.looseObject({ format: v.literal(PROGRESS_FORMAT) }), doc.value.data);
   if (!marked.success) return withHints(text, refusal('progress', PROGRESS_FORMAT, 0));
   const { format: _, ...data } = marked.output;
-  return withHints(text, validate(PROGRESS_FILE, { ...doc.value, data }));
+  const read = withHints(text, validate(PROGRESS_FILE, { ...doc.value, data }));
+  return 'value' in read ? { value: withSplitTasks(read.value) } : read;
 }

@@ -1,4 +1,4 @@
-import type { LocalResponse } from '../kubectl/client/LocalPorts.ts';
+import type { LocalRequest, LocalResponse } from '../kubectl/client/LocalPorts.ts';
 import type { ObjectAddress } from '../protocol/objectAddress.ts';
 import type { Reach } from './runCommand.ts';
 import { runCommand } from './runCommand.ts';
@@ -6,14 +6,17 @@ import { runCommand } from './runCommand.ts';
 /** Runs `kubectl port-forward` for one request. Returns the response, or else kubectl's error. */
 export async function requestObject(
   { host, port, path }: ObjectAddress,
-  headers: Readonly<Record<string, string>>,
+  request: Omit<LocalRequest, 'path'>,
   reach: Reach,
   signal: AbortSignal,
 ): Promise<LocalResponse | string> {
   let result: Promise<LocalResponse | string> | undefined;
   const onForwards: Reach['onForwards'] = ([forward]) => {
     result ??= forward
-      ?.send({ method: 'GET', path, headers: { Host: 'localhost', ...headers } }, reach.transport)
+      ?.send(
+        { ...request, path, headers: { Host: 'localhost', ...request.headers } },
+        reach.transport,
+      )
       .catch((error: Error) => error.message)
       .finally(forward.stop);
   };

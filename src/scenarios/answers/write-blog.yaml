@@ -27,3 +27,16 @@ blog:
       replace:
         WORDPRESS_DB_PASSWORD: "WORDPRESS_DB_PASSWORD\n              value: practice-only\n            - name: UNUSED"
     a file is gone: [{ edit: blog/db.yaml, replace: {} }, rm blog/db.yaml]
+post:
+  right:
+    a post without a title:
+      - curl -s -d weblog_title= blog.example.com/wp-admin/install.php
+      - curl -s -d content=Hello blog.example.com/wp-admin/post-new.php
+  wrong:
+    no post: curl -s -d weblog_title=Diary blog.example.com/wp-admin/install.php
+lose:
+  right:
+    a restart: kubectl rollout restart deployment db
+  wrong:
+    the other Deployment: kubectl rollout restart deployment blog
+    no new Pod: kubectl scale deployment db --replicas=0

@@ -1,3 +1,14 @@
+shop:
+  right:
+    from outside: curl -s -d pen shop.example.com/cache/cart
+  wrong:
+    only a look: kubectl exec deploy/web -- curl -s web/cache/cart
+lose:
+  right:
+    a restart: kubectl rollout restart deployment cart
+  wrong:
+    the other Deployment: kubectl rollout restart deployment web
+    no new Pod: kubectl scale deployment cart --replicas=0
 claim:
   right:
     a trailing slash: { edit: shop/cart.yaml, replace: { /data: /data/ } }

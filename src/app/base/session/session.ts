@@ -11,7 +11,7 @@ import type { Pace } from '../../../protocol/Pace.ts';
 import type { Order, Results } from '../../../protocol/orders.ts';
 import { closeUnloaded, reportUnloaded } from '../kit/fetchLate.ts';
 import { pageClock } from '../kit/pageClock.ts';
-import { setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
+import { noteClusterBegun, setCrash, setSilent, setSurvived } from '../stores/clusterStore.ts';
 import { director } from '../stores/Director.ts';
 import { reportFailure } from '../stores/failureStore.ts';
 import { can } from '../stores/permissions.ts';
@@ -205,6 +205,7 @@ class Session {
       director.action();
       noteCommand(given.command);
     }
+    if (ANEW.has(order.ask)) noteClusterBegun();
     const begins = order.ask === 'start' || order.ask === 'arrive';
     const hiding = !can('seeCauses') && { hidesCauses: true };
     const answer = this.#ask<Results[A]>((id) => {

@@ -168,6 +168,14 @@ export function mirror(f: Frame): void {
   showClock(f);
 }
 
+/** Counts the times that another cluster has taken the place of the open one. Unlike `epoch`, it ignores Undo. */
+export const useClustersBegun = create(() => 0);
+
+/** Records that another cluster is about to begin. */
+export function noteClusterBegun(): void {
+  useClustersBegun.setState((count) => count + 1, true);
+}
+
 /** Records whether the worker has fallen silent. */
 export function setSilent(silent: boolean): void {
   useCluster.setState({ silent });

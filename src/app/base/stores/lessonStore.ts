@@ -63,3 +63,27 @@ export const useProjectAddress = create<string>(() => '');
 export function setProjectAddress(address: string): void {
   useProjectAddress.setState(address, true);
 }
+
+/** A button beside the simulated browser's page, in the page's language and with its variables filled in. */
+export interface TaskButton {
+  readonly label: string;
+  readonly request: string;
+  readonly method: string;
+  readonly body: string | undefined;
+  /** What each status means. */
+  readonly responses: Readonly<Record<string, string>>;
+}
+
+/** The buttons of the task, or of an earlier one. */
+export const useTaskButtons = create<readonly TaskButton[]>(() => []);
+
+/** Records the buttons of the task that begins. */
+export function setTaskButtons(buttons: readonly TaskButton[]): void {
+  useTaskButtons.setState(buttons, true);
+}
+
+/** Returns whether the open lesson has a page or buttons for the simulated browser. */
+export function useHasOwnPage(): boolean {
+  const hasButtons = useTaskButtons(({ length }) => length > 0);
+  return useProjectAddress() !== '' || hasButtons;
+}

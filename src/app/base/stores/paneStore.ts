@@ -6,7 +6,7 @@ import { setDockOpen, useView } from './viewStore.ts';
 export type Arrangement = 'editor' | 'terminal' | 'both' | 'wide' | 'picture';
 
 /** The tabs that share one pane. */
-export type Tool = 'editor' | 'terminal' | 'history' | 'inspector';
+export type Tool = 'editor' | 'terminal' | 'browser' | 'history' | 'inspector';
 
 export type Pane = 'task' | 'picture' | Tool;
 
@@ -62,7 +62,7 @@ export function showPane(front: Pane): void {
   const isTool = front !== 'task' && front !== 'picture';
   usePanes.setState({ front, ...(isTool && { tool: front }) });
   const coversDock = isTool
-    ? front === 'editor' || front === 'inspector'
+    ? front !== 'terminal' && front !== 'history'
     : window.matchMedia(NARROW).matches;
   // The next request for the terminal must be a change of the screen.
   if (coversDock && useView.getState().dockOpen && !useView.getState().inPlace) setDockOpen(false);

@@ -18,6 +18,7 @@ const PICTURES: Readonly<Partial<Record<Place, WrittenFields>>> = {
 
 const TOOLS: Readonly<Partial<Record<Place, Tool>>> = {
   terminal: 'terminal',
+  browser: 'browser',
   history: 'history',
   timeline: 'history',
   sequence: 'history',

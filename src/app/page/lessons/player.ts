@@ -1,3 +1,4 @@
+import i18next from 'i18next';
 import type { TaskStatus } from '../../../lessons/Attempt.ts';
 import { Attempt } from '../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
@@ -102,7 +103,10 @@ let waitingTool: Tool | undefined;
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
 
-usePlayer.subscribe(({ status }) => followTask(status && current, status));
+const followStatus = ({ status } = usePlayer.getState()): void =>
+  followTask(status && current, status);
+usePlayer.subscribe(followStatus);
+i18next.on('languageChanged', () => followStatus());
 
 /** Returns the attempt whose task is shown. */
 export function currentAttempt(): Attempt | undefined {

@@ -24,11 +24,13 @@ import {
   arrangePanes,
   beginWith,
   expectSelection,
+  showPane,
   type Tool,
 } from '../../base/stores/paneStore.ts';
 import { showView, useView } from '../../base/stores/viewStore.ts';
 import { scripted } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
+import { buttonsOf } from './buttonsOf.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { usePlayer, taskView } from './playerStore.ts';
 import { newClusterDrawn } from './spareProfile.ts';
@@ -99,14 +101,26 @@ usePlayer.subscribe(({ entry, status }) => {
   setTaskLine(fileOf(entry.lesson, status.index), entry.lesson.tasks[status.index]?.line ?? 0);
 });
 
-/** Opens the address that a finished task names in the Browser of the Application view. */
-export async function visitAfter({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
+/** Opens the address that a task names in the simulated browser, and presses the first button if that only reads. */
+async function visitPage({ lesson }: Attempt, { index, vars }: TaskStatus): Promise<void> {
   const address = lesson.tasks[index]!.visit;
   // A task can end by itself while the page Lessons is open, which stays.
   if (!address || useView.getState().inPlace === 'lessons') return;
-  const { visit } = await import('../../views/application/request/sending.ts');
+  const { press, visit, whenIdle } = await import('../../views/application/request/sending.ts');
+  const [button] = buttonsOf(lesson, index, vars);
   showView('application');
+  // The learner's own request may have finished the task.
+  await whenIdle();
   await visit(fill(address, vars));
+  if (button?.method === 'GET') await press(button);
+}
+
+/** Shows the page of a finished task. A lesson with its own files or buttons brings the browser's tab to the front. */
+export function visitAfter(attempt: Attempt, status: TaskStatus): Promise<void> {
+  const { lesson } = attempt;
+  const isOwn = lesson.project ?? buttonsOf(lesson, status.index, status.vars)[0];
+  if (isOwn && lesson.tasks[status.index]!.visit) showPane('browser');
+  return visitPage(attempt, status);
 }
 
 /** An exam has the terminal, unless the task opens a file. */
@@ -132,7 +146,8 @@ async function learnersFile(lesson: Lesson, index: number): Promise<string> {
 }
 
 /** Opens the view, the file and the tool of a task, and selects its object. */
-export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): Promise<void> {
+export async function showTask(attempt: Attempt, status: TaskStatus): Promise<void> {
+  const { index, vars } = status;
   const { lesson, records } = attempt;
   const { open, line, select = '' } = lesson.tasks[index]!;
   navigate(screenOfTask(attempt, { index, vars }));
@@ -151,6 +166,7 @@ export async function showTask(attempt: Attempt, { index, vars }: TaskStatus): P
   if (panel && !(isTight && (open ?? line))) navigate({ panel });
   if (open ?? line) showEditor();
   beginWith(firstTool(lesson, index));
+  if (lesson.tasks[index]!.panel === 'browser') void visitPage(attempt, status);
   expectSelection(fill(select, vars));
   // A new cluster starts without a selection; one that was made while it was prepared stays.
   const hasChosen = records.length === 1 && useView.getState().selected !== '';

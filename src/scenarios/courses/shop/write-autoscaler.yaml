@@ -251,6 +251,23 @@ tasks:
     hints:
       - en: The autoscaler measures every 15 seconds. `kubectl get hpa web` shows the usage.
         ko: 오토스케일러는 15초마다 측정합니다. 사용률은 `kubectl get hpa web` 명령으로 볼 수 있습니다.
+    visit: service/web:80
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: service/web:80/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: service/web:80/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: service/web:80/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
     check:
       - get: hpa/web
         jsonpath: '{.status.currentMetrics[?(@.resource.name=="cpu")].resource.current.averageUtilization}'

@@ -215,5 +215,71 @@ tasks:
     solution:
       - run: kubectl apply -f blog/
     after:
-      en: You wrote a whole application from blank files. Its database has no claim for storage, so the posts would be lost with its Pod. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
-      ko: 빈 파일에서 애플리케이션 하나를 완성했습니다. 다만 데이터베이스에 데이터를 보존할 PVC가 없어서 Pod가 사라지면 게시물도 사라집니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.
+      en: You wrote a whole application from blank files, and it is waiting for its first author.
+      ko: 빈 파일에서 애플리케이션 하나를 완성했습니다. 이제 첫 글을 쓸 차례입니다.
+
+  - id: post
+    text:
+      en: In the Browser, name your blog and press **Install**. Then follow **Write a post**, and publish one.
+      ko: 브라우저에서 블로그 이름을 정하고 **설치하기**를 누르세요. 이어서 **글쓰기**를 눌러 글을 하나 게시하세요.
+    panel: browser
+    visit: http://blog.example.com/
+    check:
+      - request: deployment/blog:80/wp-admin/install.php
+        contains: already installed
+        label:
+          en: The blog is installed
+          ko: 블로그가 설치되었습니다
+        found:
+          en: Its database is still empty.
+          ko: 데이터베이스가 아직 비어 있습니다.
+      - request: deployment/blog:80/?p=1
+        cel: ok && output != ''
+        label:
+          en: It has a post
+          ko: 글이 게시되었습니다
+        found:
+          en: Nothing is published yet.
+          ko: 아직 게시된 글이 없습니다.
+    solution:
+      - run: curl -s -d weblog_title=Diary blog.example.com/wp-admin/install.php
+      - run: curl -s -d post_title=Hello blog.example.com/wp-admin/post-new.php
+    after:
+      en: Your post went through the Ingress and WordPress to the database, which wrote it to its folder `/var/lib/mysql`.
+      ko: 글은 Ingress와 WordPress를 거쳐 데이터베이스에 전달되었고, 데이터베이스의 `/var/lib/mysql` 폴더에 기록되었습니다.
+
+  - id: lose
+    text:
+      en: 'Is your post safe there? Delete the database’s Pod, as an update or a failed node would: `kubectl delete pod ${{ pod }}`'
+      ko: '그곳에 저장된 글은 안전할까요? 업데이트나 노드 장애가 일어난 것처럼 데이터베이스의 Pod를 삭제해 보세요: `kubectl delete pod ${{ pod }}`'
+    let:
+      pod:
+        get: pods
+        cel: items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.matches('mariadb|mysql')))[0].metadata.name
+      # A StatefulSet gives the new Pod the same name.
+      uid:
+        get: pods
+        cel: items.filter(p, !has(p.metadata.deletionTimestamp) && p.spec.containers.exists(c, c.image.matches('mariadb|mysql')))[0].metadata.uid
+    panel: terminal
+    visit: http://blog.example.com/
+    check:
+      - get: pods
+        cel: '!items.exists(p, p.metadata.uid == vars.uid)'
+        label:
+          en: The database’s Pod is gone
+          ko: 데이터베이스의 Pod가 삭제되었습니다
+        found:
+          en: It is still there.
+          ko: 아직 남아 있습니다.
+      - request: deployment/blog:80/wp-admin/install.php
+        label:
+          en: The blog has a database again
+          ko: 블로그가 데이터베이스에 다시 연결됩니다
+        found:
+          en: Wait for the new Pod. If none appears, apply your files again.
+          ko: 새 Pod가 뜰 때까지 기다리세요. 생기지 않으면 파일을 다시 적용하세요.
+    solution:
+      - run: kubectl delete pod ${{ pod }} --ignore-not-found --wait=false
+    after:
+      en: Without a claim for storage, `/var/lib/mysql` is deleted with its Pod. The new database starts empty, so your post is lost and WordPress asks to be installed again. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
+      ko: PVC가 없으면 `/var/lib/mysql`은 Pod와 함께 삭제됩니다. 새 데이터베이스는 빈 상태로 시작하므로 글이 사라지고 WordPress는 다시 설치 화면을 보여 줍니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.

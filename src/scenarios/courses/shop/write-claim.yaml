@@ -2,7 +2,7 @@ id: write-claim
 title:
   en: Write a claim for the cart
   ko: 장바구니의 PVC 작성하기
-minutes: 6
+minutes: 8
 domains: [cka/storage, ckad/design]
 background: chapter-storage/pending
 about:
@@ -37,6 +37,71 @@ start:
         en: It cannot connect or log in to `cart`. The password should have only A–Z, a–z, and 0–9.
         ko: '`cart`에 연결하거나 로그인하지 못합니다. 비밀번호에는 영문자와 숫자만 쓰세요.'
 tasks:
+  - id: shop
+    text:
+      en: Be your own customer. In the Browser, press **Put a book in**.
+      ko: 손님이 되어 봅시다. 브라우저에서 **책 담기**를 누르세요.
+    view: application
+    panel: browser
+    visit: service/web:80
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: service/web:80/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: service/web:80/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: service/web:80/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
+    check:
+      - request: deployment/web:9898/cache/cart
+        found:
+          en: The cart is empty.
+          ko: 장바구니가 비어 있습니다.
+        label:
+          en: The cart holds an item
+          ko: 장바구니에 상품이 있습니다
+    solution:
+      - run: kubectl exec deploy/web -- curl -s -d book web/cache/cart
+    after:
+      en: '`web` passed the book to Redis, which wrote it to the folder `/data` in its container.'
+      ko: '`web`이 책을 Redis에 전달했고, Redis는 이를 컨테이너 안의 `/data` 폴더에 기록했습니다.'
+
+  - id: lose
+    text:
+      en: 'Every Pod is replaced sooner or later. Delete the cart’s Pod, and see what becomes of your book: `kubectl delete pod ${{ pod }}`'
+      ko: 'Pod는 언젠가 교체됩니다. 장바구니의 Pod를 삭제하면 책이 어떻게 되는지 확인하세요: `kubectl delete pod ${{ pod }}`'
+    let:
+      pod:
+        get: pods
+        cel: items.filter(p, p.metadata.name.startsWith('cart-') && !has(p.metadata.deletionTimestamp))[0].metadata.name
+    panel: terminal
+    visit: service/web:80
+    check:
+      - get: pod/${{ pod }}
+        fails: true
+        label:
+          en: The cart’s Pod is gone
+          ko: 장바구니의 Pod가 삭제되었습니다
+      - ready: deployment/cart
+        jsonpath: '{.status.readyReplicas}'
+        atLeast: 1
+        label:
+          en: A new Pod has taken its place
+          ko: 새 Pod가 그 자리를 대신합니다
+    solution:
+      - run: kubectl delete pod ${{ pod }} --ignore-not-found --wait=false
+    after:
+      en: The book is gone. `/data` was deleted with the old container, and the new one started from the image.
+      ko: 책이 사라졌습니다. `/data`는 이전 컨테이너와 함께 삭제되었고, 새 컨테이너는 이미지에서 다시 시작했기 때문입니다.
+
   - id: claim
     text:
       en: The cart is lost with its Pod. Keep Redis’s folder `/data` on a PersistentVolumeClaim `cart` of `1Gi`, with `ReadWriteOnce` and no class. An update must not run two Pods on these files, so also set the Deployment’s strategy to `Recreate`.
@@ -159,9 +224,10 @@ tasks:
 
   - id: fill
     text:
-      en: 'Test it. First, put a book in the cart: `kubectl exec deploy/web -- curl -s -d book web/cache/cart`'
-      ko: '시험해 봅시다. 먼저 장바구니에 책을 담으세요: `kubectl exec deploy/web -- curl -s -d book web/cache/cart`'
-    panel: terminal
+      en: Try the same again. First, press **Put a book in**.
+      ko: 같은 실험을 다시 해 봅시다. 먼저 **책 담기**를 누르세요.
+    panel: browser
+    visit: service/web:80
     check:
       - request: deployment/web:9898/cache/cart
         found:
@@ -173,14 +239,15 @@ tasks:
     solution:
       - run: kubectl exec deploy/web -- curl -s -d book web/cache/cart
     after:
-      en: '`web` stored it in Redis, which writes each change to `/data`.'
-      ko: '`web`이 상품을 Redis에 저장했습니다. Redis는 데이터가 바뀔 때마다 `/data`에 기록합니다.'
+      en: '`web` stored it in Redis, which writes each change to `/data`. That folder is now on your claim.'
+      ko: '`web`이 상품을 Redis에 저장했습니다. Redis는 데이터가 바뀔 때마다 `/data`에 기록하는데, 이제 이 폴더는 PVC에 있습니다.'
 
   - id: replace
     text:
-      en: Now replace the Pod of `cart`, and see whether the book is still there.
-      ko: 이제 `cart`의 Pod를 교체하고 책이 남아 있는지 확인하세요.
+      en: Delete the cart’s Pod again, and see whether the book is still there. `kubectl get pods` shows its new name.
+      ko: 장바구니의 Pod를 다시 삭제하고 책이 남아 있는지 확인하세요. 바뀐 Pod 이름은 `kubectl get pods` 명령으로 알 수 있습니다.
     panel: terminal
+    visit: service/web:80
     hints:
       - en: Delete the Pod, or use `kubectl rollout restart deployment NAME`.
         ko: Pod를 삭제하거나 `kubectl rollout restart deployment NAME` 명령을 쓰세요.
@@ -214,8 +281,8 @@ tasks:
     solution:
       - run: kubectl rollout restart deployment cart
     after:
-      en: 'The new Pod loaded the cart from your claim. See for yourself: `kubectl exec deploy/web -- curl -s web/cache/cart`. A claim at `/var/lib/mysql` would do the same for the blog’s database.'
-      ko: 새 Pod가 PVC에서 장바구니를 읽어 왔습니다. `kubectl exec deploy/web -- curl -s web/cache/cart` 명령으로 확인해 보세요. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 게시물이 보존됩니다.
+      en: This time the book is still there, because the new Pod loaded the cart from your claim. A claim at `/var/lib/mysql` would do the same for the blog’s database.
+      ko: 이번에는 책이 남아 있습니다. 새 Pod가 PVC에서 장바구니를 읽어 왔기 때문입니다. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 게시물이 보존됩니다.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

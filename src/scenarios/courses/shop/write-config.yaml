@@ -208,6 +208,22 @@ tasks:
         ko: '`envFrom`은 그대로 두고 항목이 2개인 `env`를 추가하세요. 값에는 앞에서 정의한 변수만 쓸 수 있으므로 `PASSWORD`가 먼저 와야 합니다.'
       - en: Spaces, letters outside A–Z, and many symbols in a password break the URL. After you change the Secret, run `kubectl rollout restart deployment cart web`.
         ko: 비밀번호에 한글이나 공백, `#`, `%`, `^` 같은 기호가 있으면 URL이 깨집니다. Secret을 고친 뒤에는 `kubectl rollout restart deployment cart web` 명령을 실행하세요.
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: deployment/web:9898/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: deployment/web:9898/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: deployment/web:9898/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
     check:
       - ready: deployment/web
         cel: |-
@@ -282,8 +298,8 @@ tasks:
     solution:
       - run: kubectl apply -f shop/
     after:
-      en: Your shop now has two parts. `web` finds Redis through the Service `cart`, and both read the password from one Secret.
-      ko: 이제 쇼핑몰은 두 부분으로 이루어집니다. `web`은 Service `cart`로 Redis를 찾고, 둘 다 같은 Secret에서 비밀번호를 읽습니다.
+      en: Your shop now has two parts. `web` finds Redis through the Service `cart`, and both read the password from one Secret. In the Browser, press **Put a book in**, and then **Look in the cart**.
+      ko: 이제 쇼핑몰은 두 부분으로 이루어집니다. `web`은 Service `cart`로 Redis를 찾고, 둘 다 같은 Secret에서 비밀번호를 읽습니다. 브라우저에서 **책 담기**를 누른 뒤 **장바구니 보기**를 눌러 보세요.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

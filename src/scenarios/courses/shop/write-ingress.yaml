@@ -51,6 +51,22 @@ tasks:
         text:
           en: '`pathType: Exact` matches only one path. Use `Prefix`.'
           ko: '`pathType: Exact`는 경로 하나와만 일치합니다. `Prefix`를 쓰세요.'
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: http://shop.example.com/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: http://shop.example.com/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: http://shop.example.com/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
     check:
       - get: ingresses
         jsonpath: '{.items[*].spec.rules[*].host}'

@@ -52,6 +52,22 @@ tasks:
         ko: 필드는 `kubectl explain networkpolicy.spec --recursive` 명령으로 확인하세요. `apiVersion`은 `networking.k8s.io/v1`입니다.
       - en: The `podSelector` under `spec` chooses the Pods to protect. The one under `ingress` and `from` chooses who may connect. `kubectl get pods --show-labels` shows the labels.
         ko: '`spec` 바로 아래의 `podSelector`는 보호할 Pod를, `ingress`의 `from` 아래에 있는 것은 연결을 허용할 Pod를 고릅니다. 레이블은 `kubectl get pods --show-labels` 명령으로 확인하세요.'
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: service/web:80/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: service/web:80/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: service/web:80/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
     check:
       - run: |-
           try() { kubectl exec stranger -- sh -c "sleep $1; nc -z -w 1 cart 6379 && echo open || echo closed"; }

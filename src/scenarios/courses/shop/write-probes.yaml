@@ -34,6 +34,13 @@ tasks:
     hints:
       - en: Both probes have the same fields, and line up with `image`. A probe goes straight to the container, so it does not use the Service’s port.
         ko: 두 프로브는 필드 구성이 같고 `image`와 열을 맞춥니다. 프로브는 컨테이너에 직접 요청하므로 Service의 포트를 쓰지 않습니다.
+    buttons:
+      - label: { en: Is it ready?, ko: 준비 상태 묻기 }
+        request: deployment/web:9898/readyz
+      - label: { en: Is it alive?, ko: 동작 여부 묻기 }
+        request: deployment/web:9898/healthz
+      - label: { en: Which version?, ko: 버전 묻기 }
+        request: deployment/web:9898/version
     check:
       - get: deployment/web
         cel: |-

@@ -40,6 +40,11 @@ const TriedPassage = late(
   Loading,
 );
 
+const LargeBrowser = late(
+  async () => (await import('../../../views/application/request/LargeBrowser.tsx')).LargeBrowser,
+  Loading,
+);
+
 /** Windows with room for twenty lines of a file above the terminal. */
 const TALL = '(min-height: 860px)';
 
@@ -115,6 +120,16 @@ const EditorPane = memo(function EditorPane({ isShown }: { isShown: boolean }) {
   );
 });
 
+function BrowserPane() {
+  return (
+    <div id="panel-browser" className="panel lesson-tool">
+      <Guard what="panel">
+        <LargeBrowser />
+      </Guard>
+    </div>
+  );
+}
+
 function HistoryPane() {
   const form = useView((s) => historyFormOf(s.tab)) ?? 'timeline';
   return (
@@ -181,6 +196,7 @@ export function LessonRoom({ machines }: Props) {
         <PaneTabs {...{ shown, isPhone, isSplit }} />
         <EditorPane isShown={isSplit || shown === 'editor'} />
         <TerminalPane isShown={shown === 'terminal'} />
+        {shown === 'browser' && <BrowserPane />}
         {shown === 'history' && <HistoryPane />}
         {shown === 'inspector' && <InspectorPane />}
         <div id="panel-picture" className="lesson-picture" inert={isPhone && shown !== 'picture'}>

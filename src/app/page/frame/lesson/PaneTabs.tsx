@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../../base/kit/Button.tsx';
 import { TabList } from '../../../base/kit/TabList.tsx';
 import { useIsOpen } from '../../../base/item/itemStore.ts';
+import { useHasOwnPage } from '../../../base/stores/lessonStore.ts';
 import type { Pane } from '../../../base/stores/paneStore.ts';
 import { foldTools, showPane, toggleChoice, usePanes } from '../../../base/stores/paneStore.ts';
 import { openTab, useView } from '../../../base/stores/viewStore.ts';
@@ -52,10 +53,12 @@ export function PaneTabs({ shown, isPhone, isSplit }: Props) {
   const { hasAllControls, tool } = usePanes();
   const hasSelection = useView((s) => s.selected !== '');
   const inLesson = useIsOpen('lesson');
+  const hasOwnPage = useHasOwnPage();
   const labels: Readonly<Record<Pane, string | false>> = {
     task: isPhone && t(inLesson ? 'pane.task' : 'pane.passage'),
     editor: !isSplit && t('job.build'),
     terminal: panelName('terminal', i18n.language),
+    browser: (hasOwnPage || tool === 'browser') && t('pane.browser'),
     picture: isPhone && t('pane.picture'),
     history: (hasAllControls || tool === 'history') && t('history'),
     inspector: (hasSelection || tool === 'inspector') && t('inspector'),

@@ -6,9 +6,20 @@ import { download } from '../../../base/kit/download.ts';
 import { safeNames, UNIX_FILES } from '../../../panels/editor/opening/zipNames.ts';
 import { EDITOR_FILES } from '../../../panels/terminal/editorFiles.ts';
 import type { Entry } from '../../curriculum/catalogue.ts';
+import { buttonsOf } from '../buttonsOf.ts';
 import { usePlayer } from '../playerStore.ts';
 import { realClusterSteps } from './realClusterSteps.ts';
-import { courseProjects, savedFiles } from './savedProject.ts';
+import { courseProjects, earlierLessons, savedFiles } from './savedProject.ts';
+
+/** Returns the newest buttons of each project, up to the open task. */
+function projectButtons(entry: Entry) {
+  const { index = 0, vars = {} } = usePlayer.getState().status ?? {};
+  const all = [...earlierLessons(entry), entry].map(({ lesson }) => {
+    const last = lesson === entry.lesson ? index : lesson.tasks.length;
+    return [lesson.project!, buttonsOf(lesson, last, vars)] as const;
+  });
+  return new Map(all.filter(([, buttons]) => buttons.length > 0));
+}
 
 /** Saves a zip of the open lesson's folder and the course's other projects, with the steps for a real cluster. */
 export function downloadProjects(entry: Entry): void {
@@ -21,7 +32,12 @@ export function downloadProjects(entry: Entry): void {
   const files = [...projects.values()].flatMap((folder) => Object.entries(folder));
   files.push([
     'README.md',
-    realClusterSteps(projects, i18next.getFixedT(null, 'project'), tasks.at(-1)!.visit),
+    realClusterSteps(
+      projects,
+      i18next.getFixedT(null, 'project'),
+      tasks.at(-1)!.visit,
+      projectButtons(entry),
+    ),
   ]);
   const names = safeNames(files.map(([name]) => name));
   const named = files.map(([, text], n) => [names[n]!, toBytes(text)] as const);

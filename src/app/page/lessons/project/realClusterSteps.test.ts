@@ -69,3 +69,31 @@ it('puts nothing into a command that is not a name or a port', () => {
     'reboot',
   );
 });
+
+it("has the requests of the lesson's buttons as commands, which only call the forwarded port", () => {
+  const button = (request: string, method = 'GET', body?: string) => ({
+    label: '',
+    responses: {},
+    request,
+    method,
+    body,
+  });
+  const buttons = [
+    button('deployment/web:9898/cache/cart'),
+    button('http://shop.example.com/cache/cart', 'POST', '책'),
+    button('service/web:80/$(reboot)', 'PUT', "@a'; reboot\n```"),
+    button('service/other:80/'),
+  ];
+  const steps = realClusterSteps(
+    new Map([['shop', { 'shop/web.yaml': service('web', 80) }]]),
+    ((key: string) => key) as Translate<'project'>,
+    '',
+    new Map([['shop', buttons]]),
+  );
+  expect(steps.match(/^curl .*/gm)).toEqual([
+    'curl -i http://localhost:8081/cache/cart',
+    'curl -i -X POST --data-raw 책 http://localhost:8081/cache/cart',
+    "curl -i -X PUT --data-raw '@a'\\''; reboot ```' 'http://localhost:8081/$(reboot)'",
+  ]);
+  expect(stepsFor(service('web', 80))).not.toContain('readme.buttons');
+});

@@ -2,6 +2,8 @@ import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import type { ProjectFiles } from '../../../../lessons/project.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
+import type { TaskButton } from '../../../base/stores/lessonStore.ts';
+import { buttonCommands } from './buttonCommands.ts';
 
 /** `minikube tunnel` takes 8080 for the dashboard of Traefik. */
 const FIRST_LOCAL_PORT = 8081;
@@ -56,7 +58,7 @@ const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '`
 function projectSteps(
   project: string,
   objects: readonly Written[],
-  { local, visit }: { local: number; visit: string },
+  { local, visit, buttons }: { local: number; visit: string; buttons: readonly TaskButton[] },
   t: Translate<'project'>,
 ): readonly string[] {
   const entrance = entranceOf(objects, visit);
@@ -65,18 +67,21 @@ function projectSteps(
     return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
   });
   const forward = entrance ? [`kubectl port-forward ${entrance[0]} ${local}:${entrance[1]}`] : [];
+  const requests = entrance ? buttonCommands(buttons, entrance[0], local) : [];
   return [
     `## ${t('readme.run', { project })}`,
     commands(`kubectl apply -f ${project}/`, ...waits, ...forward),
     ...(entrance ? [t('readme.open', { port: local })] : []),
+    ...(requests.length > 0 ? [t('readme.buttons'), commands(...requests)] : []),
   ];
 }
 
-/** Returns the README that takes some projects to kind or minikube. */
+/** Returns the README that takes some projects to kind or minikube. `buttons` has those of each project. */
 export function realClusterSteps(
   projects: ReadonlyMap<string, ProjectFiles>,
   t: Translate<'project'>,
   visit = '',
+  buttons: ReadonlyMap<string, readonly TaskButton[]> = new Map(),
 ): string {
   const written = [...projects].map(([project, files]) => [project, objectsIn(files)] as const);
   const kinds = new Set(written.flatMap(([, objects]) => objects.map(({ kind }) => kind)));
@@ -96,7 +101,12 @@ export function realClusterSteps(
     t('readme.context'),
     commands('kubectl config current-context'),
     ...written.flatMap(([project, objects], n) =>
-      projectSteps(project, objects, { local: FIRST_LOCAL_PORT + n, visit }, t),
+      projectSteps(
+        project,
+        objects,
+        { local: FIRST_LOCAL_PORT + n, visit, buttons: buttons.get(project) ?? [] },
+        t,
+      ),
     ),
     `## ${t('readme.different')}`,
     [t('readme.images'), ...differences].map((text) => `- ${text}`).join('\n'),

@@ -40,7 +40,8 @@ function writingLessons({ course }: Entry): readonly Entry[] {
   return listed.flatMap(entriesOf).filter(({ lesson }) => lesson.project);
 }
 
-function earlierLessons(entry: Entry): readonly Entry[] {
+/** Returns the writing lessons of a lesson's course that come before it. */
+export function earlierLessons(entry: Entry): readonly Entry[] {
   const all = writingLessons(entry);
   return all.slice(
     0,

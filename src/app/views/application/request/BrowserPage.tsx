@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { RichText } from '../../../base/kit/RichText.tsx';
+import { PageBlocks } from './PageBlocks.tsx';
 import { readPage } from './readPage.ts';
 import type { Visited } from './requestStore.ts';
 import { resultOf } from './requestStore.ts';
@@ -10,24 +11,26 @@ import { CertificateWarning } from './Security.tsx';
 /** A body up to this length is shown like a heading. */
 const SHORT_MAX = 40;
 
-function Answer({ body }: { body: string }) {
+function Answer({ body, address }: { body: string; address: string }) {
   const { t } = useTranslation('request');
-  const { title, text } = readPage(body);
-  const size = text.length <= SHORT_MAX ? 'big' : '';
+  const blocks = readPage(body)?.blocks;
+  const text = body.trim();
   return (
-    <article data-id="visit/page">
-      {title && <h3>{title}</h3>}
-      {text && <p className={title ? undefined : `mono ${size}`}>{text}</p>}
-      {!title && !text && <p className="dim">{t('page.empty')}</p>}
+    // A form keeps what was typed for as long as its page stays the same.
+    <article key={address + body} data-id="visit/page">
+      {blocks && <PageBlocks blocks={blocks} address={address} />}
+      {!blocks && text && <p className={text.length <= SHORT_MAX ? 'mono big' : 'mono'}>{text}</p>}
+      {(blocks ?? text).length === 0 && <p className="dim">{t('page.empty')}</p>}
     </article>
   );
 }
 
-/** The answer as text, or why there is none. */
+/** The page of a response, or why there is none. */
 export function BrowserPage({ visited }: { readonly visited: Visited }) {
   const { t } = useTranslation('request');
   const answer = resultOf(visited)?.answer;
-  if (answer || 'forwarded' in visited) return <Answer body={answer?.body ?? ''} />;
+  if ('forwarded' in visited || (answer && 'journey' in visited))
+    return <Answer body={answer?.body ?? ''} address={visited.address} />;
   const isSent = 'journey' in visited;
   if (isSent && visited.journey.tls?.result === 'refused')
     return <CertificateWarning {...visited} />;

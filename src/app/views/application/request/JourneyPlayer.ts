@@ -1,7 +1,7 @@
 import type { Journey, Stop } from '../../../../protocol/journey.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { fileToLight, lightField } from '../../../panels/editor/text/showField.ts';
-import { useCluster } from '../../../base/stores/clusterStore.ts';
+import { useCluster, useClustersBegun } from '../../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../../base/stores/contextStore.ts';
 import { director } from '../../../base/stores/Director.ts';
 import { unlightLines, useEditor } from '../../../base/stores/editorStore.ts';
@@ -63,6 +63,7 @@ class JourneyPlayer {
     });
     useView.subscribe(({ pace }, was) => pace !== was.pace && this.#scene && this.#resume());
     useCluster.subscribe(({ epoch }, was) => epoch !== was.epoch && this.#forget());
+    useClustersBegun.subscribe(forgetAddress);
     onPermission('ownCluster', forgetAddress);
     useContextOf.subscribe(({ profile }, was) => profile !== was.profile && forgetAddress());
     onPermission('seeCauses', () => this.clear());

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { addressText, parseAddress, redirected } from './address.ts';
+import { addressText, parseAddress, resolved } from './address.ts';
 
 it.each([
   [' Shop.Example.com ', 'shop.example.com/'],
@@ -20,8 +20,19 @@ it.each([
   expect(typeof address === 'string' ? address : addressText(address)).toBe(expected);
 });
 
-it('follows a redirect to a path or to another host', () => {
-  const from = { host: 'a.example', port: 8080, path: '/old' };
-  expect(redirected(from, '/new')).toEqual({ ...from, path: '/new' });
-  expect(redirected(from, 'http://b.example/')).toEqual({ host: 'b.example', port: 80, path: '/' });
+it.each([
+  ['a.example:8080/old/page?x', '/new', 'a.example:8080/new'],
+  ['a.example:8080/old/page?x', 'next.html#top', 'a.example:8080/old/next.html'],
+  ['a.example/old/page?x', '', 'a.example/old/page?x'],
+  ['a.example:8080/old', 'http://b.example/', 'b.example/'],
+  ['https://a.example/', '//b.example/c', 'https://b.example/c'],
+  ['service/web:80/a/b', '../c?d', 'service/web:80/c?d'],
+  ['a.example/', 'service/web:80', 'a.example/service/web:80'],
+  ['a.example/', ' JavaScript:alert(1)', 'scheme'],
+  ['a.example/', 'data:text/html,<h1>', 'scheme'],
+  ['a.example/', 'http://', 'invalid'],
+])('on the page %s, "%s" leads to %s', (page, reference, expected) => {
+  const from = parseAddress(page);
+  const address = typeof from === 'string' ? from : resolved(from, reference);
+  expect(typeof address === 'string' ? address : addressText(address)).toBe(expected);
 });

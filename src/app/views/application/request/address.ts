@@ -57,9 +57,18 @@ export function urlOf(address: Address): string {
   return `${address.tls ? '' : 'http://'}${addressText(address)}`;
 }
 
-/** Returns the address that a redirect's `Location` names. */
-export function redirected(from: Address, location: string): Address | AddressProblem {
-  return parseAddress(
-    location.startsWith('/') ? addressText({ ...from, path: location }) : location,
-  );
+/** An object's address is no URL, so this stands for the origin of every page. */
+const OWN_HOST = 'page.invalid';
+
+/** Returns the address that a link, a form or a redirect on a page names. */
+export function resolved(from: Address, reference: string): Address | AddressProblem {
+  try {
+    const url = new URL(reference, `${from.tls ? 'https' : 'http'}://${OWN_HOST}${from.path}`);
+    if (!/^https?:$/.test(url.protocol)) return 'scheme';
+    return url.host === OWN_HOST
+      ? { ...from, path: url.pathname + url.search }
+      : parseAddress(url.href);
+  } catch {
+    return 'invalid';
+  }
 }

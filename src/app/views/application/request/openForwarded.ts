@@ -1,38 +1,41 @@
 import { session } from '../../../base/session/session.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { useForwards } from '../../../base/stores/forwardStore.ts';
-import type { Address } from './address.ts';
 import { addressText, isObject } from './address.ts';
+import type { BrowserRequest } from './BrowserRequest.ts';
+import { headersOf, USER_AGENT } from './BrowserRequest.ts';
 import type { Visited } from './requestStore.ts';
-
-/** Some servers send their page only to a browser. */
-export const USER_AGENT = 'Mozilla/5.0';
 
 /** As much of a body as a journey has. */
 const BODY_MAX = 4000;
 
 /** Opens `localhost` through the terminal's port-forward, or the object of a lesson through a new one. */
-export async function openForwarded(address: Address): Promise<Visited> {
+export async function openForwarded(request: BrowserRequest): Promise<Visited> {
+  const { address, method } = request;
   const { host, port, path, tls } = address;
   if (tls) return { problem: 'forwardLimit', host };
   let root = 0;
   const transport = sessionTransport({
     run: true,
     hurry: true,
-    isScripted: isObject(address),
+    isScripted: isObject(address) && method === 'GET',
     onRoot: (newest) => (root = newest),
   });
-  const agent = { 'User-Agent': USER_AGENT };
+  const sent = {
+    method,
+    headers: { 'User-Agent': USER_AGENT, ...headersOf(request) },
+    ...(request.body !== undefined && { body: request.body }),
+  };
   let response;
   if (isObject(address)) {
     const { requestObject } = await import('../../../../lessons/requestObject.ts');
     const reach = { transport, order: session.order.bind(session) };
-    response = await requestObject(address, agent, reach, new AbortController().signal);
+    response = await requestObject(address, sent, reach, new AbortController().signal);
   } else {
     const forward = useForwards.getState().find(({ localPort }) => localPort === port);
     if (!forward) return { problem: 'localhost', host, port };
-    const headers = { Host: `${host}:${port}`, ...agent };
-    response = await forward.send({ method: 'GET', path, headers }, transport).catch(String);
+    const headers = { Host: `${host}:${port}`, ...sent.headers };
+    response = await forward.send({ ...sent, path, headers }, transport).catch(String);
   }
   if (typeof response === 'string')
     return { problem: isObject(address) ? 'object' : 'forwardLost', host, port };

@@ -7,7 +7,7 @@ const LIGHT = 0.179;
 
 /** Returns the style for a page whose background is a valid, opaque color, with text that is readable on it. */
 export function pageColors(body: string): CSSProperties | undefined {
-  const { background } = readPage(body);
+  const background = readPage(body)?.background;
   const context = background && document.createElement('canvas').getContext('2d');
   if (!context) return undefined;
   // A canvas ignores what is no color, and returns every opaque one as #rrggbb.

@@ -2,6 +2,7 @@ import type { ComponentType } from 'react';
 import type { Journey, JourneyAnswer, OutsideAddress } from '../../../../protocol/journey.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import { createPinnable } from '../../../base/kit/pinnable.ts';
+import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 
 /** How a request of the browser ended. One through a port-forward has no stops, and so no journey. */
 export interface Result extends Pick<Journey, 'root' | 'outcome'> {
@@ -20,6 +21,12 @@ export function resultOf(visited: Visited | undefined): Result | undefined {
   return 'journey' in visited ? visited.journey : visited.forwarded;
 }
 
+/** A button of a lesson, and what came of its request. */
+export interface Pressed {
+  readonly button: TaskButton;
+  readonly visited: Visited;
+}
+
 interface RequestState {
   /** The text of the address bar; undefined until the user types or sends. */
   readonly typed: string | undefined;
@@ -27,6 +34,7 @@ interface RequestState {
   readonly repeated: string | undefined;
   readonly addresses: readonly OutsideAddress[];
   readonly visited: Visited | undefined;
+  readonly pressed: Pressed | undefined;
   /** The client of a request that the view has sent and the worker has not finished. */
   readonly sending: 'browser' | 'pod' | undefined;
   /** The request that is drawn, and the index of its current stop. */
@@ -47,6 +55,7 @@ export const useRequest = createPinnable<RequestState>(() => ({
   repeated: undefined,
   addresses: [],
   visited: undefined,
+  pressed: undefined,
   sending: undefined,
   journey: undefined,
   stop: 0,
@@ -79,13 +88,20 @@ export function awaitsCall({ sending, journey, stop }: RequestState): boolean {
 /** Returns why the browser's answer is out of date: a later change, or another client's request. */
 export function whyPast({
   visited,
+  pressed,
   journey,
   changed,
 }: RequestState): 'changed' | 'other' | undefined {
   const root = resultOf(visited)?.root;
   if (root === undefined) return undefined;
   if (root < changed) return 'changed';
-  return journey && journey.root > root ? 'other' : undefined;
+  const newest = Math.max(root, resultOf(pressed?.visited)?.root ?? 0);
+  return journey && journey.root > newest ? 'other' : undefined;
+}
+
+/** Returns the last response to a lesson's button, unless the user has changed the cluster since. */
+export function currentPressed({ pressed, changed }: RequestState): Pressed | undefined {
+  return (resultOf(pressed?.visited)?.root ?? changed) < changed ? undefined : pressed;
 }
 
 /** Replaces the browser's page and status, or gives them back. */
@@ -119,6 +135,11 @@ export function showVisited(visited: Visited): void {
   useRequest.setState({ visited });
 }
 
+/** Shows the response to a lesson's button; undefined for none. */
+export function showPressed(pressed: Pressed | undefined): void {
+  useRequest.setState({ pressed });
+}
+
 /** Draws a request up to a stop; undefined for none. */
 export function drawJourney(journey: Journey | undefined, stop: number): void {
   useRequest.setState({ journey, stop });
@@ -143,5 +164,5 @@ export function outdateRequests(changed: number): void {
 
 /** Forgets the requests of a cluster that was replaced. */
 export function forgetRequests(): void {
-  useRequest.setState({ tried: [], visited: undefined, changed: 0 });
+  useRequest.setState({ tried: [], visited: undefined, pressed: undefined, changed: 0 });
 }

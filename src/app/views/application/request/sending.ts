@@ -5,13 +5,24 @@ import { parseKey } from '../../../../protocol/keys.ts';
 import { session, SessionError } from '../../../base/session/session.ts';
 import { showApplicationTab } from '../../../base/stores/applicationStore.ts';
 import { showNow } from '../../../base/stores/draftStore.ts';
+import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import type { Address, AddressProblem } from './address.ts';
-import { addressText, isForwarded, parseAddress, redirected, urlOf } from './address.ts';
+import { addressText, isForwarded, isObject, parseAddress, resolved, urlOf } from './address.ts';
+import type { BrowserRequest } from './BrowserRequest.ts';
+import { headersOf, USER_AGENT } from './BrowserRequest.ts';
 import { exceptionOf, useCertificates } from './certificateStore.ts';
 import { player } from './JourneyPlayer.ts';
-import { openForwarded, USER_AGENT } from './openForwarded.ts';
+import { openForwarded } from './openForwarded.ts';
+import type { Form } from './readPage.ts';
 import type { Visited } from './requestStore.ts';
-import { resultOf, setSending, showVisited, typeAddress, useRequest } from './requestStore.ts';
+import {
+  resultOf,
+  setSending,
+  showPressed,
+  showVisited,
+  typeAddress,
+  useRequest,
+} from './requestStore.ts';
 import { showPackets } from './showPackets.ts';
 import { isNumericHost } from '../../../../go/ip.ts';
 
@@ -27,6 +38,9 @@ const FIRST_STEP_US = 20_000;
 const STEP_MAX_US = 5e6;
 
 const REDIRECTS_MAX = 5;
+
+/** After any other redirect, a browser sends a GET. */
+const KEEPS_METHOD: ReadonlySet<number> = new Set([307, 308]);
 
 type TrafficCommand = Extract<ClusterCommand, { do: 'traffic' }>;
 
@@ -72,27 +86,43 @@ async function load({ tls }: Address, args: readonly string[]): Promise<Journey 
   return isPassed ? curl({ at: 'outside' }, args, { ...trust, insecure: true }) : journey;
 }
 
-async function openDirectly(address: Address): Promise<Visited> {
+async function openDirectly(request: BrowserRequest): Promise<Visited> {
+  const { address, method, body } = request;
   const { host } = address;
   const args = await curlArguments(address);
   if (!args) return { problem: 'unknown', host };
-  const journey = await load(address, ['-A', USER_AGENT, ...args]);
+  const journey = await load(address, [
+    '-A',
+    USER_AGENT,
+    ...Object.entries(headersOf(request)).flatMap((header) => ['-H', header.join(': ')]),
+    ...(method === 'GET' ? [] : ['-X', method]),
+    ...args,
+    ...(body === undefined ? [] : ['--data-raw', body]),
+  ]);
   return journey ? { journey, address: addressText(address) } : { problem: 'invalid', host };
 }
 
-/** Opens an address and follows its redirects. */
-async function open(address: Address | AddressProblem, redirects = 0): Promise<Visited> {
+/** A request whose address may be unusable. */
+type Wanted = Omit<BrowserRequest, 'address'> & { readonly address: Address | AddressProblem };
+
+/** Sends a request and follows its redirects. `onAddress` gets each address. */
+async function open(
+  { address, ...content }: Wanted,
+  onAddress?: (text: string) => void,
+  redirects = 0,
+): Promise<Visited> {
   if (typeof address === 'string') return { problem: address, host: '' };
-  const { host } = address;
-  typeAddress(addressText(address));
-  if (redirects > REDIRECTS_MAX) return { problem: 'loop', host };
-  const visited = await (isForwarded(address) ? openForwarded : openDirectly)(address);
+  onAddress?.(addressText(address));
+  if (redirects > REDIRECTS_MAX) return { problem: 'loop', host: address.host };
+  const request = { ...content, address };
+  const visited = await (isForwarded(address) ? openForwarded : openDirectly)(request);
   // The API request that carries it is a POST, which would otherwise count as a later change.
   if ('forwarded' in visited) player.expect(visited.forwarded.root);
   const { status = 0, location = '' } = resultOf(visited)?.answer ?? {};
   if (status < 300 || status >= 400 || location === '') return visited;
   if ('journey' in visited) player.record(visited.journey);
-  return open(redirected(address, location), redirects + 1);
+  const next = KEEPS_METHOD.has(status) ? content : { method: 'GET' };
+  return open({ ...next, address: resolved(address, location) }, onAddress, redirects + 1);
 }
 
 /** Sends one request at a time. */
@@ -115,27 +145,73 @@ async function whileSending(
   }
 }
 
-/** Sends a request with the diagram on the screen. */
-function send(client: 'browser' | 'pod', request: () => Promise<void>): Promise<void> {
-  return whileSending(client, () => {
-    showApplicationTab('diagram');
-    return request();
+/** Sends a request of the browser, and draws it. Only one that changes nothing is offered again. */
+function browse(
+  wanted: Wanted,
+  show: (visited: Visited) => void,
+  onAddress?: (text: string) => void,
+): Promise<void> {
+  const { address, method } = wanted;
+  return whileSending('browser', async () => {
+    // A port-forward has no stops to draw.
+    if (typeof address === 'string' || !isObject(address)) showApplicationTab('diagram');
+    const visited = await open(wanted, onAddress);
+    show(visited);
+    const again = method === 'GET' ? () => browse(wanted, show, onAddress) : undefined;
+    if ('journey' in visited) player.play(visited.journey, again);
+    else player.clear();
   });
 }
 
-/** Opens an address in the docked browser, and draws the request. */
+const openPage = (wanted: Wanted): Promise<void> => browse(wanted, showVisited, typeAddress);
+
+/** Opens an address in the simulated browser, and draws the request. */
 export function visit(typed: string): Promise<void> {
-  return send('browser', async () => {
-    const visited = await open(parseAddress(typed));
-    showVisited(visited);
-    if ('journey' in visited) player.play(visited.journey, () => visit(typed));
-    else player.clear();
+  return openPage({ address: parseAddress(typed), method: 'GET' });
+}
+
+function targetOn(page: string, reference: string): Address | AddressProblem {
+  const from = parseAddress(page);
+  return typeof from === 'string' ? from : resolved(from, reference);
+}
+
+/** Opens the target of a link on the page at an address. */
+export function followLink(page: string, href: string): Promise<void> {
+  return openPage({ address: targetOn(page, href), method: 'GET' });
+}
+
+/** Sends the values of a form on the page at an address. */
+export function submitForm(page: string, form: Form, values: URLSearchParams): Promise<void> {
+  const { action, isPost } = form;
+  return isPost
+    ? openPage({ address: targetOn(page, action), method: 'POST', body: values.toString() })
+    : followLink(page, `${action.replace(/[?#].*/s, '')}?${values.toString()}`);
+}
+
+/** Sends the request of a lesson's button. The page and its address stay. */
+export function press(button: TaskButton): Promise<void> {
+  const { request, method, body } = button;
+  return browse({ address: parseAddress(request), method, body }, (visited) =>
+    showPressed({ button, visited }),
+  );
+}
+
+/** Resolves when no request is being sent. */
+export function whenIdle(): Promise<void> {
+  return new Promise((resolve) => {
+    if (!useRequest.getState().sending) return resolve();
+    const stop = useRequest.subscribe(({ sending }) => {
+      if (sending) return;
+      stop();
+      resolve();
+    });
   });
 }
 
 /** Sends a request from a Pod (`Pod/shop/web-0`) to an address (`api.shop:8080`), and draws it. */
 export function sendFrom(pod: string, address: string): Promise<void> {
-  return send('pod', async () => {
+  return whileSending('pod', async () => {
+    showApplicationTab('diagram');
     const from = { at: 'pod', name: parseKey(pod).fullName } as const;
     const journey = await curl(
       from,

@@ -1,6 +1,6 @@
 import type { Application } from '../../../../protocol/application.ts';
 import { useBrowserRequested } from '../../../base/stores/browserRequested.ts';
-import { useProjectAddress } from '../../../base/stores/lessonStore.ts';
+import { useHasOwnPage } from '../../../base/stores/lessonStore.ts';
 import { useCan } from '../../../base/stores/permissions.ts';
 import { ownNamespaces } from '../applicationStatus.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -29,6 +29,6 @@ export function useBrowserNeeded(isLow: boolean, draft: Application | undefined)
       s.addresses.length > 0 || s.sending === 'browser' || (s.visited ?? s.cover) !== undefined,
   );
   // In a writing lesson, it must not push the draft down when the first entrance is typed.
-  const isAwaited = useProjectAddress() !== '';
+  const isAwaited = useHasOwnPage();
   return useBrowserRequested() || hasRoom || hasEntrance || isInUse || isAwaited;
 }
