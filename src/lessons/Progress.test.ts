@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import type { Progress } from './Progress.ts';
 import { idsOf, mergeProgress } from './Progress.ts';
@@ -49,4 +50,17 @@ describe('imported progress', () => {
     const merged = mergeProgress({ ...NONE, exams: exams(1) }, { exams: exams(11) });
     expect(merged.exams.map((e) => e.begun)).toEqual(Array.from({ length: 20 }, (_, i) => 25 - i));
   });
+});
+
+it('keeps the lessons finished that have gained tasks, but does no task for a newer learner', () => {
+  const doneAfter = (...done: string[]) => mergeProgress(v.parse(PROGRESS, {}), { done }).done;
+  expect(doneAfter('write-claim.claim', 'write-blog.blog')).toEqual(
+    expect.arrayContaining([
+      'write-claim.shop',
+      'write-claim.lose',
+      'write-blog.post',
+      'write-blog.lose',
+    ]),
+  );
+  expect(doneAfter('write-blog.database', 'write-blog.blog')).not.toContain('write-blog.post');
 });

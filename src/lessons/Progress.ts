@@ -5,9 +5,16 @@ export const PROGRESS_FORMAT = 'kubarium-progress-1';
 const EXAMS_MAX = 20;
 const EDITION = 2;
 
-/** Released tasks, each with the tasks that were later split off from it. */
+/** Released tasks, each with the tasks that were later split off from it or added around it. */
 const SPLIT_TASKS: Readonly<Record<string, readonly string[]>> = {
-  'write-blog.blog': ['write-blog.wordpress', 'write-blog.address', 'write-blog.database'],
+  'write-blog.blog': [
+    'write-blog.wordpress',
+    'write-blog.address',
+    'write-blog.database',
+    'write-blog.post',
+    'write-blog.lose',
+  ],
+  'write-claim.claim': ['write-claim.shop', 'write-claim.lose'],
 };
 
 /** Carries along the fields that a later release adds, without making them a part of the type. */
@@ -126,13 +133,16 @@ export function mergeGuesses(
   return Object.fromEntries(merged);
 }
 
-/** Counts the parts of a task that was done before it was split, so that its lesson stays finished. */
+/**
+ * Counts the parts of a task that was done before it was split, so that its lesson stays finished.
+ * Whoever has done one of the parts has the newer lesson, and still does those that follow the task.
+ */
 export function withSplitTasks<P extends Progress>(progress: P): P {
   const { done, helped } = progress;
   const partsOf = (keys: readonly string[]): readonly string[] =>
-    Object.entries(SPLIT_TASKS)
-      .flatMap(([whole, parts]) => (keys.includes(whole) ? parts : []))
-      .filter((part) => !done.includes(part));
+    Object.entries(SPLIT_TASKS).flatMap(([whole, parts]) =>
+      keys.includes(whole) && !parts.some((part) => done.includes(part)) ? parts : [],
+    );
   return {
     ...progress,
     done: [...done, ...partsOf(done)],

@@ -150,7 +150,7 @@ function sendForwarded(
 ): Promise<Outcome> {
   return onFork(address.host, context, async (fork, signal) => {
     const reach = { transport: forkTransport(fork, signal), order: readOnly(context.order) };
-    const request = { method: 'GET', headers: host ? { Host: host } : {} };
+    const request = { method: 'GET', headers: { ...(host && { Host: host }) } };
     const response = await requestObject(address, request, reach, signal);
     if (typeof response === 'string') {
       const isRefused = response.endsWith('connection refused');

@@ -85,12 +85,12 @@ const EVENTS = {
   'a new claim': `kubectl scale deploy cart db --replicas=0 && kubectl delete pvc --all && ${CLAIMS} && kubectl scale deploy cart db --replicas=1`,
 };
 
-const CASES = [
+const CASES: readonly (readonly [keyof typeof VOLUMES, keyof typeof EVENTS])[] = [
   ['no volume', 'a restart of the container'],
   ['an emptyDir', 'a new Pod'],
   ['a claim', 'a new claim'],
   ['a claim at another path', 'a restart of the container'],
-] as const;
+];
 
 it.each(sweep(CASES, CASES.slice(0, 3)))(
   'with %s, the cart and the post last until %s',

@@ -1,3 +1,4 @@
+import { create } from 'zustand';
 import type { Frame } from '../../../protocol/messages.ts';
 import type { Totals } from '../../../protocol/overview.ts';
 import type {

@@ -32,7 +32,7 @@ import {
 } from './databaseEntryPoints.ts';
 import { MYSQL_DATA } from './dataOf.ts';
 import { readOnlyFailure } from './readOnlyRoot.ts';
-import { blogReply } from './wordPressData.ts';
+import { blogReply } from './storeBlog.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import type { Accounts } from './databaseLogins.ts';
 import {

@@ -1,0 +1,108 @@
+import { expect, it } from 'vitest';
+import { click, clickId, fill, selectOption } from '../../../../testing/page/actions.ts';
+import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
+import { openPage } from '../../../../testing/page/openPage.ts';
+import { button, byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
+import { task } from '../../../../testing/page/task.ts';
+
+const page = byId('visit/page');
+
+const INDEX = `<h1 onclick="alert(1)">Cafe<img src="https://example.com/a.png" onerror="alert(1)"></h1>
+<script>alert(1)</script><iframe src="https://example.com"></iframe><style>* { color: red }</style>
+<a href="javascript:alert(1)">Script</a> <a href="order.html">Order</a>`;
+
+const ORDER = `<form method="post" action="/echo">
+<p>Name <input name="action" autofocus onfocus="alert(1)"></p>
+<p>Size <select name="size"><option>S</option><option>L</option></select></p>
+<p><input type="checkbox" name="milk"> Milk <input type="hidden" name="table" value="7"></p>
+<button name="pay" value="cash" formaction="https://example.com">Pay</button></form>
+<form action="/?old"><input name="q" value="a b"><input type="submit" value="Search"></form>`;
+
+const CONFIG = `server {
+  listen 80;
+  root /usr/share/nginx/html;
+  location /echo { proxy_pass http://127.0.0.1:8080; }
+}`;
+
+const mount = (mountPath: string, subPath: string) => ({ name: 'site', mountPath, subPath });
+
+const SITE = [
+  {
+    kind: 'ConfigMap',
+    data: { index: INDEX, order: ORDER, config: CONFIG },
+  },
+  {
+    kind: 'Pod',
+    spec: {
+      volumes: [{ name: 'site', configMap: { name: 'site' } }],
+      containers: [
+        {
+          name: 'nginx',
+          image: 'nginx:1.27',
+          volumeMounts: [
+            mount('/usr/share/nginx/html/index.html', 'index'),
+            mount('/usr/share/nginx/html/order.html', 'order'),
+            mount('/etc/nginx/conf.d/default.conf', 'config'),
+          ],
+        },
+        { name: 'echo', image: 'traefik/whoami', args: ['--port=8080'] },
+      ],
+    },
+  },
+].map((object) => ({ apiVersion: 'v1', metadata: { name: 'site' }, ...object }));
+
+it("the browser follows a ConfigMap page's links and sends its forms, and inserts none of its markup", async () => {
+  const { kubarium, user } = await openPage('/?lang=en&seed=1&paused=1&view=application');
+  await kubarium.apply(SITE.map((object) => JSON.stringify(object)).join('\n---\n'));
+  await kubarium.advance('20s');
+  const visit = async (path: string) => {
+    await fill(byId('browser/address'), `pod/site:80${path}`);
+    await user.keyboard('{Enter}');
+  };
+  const foreign = bySelector(
+    'a, img, script, iframe, style, [onclick], [onfocus], [autofocus], [formaction], [action]',
+    page,
+  );
+  await visit('/');
+  await expectOne(page).toHaveTextContent(/^CafeScript Order$/);
+  expect(foreign()).toEqual([]);
+  await click(button('Script', page));
+  await expectId('visit/error').toHaveTextContent('Only HTTP and HTTPS');
+
+  await visit('/');
+  await click(button('Order', page));
+  await fill(byRole('textbox', 'Name', page), '김 & Lee');
+  expect(foreign()).toEqual([]);
+  await selectOption(byRole('combobox', 'Size', page), 'L');
+  await click(byRole('checkbox', 'Milk', page));
+  await click(button('Pay', page));
+  await expectOne(page).toHaveTextContent(
+    /POST \/echo .* action=%EA%B9%80\+%26\+Lee&size=L&milk=on&table=7&pay=cash$/,
+  );
+
+  await visit('/order.html');
+  await click(button('Search', page));
+  await expectId('browser/address').toHaveValue('pod/site:80/?q=a+b');
+
+  const { startScenario } = await import('../../../page/frame/startScenario.ts');
+  await startScenario('default');
+  await kubarium.kubectl('run web --image=nginx:1.27');
+  await expectId('browser/address').toHaveValue('');
+});
+
+it("a lesson's button sends the request that it shows, and the cart is lost with its Pod", async () => {
+  const { kubarium } = await openPage('/?lang=en&lesson=write-claim&pace=10');
+  await expectId('browser/response').toHaveTextContent('GET /cache/cart → 404The cart is empty.');
+  await expectId('tab/browser').toHaveAttribute('aria-selected', 'true');
+  await expectOne(page).toHaveTextContent('Corner Books');
+  await click(button(/^Put a book in ?POST \/cache\/cart ?book$/));
+  await expectOne(task).toHaveAttribute('data-phase', 'done');
+  await expectId('browser/response-body').toHaveTextContent('book');
+
+  await clickId('lesson/continue');
+  await expectId('tab/terminal').toHaveAttribute('aria-selected', 'true');
+  await kubarium.kubectl('delete pod -l app=cart --wait=false');
+  await kubarium.advance('20s');
+  await expectOne(task).toHaveAttribute('data-phase', 'done');
+  await expectId('browser/response').toHaveTextContent('The cart is empty.');
+});
