@@ -1,4 +1,3 @@
-import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import type { Progress } from './Progress.ts';
 import { idsOf, mergeProgress } from './Progress.ts';
@@ -53,7 +52,7 @@ describe('imported progress', () => {
 });
 
 it('keeps the lessons finished that have gained tasks, but does no task for a newer learner', () => {
-  const doneAfter = (...done: string[]) => mergeProgress(v.parse(PROGRESS, {}), { done }).done;
+  const doneAfter = (...done: string[]) => mergeProgress(NONE, { done }).done;
   expect(doneAfter('write-claim.claim', 'write-blog.blog')).toEqual(
     expect.arrayContaining([
       'write-claim.shop',

@@ -12,7 +12,8 @@ const EDITOR = `${BLOG}/wp-admin/post-new.php`;
 const world = new LessonWorld();
 
 async function change(line: string): Promise<void> {
-  expect(await world.run(line)).toMatchObject({ ok: true });
+  const { ok, output } = await world.run(line);
+  expect(ok, output).toBe(true);
   await world.advance(30);
 }
 
@@ -80,9 +81,9 @@ const VOLUMES = {
 const EVENTS = {
   'new Pods in front': 'kubectl rollout restart deploy web blog',
   'a restart of the container':
-    'for name in cart db; do kubectl exec deploy/$name -- kill 1; done; true',
+    `for name in cart db; do kubectl exec deploy/$name -- sh -c 'kill 1'; done; true`,
   'a new Pod': `kubectl delete pod -l 'app in (cart, db)' --wait=false`,
-  'a new claim': `kubectl scale deploy cart db --replicas=0 && kubectl delete pvc --all && ${CLAIMS} && kubectl scale deploy cart db --replicas=1`,
+  'a new claim': `kubectl scale deploy cart db --replicas=0 && kubectl delete pvc --all --wait=false && sleep 10 && ${CLAIMS} && kubectl scale deploy cart db --replicas=1`,
 };
 
 const CASES: readonly (readonly [keyof typeof VOLUMES, keyof typeof EVENTS])[] = [

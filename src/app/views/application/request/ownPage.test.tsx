@@ -4,6 +4,7 @@ import { expectId, expectOne } from '../../../../testing/page/expectShown.ts';
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { button, byId, byRole, bySelector } from '../../../../testing/page/queries.ts';
 import { task } from '../../../../testing/page/task.ts';
+import { PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
 
 const page = byId('visit/page');
 
@@ -84,14 +85,13 @@ it("the browser follows a ConfigMap page's links and sends its forms, and insert
   await click(button('Search', page));
   await expectId('browser/address').toHaveValue('pod/site:80/?q=a+b');
 
-  const { startScenario } = await import('../../../page/frame/startScenario.ts');
-  await startScenario('default');
+  for (const id of ['button/cluster', 'button/new-cluster', 'scenario/default']) await clickId(id);
   await kubarium.kubectl('run web --image=nginx:1.27');
   await expectId('browser/address').toHaveValue('');
 });
 
 it("a lesson's button sends the request that it shows, and the cart is lost with its Pod", async () => {
-  const { kubarium } = await openPage('/?lang=en&lesson=write-claim&pace=10');
+  const { kubarium } = await openPage('/?lang=en&lesson=write-claim&pace=10', { stored: PLAIN_TERMINAL });
   await expectId('browser/response').toHaveTextContent('GET /cache/cart → 404The cart is empty.');
   await expectId('tab/browser').toHaveAttribute('aria-selected', 'true');
   await expectOne(page).toHaveTextContent('Corner Books');
