@@ -80,8 +80,7 @@ const VOLUMES = {
 /** Each event ends more than the one before it. */
 const EVENTS = {
   'new Pods in front': 'kubectl rollout restart deploy web blog',
-  'a restart of the container':
-    `for name in cart db; do kubectl exec deploy/$name -- sh -c 'kill 1'; done; true`,
+  'a restart of the container': `for name in cart db; do kubectl exec deploy/$name -- sh -c 'kill 1'; done; true`,
   'a new Pod': `kubectl delete pod -l 'app in (cart, db)' --wait=false`,
   'a new claim': `kubectl scale deploy cart db --replicas=0 && kubectl delete pvc --all --wait=false && sleep 10 && ${CLAIMS} && kubectl scale deploy cart db --replicas=1`,
 };
@@ -131,4 +130,12 @@ it('another prefix for the tables is another blog, and a damaged file is none', 
     `kubectl exec deploy/db -- sh -c 'echo {\\"title\\":\\"\\",\\"posts\\":[null]} > /var/lib/mysql/wordpress/wp_blog.json'`,
   );
   expect(await kept()).toEqual([true, false]);
+});
+
+it("the diagram counts none of the blog's calls to its database as failed", async () => {
+  await world.order({ ask: 'load' });
+  await fill();
+  await world.advance(5);
+  const { legs } = await world.order({ ask: 'load' });
+  expect(legs.filter(({ via }) => via === 'Service/default/db')).toMatchObject([{ failed: 0 }]);
 });

@@ -85,6 +85,10 @@ export class RecentCalls implements ClientListener {
   requested(task: NetTask, flight: Flight): void {
     const { request, source, ip, then } = task;
     if (request.kind !== 'http' && request.kind !== 'dial') return;
+    // A client that greets reports only the greeting's result, so its connection would wait for ever.
+    const opening =
+      task.phase !== 'connect' && 'greeting' in request && this.#open.get(socketOf(task));
+    if (opening) opening.isOpening = true;
     const { now } = this.#cluster.sim;
     const policy = flight.end.end === 'dropped' ? droppedBy(flight) : undefined;
     const inbound = then.what === 'ingress.upstream' ? then.data.arrived.client : undefined;

@@ -91,7 +91,9 @@ it("the browser follows a ConfigMap page's links and sends its forms, and insert
 });
 
 it("a lesson's button sends the request that it shows, and the cart is lost with its Pod", async () => {
-  const { kubarium } = await openPage('/?lang=en&lesson=write-claim&pace=10', { stored: PLAIN_TERMINAL });
+  const { kubarium } = await openPage('/?lang=en&lesson=write-claim&pace=10', {
+    stored: PLAIN_TERMINAL,
+  });
   await expectId('browser/response').toHaveTextContent('GET /cache/cart → 404The cart is empty.');
   await expectId('tab/browser').toHaveAttribute('aria-selected', 'true');
   await expectOne(page).toHaveTextContent('Corner Books');
