@@ -2,7 +2,7 @@ id: write-claim
 title:
   en: Write a claim for the cart
   ko: 장바구니의 PVC 작성하기
-minutes: 8
+minutes: 6
 domains: [cka/storage, ckad/design]
 background: chapter-storage/pending
 about:
