@@ -1,4 +1,3 @@
-import i18next from 'i18next';
 import type { TaskStatus } from '../../../lessons/Attempt.ts';
 import { Attempt } from '../../../lessons/Attempt.ts';
 import type { ExamResult } from '../../../lessons/Progress.ts';
@@ -103,10 +102,7 @@ let waitingTool: Tool | undefined;
 /** Clusters are started and left one after the other. */
 let switching: Promise<void> = Promise.resolve();
 
-const followStatus = ({ status } = usePlayer.getState()): void =>
-  followTask(status && current, status);
-usePlayer.subscribe(followStatus);
-i18next.on('languageChanged', () => followStatus());
+usePlayer.subscribe(({ status }) => followTask(status && current, status));
 
 /** Returns the attempt whose task is shown. */
 export function currentAttempt(): Attempt | undefined {

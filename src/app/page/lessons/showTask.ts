@@ -31,6 +31,7 @@ import { showView, useView } from '../../base/stores/viewStore.ts';
 import { scripted } from '../../base/stores/workStore.ts';
 import { EDITOR_FILES } from '../../panels/terminal/editorFiles.ts';
 import { buttonsOf } from './buttonsOf.ts';
+import { followButtons } from './followButtons.ts';
 import { dropBlankFile } from './ownFiles.ts';
 import { usePlayer, taskView } from './playerStore.ts';
 import { newClusterDrawn } from './spareProfile.ts';
@@ -95,6 +96,8 @@ function fileOf({ tasks }: Lesson, index: number): number {
     [f.name, f.name.replace(/\.yaml$/, ''), f.name.replace(/-\d+\.yaml$/, '')].includes(name ?? '');
   return useEditor.getState().files.findLast(isNamed)?.id ?? 0;
 }
+
+followButtons();
 
 usePlayer.subscribe(({ entry, status }) => {
   if (!entry || !status || status.phase === 'done') return setTaskLine(0, 0);

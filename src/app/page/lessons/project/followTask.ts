@@ -2,10 +2,9 @@ import type { Attempt, TaskStatus } from '../../../../lessons/Attempt.ts';
 import { fill } from '../../../../lessons/variables.ts';
 import { endDraft } from '../../../base/stores/draftStore.ts';
 import { setEarlierTexts } from '../../../base/stores/leftoverStore.ts';
-import { setProjectAddress, setTaskButtons, useProject } from '../../../base/stores/lessonStore.ts';
-import { buttonsOf } from '../buttonsOf.ts';
+import { setProjectAddress, useProject } from '../../../base/stores/lessonStore.ts';
 
-/** Tells the editor and the browser what they need to know about a task. */
+/** Tells the editor and the browser what they need to know about the task of a writing lesson. */
 export function followTask(attempt: Attempt | undefined, status: TaskStatus | undefined): void {
   // The cluster is about to be replaced, and a draft's copy goes with it.
   if (!status && useProject.getState()) endDraft();
@@ -14,7 +13,6 @@ export function followTask(attempt: Attempt | undefined, status: TaskStatus | un
   const next =
     tasks.slice(index).find(({ visit }) => visit) ?? tasks.findLast(({ visit }) => visit);
   setProjectAddress(fill(next?.visit ?? '', vars));
-  setTaskButtons(attempt ? buttonsOf(attempt.lesson, index, vars) : []);
   setEarlierTexts(
     (attempt?.recordOf(index)?.stages ?? []).flatMap((files) => Object.values(files)),
   );

@@ -135,8 +135,8 @@ export function showVisited(visited: Visited): void {
   useRequest.setState({ visited });
 }
 
-/** Shows the response to a lesson's button; undefined for none. */
-export function showPressed(pressed: Pressed | undefined): void {
+/** Shows the response to a lesson's button. */
+export function showPressed(pressed: Pressed): void {
   useRequest.setState({ pressed });
 }
 
