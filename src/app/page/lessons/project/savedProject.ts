@@ -40,7 +40,7 @@ function writingLessons({ course }: Entry): readonly Entry[] {
   return listed.flatMap(entriesOf).filter(({ lesson }) => lesson.project);
 }
 
-/** Returns the writing lessons of a lesson's course that come before it. */
+/** Returns the writing lessons that come before a lesson in its course. */
 export function earlierLessons(entry: Entry): readonly Entry[] {
   const all = writingLessons(entry);
   return all.slice(
