@@ -50,3 +50,16 @@ describe('imported progress', () => {
     expect(merged.exams.map((e) => e.begun)).toEqual(Array.from({ length: 20 }, (_, i) => 25 - i));
   });
 });
+
+it('keeps the lessons finished that have gained tasks, but does no task for a newer learner', () => {
+  const doneAfter = (...done: string[]) => mergeProgress(NONE, { done }).done;
+  expect(doneAfter('write-claim.claim', 'write-blog.blog')).toEqual(
+    expect.arrayContaining([
+      'write-claim.shop',
+      'write-claim.lose',
+      'write-blog.post',
+      'write-blog.lose',
+    ]),
+  );
+  expect(doneAfter('write-blog.database', 'write-blog.blog')).not.toContain('write-blog.post');
+});

@@ -1,3 +1,4 @@
+import { create } from 'zustand';
 import type { Frame } from '../../../protocol/messages.ts';
 import type { Totals } from '../../../protocol/overview.ts';
 import type {
@@ -166,6 +167,14 @@ export function mirror(f: Frame): void {
     epoch !== known.epoch && !(large && known.large),
   );
   showClock(f);
+}
+
+/** Counts the times that another cluster has taken the place of the open one. Unlike `epoch`, it ignores Undo. */
+export const useClustersBegun = create(() => 0);
+
+/** Records that another cluster is about to begin. */
+export function noteClusterBegun(): void {
+  useClustersBegun.setState((count) => count + 1, true);
 }
 
 /** Records whether the worker has fallen silent. */

@@ -68,6 +68,22 @@ tasks:
         ko: 예시에서는 `news`만 `archive`에 연결할 수 있습니다. `archive` 자리에 장바구니가 들어갑니다. 레이블은 `kubectl get pods --show-labels` 명령으로도 볼 수 있습니다.
       - en: '`ports` lines up with `from`. With a `-` of its own, it would be a second rule that lets everyone in.'
         ko: '`ports`는 `from`과 열을 맞춥니다. 앞에 `-`를 붙이면 누구나 허용하는 별개의 규칙이 됩니다.'
+    buttons:
+      - label: { en: Look in the cart, ko: 장바구니 보기 }
+        request: service/web:80/cache/cart
+        responses:
+          404: { en: The cart is empty., ko: 장바구니가 비어 있습니다. }
+      - label: { en: Put a book in, ko: 책 담기 }
+        request: service/web:80/cache/cart
+        method: POST
+        body: { en: book, ko: 책 }
+        responses:
+          202: { en: Done. Now look in the cart., ko: 담았습니다. 장바구니를 확인해 보세요. }
+      - label: { en: Empty the cart, ko: 장바구니 비우기 }
+        request: service/web:80/cache/cart
+        method: DELETE
+        responses:
+          202: { en: The cart was emptied., ko: 장바구니를 비웠습니다. }
     check:
       - run: |-
           try() { kubectl exec stranger -- sh -c "sleep $1; nc -z -w 1 cart 6379 && echo open || echo closed"; }
