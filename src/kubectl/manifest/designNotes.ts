@@ -2,7 +2,7 @@ import { templatePath } from '../../engine/api/helpers/podTemplate.ts';
 import { annotationField } from '../../engine/api/networking/ingress/nginxAnnotations.ts';
 import { parseKey } from '../../protocol/keys.ts';
 import { literal } from '../../protocol/markup.ts';
-import type { FieldNote, Worded } from '../../protocol/problems.ts';
+import type { FieldNote } from '../../protocol/problems.ts';
 import { labelsAt, listAt, mapAt, numberAt, textAt, textsAt, valueAt } from '../print/read.ts';
 
 /** Objects by key. They may be as a user has typed them, so no field is trusted to have its type. */
