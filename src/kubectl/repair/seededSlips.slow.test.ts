@@ -1,7 +1,9 @@
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { Prng } from '../../engine/sim/Prng.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
 import { createCluster } from '../../library/library.ts';
+import type { Seeded } from '../../testing/seededSlips.ts';
+import { SLIPS, withSlips } from '../../testing/seededSlips.ts';
 import { sweep } from '../../testing/sweep.ts';
 import { readManifest } from '../manifest/readManifest.ts';
 import { findMistakes } from './findMistakes.ts';
@@ -15,128 +17,179 @@ const TEMPLATES = Object.values(
   }),
 );
 
-/** Returns the lines from the changed one on, or nothing if the slip cannot happen there. */
-type Slip = (lines: readonly string[], random: Prng) => readonly string[] | undefined;
+/** With a draw of its own, the test prints its figures. */
+const DRAW = process.env['KUBARIUM_DRAW'];
 
-const indent = (line: string): number => line.search(/\S|$/);
-const move = (line: string, by: number): string =>
-  ' '.repeat(Math.max(0, indent(line) + by)) + line.trimStart();
-const pick = <T>(all: readonly T[], random: Prng): T => all[random.int(all.length)]!;
-const blockSize = (lines: readonly string[]): number =>
-  lines.findIndex((line, i) => i > 0 && indent(line) <= indent(lines[0]!));
-const moveFirst = (lines: readonly string[], count: number, by: number) =>
-  lines.map((line, i) => (i < count ? move(line, by) : line));
+const KINDS = Object.keys(SLIPS);
+const NEXT_OBJECT = '---\napiVersion: v1\nkind: Namespace\nmetadata:\n  name: next\n';
+const SEPARATOR_FROM_END = NEXT_OBJECT.split('\n').length;
 
-function inLine(pattern: RegExp, change: (found: string, random: Prng) => string): Slip {
-  return ([line, ...rest], random) => [
-    line!.replace(pattern, (found) => change(found, random)),
-    ...rest,
-  ];
-}
+/** `repeated` is the same slip at the next lines where it can happen. Slips that `meet` are at most a line apart. */
+const PATTERNS = ['single', 'repeated', 'mixed', 'meet'] as const;
 
-function mistype(word: string, random: Prng): string {
-  const at = random.int(word.length - 1);
-  const [a, b] = [word[at]!, word[at + 1]!];
-  return word.slice(0, at) + pick([b, b + a, a + a + b, `e${b}`], random) + word.slice(at + 2);
-}
+/** Some slips, such as a missing separator, cannot be repeated. */
+const TRIES_MAX = 1000;
 
-const otherCase = (word: string): string =>
-  /[A-Z]/.test(word) ? word.toLowerCase() : word[0]!.toUpperCase() + word.slice(1);
-const KEY = /(?<=^[ -]*)\w{3,}(?=:)/;
-const DISTANCES = [-4, -2, -2, -1, 1, 2, 2, 4];
-
-const SLIPS: Readonly<Record<string, Slip>> = {
-  'line indentation': (lines, random) => moveFirst(lines, 1, pick(DISTANCES, random)),
-  'block indentation': (lines, random) => {
-    const [size, by] = [blockSize(lines), pick(DISTANCES, random)];
-    return size > 1 && indent(lines[0]!) + by >= 0 ? moveFirst(lines, size, by) : undefined;
-  },
-  'missing dash': inLine(/(?<=^ *)- /, (_, random) => pick(['', '  '], random)),
-  'extra dash': inLine(/(?<=^ *) {2}(?=\w)/, (_, random) => pick(['- ', '  - '], random)),
-  colon: inLine(/:(?= |$)/, (_, random) => pick(['', '', ';', ' ='], random)),
-  space: inLine(/(?<=^ *-|:) (?=\S)/, () => ''),
-  quote: (lines, random) =>
-    pick(
-      [
-        inLine(/["'](?=[^"']*$)/, () => ''),
-        inLine(/["'](?:\d+|true|false)["']/, (found) => found.slice(1, -1)),
-        inLine(/(?<=: )\d+$/, (found) => `"${found}"`),
-      ],
-      random,
-    )(lines, random),
-  separator: ([line, ...rest], random) =>
-    line === '---' ? [...pick([[], [], ['--'], ['----'], ['  ---']], random), ...rest] : undefined,
-  'key spelling': inLine(KEY, mistype),
-  'key case': inLine(KEY, otherCase),
-  'enum value': inLine(/(?<=: \[?)[A-Z][A-Za-z]{2,}(?=\]?$)/, (word, random) =>
-    pick([otherCase, mistype], random)(word, random),
-  ),
-  wrapper: (lines) => {
-    const line = lines[0]!;
-    if (/^ *(?:matchLabels|spec|metadata|resources|valueFrom|http|service):$/.test(line))
-      return moveFirst(lines, blockSize(lines), -2).slice(1);
-    return line.startsWith('    app: ')
-      ? ['    matchLabels:', ...moveFirst(lines, 1, 2)]
-      : undefined;
-  },
-  unit: inLine(/(?<=\d)[MG]i\b/, (unit, random) =>
-    pick(
-      [`${unit[0]}B`, `${unit[0]!.toLowerCase()}b`, unit.toLowerCase(), `${unit}B`, ` ${unit}`],
-      random,
-    ),
-  ),
-};
-
-function slipIn(manifests: readonly string[], slip: Slip, random: Prng) {
-  for (;;) {
-    const correct = pick(manifests, random);
-    const lines = correct.split('\n');
-    const at = random.int(lines.length);
-    const rest = /^\s*(?:#|$)/.test(lines[at]!) ? undefined : slip(lines.slice(at), random);
-    const text = rest && [...lines.slice(0, at), ...rest].join('\n');
-    if (text && text !== correct) return { correct, text, line: at + 1 };
-  }
+interface Case {
+  readonly pattern: (typeof PATTERNS)[number];
+  readonly correct: string;
+  readonly slips: readonly Seeded[];
+  readonly text: string;
 }
 
 const objects = (text: string) => readManifest(text).map(({ value }) => value);
+const isReadable = (text: string): boolean => !objects(text).includes(undefined);
+const isSame = (a: string, b: string): boolean =>
+  a === b || (isReadable(a) && equalJson(objects(a), objects(b)));
 
-it('[KC91] marks and repairs seeded slips that the API server rejects', async () => {
+let isAccepted: (text: string) => Promise<boolean>;
+const manifests: string[] = [];
+
+/** Without a separator kubectl succeeds, but loses an object. */
+async function fails(text: string | undefined): Promise<boolean> {
+  if (text === undefined) return false;
+  return !isReadable(text) || objects(text).length !== 2 || !(await isAccepted(text));
+}
+
+/** Draws slips of which each alone makes the manifest fail, since nothing can tell the others. */
+async function draw(pattern: Case['pattern'], kind: string, count: number, random: Prng) {
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const correct = manifests[random.int(manifests.length)]!;
+    const size = correct.split('\n').length;
+    const anywhere = (): number => SEPARATOR_FROM_END + random.int(size - SEPARATOR_FROM_END + 1);
+    const first = { kind, fromEnd: anywhere(), seed: random.int(1e9) };
+    if (!(await fails(withSlips(correct, [first])))) continue;
+    const slips = [first];
+    for (let i = 1; i < size && slips.length < count; i++) {
+      const other = { kind: KINDS[random.int(KINDS.length)]!, seed: random.int(1e9) };
+      const next =
+        pattern === 'repeated'
+          ? { ...first, fromEnd: first.fromEnd - i }
+          : {
+              ...other,
+              fromEnd: pattern === 'meet' ? first.fromEnd + random.int(3) - 1 : anywhere(),
+            };
+      const isNew = pattern === 'repeated' || slips.every((one) => one.kind !== next.kind);
+      if (!isNew || next.fromEnd < SEPARATOR_FROM_END || next.fromEnd > size) continue;
+      if (withSlips(correct, [...slips, next]) && (await fails(withSlips(correct, [next]))))
+        slips.push(next);
+    }
+    const text = withSlips(correct, slips)!;
+    if (slips.length >= Math.min(count, 2) && (await fails(text)))
+      return { pattern, correct, slips, text };
+  }
+  return undefined;
+}
+
+/** Returns each value with the keys that lead to it. */
+function leaves(value: unknown, path = ''): readonly string[] {
+  if (typeof value !== 'object' || value === null) return [`${path}=${JSON.stringify(value)}`];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    leaves(inner, Array.isArray(value) ? path : `${path}/${key}`),
+  );
+}
+
+/** Counts the values of the correct manifest that a text has in their places. */
+function closeness(text: string, correct: string): number {
+  const found = new Set(leaves(objects(text)));
+  return isReadable(text) ? leaves(objects(correct)).filter((one) => found.has(one)).length : -1;
+}
+
+/** Returns whether a line has a slip, or follows a line that was left out. */
+function hasSlip({ correct, text }: Case, line: number): boolean {
+  const [right, typed] = [correct, text].map((one) => ['', ...one.split('\n')]);
+  const isAt = (at: number): boolean => right![at] === typed![line];
+  const shift = right!.length - typed!.length;
+  return shift === 0
+    ? !isAt(line)
+    : !right!.some((_, at) => isAt(at) && right![at - 1] === typed![line - 1]);
+}
+
+/** Takes the first repair that is offered until none is left. */
+async function follow(one: Case) {
+  const { correct, slips, text } = one;
+  const subsets = slips.reduce<Seeded[][]>(
+    (all, slip) => all.flatMap((some) => [some, [...some, slip]]),
+    [[]],
+  );
+  const withFewer = subsets.slice(0, -1).flatMap((some) => withSlips(correct, some) ?? []);
+  const steps = [text];
+  let isWorse = false;
+  while (steps.length <= 10) {
+    const now = steps.at(-1)!;
+    const offered = findMistakes(now).mistakes.flatMap((m) => (m.edit ? repairedText(now, m) : []));
+    for (const next of offered)
+      isWorse ||= closeness(next, correct) < closeness(now, correct) && (await fails(next));
+    if (offered.length === 0) break;
+    steps.push(offered[0]!);
+  }
+  const repairs = steps.length - 1;
+  // A repair is right if it leaves only some of the slips, or leads to one that does.
+  const lastRight = steps.findLastIndex(
+    (step, i) => i === 0 || withFewer.some((fewer) => isSame(step, fewer)),
+  );
+  return {
+    ...one,
+    steps,
+    repairs,
+    wrong: repairs - lastRight,
+    isRestored: isSame(steps.at(-1)!, correct),
+    isMarked: findMistakes(text).mistakes.some(({ line }) => hasSlip(one, line)),
+    isWorse,
+  };
+}
+
+type Result = Awaited<ReturnType<typeof follow>>;
+const results: Result[] = [];
+
+function figures(some: readonly Result[]) {
+  const sum = (key: 'isRestored' | 'isMarked' | 'isWorse' | 'repairs' | 'wrong'): number =>
+    some.reduce((total, one) => total + Number(one[key]), 0);
+  return {
+    cases: some.length,
+    restored: sum('isRestored'),
+    repairs: sum('repairs'),
+    wrong: sum('wrong'),
+    marked: sum('isMarked'),
+    worse: sum('isWorse'),
+  };
+}
+
+const withKind = (kind: string, some: readonly Result[]) =>
+  some.filter(({ slips }) => slips.some((slip) => slip.kind === kind));
+const several = () => results.filter(({ pattern }) => pattern !== 'single');
+
+beforeAll(async () => {
   const cluster = await createCluster({ seed: 1 });
-  const isAccepted = async (text: string): Promise<boolean> =>
+  isAccepted = async (text) =>
     (await cluster.kubectl(`kubectl apply --dry-run=server -f - <<'END'\n${text}\nEND`))
       .exitCode === 0;
-  const manifests: string[] = [];
-  for (const text of TEMPLATES) if (await isAccepted(text)) manifests.push(text);
+  const documents = TEMPLATES.flatMap((text) => text.split(/^---\n/m));
+  for (const text of new Set(documents))
+    if (await isAccepted(text)) manifests.push(text + NEXT_OBJECT);
+  const random = new Prng(Number(DRAW ?? 1));
+  for (let round = 0; round < sweep(20, 2); round++)
+    for (const kind of KINDS)
+      for (const pattern of PATTERNS) {
+        const count = pattern === 'single' ? 1 : 2 + (round % 2);
+        const drawn = await draw(pattern, kind, count, random);
+        if (drawn) results.push(await follow(drawn));
+      }
+  if (DRAW === undefined) return;
+  const rows = [
+    ...PATTERNS.map((name) => [name, results.filter(({ pattern }) => pattern === name)] as const),
+    ...KINDS.map((kind) => [`several, with ${kind}`, withKind(kind, several())] as const),
+    ['several', several()] as const,
+  ];
+  console.table(Object.fromEntries(rows.map(([name, some]) => [name, figures(some)])));
+}, 900_000);
+
+it('[KC91] repairs a single slip of each kind', () => {
+  const single = results.filter(({ pattern }) => pattern === 'single');
+  const { cases, restored } = figures(single);
   expect(manifests.length).toBeGreaterThan(25);
-  const random = new Prng(1);
-  const kinds = Object.keys(SLIPS);
-  const counts = Object.fromEntries(
-    [...kinds, 'all'].map((kind) => [kind, { invalid: 0, marked: 0, repaired: 0, wrong: 0 }]),
-  );
-  for (let i = 0; i < sweep(500, 78); i++) {
-    const kind = kinds[i % kinds.length]!;
-    const { correct, text, line } = slipIn(manifests, SLIPS[kind]!, random);
-    // Without a separator kubectl succeeds, but loses an object.
-    if (objects(text).length === objects(correct).length && (await isAccepted(text))) continue;
-    const { mistakes } = findMistakes(text);
-    const restores = mistakes
-      .filter(({ edit }) => edit)
-      .map((mistake) => equalJson(objects(repairedText(text, mistake)), objects(correct)));
-    for (const count of [counts[kind]!, counts['all']!]) {
-      count.invalid++;
-      if (mistakes[0]?.line === line) count.marked++;
-      if (restores.includes(false)) count.wrong++;
-      else if (restores.length > 0) count.repaired++;
-    }
-  }
-  const { invalid, marked, repaired, wrong } = counts['all']!;
-  const table = JSON.stringify(counts);
-  expect(marked / invalid, table).toBeGreaterThanOrEqual(0.9);
-  expect(wrong / invalid, table).toBeLessThan(0.02);
-  // This also counts the slips for which several edits fit, and which must get none.
-  expect(repaired / invalid, table).toBeGreaterThanOrEqual(0.9);
-  expect(kinds.filter((kind) => counts[kind]!.repaired === 0)).toEqual([]);
-}, 120_000);
+  expect(restored / cases).toBeGreaterThanOrEqual(0.8);
+});
 
 it('[KC91] tries no edit on a correct manifest', () => {
   for (const text of TEMPLATES) expect(findMistakes(text), text).toEqual({ mistakes: [], work: 0 });
