@@ -18,9 +18,41 @@ const ADVICE = {
     en: 'Kubernetes does not accept “{{typed}}” here. Did you mean “{{meant}}”?',
     ko: '여기에는 {{typed}}[을/를] 쓸 수 없습니다. {{meant}}의 오타인가요?',
   },
+  hangul: {
+    en: '“{{typed}}” is “{{meant}}” typed with Korean input on.',
+    ko: '{{typed}}[은/는] {{meant}}[을/를] 한글 입력 상태에서 친 것입니다. 한/영 키를 확인하세요.',
+  },
+  keyboard: {
+    en: 'Check whether Korean input is on.',
+    ko: '한/영 키를 확인하세요.',
+  },
   apiVersion: {
     en: 'The correct apiVersion for {{kind}} is {{meant}}, not {{typed}}.',
     ko: '{{kind}}의 apiVersion은 {{typed}}[이/가] 아니라 {{meant}}입니다.',
+  },
+  renamed: {
+    en: '“{{typed}}” is from an older API version, and is now called “{{meant}}”.',
+    ko: '{{typed}}[은/는] 예전 API 버전의 필드이며, 지금은 이름이 {{meant}}입니다.',
+  },
+  oldBackend: {
+    en: '“{{typed}}” is from v1beta1. An Ingress now has service.name and service.port in each backend, and a pathType in each path.',
+    ko: '{{typed}}[은/는] v1beta1의 필드입니다. 지금은 backend에 service.name과 service.port를, 각 경로에 pathType을 씁니다.',
+  },
+  barePort: {
+    en: 'The port of an Ingress backend has fields, so write {{value}} under “{{other}}”.',
+    ko: 'Ingress backend의 port에는 값을 바로 쓸 수 없으니 {{value}}[을/를] {{other}} 필드에 쓰세요.',
+  },
+  noPathType: {
+    en: 'Each path needs a pathType, such as {{meant}}, which says how it is matched.',
+    ko: '각 경로에는 {{meant}}처럼 비교 방식을 정하는 pathType이 필요합니다.',
+  },
+  noSelector: {
+    en: '“spec” needs a selector that matches the labels of the Pod template.',
+    ko: 'spec에는 Pod 템플릿의 레이블과 일치하는 selector가 필요합니다.',
+  },
+  noVolume: {
+    en: 'This Pod has no volume called “{{typed}}”. Did you mean “{{meant}}”?',
+    ko: '이 Pod에는 {{typed}} 볼륨이 없습니다. {{meant}} 볼륨을 쓰려던 것인가요?',
   },
   tabs: {
     en: 'The indentation contains tabs, but YAML requires spaces.',
@@ -74,9 +106,21 @@ const ADVICE = {
     en: 'This line is not indented correctly, and it fits in more than one of the blocks above it.',
     ko: '이 줄은 들여쓰기가 맞지 않는데, 들어갈 수 있는 블록이 여러 개입니다.',
   },
+  eitherLine: {
+    en: 'This line and “{{other}}” do not fit together, so check the indentation and the hyphens of both.',
+    ko: '이 줄과 {{other}} 줄이 서로 맞지 않으니 두 줄의 들여쓰기와 하이픈을 확인하세요.',
+  },
+  again: {
+    en: 'The same mistake is repeated just below.',
+    ko: '바로 아래에도 같은 실수가 있습니다.',
+  },
   unknownField: {
     en: '“{{parent}}” has no field called “{{typed}}”.',
     ko: '{{typed}} 필드는 {{parent}} 바로 아래에 쓸 수 없습니다.',
+  },
+  belongs: {
+    en: 'It belongs under “{{other}}”.',
+    ko: '이 필드는 {{other}} 아래에 씁니다.',
   },
   duplicate: {
     en: '“{{key}}” appears more than once in this block, and only the last one is used.',
@@ -97,6 +141,10 @@ const ADVICE = {
   unmatched: {
     en: 'The selector asks for “{{key}}”, so the Pod template needs the same label.',
     ko: '셀렉터가 {{key}} 레이블을 찾으므로 Pod 템플릿에도 같은 레이블이 있어야 합니다.',
+  },
+  unmatchedSelector: {
+    en: 'The Pod template has the label “{{key}}”, so the selector must ask for the same one.',
+    ko: 'Pod 템플릿의 레이블이 {{key}}이므로 셀렉터도 같은 레이블을 찾아야 합니다.',
   },
   name: {
     en: '“{{typed}}” has a character that is not allowed here, so use lowercase letters, digits, and hyphens.',
@@ -248,6 +296,8 @@ const ADVICE = {
 export interface TextError {
   readonly code: keyof typeof ADVICE;
   readonly params: Readonly<Record<string, string>>;
+  /** Further sentences: on the other slips that its edit repairs, or on what would help. */
+  readonly also?: readonly TextError[] | undefined;
   /** What kubectl or the API server says about it. */
   readonly message?: string | undefined;
 }
@@ -262,6 +312,10 @@ const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
   command: { en: 'Keep only the YAML', ko: 'YAML만 남기기' },
   slashes: { en: 'Replace // with #', ko: '#으로 바꾸기' },
   fence: { en: 'Remove them', ko: '지우기' },
+  oldBackend: { en: 'Use the fields of v1', ko: 'v1의 필드로 바꾸기' },
+  barePort: { en: 'Add {{other}}', ko: '{{other}} 넣기' },
+  noPathType: { en: 'Add pathType: {{meant}}', ko: 'pathType: {{meant}} 넣기' },
+  noSelector: { en: 'Add the selector', ko: '셀렉터 넣기' },
   unquote: { en: 'Remove the quotes', ko: '따옴표 지우기' },
   align: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
   nest: { en: 'Fix the indentation', ko: '들여쓰기 고치기' },
@@ -282,6 +336,8 @@ const BUTTONS: Partial<Record<TextError['code'], Worded>> = {
 };
 
 const USE_WORD: Worded = { en: 'Use {{meant}}', ko: '{{meant}}[으로/로] 고치기' };
+
+const FIX_ALL: Worded = { en: 'Fix them all', ko: '모두 고치기' };
 
 /** A quoted value can be as long as its file. */
 const QUOTED_MAX = 200;
@@ -320,18 +376,23 @@ function filled(text: Worded, params: TextError['params'], style: Style): Worded
   return { en: fill('en'), ko: josa(fill('ko')) };
 }
 
+function sentences({ code, params, also = [] }: TextError, style: Style): Worded {
+  const all = [{ code, params }, ...also].map((one) => filled(ADVICE[one.code], one.params, style));
+  return { en: all.map(({ en }) => en).join(' '), ko: all.map(({ ko }) => ko).join(' ') };
+}
+
 /** Returns the help for an error in a manifest's text, as plain text. */
-export function manifestAdvice({ code, params }: TextError): Worded {
-  return filled(ADVICE[code], params, AS_TEXT);
+export function manifestAdvice(error: TextError): Worded {
+  return sentences(error, AS_TEXT);
 }
 
 /** Returns the help with markup. For a rule of validation, the catalog's sentence comes first. */
-export function formattedAdvice({ code, params, message = '' }: TextError): Worded {
-  const isRule = code === 'invalid' || code === 'rejected';
-  return (isRule && helpOnRule(message)) || filled(ADVICE[code], params, AS_CODE);
+export function formattedAdvice(error: TextError): Worded {
+  const isRule = error.code === 'invalid' || error.code === 'rejected';
+  return (isRule && helpOnRule(error.message ?? '')) || sentences(error, AS_CODE);
 }
 
 /** Returns the label of the button that repairs an error, with markup. */
-export function repairLabel({ code, params }: TextError): Worded {
-  return filled(BUTTONS[code] ?? USE_WORD, params, literal);
+export function repairLabel({ code, params, also = [] }: TextError): Worded {
+  return also.length > 0 ? FIX_ALL : filled(BUTTONS[code] ?? USE_WORD, params, literal);
 }

@@ -1,7 +1,7 @@
 /** Digits whose Korean reading ends in a consonant. */
 const DIGITS = new Set(['0', '1', '3', '6', '7', '8']);
-/** Latin letters after which a Korean reader hears a final consonant. */
-const LETTERS = /(?:[lmnpkb]|let|set|et|ot|at|ng)$/i;
+/** Latin letters after which a Korean reader hears a final consonant. The e of `name` and `file` is silent. */
+const LETTERS = /(?:[lmnpkb]|let|set|et|ot|at|ng|[aeiou][mn]e|le|type)$/i;
 /** Endings pronounced without a final consonant, despite their spelling. */
 const OPEN = /(?:ube)$/i;
 
@@ -11,7 +11,7 @@ const SPELLED = /(?:^|[^a-z])[b-df-hj-np-tv-xz]+$/i;
 function endsInRieul(word: string): boolean {
   const code = word.charCodeAt(word.length - 1);
   if (code >= 0xac00 && code <= 0xd7a3) return (code - 0xac00) % 28 === 8;
-  return /[178l]$/i.test(word);
+  return /(?:[178l]|le)$/i.test(word);
 }
 
 function endsClosed(word: string): boolean {

@@ -1,5 +1,5 @@
 import MiniSearch from 'minisearch';
-import { keystrokes } from './keystrokes.ts';
+import { keystrokes } from '../protocol/keystrokes.ts';
 import type { Meanings } from './vocabulary.ts';
 import { TRANSLATIONS } from './vocabulary.ts';
 

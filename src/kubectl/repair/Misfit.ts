@@ -15,8 +15,6 @@ export interface Misfit extends TextError {
     readonly end: number;
     readonly replacements: readonly Replacement[];
   };
-  /** Absent fields below which an unknown key would be known. */
-  readonly parents?: readonly string[];
 }
 
 /**

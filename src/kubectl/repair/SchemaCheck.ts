@@ -1,20 +1,25 @@
 import type { Node, Scalar, YAMLMap } from 'yaml';
 import { isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
-import { isMistyped } from '../../engine/api/helpers/isSlip.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import { apiVersionOf } from '../../engine/api/Kind.ts';
-import { alternativeOf, isServed, kindOfObject, KINDS } from '../../engine/api/kinds.ts';
+import { isServed } from '../../engine/api/kinds.ts';
 import type { FieldError } from '../../engine/api/meta/FieldError.ts';
+import type { TextError } from '../../errors/manifestAdvice.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import { placeIn } from '../manifest/positionOf.ts';
 import type { ManifestDocument } from '../manifest/readManifest.ts';
+import { ANY, ANY_OBJECT, hasOtherFields, intendedKind } from './intendedKind.ts';
+import { hasLoneLetter } from './latinKeys.ts';
 import type { Misfit, Unmet } from './Misfit.ts';
+import { missingLevels } from './missingLevels.ts';
 import { serverCheck } from './serverCheck.ts';
+import { similarNames } from './similarNames.ts';
 import { reasonIn, unmetRule } from './unmetRule.ts';
 import type { WordMisfit } from './valueMisfit.ts';
 import {
   expectation,
+  inLatin,
   notOneOf,
   replacement,
   rewritings,
@@ -22,35 +27,36 @@ import {
   valueMisfit,
 } from './valueMisfit.ts';
 
-const ANY: Field = { type: 'any' };
+const KEYBOARD: TextError = { code: 'keyboard', params: {} };
 const RESOURCE_NAMES = ['cpu', 'memory', 'storage', 'ephemeral-storage'];
-
-/** What is known of a custom resource. */
-const ANY_OBJECT: Struct = {
-  go: '',
-  fields: { metadata: kindOfObject('v1', 'Pod')!.fields.fields['metadata']! },
-  others: ANY,
-};
 
 /** Each misfit costs a pass over the text, and nobody reads more. */
 const MISFITS_MAX = 50;
 
-/** Whether a group may be that of a custom resource, which can have the name of any built-in kind. */
-function isForeign(apiVersion: string, kind: Kind): boolean {
-  const group = apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));
-  const isBuiltIn = KINDS.some((other) => other.group === group);
-  return group.includes('.') && !isBuiltIn && !isMistyped(group, kind.group);
-}
+/** A field that is more levels away than this has the same name by chance. */
+const DISTANCE_MAX = 3;
 
 const textOf = (node: unknown): string => (isScalar(node) ? (node.source ?? '') : '');
 
-/** Returns the absent fields of a struct that could hold one of its unknown keys. */
-function parentsFor(name: string, map: YAMLMap, { fields }: Struct): readonly string[] {
-  // A map takes any key, so it is no evidence unless every key needs it.
-  const isAllUnknown = map.items.every(({ key }) => !Object.hasOwn(fields, textOf(key)));
-  const holds = ({ struct, type }: Field): boolean =>
-    struct ? Object.hasOwn(struct().fields, name) : type === 'map' && isAllUnknown;
-  return Object.keys(fields).filter((parent) => holds(fields[parent]!) && !map.has(parent));
+/** A struct that is being checked, with the key that it is written under. */
+interface Place {
+  readonly struct: Struct;
+  readonly name: string;
+}
+
+/** Says where a field belongs, if one place is nearer than any other. `open` ends with the struct that lacks it. */
+function homeOf(key: string, open: readonly Place[]): readonly TextError[] {
+  const homes = open.flatMap(({ struct }, i) => {
+    const above = open.slice(1, i + 1);
+    const paths = Object.hasOwn(struct.fields, key) ? [[]] : missingLevels(struct, key);
+    return paths.map((path) => ({
+      other: [...above, ...path].map(({ name }) => name).join('.') || open[0]!.name,
+      distance: open.length - 1 - i + path.length,
+    }));
+  });
+  const [nearest, next] = homes.sort((a, b) => a.distance - b.distance);
+  if (!nearest || nearest.distance > DISTANCE_MAX || nearest.distance === next?.distance) return [];
+  return [{ code: 'belongs', params: { other: nearest.other } }];
 }
 
 /** Compares one document with the fields and the validation of its kind. */
@@ -58,11 +64,10 @@ export class SchemaCheck {
   readonly misfits: Misfit[] = [];
   /** The other errors of validation. An unfinished document has them too. */
   readonly unmet: Unmet[] = [];
-  /** Counts what is valid but rarely meant: empty values, and plain text over several lines. */
-  oddities = 0;
   hasKind = false;
   readonly #doc: ManifestDocument;
   readonly #customKinds: readonly Kind[];
+  readonly #open: Place[] = [];
   /** The message with which the API server fails to decode the document. */
   #refusal: string | undefined;
 
@@ -80,7 +85,7 @@ export class SchemaCheck {
       this.unmet.push({ code: 'noKind', params: {}, at: doc.line - 1, subject: 'missing' });
   }
 
-  #add(node: Node, { replacements = [], ...error }: WordMisfit & Pick<Misfit, 'parents'>): void {
+  #add(node: Node, { replacements = [], ...error }: WordMisfit): void {
     if (this.misfits.length >= MISFITS_MAX) return;
     const [start, end] = node.range!;
     const { line, column, endColumn } = placeIn(this.#doc, start, end);
@@ -92,7 +97,7 @@ export class SchemaCheck {
 
   #object(root: YAMLMap): void {
     const [kinds, versions] = ['kind', 'apiVersion'].map((name) =>
-      root.items.filter(({ key }) => isMistyped(textOf(key), name)),
+      root.items.filter(({ key }) => similarNames(textOf(key), [name]).length > 0),
     );
     const [name, version] = [kinds![0]?.value, versions![0]?.value];
     if (!isScalar(name) || !isScalar(version) || !name.value || !version.value)
@@ -114,18 +119,15 @@ export class SchemaCheck {
 
   #kind(name: Scalar, version: Scalar): Kind | undefined {
     const [typed, apiVersion] = [textOf(name), textOf(version)];
-    const kinds = [...KINDS, ...this.#customKinds];
-    const exact = kinds.find((one) => one.kind === typed && apiVersionOf(one) === apiVersion);
-    if (exact) return exact;
+    const kind = intendedKind(typed, apiVersion, this.#customKinds);
+    if (kind?.kind === typed && apiVersionOf(kind) === apiVersion) return kind;
     this.#refusal = `no matches for kind "${typed}" in version "${apiVersion}"`;
-    const [spelled, ...others] = spellings(name, [...new Set(kinds.map(({ kind }) => kind))]);
-    const kind = kinds.find((one) => one.kind === spelled?.params['meant']);
     if (!kind && isServed(apiVersion) && !typed.endsWith('List'))
       this.#add(name, { code: 'unknownKind', params: { typed, key: apiVersion } });
-    if (!spelled || !kind || others.length > 0 || isForeign(apiVersion, kind)) return undefined;
+    if (!kind) return undefined;
+    const spelled = replacement(name, kind.kind);
     if (kind.kind !== name.value) this.#add(name, { ...spelled, replacements: [spelled] });
-    // Another served version of the kind has other fields.
-    if (alternativeOf(apiVersion, kind.resource)) return undefined;
+    if (hasOtherFields(kind, apiVersion)) return undefined;
     const served = replacement(version, apiVersionOf(kind), 'apiVersion', { kind: kind.kind });
     if (version.value !== apiVersionOf(kind))
       this.#add(version, { ...served, replacements: [served] });
@@ -134,18 +136,27 @@ export class SchemaCheck {
 
   #map(map: YAMLMap, struct: Struct, parent: string): void {
     const seen = new Set<string>();
+    this.#open.push({ struct, name: parent });
     for (const { key, value } of map.items) {
       const name = textOf(key);
       if (!isScalar(key) || name === '<<') continue;
       if (seen.has(name)) this.#add(key, { code: 'duplicate', params: { key: name } });
       seen.add(name);
-      if (/[\s:=]|^-/.test(name)) this.oddities++;
+      if (struct.others?.type === 'quantity' && /^(?:requests|limits)$/.test(parent))
+        this.#resource(key);
       const known = Object.hasOwn(struct.fields, name) ? struct.fields[name] : struct.others;
       const field = known ?? this.#unknown(key, map, struct, parent);
       // The API server drops a new object's status, and a ratio has no unit.
       if (field && name !== 'status' && name !== 'maxLimitRequestRatio')
         this.#value(value, field, name, key);
     }
+    this.#open.pop();
+  }
+
+  /** Validation reports a claim's misspelled `storage` as missing, and hides it behind a wrong unit. */
+  #resource(key: Scalar): void {
+    const [meant] = RESOURCE_NAMES.includes(textOf(key)) ? [] : spellings(key, RESOURCE_NAMES);
+    if (meant) this.#add(key, { ...meant, replacements: [meant] });
   }
 
   /** Notes an unknown key. Returns the field that was probably meant, so that its value is checked too. */
@@ -158,9 +169,11 @@ export class SchemaCheck {
       return isSeq(value) ? type === 'list' : !isMap(value) || type === 'struct' || type === 'map';
     });
     // A dash without its space is no spelling error.
-    const replacements = typed.startsWith('-') ? [] : spellings(key, names);
-    const parents = parentsFor(typed, map, struct);
-    this.#add(key, { code: 'unknownField', params: { typed, parent }, replacements, parents });
+    const similar = typed.startsWith('-') ? [] : spellings(key, names);
+    const renamed = typed === 'backend' && names.includes('defaultBackend');
+    const replacements = renamed ? [replacement(key, 'defaultBackend', 'renamed')] : similar;
+    const also = hasLoneLetter(typed) ? [KEYBOARD] : homeOf(typed, this.#open);
+    this.#add(key, { code: 'unknownField', params: { typed, parent }, also, replacements });
     return replacements.length === 1 ? struct.fields[replacements[0]!.params['meant']!] : undefined;
   }
 
@@ -168,9 +181,6 @@ export class SchemaCheck {
     if (!isNode(node) || isAlias(node)) return;
     const { type, of = ANY } = field;
     if (isScalar(node)) {
-      const [start, end] = node.range!;
-      const isFolded = node.type === 'PLAIN' && this.#doc.text.slice(start, end).includes('\n');
-      if (isFolded || start === end) this.oddities++;
       if (node.value === null || node.tag || type === 'any') return;
       const misfit = valueMisfit(node, field, name);
       if (misfit) this.#add(node, misfit);
@@ -188,7 +198,11 @@ export class SchemaCheck {
     if (typed === undefined || reason === undefined) return false;
     const steps = fieldPathSteps(field);
     const isKey = steps.at(-1) === typed;
-    const node = this.#doc.tree!.getIn(isKey ? steps.slice(0, -1) : steps, true);
+    const path = isKey ? steps.slice(0, -1) : steps;
+    // The errors of a Pod template's labels leave out `metadata`.
+    const node = [path, path.toSpliced(-1, 0, 'metadata')]
+      .map((one) => this.#doc.tree!.getIn(one, true))
+      .find((one) => one !== undefined);
     const words = isMap(node) ? node.items.flatMap(({ key, value }) => [key, value]) : [node];
     const word = (isSeq(node) ? node.items : words).find((one) => textOf(one) === typed);
     if (!isScalar(word)) return false;
@@ -200,16 +214,18 @@ export class SchemaCheck {
       return true;
     }
     const key = String(steps.findLast((step) => typeof step === 'string' && step !== typed));
-    if (reason.startsWith('supported values')) {
-      const values = [...reason.matchAll(/"([^"]*)"/g)].map((match) => match[1]!);
+    const choices = /^(?:supported values:|must be either) (.*)/.exec(reason)?.[1];
+    if (choices !== undefined) {
+      const values = choices.replaceAll('"', '').split(/,? or |, /);
       this.#add(word, { ...notOneOf(word, key, values), message });
       return true;
     }
+    const meant = isKey ? spellings(word, RESOURCE_NAMES) : rewritings(word);
     this.#add(word, {
       code: 'invalid',
       params: { typed, key, reason: reasonIn(cause) },
       message,
-      replacements: isKey ? spellings(word, RESOURCE_NAMES) : rewritings(word),
+      replacements: meant.length > 0 ? meant : inLatin(word, this.#doc.text),
     });
     return true;
   }

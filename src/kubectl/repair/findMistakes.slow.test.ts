@@ -226,9 +226,9 @@ it.each([
   expect(fixes(typed)).toEqual([POD.replace(key, field + key)]);
 });
 
-it('repairs the first of two syntax errors', () => {
-  const second = POD.replace('limits:', 'limits');
-  expect(fixes(second.replace('image:', '  image:'))).toEqual([second]);
+it('offers a repair for each of two syntax errors', () => {
+  const [first, second] = [POD.replace('image:', '  image:'), POD.replace('limits:', 'limits')];
+  expect(fixes(second.replace('image:', '  image:'))).toEqual([second, first]);
 });
 
 it('counts each line of a moved block as part of its mistake', () => {

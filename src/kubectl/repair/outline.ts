@@ -1,12 +1,9 @@
-import { BLOCK_SCALAR, lineParts, YAML_KEY, YAML_LEAD } from '../manifest/lineParts.ts';
+import { lineParts, YAML_KEY, YAML_LEAD } from '../manifest/lineParts.ts';
 
 type Lines = readonly string[];
 
 /** YAML also reads `name:: a` and `image nginx: 1` as keys, but those need a repair. */
-const USUAL_KEY = /^(?:[\w./-]+$|["'])/;
-
-/** After these, the next line may begin in any deeper column. */
-const OPEN_END = new RegExp(String.raw`(?:${BLOCK_SCALAR}|[[{,]|[&!]\S+|-)$`);
+const USUAL_KEY = /^(?:[\w./ㄱ-ㅣ가-힣-]+$|["'])/;
 
 /** Returns the number of spaces before a line's text. */
 export function indentOf(line: string): number {
@@ -79,17 +76,10 @@ export function blockEnd(lines: Lines, at: number, withSiblings = false): number
   return last + 1;
 }
 
-/** Returns whether a key begins in a column where YAML allows none. This spares most runs of the parser. */
-export function isStranded(lines: Lines, at: number): boolean {
-  const line = lines[at];
-  if (line === undefined || keyIn(line) === undefined) return false;
-  const open = openLines(lines, at).map((i) => splitComment(lines[i]!)[0]);
-  const indent = indentOf(line);
-  const isFree = (above: string): boolean => indentOf(above) < indent && OPEN_END.test(above);
-  if (open.length === 0 || open[0]!.startsWith('---') || open.some(isFree)) return false;
-  if (open[0]!.endsWith(':') && indent >= keyColumn(open[0]!)) return false;
-  return !open.some((above) =>
-    isItem(line) ? isItem(above) && indentOf(above) === indent : keyColumn(above) === indent,
+/** Moves lines to the right, or to the left. */
+export function shifted(lines: Lines, by: number): Lines {
+  return lines.map((line) =>
+    line.trim() === '' ? line : ' '.repeat(Math.max(0, indentOf(line) + by)) + line.trimStart(),
   );
 }
 

@@ -168,10 +168,10 @@ beforeAll(async () => {
   for (const text of new Set(documents))
     if (await isAccepted(text)) manifests.push(text + NEXT_OBJECT);
   const random = new Prng(Number(DRAW ?? 1));
-  for (let round = 0; round < sweep(20, 2); round++)
-    for (const kind of KINDS)
+  for (let round = 0; round < sweep(20, 1); round++)
+    for (const [i, kind] of KINDS.entries())
       for (const pattern of PATTERNS) {
-        const count = pattern === 'single' ? 1 : 2 + (round % 2);
+        const count = pattern === 'single' ? 1 : 2 + ((round + i) % 2);
         const drawn = await draw(pattern, kind, count, random);
         if (drawn) results.push(await follow(drawn));
       }
@@ -184,11 +184,24 @@ beforeAll(async () => {
   console.table(Object.fromEntries(rows.map(([name, some]) => [name, figures(some)])));
 }, 900_000);
 
-it('[KC91] repairs a single slip of each kind', () => {
-  const single = results.filter(({ pattern }) => pattern === 'single');
-  const { cases, restored } = figures(single);
+it('[KC91] restores the object from one, two, or three slips, with hardly a wrong repair', () => {
   expect(manifests.length).toBeGreaterThan(25);
-  expect(restored / cases).toBeGreaterThanOrEqual(0.8);
+  const single = figures(results.filter(({ pattern }) => pattern === 'single'));
+  expect(single.restored / single.cases).toBeGreaterThanOrEqual(0.9);
+  const { cases, restored, repairs, wrong } = figures(several());
+  expect(restored / cases).toBeGreaterThanOrEqual(0.85);
+  expect(wrong / repairs).toBeLessThan(0.01);
+  expect(KINDS.filter((kind) => figures(withKind(kind, several())).restored === 0)).toEqual([]);
+});
+
+it('[KC91] offers no edit that leaves a document further from valid', () => {
+  expect(results.filter(({ isWorse }) => isWorse).map(({ text }) => text)).toEqual([]);
+});
+
+it('[KC91] never marks only lines that are correct', () => {
+  // If two lines disagree on the column of their block, moving either gives the same object.
+  const missed = results.filter(({ isMarked, isRestored }) => !isMarked && !isRestored);
+  expect(missed.map(({ text }) => text)).toEqual([]);
 });
 
 it('[KC91] tries no edit on a correct manifest', () => {

@@ -1,9 +1,10 @@
 import type { Scalar } from 'yaml';
 import { decode } from '../../engine/api/fields/decode.ts';
 import type { Field, Struct } from '../../engine/api/fields/Field.ts';
-import { isMistyped } from '../../engine/api/helpers/isSlip.ts';
 import type { TextError } from '../../errors/manifestAdvice.ts';
+import { hasLoneLetter, latinKeys } from './latinKeys.ts';
 import type { Replacement } from './Misfit.ts';
+import { similarNames } from './similarNames.ts';
 
 /** What is wrong with a word, and the words to try in its place. */
 export interface WordMisfit extends TextError {
@@ -30,6 +31,9 @@ const EXPECTED = {
 /** The fields of a larger struct do not fit in a sentence. */
 const NAMED_MAX = 3;
 
+/** The API server accepts Hangul in some of these, but nothing has such a name. */
+const NEVER_KOREAN = /^(?:image|key|path|name|\w+Name|\w+Path)$/;
+
 /** Says what a field takes. */
 export function expectation({ type, struct }: Field, key: string): TextError {
   const names = Object.keys(struct?.().fields ?? {});
@@ -46,15 +50,21 @@ export function replacement(
   params: TextError['params'] = {},
 ): Replacement {
   const quote = word.type === 'QUOTE_DOUBLE' ? '"' : word.type === 'QUOTE_SINGLE' ? "'" : '';
-  return { code, params: { typed: word.source!, meant, ...params }, text: quote + meant + quote };
+  const typed = word.source!;
+  const cause = latinKeys(typed) === typed ? code : 'hangul';
+  return { code: cause, params: { typed, meant, ...params }, text: quote + meant + quote };
 }
 
-/** Offers each name of which a word may be a typing error. A difference in case alone comes first. */
+/** Offers each name of which a word may be a typing error. */
 export function spellings(word: Scalar, names: readonly string[]): readonly Replacement[] {
-  const typed = String(word.value).toLowerCase();
-  const same = names.filter((name) => name.toLowerCase() === typed);
-  const near = same.length > 0 ? same : names.filter((n) => isMistyped(typed, n.toLowerCase()));
-  return near.map((name) => replacement(word, name));
+  return similarNames(String(word.value), names).map((name) => replacement(word, name));
+}
+
+/** Offers the Latin letters on the keys of a word, unless it may be Korean and the `document` does not have them. */
+export function inLatin(word: Scalar, document = ''): readonly Replacement[] {
+  const [typed, meant] = [word.source!, latinKeys(word.source!)];
+  const isKnown = meant !== typed && document.split(/[^\w./-]+/).includes(meant);
+  return hasLoneLetter(typed) || isKnown ? [replacement(word, meant)] : [];
 }
 
 /** Describes a word that is none of a field's values. */
@@ -69,7 +79,7 @@ export function rewritings(word: Scalar): readonly Replacement[] {
   if (word.type !== 'PLAIN' && /^\d+$/.test(typed))
     return [{ code: 'unquote', params: { value: typed }, text: typed }];
   const name = typed.toLowerCase().replace(/[_ ]/g, '-');
-  return /^[a-z]/.test(name) && name !== typed ? [replacement(word, name, 'name')] : [];
+  return /^[a-z][\da-z.-]*$/.test(name) && name !== typed ? [replacement(word, name, 'name')] : [];
 }
 
 const holders = new WeakMap<Field, Struct>();
@@ -82,7 +92,8 @@ function decodes(field: Field, value: unknown): boolean {
 
 /** Reads a quantity's unit as people write it. */
 function intendedQuantity(typed: string, key: string): string | undefined {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(typed.toLowerCase()) ?? [];
+  const [, amount, unit = ''] =
+    /^(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(latinKeys(typed).toLowerCase()) ?? [];
   if (!key.endsWith('cpu'))
     return /^[kmgt]i?b?$/.test(unit) ? `${amount}${unit[0]!.toUpperCase()}i` : undefined;
   if (/^(?:cores?|v?cpus?)$/.test(unit)) return amount;
@@ -107,6 +118,10 @@ function conversions(word: Scalar, { type }: Field, key: string): readonly Repla
   const typed = word.source!;
   const bare = (meant: string): Replacement => ({ ...replacement(word, meant), text: meant });
   if (type === 'string') return [{ code: 'notText', params: { value: typed }, text: `"${typed}"` }];
+  if (type === 'list' && /^[\w/][^\s,]*$|^-\S*$/.test(typed)) {
+    const item = word.type === 'PLAIN' ? typed : JSON.stringify(typed);
+    return [{ code: 'brackets', params: { key }, text: `[${item}]` }];
+  }
   if (type === 'quantity') {
     const meant = intendedQuantity(typed, key);
     return meant ? [replacement(word, meant, 'unit')] : [];
@@ -123,7 +138,14 @@ export function valueMisfit(word: Scalar, field: Field, key: string): WordMisfit
   const { value } = word;
   if (field.type === 'string' && typeof value === 'string') {
     const isListed = !field.enum || value === '' || field.enum.includes(value);
-    return isListed ? undefined : notOneOf(word, key, field.enum);
+    if (!isListed) return notOneOf(word, key, field.enum);
+    const isNone = key === 'clusterIP' && value !== 'None';
+    const [meant] = isNone
+      ? spellings(word, ['None'])
+      : NEVER_KOREAN.test(key)
+        ? inLatin(word)
+        : [];
+    return meant && { code: meant.code, params: meant.params, replacements: [meant] };
   }
   if (!decodes(field, value))
     return { ...expectation(field, key), replacements: conversions(word, field, key) };

@@ -8,7 +8,8 @@ const REREAD_MAX = 4000;
 
 /** Returns whether a mistake is about a line, or its edit would overwrite that line. */
 function involvesLine({ line, reportedAt, edit }: Mistake, typed: number): boolean {
-  return reportedAt.includes(typed) || (typed >= line && typed < line + (edit?.count ?? 1));
+  const isEdited = edit !== undefined && typed > edit.at && typed <= edit.at + edit.count;
+  return typed === line || reportedAt.includes(typed) || isEdited;
 }
 
 /** Drops the mistakes that an edit within one line has ended. It tries no repair, and adds no mistake. */

@@ -96,15 +96,24 @@ it('insists on the editor only if a fix is rejected or left unapplied', async ()
   expect(editorShown.getState()).toEqual({ isOptional: false });
 });
 
-it('recreates only the object whose typo is repaired', async () => {
+it('deletes no object for the repair of a rejected text, and offers to recreate it', async () => {
   open(map('a', FROZEN), map('b', FROZEN));
   await applyActive();
   const text = shown().text.replaceAll('old', 'new');
   setText(1, text.replace('Map', 'Mop'));
   await applyActive();
   await repairText(shown(), text);
-  expect([await read('a', '.data.state'), await read('b', '.data.state')]).toEqual(['new', 'old']);
-  expect(errors()).toMatchObject([{ recreate: { object: 'ConfigMap/default/b', text } }]);
+  expect([await read('a', '.data.state'), await read('b', '.data.state')]).toEqual(['old', 'old']);
+  expect(errors().map(({ recreate }) => recreate)).toEqual(
+    ['a', 'b'].map((name) => ({ object: `ConfigMap/default/${name}`, text })),
+  );
+});
+
+it('recreates an accepted object if the repair itself cannot be applied to it', async () => {
+  open(map('a', FROZEN));
+  await applyActive();
+  await repairText(shown(), shown().text.replace('old', 'new'));
+  expect(await read('a', '.data.state')).toBe('new');
 });
 
 const PULL_SECRET =

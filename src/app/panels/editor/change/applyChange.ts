@@ -50,6 +50,8 @@ export interface FixTarget {
   readonly recreate?: true;
   /** The user has been told which files go with the object. */
   readonly isLossNamed?: true;
+  /** It is not deleted even if it cannot take the change. */
+  readonly stays?: boolean;
 }
 
 /** Returns what a fix deletes first. An object with files stays, so that its refusal offers the button that names them. */
@@ -58,7 +60,8 @@ async function replacedBy(
   text: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const { object: key, recreate, isLossNamed } = target;
+  const { object: key, recreate, isLossNamed, stays } = target;
+  if (stays) return [];
   const keys = recreate ? [key] : await immutableIn(text, signal, key);
   // A Pending claim may have been bound since its problem was shown.
   if (keys.length === 0 || (isLossNamed && !recreate)) return keys;
@@ -107,7 +110,11 @@ function repairedObject(file: EditorFile, text: string): FixTarget | undefined {
   const changed = [...writtenObjects(text, namespace)].filter(
     ([key, { info }]) => !equalJson(info.object, old.get(key)?.info.object),
   );
-  return changed.length === 1 ? { object: changed[0]![0] } : undefined;
+  if (changed.length !== 1) return undefined;
+  const object = changed[0]![0];
+  const verdicts = useEditor.getState().verdicts[file.id] ?? [];
+  // A rejected text has edits of the user's own, and only the user may delete the object for those.
+  return { object, stays: !verdicts.some((one) => one.ok && one.object === object) };
 }
 
 /** Returns a file's corrected text with the cluster's changes to an object, if its Apply would revert some. */

@@ -75,7 +75,7 @@ it.each([
   ['Deployment', 'Website', 2, 'no kind called `Website`'],
   ['kind: Deployment\n', '', 1, 'needs apiVersion and kind'],
   ['name: web', 'name: 웹', 4, 'lowercase letters'],
-  ['app: web', 'app: shop', 10, 'asks for `app: shop`'],
+  ['app: web', 'app: shop', 7, 'has the label `app: web`'],
   ['labels: { app: web }', 'labels:\n        app: shop', 11, 'asks for `app: web`'],
   [/ +image.*\n/, '', 13, 'needs the field `image`'],
   [' nginx:1.27', '', 14, '`image` needs a value'],

@@ -34,7 +34,7 @@ function isAboutForm({ code, subject = 'syntax' }: Advice): boolean {
 /** A sentence that describes an edit is a repair too. */
 function withoutRepair(advice: Advice): Advice {
   const { edit, fixed: _, ...rest } = advice;
-  return edit ? { ...rest, code: 'misfit', params: {} } : rest;
+  return edit ? { ...rest, code: 'misfit', params: {}, also: [] } : rest;
 }
 
 function inFile({ repair, ...diagnostic }: Diagnostic, file: string): Diagnostic {

@@ -5,8 +5,11 @@ import type { Rule } from '../Rule.ts';
 import { only, similarName } from '../similarName.ts';
 import { butThereIs, code } from '../wording.ts';
 
-/** Names a Service that could be meant. It gets no button, because the missing one may be yet to come. */
-function otherService(ingress: IngressSubject, name: string): Worded | undefined {
+/** Names a Service that could be meant, which is `usable` if it is in the Ingress's namespace. */
+function otherService(
+  ingress: IngressSubject,
+  name: string,
+): (Worded & { usable?: string }) | undefined {
   const home = only(ingress.evidence.tagged(`service ${name}`))?.metadata?.namespace;
   if (home !== undefined)
     return {
@@ -18,6 +21,7 @@ function otherService(ingress: IngressSubject, name: string): Worded | undefined
   return {
     en: `.** Your only Service here is ${code(own)}.`,
     ko: ` 여기에 만든 Service는 ${code(own)}뿐입니다.`,
+    usable: own,
   };
 }
 
@@ -28,7 +32,8 @@ export const ingressServiceMissing: Rule<'ingress'> = {
     ingress.backends.flatMap(({ key, name = '', field: at }) => {
       if (ingress.evidence.get(key)) return [];
       const meant = similarName(name, ingress.namesOf('Service'));
-      const { en, ko } = (!meant && otherService(ingress, name)) || butThereIs(meant);
+      const other = meant ? undefined : otherService(ingress, name);
+      const { en, ko } = other ?? butThereIs(meant);
       const field = [...at, 'name'];
       const fields = ingress.backends.filter((b) => b.key === key).map((b) => [...b.field, 'name']);
       return {
@@ -39,7 +44,7 @@ export const ingressServiceMissing: Rule<'ingress'> = {
           en: `**There is no Service ${code(name)}${en}`,
           ko: `**Service ${code(name)}[이/가] 없습니다.**${ko}`,
         },
-        action: useValue(ingress.key, fields, meant),
+        action: useValue(ingress.key, fields, meant ?? other?.usable),
       };
     }),
 };

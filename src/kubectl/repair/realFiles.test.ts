@@ -1,0 +1,227 @@
+import { expect, it } from 'vitest';
+import { manifestAdvice } from '../../errors/manifestAdvice.ts';
+import { findMistakes } from './findMistakes.ts';
+import { latinKeys } from './latinKeys.ts';
+import { repairedText } from './repairedText.ts';
+import { withoutUnfinished } from './whileTyping.ts';
+
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+spec:
+  template:
+    metadata:
+      labels:
+        app: web # mine
+        tier: front
+    spec:
+      containers:
+        - name: web
+          image: nginx
+          ports:
+            - containerPort: 80
+          resources:
+            limits:
+              cpu: 500m
+              memory: 128Mi
+          volumeMounts:
+            - name: data
+              mountPath: /data
+      volumes:
+        - name: data
+          emptyDir: {}
+  selector:
+    matchLabels:
+      app: web
+      tier: front
+`;
+
+const INGRESS = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: web
+spec:
+  defaultBackend:
+    service:
+      name: other
+      port:
+        name: http
+  rules:
+    - http:
+        paths:
+          - path: /api(/|$)
+            backend:
+              service:
+                name: api
+                port:
+                  number: 8080
+            pathType: ImplementationSpecific
+          - path: / # the rest
+            backend:
+              service:
+                name: web
+                port:
+                  number: 80
+            pathType: Prefix
+`;
+
+const SERVICE = `apiVersion: v1
+kind: Service
+metadata:
+  name: db
+spec:
+  clusterIP: None
+  selector:
+    app: db
+  ports:
+    - port: 5432
+`;
+
+const CONFIG = `apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: settings
+data:
+  site.conf: |
+    server {
+      listen 80;
+    }
+`;
+
+const mistakesIn = (text: string) => findMistakes(text).mistakes;
+const said = (text: string) =>
+  mistakesIn(text).map((one) => `${one.line} ${manifestAdvice(one).en}`);
+
+/** Returns the text after each repair, when the first that is offered is taken in turn. */
+function repairs(text: string): readonly string[] {
+  const mistake = mistakesIn(text).find(({ edit }) => edit);
+  const next = mistake && repairedText(text, mistake);
+  return next ? [next, ...repairs(next)] : [];
+}
+
+const FILES = { WEB, INGRESS, SERVICE, CONFIG };
+
+it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
+  ['CONFIG', /^(apiVersion|kind): /gm, '$1:', 1, 'Add a space after “apiVersion:”'],
+  ['WEB', /(cpu|memory): /g, '$1:', 19, 'repeated just below'],
+  [
+    'WEB',
+    '- name: web\n ',
+    '-name: web\n',
+    13,
+    'a space after it. Move “image” 1 space to the right',
+  ],
+  ['WEB', 'image: ', '  image:', 14, 'as a key. Move “image” 2 spaces to the left'],
+  ['WEB', '    spec:\n', '', 11, '“containers” belongs under “spec”, which is missing'],
+  ['SERVICE', 'ports:\n    - ', '', 9, '“port” belongs under “ports”'],
+  ['CONFIG', /^ {2}(?= {2})/gm, '', 7, 'belongs to “site.conf”'],
+  ['WEB', /(?<=\n) {2}selector:.*/s, '', 5, 'needs a selector'],
+  ['INGRESS', /port:\n +number:/g, 'port:', 18, 'write 8080 under “number”'],
+  ['INGRESS', / +pathType.*\n/g, '', 14, 'needs a pathType'],
+  ['INGRESS', 'defaultBackend', 'backend', 6, 'now called “defaultBackend”'],
+  ['WEB', 'image:', 'ㅑㅡㅁㅎㄷ:', 14, '“ㅑㅡㅁㅎㄷ” is “image” typed with Korean input on'],
+  ['WEB', 'containerPort', '채ㅜㅅ먀ㅜㄷ계ㅐㄳ', 16, 'is “containerPort”'],
+  ['WEB', 'name: web', 'name: ㅈ듀', 4, 'is “web”'],
+  ['WEB', 'nginx', 'ㅜ햐ㅜㅌ', 14, 'is “nginx”'],
+  ['WEB', '128Mi', '128ㅡㅑ', 20, 'is “128Mi”'],
+  ['SERVICE', 'app: db', 'app: 유', 8, 'is “db”'],
+])('restores %s from %s → %j with one repair', (file, right, wrong, line, sentence) => {
+  const text = FILES[file].replace(right, wrong);
+  expect(mistakesIn(text).map((one) => one.line)).toEqual([line]);
+  expect(said(text)[0]).toContain(sentence);
+  expect(repairs(text)).toEqual([FILES[file]]);
+});
+
+it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
+  ['WEB', 'app: web #', 'app: wbe #', 9, 'wbe'],
+  ['WEB', 'app: web #', 'ap: web #', 9, 'ap'],
+  ['WEB', 'app: web\n', 'app: wbe\n', 29, 'wbe'],
+  ['WEB', 'tier: front', 'tier: Front!', 10, 'Front!'],
+  ['WEB', 'name: data', 'name: dta', 22, 'dta'],
+  ['WEB', 'name: data', 'name: storage', 22, 'storage'],
+  ['WEB', 'memory', 'Memory', 20, 'Memory'],
+  ['WEB', ': 80', ': 80800', 16, '80800'],
+  ['INGRESS', 'Prefix', 'prefix', 27, 'prefix'],
+  ['INGRESS', 'name: api', 'name: Api', 17, 'Api'],
+  ['SERVICE', 'None', 'none', 6, 'none'],
+])(
+  'marks the word to change in %s after %j → %j, not its parent',
+  (file, right, wrong, line, typed) => {
+    const text = FILES[file].replace(right, wrong);
+    expect(mistakesIn(text)).toMatchObject([{ line, params: { typed } }]);
+    expect(repairs(text)).toEqual(/!|800/.test(typed) ? [] : [FILES[file]]);
+  },
+);
+
+it('brings an Ingress from an old tutorial up to date', () => {
+  const old = INGRESS.replace('networking.k8s.io/v1', 'extensions/v1beta1')
+    .replace('defaultBackend', 'backend')
+    .replace(/ +pathType.*\n/g, '')
+    .replace(/( +)service:\n +name: (\w+)\n +port:\n +\w+:/g, '$1serviceName: $2\n$1servicePort:');
+  expect(repairs(old)).toMatchObject({ length: 3, 2: INGRESS });
+});
+
+it('restores a file that was typed without any indentation', () => {
+  expect(mistakesIn(repairs(SERVICE.replace(/^ +/gm, '')).at(-1)!)).toEqual([]);
+});
+
+it('marks a missing pathType while the caret is still in its path', () => {
+  const text = INGRESS.replace(/ +pathType: Prefix\n/, '');
+  expect(withoutUnfinished(mistakesIn(text), text, 26, 27)).toMatchObject([{ line: 21 }]);
+});
+
+it.each<[keyof typeof FILES, string | RegExp, string, string]>([
+  [
+    'WEB',
+    'nginx',
+    'nginx\n          replicas: 3',
+    '15 “containers[0]” has no field called “replicas”. It belongs under “spec”.',
+  ],
+  [
+    'SERVICE',
+    '  ports:',
+    '  protocol: TCP\n  ports:',
+    '9 “spec” has no field called “protocol”. It belongs under “spec.ports”.',
+  ],
+  ['SERVICE', '  ports:', '  replicas: 3\n  ports:', '9 “spec” has no field called “replicas”.'],
+  [
+    'SERVICE',
+    'clusterIP',
+    'ㄴㄷㄱㅍㄷㄱ',
+    '6 “spec” has no field called “ㄴㄷㄱㅍㄷㄱ”. Check whether Korean input is on.',
+  ],
+  ['WEB', 'containerPort: ', '', '16 “ports[0]” takes an indented block'],
+  ['WEB', 'nginx', 'nginx\n          hello world', '15 YAML cannot be read'],
+  ['SERVICE', 'name: db', 'name: 웹', '4 The API server does not accept “웹”'],
+])('hides no fault of %s by an edit after %j → %j', (file, right, wrong, sentence) => {
+  const text = FILES[file].replace(right, wrong);
+  expect(said(text)).toEqual([expect.stringContaining(sentence)]);
+  expect(repairs(text)).toEqual([]);
+});
+
+it('marks both lines if either may be the wrong one', () => {
+  const text = 'apiVersion: example.com/v1\nkind: Widget\nspec:\n  a:\n    b: 1\n      c: 2\n';
+  expect(mistakesIn(text).map(({ line, edit }) => [line, edit])).toEqual([
+    [5, undefined],
+    [6, undefined],
+  ]);
+});
+
+it('leaves Korean text and unusual but valid YAML alone beside a slip', () => {
+  const text = CONFIG.replace(
+    'data:',
+    '  annotations:\n       note: ㅋㅋ a text\n         that goes on\ndata:',
+  );
+  expect(mistakesIn(text)).toEqual([]);
+  expect(repairs(text.replace('kind: ', 'kind:'))).toEqual([text]);
+});
+
+it('reads the keys of syllables, of joined letters, and of Shift', () => {
+  expect(['ㅈ듀', 'ㅔㅐㄳ', 'ㅘㅀㅄ', '꽦-1'].map(latinKeys)).toEqual([
+    'web',
+    'port',
+    'hkfgqt',
+    'RhoR-1',
+  ]);
+});
