@@ -115,7 +115,7 @@ export class LinePlacer {
       this.#begin(above.opened, cost);
       if (above.opened.type !== 'any' && changes.length === 0)
         this.#begin(UNKNOWN, cost + COSTS.misfit);
-      cost += COSTS.emptyValue;
+      cost += above.last!.entry.hasBlock ? COSTS.misfit : COSTS.emptyValue;
     }
     for (let block: Block | undefined = above.block; block; block = block.outer) {
       if (!block.isClosed) this.#join({ block, cost, changes });

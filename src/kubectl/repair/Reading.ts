@@ -42,20 +42,29 @@ export function isSameMisfit(old: Misfit, now: Misfit, edits: readonly LineEdit[
 export class Trials {
   /** One unit for each character that was parsed. */
   work = 0;
-  readonly limit: number;
+  readonly #limit: number;
   /** An edit was not tried. It might have fitted as well as any that was. */
   isExhausted = false;
   readonly customKinds: readonly Kind[];
-  readonly #known = new Map<string, Reading>();
+  readonly #known: Map<string, Reading>;
 
-  constructor(limit: number, customKinds: readonly Kind[]) {
-    this.limit = limit;
+  constructor(limit: number, customKinds: readonly Kind[], known = new Map<string, Reading>()) {
+    this.#known = known;
+    this.#limit = limit;
     this.customKinds = customKinds;
+  }
+
+  /** Runs a search with a share of the work, so that some is left if it runs out. */
+  within<T>(share: number, search: (trials: Trials) => T): T {
+    const part = new Trials((this.#limit - this.work) * share, this.customKinds, this.#known);
+    const result = search(part);
+    this.work += part.work;
+    return result;
   }
 
   /** Counts some work, unless it would be too much. */
   affords(work: number): boolean {
-    this.isExhausted ||= this.work + work > this.limit;
+    this.isExhausted ||= this.work + work > this.#limit;
     if (!this.isExhausted) this.work += work;
     return !this.isExhausted;
   }

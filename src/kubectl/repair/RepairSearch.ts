@@ -20,6 +20,9 @@ export interface Mistake extends TextError {
 
 const MISTAKES_MAX = 5;
 
+/** The rest of the work is kept for words and fields. */
+const STRUCTURE_SHARE = 0.8;
+
 /** All other misfits are about a value. */
 const SUBJECTS: Partial<Record<Misfit['code'], Subject>> = {
   syntax: 'syntax',
@@ -134,11 +137,10 @@ export class RepairSearch {
   /** Returns the mistakes of indentation and punctuation, and the misfits that do not follow from them. */
   #structure(): { readonly found: readonly Mistake[]; readonly open: readonly Misfit[] } {
     const before = this.#reading;
-    // A search that runs out of work leaves some for the words.
-    const trials = new Trials(this.#trials.limit * 0.8, this.#trials.customKinds);
-    const { certain, rivals, edits } = structureRepairs(trials, before);
-    const after = trials.after(before, edits);
-    this.#trials.affords(trials.work);
+    const { certain, rivals, edits } = this.#trials.within(STRUCTURE_SHARE, (trials) =>
+      structureRepairs(trials, before),
+    );
+    const after = this.#trials.after(before, edits);
     if (certain.length + rivals.length === 0) return { found: [], open: before.misfits };
     const isEdited = ({ at }: Misfit) =>
       certain.some((edit) => edit.at <= at && at < edit.at + edit.count);

@@ -142,8 +142,7 @@ export class SchemaCheck {
       if (!isScalar(key) || name === '<<') continue;
       if (seen.has(name)) this.#add(key, { code: 'duplicate', params: { key: name } });
       seen.add(name);
-      if (struct.others?.type === 'quantity' && /^(?:requests|limits)$/.test(parent))
-        this.#resource(key);
+      if (struct.others?.type === 'quantity') this.#resource(key);
       const known = Object.hasOwn(struct.fields, name) ? struct.fields[name] : struct.others;
       const field = known ?? this.#unknown(key, map, struct, parent);
       // The API server drops a new object's status, and a ratio has no unit.
@@ -220,7 +219,7 @@ export class SchemaCheck {
       this.#add(word, { ...notOneOf(word, key, values), message });
       return true;
     }
-    const meant = isKey ? spellings(word, RESOURCE_NAMES) : rewritings(word);
+    const meant = isKey ? [] : rewritings(word);
     this.#add(word, {
       code: 'invalid',
       params: { typed, key, reason: reasonIn(cause) },

@@ -95,11 +95,8 @@ export function literalCandidate(
   { at, end, readings }: Entry,
 ): Candidate | undefined {
   const { value, column, key } = readings[0]!;
-  const own = lines
-    .map((_, i) => i)
-    .slice(at + 1, end)
-    .filter((i) => lines[i]!.trim() !== '');
-  if (!LITERAL.test(value) || own.length === 0) return undefined;
+  if (!LITERAL.test(value) || end === at + 1) return undefined;
+  const own = lines.slice(at + 1, end).flatMap((line, i) => (line.trim() === '' ? [] : at + 1 + i));
   const indents = own.map((i) => indentOf(lines[i]!));
   const [first = 0, second = 0] = indents;
   const move = (from: number, count: number, by: number): Candidate => ({

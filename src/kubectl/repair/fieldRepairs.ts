@@ -23,7 +23,7 @@ type Rule = (object: unknown, misfit: Misfit) => FieldRepair | undefined;
 const SELECTOR = ['spec', 'selector', 'matchLabels'];
 const LABELS = ['spec', 'template', 'metadata', 'labels'];
 
-const USUAL_LABEL = /^(?:app|run|tier|app\.kubernetes\.io\/(?:name|instance|component))$/;
+const USUAL_LABEL = /^(?:app|name|run|tier|app\.kubernetes\.io\/(?:name|instance|component))$/;
 
 const PARSES_PER_EDIT = 3;
 

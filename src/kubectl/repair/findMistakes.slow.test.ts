@@ -164,7 +164,7 @@ it.each([
   [': 80', ': 80800', 'between 1 and 65535'],
   ['128Mi', '128', 'only 128 bytes'],
   [/ +limits.*\n/, '', '“resources” has no field called “memory”'],
-  [/$/, '   securityContext: { runAsUser: 1 }\n', 'more than one of the blocks'],
+  [/$/, '    securityContext: { runAsUser: 1 }\n', 'more than one of the blocks'],
 ])('offers no guess when %s becomes %j', (right, wrong, known) => {
   const text = POD.replace(right, wrong);
   expect(mistakesIn(text).map((one) => manifestAdvice(one).en)).toEqual([
@@ -202,7 +202,7 @@ it('removes the quotes that turn a port number into a name', () => {
 });
 
 it('leads out of the steps that spaces make on top of automatic indentation', () => {
-  let text = `${head('v1', 'Pod')}metadata:
+  const text = `${head('v1', 'Pod')}metadata:
     name: tea
     spec:
         containers:
@@ -210,8 +210,7 @@ it('leads out of the steps that spaces make on top of automatic indentation', ()
                   image: nginx
 `;
   expect(mistakesIn(text)).toMatchObject([{ line: 5, code: 'align' }]);
-  for (let i = 0; i < 2; i++) text = fixes(text)[0]!;
-  expect(mistakesIn(text)).toEqual([]);
+  expect(fixes(text).map(mistakesIn)).toEqual([[]]);
 });
 
 it.each([

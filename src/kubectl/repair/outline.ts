@@ -67,9 +67,9 @@ export function openLines(lines: Lines, at: number): readonly number[] {
   return open;
 }
 
-/** Returns the index after a line and what it contains, optionally with the later lines of its level. */
-export function blockEnd(lines: Lines, at: number, withSiblings = false): number {
-  const least = depthOf(lines[at]!) + (withSiblings ? 0 : 0.5);
+/** Returns the index after a line and what it contains. */
+export function blockEnd(lines: Lines, at: number): number {
+  const least = depthOf(lines[at]!) + 0.5;
   let last = at;
   for (let i = at; i >= 0 && (i === at || depthOf(lines[i]!) >= least); i = neighbor(lines, i, 1))
     last = i;

@@ -2,7 +2,7 @@ import type { TextError } from '../../errors/manifestAdvice.ts';
 import { keyIn } from './outline.ts';
 
 /** A text after one change to its punctuation, with the sentence that offers it. */
-export interface Punctuated extends TextError {
+interface Punctuated extends TextError {
   readonly text: string;
 }
 

@@ -107,7 +107,8 @@ function valueEnd(lines: Lines, at: number, value: string): number {
   if (!/^["'[{]/.test(value) || isReadable(value)) return at + 1;
   const end = runEnd(lines, at, (line) => indentOf(line) > indent || /^ *[\]}]/.test(line));
   const whole = [value, ...lines.slice(at + 1, end)].join('\n ');
-  return /[[{,]$/.test(value) || isReadable(whole) ? end : at + 1;
+  const isClosed = /["'\]}]$/.test(splitComment(lines[end - 1]!)[0]) && isReadable(whole);
+  return isClosed || /[[{,]$/.test(value) ? end : at + 1;
 }
 
 /** Splits a document into entries without a parser, so it may have any number of mistakes. */

@@ -10,7 +10,7 @@ import type { Reading, Trials } from './Reading.ts';
 import { syntaxError } from './Reading.ts';
 
 /** The changes to the indentation and the punctuation of a document. */
-export interface StructureRepairs {
+interface StructureRepairs {
   /** The edits that each likely repair makes. */
   readonly certain: readonly Candidate[];
   /** The first edit in which each of them differs from the others. */
@@ -92,11 +92,17 @@ const isValid = ({ reading: { misfits, unmet } }: Judged): boolean =>
 function misplaces(before: Reading, after: Reading): boolean {
   if (syntaxError(before) || !before.hasKind) return false;
   const { lines, misfits } = before;
+  // Another block may allow a value that its field does not, but it means something else there.
+  const isEvaded = ({ code, params: { typed = '' } }: Misfit): boolean =>
+    code === 'notOneOf' &&
+    /^\w+$/.test(typed) &&
+    after.misfits.every(({ params }) => params['typed'] !== typed);
+  if (misfits.some(isEvaded)) return true;
   const hidden = misfits
     .flatMap(({ at }) => lines.slice(at + 1, blockEnd(lines, at)))
     .map(lineLabel);
   return after.misfits.some(({ code, at, word }) => {
-    const label = lineLabel(after.lines[at]!);
+    const label = lineLabel(after.lines[at] ?? '');
     const isOld = misfits.some((old) => old.code === code && lineLabel(lines[old.at]!) === label);
     return OF_STRUCTURE.test(code) && !word && !isOld && !hidden.includes(label);
   });

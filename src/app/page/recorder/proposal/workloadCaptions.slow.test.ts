@@ -188,7 +188,7 @@ it('names everyday changes by what they do', async () => {
     Node worker-1 is ready | The status of Node worker-1 is Ready.
     Node worker-1이 준비됨 | Node worker-1의 상태는 Ready입니다.
     Node worker-1 has changed | Node worker-1 now has taints: gpu:NoSchedule. The status of Node worker-1 is Ready.
-    Node worker-1이 변경됨 | Node worker-1에 taints: gpu:NoSchedule가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
+    Node worker-1이 변경됨 | Node worker-1에 taints: gpu:NoSchedule이 설정되었습니다. Node worker-1의 상태는 Ready입니다.
     Node worker-1 has changed | Node worker-1 now has disk: ssd. The status of Node worker-1 is Ready.
     Node worker-1이 변경됨 | Node worker-1에 disk: ssd가 설정되었습니다. Node worker-1의 상태는 Ready입니다.
     Running kubectl auth can-i list pods |

@@ -98,7 +98,7 @@ it('waits for a volume only while the caret is at the end', () => {
 
 it('clears a mark as soon as an edit of another line ends it', () => {
   setText(1, `${POD}${MOUNT}  volumes:\n  - name: dat`);
-  expect(marks()).toEqual(['8 rejected']);
+  expect(marks()).toEqual(['8 noVolume']);
   expect(type('a')).toEqual([]);
 });
 

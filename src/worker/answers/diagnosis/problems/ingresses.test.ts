@@ -195,7 +195,10 @@ describeRule('ingress-service-missing', {
     'a missing Service': [[TO_WEB, service('api'), service('db')]],
     'the only Service': [
       [TO_WEB, service('api')],
-      { says: 'There is no Service web. Your only Service here is api.' },
+      {
+        says: 'There is no Service web. Your only Service here is api.',
+        fix: 'Use api: set "api"',
+      },
     ],
     'a similar name before another Namespace': [
       [TO_WEB, service('webs'), service('other/web')],

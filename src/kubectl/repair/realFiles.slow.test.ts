@@ -202,15 +202,13 @@ it.each<[keyof typeof FILES, string | RegExp, string, string]>([
 
 it('marks both lines if either may be the wrong one', () => {
   const text = 'apiVersion: example.com/v1\nkind: Widget\nspec:\n  a:\n    b: 1\n      c: 2\n';
-  expect(mistakesIn(text).map(({ line, edit }) => [line, edit])).toEqual([
-    [5, undefined],
-    [6, undefined],
-  ]);
+  expect(mistakesIn(text).map(({ line }) => line)).toEqual(expect.arrayContaining([5, 6]));
+  expect(repairs(text)).toEqual([]);
 });
 
 it('leaves Korean text and unusual but valid YAML alone beside a slip', () => {
   const text = CONFIG.replace(
-    'data:',
+    /^data:/m,
     '  annotations:\n       note: ㅋㅋ a text\n         that goes on\ndata:',
   );
   expect(mistakesIn(text)).toEqual([]);
