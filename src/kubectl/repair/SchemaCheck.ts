@@ -154,7 +154,9 @@ export class SchemaCheck {
 
   /** Validation reports a claim's misspelled `storage` as missing, and hides it behind a wrong unit. */
   #resource(key: Scalar): void {
-    const [meant] = RESOURCE_NAMES.includes(textOf(key)) ? [] : spellings(key, RESOURCE_NAMES);
+    // A GPU is no slip for a CPU.
+    const isMeant = RESOURCE_NAMES.includes(textOf(key)) || textOf(key) === 'gpu';
+    const [meant] = isMeant ? [] : spellings(key, RESOURCE_NAMES);
     if (meant) this.#add(key, { ...meant, replacements: [meant] });
   }
 

@@ -133,7 +133,8 @@ function plansFor(trials: Trials, before: Reading, entries: readonly Entry[]): r
 const isSameEdit = (a: Candidate, b: Candidate): boolean =>
   a.at === b.at && equalJson(a.lines, b.lines);
 
-const objectsOf = ({ reading }: Judged) => reading.documents.map(({ value }) => value);
+const objectsOf = ({ reading }: Judged) =>
+  reading.documents.map(({ value, text }) => value ?? text);
 const wordsOf = ({ reading }: Judged) =>
   reading.misfits.map(({ code, params }: Misfit) => [code, params['typed'] ?? params['key'] ?? '']);
 
