@@ -129,10 +129,12 @@ export class LinePlacer {
     const { last, block, opened, cost } = this.#above;
     const [{ key, value, hasDash, changes, column }, { indent }] = [this.#reading, this.#entry];
     if (!last || key !== undefined || changes.length > 0 || indent <= block.column) return;
-    const isValue = opened && !hasDash && hasShape(opened, value);
+    // Only a text of several words is long enough to be continued on purpose.
+    const isMeant =
+      !hasDash && (opened ? hasShape(opened, value) : last.reading.value.includes(' '));
     const lead =
       spaces(indent + Math.max(0, shiftOf(last))) + (hasDash ? '-'.padEnd(column - indent) : '');
-    this.#add({ block, cost: cost + (isValue ? COSTS.unevenStep : COSTS.folded), changes, lead });
+    this.#add({ block, cost: cost + (isMeant ? COSTS.unevenStep : COSTS.folded), changes, lead });
   }
 
   /** Makes the line the first of a block. Either it shows the block's column, or it has slipped itself. */

@@ -117,7 +117,7 @@ export function literalCandidate(
 export function separation(lines: Lines, entries: readonly Entry[]): Candidate | undefined {
   const seconds = ['apiVersion', 'kind', 'metadata'].map((name) => {
     const [first, ...others] = entriesWith(entries, name);
-    return first && others.find(({ indent }) => indent === 0)?.at;
+    return first && others.find(({ indent, hasDash }) => indent === 0 && !hasDash)?.at;
   });
   if (seconds.includes(undefined)) return undefined;
   const at = Math.min(...(seconds as number[]));

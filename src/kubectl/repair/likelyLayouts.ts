@@ -17,9 +17,9 @@ const REACH = 20;
 /** Returns the entries that may have a key, with its value. */
 export function entriesWith(entries: readonly Entry[], name: string) {
   return entries.flatMap((entry) => {
-    const { key = '', value } = entry.readings.at(-1)!;
+    const { key = '', value, hasDash } = entry.readings.at(-1)!;
     const isNamed = similarNames(key, [name]).length > 0;
-    return isNamed ? [{ ...entry, value: value.replace(/["']/g, '') }] : [];
+    return isNamed ? [{ ...entry, hasDash, value: value.replace(/["']/g, '') }] : [];
   });
 }
 

@@ -215,6 +215,30 @@ it('leaves Korean text and unusual but valid YAML alone beside a slip', () => {
   expect(repairs(text.replace('kind: ', 'kind:'))).toEqual([text]);
 });
 
+it('keeps a continued command whole when it moves its block', () => {
+  const command = '          args:\n            - sleep 1; echo\n              done\n';
+  const text = WEB.replace('          ports:\n', `${command}$&`);
+  expect(
+    repairs(
+      text.replace(/ {4}spec:\n.*\{\}\n/s, (spec) =>
+        spec.replace(/^ {2}/gm, '').replace(/.*\n/, ''),
+      ),
+    ),
+  ).toEqual([text]);
+});
+
+it('separates two objects below a list whose items have a kind', () => {
+  const binding = `apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: read }
+roleRef: { kind: Role, name: read }
+subjects:
+- kind: ServiceAccount
+  name: default
+`;
+  expect(repairs(binding + SERVICE)).toEqual([`${binding}---\n${SERVICE}`]);
+});
+
 it('reads the keys of syllables, of joined letters, and of Shift', () => {
   expect(['ㅈ듀', 'ㅔㅐㄳ', 'ㅘㅀㅄ', '꽦-1'].map(latinKeys)).toEqual([
     'web',
