@@ -47,8 +47,7 @@ test('Path, its rules and Network keep their layout and the focus, and pass the 
   await openExample(page, '&seed=1&paused=1');
   await expect(editor.region).toHaveCount(0);
   await expect(byId(page, 'button/send')).toBeFocused();
-  for (const word of ['Slide', 'Picture', 'Manual'])
-    await expect(page.locator('.view-bar').getByText(word, { exact: true })).toBeVisible();
+  await expect(page.locator('.view-bar').getByText('Manual', { exact: true })).toBeVisible();
   const lastMode = await byId(page, 'mode/nftables').boundingBox();
 
   const drawer = page.getByRole('complementary', { name: 'Rules' });

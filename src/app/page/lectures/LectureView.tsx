@@ -114,7 +114,7 @@ function Stage({ open, view }: { open: OpenLecture; view: RefObject<HTMLDivEleme
   const live = useLiveSlide();
   const away = busy ? shown && { photo: photoOf(shown) } : cover && { photo: cover };
   return (
-    <div className="lecture-stage grow" ref={setBox}>
+    <div className="lecture-stage grow" data-live={isLive || undefined} ref={setBox}>
       <div style={{ ...size, scale: String(scale) }}>
         <div className="lecture-slide" ref={view} data-upright={isUpright(size) || undefined}>
           <ChapterBar {...open} onChoose={isLive ? undefined : moveToChapter} />
