@@ -22,6 +22,8 @@ const PLACES = {
     leastName: 12,
   },
   present: { viewport: { width: 1280, height: 720 }, selector: '.present', leastName: 16 },
+  // Traffic draws one request's path at a fixed shape, which cannot drop detail.
+  traffic: { viewport: { width: 1280, height: 720 }, selector: '.present', leastName: 12 },
 };
 
 type Place = (typeof PLACES)[keyof typeof PLACES];
@@ -160,10 +162,11 @@ for (const [index, [subject, screen, key, name]] of PRESENTED.entries())
   ]))
     test(`Present shows ${subject} of ten workloads legibly, in ${language}`, async ({ page }) => {
       await present(page, screen, language);
-      let texts = await expectFlawless(page, PLACES.present, `${subject} ${language} start`);
+      const place = subject === 'Traffic' ? PLACES.traffic : PLACES.present;
+      let texts = await expectFlawless(page, place, `${subject} ${language} start`);
       if (key) {
         await page.keyboard.press(key);
-        texts = await expectFlawless(page, PLACES.present, `${subject} ${language} end`);
+        texts = await expectFlawless(page, place, `${subject} ${language} end`);
       }
       expect(texts.join(' ')).toContain(name);
     });

@@ -17,8 +17,8 @@ export const PLACES = {
   page: { leastText: 12, scrolls: true },
   lesson: { leastText: 12, scrolls: false },
   slide: { leastText: 20, scrolls: false },
-  /** A command may add objects that the slide had no room for, and they are the answer. */
-  changedSlide: { leastText: 16, scrolls: false },
+  /** A live slide, whose commands may add objects that it had no room for. */
+  demo: { leastText: 16, scrolls: false },
   uprightSlide: { leastText: 12, scrolls: false },
   print: { leastText: 8 * PX_PER_POINT, scrolls: false },
 } as const satisfies Record<string, Place>;

@@ -270,7 +270,7 @@ function LiveOnly({
 /** Draws a slide: its picture, its sentence and a question's choices. */
 export function SlideView(props: ViewProps) {
   const { live } = props;
-  const wide = live?.picture?.hasActed ? 'changedSlide' : 'slide';
+  const wide = live?.picture?.hasActed ? 'demo' : 'slide';
   return (
     <PicturePlace value={PLACES[isUpright(props.size) ? 'uprightSlide' : wide]}>
       {live?.picture && !live.follower?.hasOwn ? (

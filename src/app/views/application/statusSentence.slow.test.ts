@@ -51,7 +51,7 @@ it.each([
   [
     'the extra Pod of a stuck rollout',
     `${WEB}; sleep 15; k set image deployment web nginx=nginx:none`,
-    /has a problem, even though it has enough ready Pods \(2 of 2 in total\)\.$/,
+    /has a problem, even though the Pods that it asks for are ready \(2 of 2\)\.$/,
   ],
 ])('counts only replicas as desired Pods, with %s', async (_, line, expected) => {
   const lab = new DiagnosisLab();

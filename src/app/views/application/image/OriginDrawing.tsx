@@ -18,7 +18,7 @@ function Names({ names }: { names: readonly string[] }) {
 function Tank({ group, rect, cache, water, title }: Plan['nodes'][number]) {
   const state = group.isReady ? 'ready' : 'notReady';
   const { x, y, w: width, h } = title ?? rectAt(cache.x + 4, rect.y, cache.w - 4, 36);
-  const size = textWidth(group.title, 19) + 26 < width ? 19 : SMALL;
+  const size = textWidth(group.title, 20) + 27 < width ? 20 : SMALL;
   return (
     <NodeShape {...{ state, rect, water }}>
       <Names names={group.names} />

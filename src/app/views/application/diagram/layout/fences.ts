@@ -35,9 +35,9 @@ function peerSpans(sheet: Sheet, peer: AppPeer): Span[] {
   if (workloads.length === 0 || workloads.length > PEERS_MAX) return [span(`${text} `, 'code')];
   return workloads.flatMap((key) => {
     const { kind, namespace, name } = parseKey(key);
-    if (kind === 'Gateway') return [span(`Gateway ${name} `, 'strong')];
+    if (kind === 'Gateway') return [span(`Gateway ${name} `, 'label')];
     const { letter, hue } = sheet.setting.chip(namespace, name);
-    return [{ ...span(letter, 'chip'), hue }, span(`${name} `, 'strong')];
+    return [{ ...span(letter, 'chip'), hue }, span(`${name} `, 'label')];
   });
 }
 
@@ -69,7 +69,7 @@ export function platesOf(sheet: Sheet, w: AppWorkload, width: number): Plate[] {
     const gate = w[direction];
     if (!gate) return [];
     const tone = gateTone(sheet, w, direction);
-    const names = span(`${gate.policies.map((policy) => policy.name).join(', ')} `, 'strong', tone);
+    const names = span(`${gate.policies.map((policy) => policy.name).join(', ')} `, 'label', tone);
     const head = [names, span('NetworkPolicy', 'dim')];
     const text = wrap([head, ruleSpans(sheet, gate, direction)], width - PADDING);
     return [{ direction, gate, text, tone }];

@@ -313,6 +313,8 @@ export function* lastCutsOf(stills: Stills, cut: Cut): Generator<Cut> {
     if (subject.length > 0) yield bareCut(stills, states, subject);
   }
   yield* focusCutsOf(stills, widest(stills), needsCards ? first!.at : undefined);
+  // A single workload has no overview, so even the Pods of its subject become marks.
+  if (workloadCount(all) === 1) yield bareCut(stills, all, []);
 }
 
 /** Returns the names of the user's objects that a state has and its cut lacks, with the workloads first. */

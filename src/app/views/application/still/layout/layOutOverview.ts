@@ -98,7 +98,7 @@ function layoutOf(
 
 /** Returns a place, and for a slide also the one in which names have their least size. */
 function floorsOf(place: Place): Place[] {
-  const isSlide = !place.scrolls && place.leastText >= PLACES.changedSlide.leastText;
+  const isSlide = !place.scrolls && place.leastText >= PLACES.demo.leastText;
   return isSlide ? [place, { ...place, leastText: STAGE.leastName * SMALL }] : [place];
 }
 
