@@ -217,7 +217,7 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
       if (en.endsWith('.')) expect(ko).toMatch(/[가-힣]/);
     }
     expect(lesson.domains).not.toEqual([]);
-    expect(lesson.project ? [5, 6, 7, 10, 30] : [2, 3, 4, 5, 6]).toContain(lesson.minutes);
+    expect(lesson.project ? [5, 6, 7, 10, 35] : [2, 3, 4, 5, 6]).toContain(lesson.minutes);
   });
 });
 

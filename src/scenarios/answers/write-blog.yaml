@@ -48,7 +48,8 @@ blog:
     a space after the host: { edit: blog/blog.yaml, replace: { 'value: db': 'value: "db "' } }
     a Pod that has no name: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db-0.db' } }
     a password as its hash:
-      { edit: blog/db.yaml, replace: { MARIADB_PASSWORD: MARIADB_PASSWORD_HASH } }
+      - "sed -i 's/MARIADB_PASSWORD/MARIADB_PASSWORD_HASH/' blog/db.yaml"
+      - { edit: blog/blog.yaml, replace: {} }
     a password as its file: { edit: blog/blog.yaml, replace: { DB_PASSWORD: DB_PASSWORD_FILE } }
     a host outside: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.example.com' } }
     another user: { edit: blog/blog.yaml, replace: { 'value: blog': 'value: other' } }

@@ -97,8 +97,8 @@ chapters:
           en: Open your shop and your blog
           ko: 쇼핑몰과 블로그를 엽니다
         prose:
-          en: The real pages look different from ours. The shop shows your message with podinfo’s mascot, and the blog has a WordPress installer that works. Its posts last only as long as the database’s container. A port-forward stays with one Pod, so start it again after a rollout.
-          ko: 실제 페이지는 여기서 본 것과 다릅니다. 쇼핑몰에는 내 메시지와 함께 podinfo의 마스코트가 나오고, 블로그에서는 WordPress를 실제로 설치할 수 있습니다. 단, 데이터베이스 컨테이너가 사라지면 글도 사라집니다. 포트 포워딩은 Pod 1개에 연결되므로 롤아웃 뒤에는 다시 실행하세요.
+          en: The real pages look different from ours. The shop shows your message with podinfo’s mascot, and the blog is the whole of WordPress, with a login and themes. As here, its posts are lost with the database’s container unless you added a claim. A port-forward stays with one Pod, so start it again after a rollout.
+          ko: 실제 페이지는 여기서 본 것과 다릅니다. 쇼핑몰에는 내 메시지와 함께 podinfo의 마스코트가 나오고, 블로그에는 로그인과 테마까지 갖춘 WordPress가 나옵니다. PVC가 없으면 여기서처럼 데이터베이스 컨테이너와 함께 글도 사라집니다. 포트 포워딩은 Pod 1개에 연결되므로 롤아웃 뒤에는 다시 실행하세요.
         points:
           - '`kubectl port-forward service/web 8081:80`'
           - en: Open `http://localhost:8081`, and press Ctrl+C in the terminal when you are done.

@@ -132,6 +132,31 @@ it('another prefix for the tables is another blog, and a damaged file is none', 
   expect(await kept()).toEqual([true, false]);
 });
 
+it('without a database, WordPress asks for one on a simplified page in either language', async () => {
+  await change(
+    'kubectl set env deploy/blog WORDPRESS_DB_HOST- WORDPRESS_DB_USER- WORDPRESS_DB_PASSWORD-',
+  );
+  expect(await curl(BLOG)).toMatch(/^<h1>WordPress needs a database<.*<footer>A simplified/s);
+  expect(await curl(`-H 'Accept-Language: ko' ${BLOG}`)).toMatch(/필요합니다<.*간소화된/s);
+});
+
+it.each(['db', 'db.default.svc.cluster.local:3306'])(
+  'the blog logs in and takes a post with the host %s in a file',
+  async (host) => {
+    await change(
+      [
+        `kubectl create configmap host --from-literal=host=${host}`,
+        `kubectl patch deploy blog -p '{"spec":{"template":{"spec":{"volumes":[{"name":"host","configMap":{"name":"host"}}],"containers":[{"name":"wordpress","volumeMounts":[{"name":"host","mountPath":"/etc/db"}]}]}}}}'`,
+        'kubectl set env deploy/blog WORDPRESS_DB_HOST- WORDPRESS_DB_HOST_FILE=/etc/db/host',
+      ].join(' && '),
+    );
+    await fill();
+    expect(await kept()).toEqual([true, true]);
+    await change('kubectl set env deploy/blog WORDPRESS_DB_USER=other');
+    expect(await curl(BLOG)).toContain('rejects the login');
+  },
+);
+
 it("the diagram counts none of the blog's calls to its database as failed", async () => {
   await world.order({ ask: 'load' });
   await fill();

@@ -37,6 +37,14 @@ it('keeps what a tab of an earlier release drops, and what a later release adds'
   expect(JSON.parse(local.get('kubarium.progress.1')!)).toMatchObject(all);
 });
 
+it('keeps a lesson finished that someone else did in an older tab before it was split', async () => {
+  const { local } = stubBrowserStorage();
+  local.set('kubarium.progress.2', '{"id":"first"}');
+  local.set('kubarium.progress.1', '{"id":"next"}');
+  local.set('kubarium.lessons', '["write-blog.blog"]');
+  expect((await newTab()).useProgress.getState().done).toContain('write-blog.lose');
+});
+
 it('moves the progress to the trash when an older tab starts over for someone else', async () => {
   const { local } = stubBrowserStorage();
   const tab = await newTab();

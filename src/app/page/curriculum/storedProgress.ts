@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { Progress } from '../../../lessons/Progress.ts';
-import { mergeProgress, PROGRESS, shareAnId } from '../../../lessons/Progress.ts';
+import { mergeProgress, PROGRESS, shareAnId, withSplitTasks } from '../../../lessons/Progress.ts';
 import { storage } from '../../base/kit/storage.ts';
 
 // Tabs of releases up to 1.3 read and write the first two keys, and drop the fields that they do not
@@ -30,7 +30,7 @@ export function readStoredProgress(): { progress: Progress; displaced?: Progress
   const shared = { ...parsed(rest), done };
   const whole = parsed(storage.readJson(WHOLE_KEY));
   const isSameLearner = shared.id === undefined || shareAnId(shared, whole);
-  if (!isSameLearner) return { progress: shared, displaced: whole };
+  if (!isSameLearner) return { progress: withSplitTasks(shared), displaced: whole };
   const merged = mergeProgress({ ...whole, id: whole.id ?? shared.id }, shared);
   const latest = { name: shared.name || whole.name, place: shared.place ?? whole.place };
   return { progress: { ...merged, ...latest } };

@@ -1,6 +1,9 @@
 import { expect, it, vi } from 'vitest';
+import { parse } from 'yaml';
 import type { Attempt } from '../../../lessons/Attempt.ts';
+import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
+import claimLesson from '../../../scenarios/courses/shop/write-claim.yaml?raw';
 import { stubBrowserStorage } from '../../../testing/stubBrowserStorage.ts';
 
 const tab = vi.hoisted(() => ({ visit: '' }));
@@ -63,6 +66,25 @@ it('continues the first task of a writing lesson after that task was split', asy
   };
   expect(foundWith({ index: 0 })).toBe('half');
   expect(foundWith({ index: 0, done: {} }, { index: 1 })).toBeUndefined();
+});
+
+it('continues a writing lesson at the same task after others were put in front of it', async () => {
+  const { findUnfinished, storage, UNFINISHED_KEY } = await newBrowser();
+  const lesson = BUILT_IN_COURSES.flatMap((c) => c.lessons).find(({ id }) => id === 'write-claim')!;
+  const written = parse(claimLesson) as { tasks: unknown[] };
+  const source = JSON.stringify({ ...written, tasks: written.tasks.slice(2) });
+  const [first, second] = [{ 'shop/cart.yaml': 'first' }, { 'shop/cart.yaml': 'second' }];
+  const continued = (...records: readonly object[]) => {
+    const answers = { guesses: {}, firstGuesses: {}, helped: [0], revealed: [], hints: { 0: 2 } };
+    const left = { course: 'shop', source, copy: 'half', records, answers, opened: [] };
+    storage.write(UNFINISHED_KEY, JSON.stringify([left]));
+    return findUnfinished({ course: 'shop', source: claimLesson, lesson })!;
+  };
+  const half = continued({ index: 0, stages: [first] });
+  expect(half.records.map(({ index }) => lesson.tasks[index]!.id)).toEqual(['claim']);
+  expect(half.answers).toMatchObject({ helped: [2], hints: { 2: 2 } });
+  const later = continued({ index: 0, done: {} }, { index: 1, stages: [first, second] });
+  expect(later.records.at(-1)).toEqual({ index: 3, stages: [first, first, first, second] });
 });
 
 it("keeps each learner's attempt for their return", async () => {

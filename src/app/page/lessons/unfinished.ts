@@ -1,6 +1,7 @@
 import type { Attempt } from '../../../lessons/Attempt.ts';
 import type { TaskRecord } from '../../../lessons/TaskRecord.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';
+import { hasText, referenceFiles } from '../../../lessons/project.ts';
 import { readLesson } from '../../../lessons/readLesson.ts';
 import { plainTitle } from '../../base/kit/plainTitle.ts';
 import { storage } from '../../base/kit/storage.ts';
@@ -93,17 +94,51 @@ function setupOf({ id, project, start, files, tasks }: Lesson, begun: number): s
   return JSON.stringify([id, project, start, applied, recorded]);
 }
 
+/** Returns how many tasks that write no file were later put in front of a writing lesson. */
+function addedInFront(earlier: Lesson, { project, tasks }: Lesson): number {
+  const count = tasks.findIndex(({ id }) => id === earlier.tasks[0]!.id);
+  const keepsFiles = tasks.slice(0, count).every(({ files, writes }) => !files && !writes);
+  return project && count > 0 && keepsFiles ? count : 0;
+}
+
 /** An attempt outlasts a correction of its lesson's wording or later tasks. */
 function isOf({ course, source, lesson }: Entry, left: Unfinished): boolean {
   if (left.course !== course || !isOfCurrentLearner(left)) return false;
   if (left.source === source) return true;
   const earlier = left.source.includes(lesson.id) && lessonIn(left.source);
-  // In the first task of a writing lesson, the cluster has only what the learner has written.
+  if (!earlier) return false;
+  // In the first task of a new project, the cluster has only what the learner has written.
   const isAllOwn =
     lesson.project &&
+    !hasText(referenceFiles(lesson, 0)) &&
     left.records.every(({ index, done, before }) => index === 0 && !done && !before);
   const begun = isAllOwn ? 0 : left.records.length;
-  return !!earlier && setupOf(earlier, begun) === setupOf(lesson, begun);
+  const tasks = lesson.tasks.slice(addedInFront(earlier, lesson));
+  return setupOf(earlier, begun) === setupOf({ ...lesson, tasks }, begun);
+}
+
+/** Returns an attempt with the indexes that its tasks have in a later version of its lesson. */
+function renumbered(left: Unfinished, lesson: Lesson): Unfinished {
+  const added = addedInFront(lessonIn(left.source) ?? lesson, lesson);
+  if (added === 0) return left;
+  const moved = <T>(byIndex: Readonly<Record<number, T>> = {}) =>
+    Object.fromEntries(Object.entries(byIndex).map(([n, value]) => [Number(n) + added, value]));
+  const { guesses, firstGuesses, helped, revealed, hints } = left.answers;
+  return {
+    ...left,
+    records: left.records.map(({ index, stages, ...record }) => ({
+      ...record,
+      index: index + added,
+      stages: stages && [...Array.from({ length: added }, () => stages[0]!), ...stages],
+    })),
+    answers: {
+      guesses: moved(guesses),
+      firstGuesses: moved(firstGuesses),
+      hints: moved(hints),
+      helped: helped.map((index) => index + added),
+      revealed: revealed.map((index) => index + added),
+    },
+  };
 }
 
 function attemptIn(lasting: Lasting) {
@@ -127,7 +162,8 @@ function closedWithBrowser(entry: Entry): readonly Unfinished[] {
 
 /** Returns the attempt with which a lesson can go on. */
 export function findUnfinished(entry: Entry): Unfinished | undefined {
-  return [...readAll(), ...closedWithBrowser(entry)].find((left) => isOf(entry, left));
+  const left = [...readAll(), ...closedWithBrowser(entry)].find((each) => isOf(entry, each));
+  return left && renumbered(left, entry.lesson);
 }
 
 const isHere = ({ copy }: Unfinished): boolean => copy === visitId();

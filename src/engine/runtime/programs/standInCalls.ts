@@ -130,7 +130,10 @@ export function callsOf(
     const all: Call[] = judgeHosts(caller, settings.mentions).filter((c) => c.calledPort > 0);
     const { required } = settings;
     if (required && !all.some(({ where }) => where === required.where)) all.push(required);
-    const made = all.toSorted((a, b) => Number(Boolean(a.doubt)) - Number(Boolean(b.doubt)));
+    // Of several mentions of one server, the required one has the login.
+    const rank = ({ doubt, where }: Call): number =>
+      doubt ? 2 : Number(where !== required?.where);
+    const made = all.toSorted((a, b) => rank(a) - rank(b));
     known.set(
       settings,
       all.filter((c) => made.find((d) => targetOf(d) === targetOf(c)) === c),

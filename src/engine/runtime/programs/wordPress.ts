@@ -19,11 +19,12 @@ const NO_CONNECTION = 'Error establishing a database connection';
 /** A page with its status, or a redirect. */
 type Page = { readonly status: number; readonly body: string } | { readonly location: string };
 
-/** A name with dots may be outside of the cluster, unless it is below that of a Service. */
+/** A name with dots may be outside of the cluster, unless it is that of a Service or below one. */
 function mayBeOutside(host: string, { objects, podKey }: ProgramHost): boolean {
   const [, parent] = host.split(/\.(.*)/);
   if (parent === undefined) return false;
-  return !objects || serviceNamed(objects(), parent, podKey.split('/')[0]!) === '';
+  const namespace = podKey.split('/')[0]!;
+  return !objects || [host, parent].every((name) => !serviceNamed(objects(), name, namespace));
 }
 
 /** Returns the database that WordPress cannot do without. */
@@ -60,10 +61,14 @@ function queryOf({ method, path, body = '' }: ServerRequest): BlogQuery {
   return posted === NEW_POST_PATH && title + content !== '' ? ['post', title, content] : ['read'];
 }
 
+function pagesFor(request: ServerRequest): WordPressPages {
+  return new WordPressPages(headerOf(request, 'accept-language'));
+}
+
 /** `blog` is null before the installation, and undefined if the database's data is not modelled. */
 function pageOf(request: ServerRequest, blog: Blog | null | undefined): Page {
   const [path] = splitTarget(request.path);
-  const pages = new WordPressPages(headerOf(request, 'accept-language'));
+  const pages = pagesFor(request);
   const found = (body: string): Page => ({ status: 200, body });
   if (!blog && path !== INSTALL_PATH) return { location: INSTALL_PATH };
   if (blog === undefined) return found(pages.withoutData());
@@ -126,8 +131,7 @@ export function wordPressReply(
   if (response.status !== 200)
     return send(message(500, NO_CONNECTION, response.body.replace(`${NO_CONNECTION}: `, '')));
   if (!isConfigured(host)) {
-    const advice = 'Set WORDPRESS_DB_HOST. The form that asks for it is not modelled.';
-    const setup = message(200, 'WordPress needs a database', advice);
+    const setup = { status: 200, body: pagesFor(request).setup() };
     return send(path === SETUP_PATH ? setup : { location: SETUP_PATH });
   }
   const next = afterLogin(request, settings, host);

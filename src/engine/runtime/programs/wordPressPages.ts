@@ -15,6 +15,9 @@ const EXCERPT_MAX = 200;
 
 const ENGLISH = {
   simplified: 'A simplified page that stands in for WordPress. It needs no login.',
+  setup: 'WordPress needs a database',
+  unconfigured:
+    'It is running, but has nowhere to keep posts. Set WORDPRESS_DB_HOST to connect a database.',
   install: 'Install WordPress',
   connected: 'The database is connected, and holds no blog.',
   name: 'Name of your blog',
@@ -35,6 +38,9 @@ const ENGLISH = {
 
 const KOREAN: typeof ENGLISH = {
   simplified: 'WordPress를 대신하는 간소화된 페이지입니다. 로그인은 생략했습니다.',
+  setup: 'WordPress에 데이터베이스가 필요합니다',
+  unconfigured:
+    '실행 중이지만 글을 저장할 곳이 없습니다. WORDPRESS_DB_HOST를 설정해 데이터베이스를 연결하세요.',
   install: 'WordPress 설치',
   connected: '데이터베이스에 연결되었습니다. 저장된 블로그는 없습니다.',
   name: '블로그 이름',
@@ -62,6 +68,11 @@ export class WordPressPages {
 
   constructor(acceptedLanguages = '') {
     this.#words = acceptedLanguages.startsWith('ko') ? KOREAN : ENGLISH;
+  }
+
+  /** Stands in for the form that asks for a database. */
+  setup(): string {
+    return this.#page(this.#words.setup, paragraph(this.#words.unconfigured));
   }
 
   /** Has the same heading afterwards, so a check that looks for it still passes. */

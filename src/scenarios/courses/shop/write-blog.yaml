@@ -2,7 +2,7 @@ id: write-blog
 title:
   en: 'Project: a blog'
   ko: '프로젝트: 블로그'
-minutes: 30
+minutes: 35
 domains: [ckad/design, ckad/configuration, ckad/networking]
 background: chapter-ingress/dry-run
 about:
@@ -559,5 +559,5 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --ignore-not-found --wait=false
     after:
-      en: Without a claim for storage, `/var/lib/mysql` is deleted with its Pod. The new database starts empty, so your post is lost and WordPress asks to be installed again. The chapter on storage shows how to keep data. Now press **Download my files**. The next article takes them to a real cluster.
-      ko: PVC가 없으면 `/var/lib/mysql`은 Pod와 함께 삭제됩니다. 새 데이터베이스는 빈 상태로 시작하므로 글이 사라지고 WordPress는 다시 설치 화면을 보여 줍니다. 데이터를 보존하는 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 다음 글에서 이 파일을 실제 클러스터에 올립니다.
+      en: If your database has no claim for storage, `/var/lib/mysql` was deleted with its Pod, so your post is lost and WordPress asks to be installed again. With a claim at that path, the post stays, as the chapter on storage explains. Now press **Download my files**. The next article takes them to a real cluster.
+      ko: 데이터베이스에 PVC가 없다면 `/var/lib/mysql`이 Pod와 함께 삭제되므로, 글이 사라지고 WordPress의 설치 화면이 다시 나옵니다. 이 경로에 PVC가 있으면 글이 남습니다. 자세한 내용은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 이어지는 강의에서 이 파일을 실제 클러스터에 올립니다.

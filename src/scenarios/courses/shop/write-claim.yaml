@@ -2,7 +2,7 @@ id: write-claim
 title:
   en: Write a claim for the cart
   ko: 장바구니의 PVC 작성하기
-minutes: 6
+minutes: 10
 domains: [cka/storage, ckad/design]
 background: chapter-storage/pending
 about:
@@ -257,7 +257,7 @@ tasks:
 
   - id: fill
     text:
-      en: Try the same again. First, press **Put a book in**.
+      en: Now try it again. First, press **Put a book in**.
       ko: 같은 실험을 다시 해 봅시다. 먼저 **책 담기**를 누르세요.
     panel: browser
     visit: service/web:80
@@ -277,13 +277,10 @@ tasks:
 
   - id: replace
     text:
-      en: Delete the cart’s Pod again, and see whether the book is still there. `kubectl get pods` shows its new name.
-      ko: 장바구니의 Pod를 다시 삭제하고 책이 남아 있는지 확인하세요. 바뀐 Pod 이름은 `kubectl get pods` 명령으로 알 수 있습니다.
+      en: 'Is the book still there after the Pod is replaced? This command deletes the cart’s Pod and starts a new one: `kubectl rollout restart deployment cart`'
+      ko: '이번에는 Pod가 교체되어도 책이 남아 있을까요? 장바구니의 Pod를 삭제하고 새로 시작하는 명령을 실행하세요: `kubectl rollout restart deployment cart`'
     panel: terminal
     visit: service/web:80
-    hints:
-      - en: Delete the Pod, or use `kubectl rollout restart deployment NAME`.
-        ko: Pod를 삭제하거나 `kubectl rollout restart deployment NAME` 명령을 쓰세요.
     check:
       - get: pods
         cel: items.filter(p, p.metadata.name.startsWith('cart-'))[0].metadata.name
@@ -315,7 +312,7 @@ tasks:
       - run: kubectl rollout restart deployment cart
     after:
       en: This time the book is still there, because the new Pod loaded the cart from your claim. A claim at `/var/lib/mysql` would do the same for the blog’s database.
-      ko: 이번에는 책이 남아 있습니다. 새 Pod가 PVC에서 장바구니를 읽어 왔기 때문입니다. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 게시물이 보존됩니다.
+      ko: 이번에는 책이 남아 있습니다. 새 Pod가 PVC에서 장바구니를 읽어 왔기 때문입니다. 블로그의 데이터베이스도 `/var/lib/mysql`에 PVC를 마운트하면 글이 보존됩니다.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import article from '../../../../scenarios/lectures/real-cluster.yaml?raw';
 import type { Translate } from '../../../base/kit/translate.ts';
+import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import en from './project.en.json';
 import ko from './project.ko.json';
 import { realClusterSteps } from './realClusterSteps.ts';
@@ -70,30 +71,57 @@ it('puts nothing into a command that is not a name or a port', () => {
   );
 });
 
-it("has the requests of the lesson's buttons as commands, which only call the forwarded port", () => {
-  const button = (request: string, method = 'GET', body?: string) => ({
-    label: '',
-    responses: {},
-    request,
-    method,
-    body,
-  });
-  const buttons = [
-    button('deployment/web:9898/cache/cart'),
-    button('http://shop.example.com/cache/cart', 'POST', '책'),
-    button('service/web:80/$(reboot)', 'PUT', "@a'; reboot\n```"),
-    button('service/other:80/'),
-  ];
-  const steps = realClusterSteps(
+const button = (request: string, method = 'GET', body?: string): TaskButton => ({
+  label: 'Buy\n```',
+  responses: {},
+  request,
+  method,
+  body,
+});
+
+function stepsWith(...buttons: TaskButton[]): string {
+  return realClusterSteps(
     new Map([['shop', { 'shop/web.yaml': service('web', 80) }]]),
-    ((key: string) => key) as Translate<'project'>,
+    ((key: string, values?: { label?: string }) =>
+      `${key} ${values?.label ?? ''}`.trim()) as Translate<'project'>,
     '',
     new Map([['shop', buttons]]),
   );
+}
+
+it("has the requests of the lesson's buttons as commands, which only call the forwarded port", () => {
+  const steps = stepsWith(
+    button('deployment/web:9898/cache/cart'),
+    button('http://shop.example.com/cache/cart?n=1', 'POST', '책 2권'),
+    button('service/other:80/'),
+  );
   expect(steps.match(/^curl .*/gm)).toEqual([
-    'curl -i http://localhost:8081/cache/cart',
-    'curl -i -X POST --data-raw 책 http://localhost:8081/cache/cart',
-    "curl -i -X PUT --data-raw '@a'\\''; reboot ```' 'http://localhost:8081/$(reboot)'",
+    'curl -i "http://localhost:8081/cache/cart"',
+    'curl -i -X POST --data-raw "책 2권" "http://localhost:8081/cache/cart?n=1"',
   ]);
-  expect(stepsFor(service('web', 80))).not.toContain('readme.buttons');
+  expect(steps).not.toContain('readme.noCommand');
+  expect(stepsWith()).not.toContain('readme.buttons');
+});
+
+it('names a button whose request some shell would misread, and prints no command for it', () => {
+  const bodies = [
+    'x & calc',
+    '%PATH%',
+    '$HOME',
+    '`a`',
+    'a"b',
+    'a”b',
+    'aʺb',
+    'a\\',
+    'a!',
+    'a\nb',
+    '',
+  ];
+  for (const unsafe of [
+    button('service/web:80/$(reboot)'),
+    ...bodies.map((body) => button('service/web:80/', 'PUT', body)),
+  ]) {
+    expect(stepsWith(unsafe)).toContain('\n\nreadme.noCommand Buy\n\n##');
+    expect(stepsWith(unsafe)).not.toContain('curl');
+  }
 });

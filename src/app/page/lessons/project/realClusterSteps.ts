@@ -67,12 +67,14 @@ function projectSteps(
     return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
   });
   const forward = entrance ? [`kubectl port-forward ${entrance[0]} ${local}:${entrance[1]}`] : [];
-  const requests = entrance ? buttonCommands(buttons, entrance[0], local) : [];
+  const listed = entrance ? buttonCommands(buttons, entrance[0], local) : [];
+  const requests = listed.flatMap(({ command }) => command ?? []);
   return [
     `## ${t('readme.run', { project })}`,
     commands(`kubectl apply -f ${project}/`, ...waits, ...forward),
     ...(entrance ? [t('readme.open', { port: local })] : []),
     ...(requests.length > 0 ? [t('readme.buttons'), commands(...requests)] : []),
+    ...listed.flatMap(({ label, command }) => (command ? [] : t('readme.noCommand', { label }))),
   ];
 }
 

@@ -18,8 +18,11 @@ function Response({ button, visited }: Pressed) {
   const { t } = useTranslation('request');
   const result = resultOf(visited);
   const { status, body = '' } = result?.answer ?? {};
-  const meaning = status === undefined ? undefined : button.responses[status];
-  const failure = result ? t(computedKey(`request:result.${result.outcome}`)) : t('failure.object');
+  // The lesson explains the app's statuses. An Ingress controller means something else by its own 404.
+  const isStopped = 'journey' in visited && visited.journey.stops.some(({ last }) => last);
+  const meaning = status === undefined || isStopped ? undefined : button.responses[status];
+  const why = 'problem' in visited ? `failure.${visited.problem}` : `result.${result!.outcome}`;
+  const failure = t(computedKey(`request:${why}`));
   return (
     <>
       <code className="dim">{`${requestLine(button)} → ${status ?? failure}`}</code>

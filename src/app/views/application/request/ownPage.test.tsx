@@ -108,3 +108,26 @@ it("a lesson's button sends the request that it shows, and the cart is lost with
   await expectOne(task).toHaveAttribute('data-phase', 'done');
   await expectId('browser/response').toHaveTextContent('The cart is empty.');
 });
+
+it("a lesson's button says why its request did not reach the app, and not that the cart is empty", async () => {
+  const { kubarium } = await openPage('/?lang=en&lesson=write-ingress&pace=10', {
+    stored: PLAIN_TERMINAL,
+  });
+  const look = async () => {
+    await clickId('tab/browser');
+    await click(button(/^Look in the cart/));
+  };
+  const route = async (path: string) => {
+    await kubarium.kubectl('delete ingress shop --ignore-not-found');
+    await kubarium.kubectl(`create ingress shop --rule=shop.example.com${path}=web:80`);
+    await kubarium.advance('70s');
+  };
+  await look();
+  await expectId('browser/response').toHaveTextContent('GET /cache/cart → Unknown host');
+  await route('/');
+  await look();
+  await expectId('browser/response').toHaveTextContent(/→ 404<html>/);
+  await route('/cache/cart');
+  await look();
+  await expectId('browser/response').toHaveTextContent('→ 404The cart is empty.');
+});
