@@ -49,6 +49,9 @@ blog:
     a Pod that has no name: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db-0.db' } }
     a password as its hash:
       - "sed -i 's/MARIADB_PASSWORD/MARIADB_PASSWORD_HASH/' blog/db.yaml"
+      # Otherwise the old Pod would go on accepting the password.
+      - kubectl delete deployment db
+      - wait: 5s
       - { edit: blog/blog.yaml, replace: {} }
     a password as its file: { edit: blog/blog.yaml, replace: { DB_PASSWORD: DB_PASSWORD_FILE } }
     a host outside: { edit: blog/blog.yaml, replace: { 'value: db': 'value: db.example.com' } }
