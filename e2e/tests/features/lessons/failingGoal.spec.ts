@@ -10,7 +10,8 @@ const WRONG = {
     '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: other}, ports: [{port: 81}]}}',
   'write-ingress':
     '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: shop}, spec: {rules: [{host: other.example.com}]}}',
-  'write-blog': '{apiVersion: v1, kind: Service, metadata: {name: db}, spec: {ports: [{port: 1}]}}',
+  'write-blog':
+    '{apiVersion: apps/v1, kind: Deployment, metadata: {name: blog}, spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: nginx}]}}}}',
 };
 
 const ALL = Object.entries(WRONG).flatMap(([lesson, yaml]) =>
