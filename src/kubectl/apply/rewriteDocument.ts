@@ -8,7 +8,7 @@ import type { Entry } from './fieldPlace.ts';
 import { entryEnd, entryOf } from './fieldPlace.ts';
 
 /** A text that replaces a range of the document. */
-type Splice = readonly [start: number, end: number, text: string];
+export type Splice = readonly [start: number, end: number, text: string];
 
 /** A document that needs more changes is written anew. */
 const SPLICES_MAX = 100;

@@ -47,9 +47,11 @@ export interface Block {
   /** The column in which its lines are written, and the one in which they belong. */
   readonly column: number;
   readonly target: number;
-  /** The key that opens it, and the keys or the labels of its lines so far. */
+  /** The key that opens it, and the keys or the labels of its latest lines. */
   readonly owner: string;
   readonly keys: readonly string[];
+  /** The number of its lines so far. */
+  readonly size: number;
   /** It is inside of a field that is unknown or has the wrong shape, so anything fits. */
   readonly isUnknown?: boolean | undefined;
   /** It takes no further line. */

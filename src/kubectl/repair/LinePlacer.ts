@@ -7,6 +7,7 @@ import { COSTS, mixed, shiftOf } from './Layout.ts';
 import type { Level } from './missingLevels.ts';
 import { missingLevels } from './missingLevels.ts';
 import type { Entry, LineReading } from './readEntries.ts';
+import { LITERAL } from './readEntries.ts';
 import { similarFields } from './similarNames.ts';
 
 /** A line on its way into a block. */
@@ -27,6 +28,9 @@ const UNKNOWN: Field = { type: 'any' };
 /** These repairs are right even if the key is unknown. */
 const SAFE = new Set<TextError['code']>(['spaceAfterColon', 'spaceAfterDash', 'close', 'quote']);
 
+/** Each line copies the keys of its block. No struct has this many, and the parser finds other repeats. */
+const KEYS_MAX = 64;
+
 const spaces = (count: number): string => ' '.repeat(count);
 const isMapping = ({ type }: Field): boolean => type === 'struct' || type === 'map';
 
@@ -40,12 +44,17 @@ function inside(outer: Block, field: Field, column: number, target: number): Blo
     target,
     owner,
     keys: [],
+    size: 0,
     isUnknown,
     outer,
   };
 }
 
-const withKey = (block: Block, key: string): Block => ({ ...block, keys: [...block.keys, key] });
+const withKey = (block: Block, key: string): Block => ({
+  ...block,
+  keys: [...block.keys.slice(1 - KEYS_MAX), key],
+  size: block.size + 1,
+});
 
 const requiredNames = new WeakMap<Struct, readonly string[]>();
 
@@ -191,7 +200,7 @@ export class LinePlacer {
     const { of = ANY } = block.field;
     const fits =
       key === undefined ? hasShape(of, this.#reading.value) : isMapping(of) || of.type === 'any';
-    if (!fits && !isSafe(moved)) return;
+    if ((!fits || (key === undefined && this.#mayBeText())) && !isSafe(moved)) return;
     if (key === undefined) return this.#value({ ...moved, block: list, lead }, of);
     const item = inside(list, fits ? of : UNKNOWN, isSpaced ? column : lead.length, lead.length);
     this.#member({ ...moved, block: item, cost: moved.cost + (fits ? 0 : COSTS.misfit), lead });
@@ -217,6 +226,20 @@ export class LinePlacer {
     };
   }
 
+  /** Returns whether the line has neither colon nor hyphen, and follows a block scalar, whose text it may continue. */
+  #mayBeText(): boolean {
+    const { key, hasDash } = this.#entry.readings[0]!;
+    const isBare = key === undefined && !hasDash && !LITERAL.test(this.#reading.value);
+    const isSpaceMissing = this.#reading.changes.some(({ code }) => code === 'spaceAfterColon');
+    return isBare && !isSpaceMissing && LITERAL.test(this.#above.last?.reading.value ?? '');
+  }
+
+  /** Returns whether the line is already indented below the key of its block, and only has to line up. */
+  #isWrittenIn({ block, changes }: Step): boolean {
+    const isInside = this.#entry.indent > (block.outer?.column ?? Infinity);
+    return isInside && changes.every(({ code }) => code === 'align' || SAFE.has(code));
+  }
+
   /** Makes the line a field of a map or a struct. */
   #member(step: Step): void {
     const { block, cost } = step;
@@ -237,10 +260,13 @@ export class LinePlacer {
     };
     if (struct && Object.hasOwn(struct.fields, key)) return named(key, struct.fields[key]!, 0);
     const others = key === '<<' ? ANY : struct ? struct.others : (block.field.of ?? ANY);
-    // Any word would do as a key of a map, so a line is put there only if its value fits.
+    // Any word would do as a key of a map, so a line is brought there only if its value fits.
     const isText = others?.type !== 'string' || resolvesToText(value);
-    if (others && !this.#entry.hasBlock && (value === '' || !isText) && !isSafe(step)) return;
-    if (others) named(key, others, /[\s=;]|^-|:$/.test(key) ? COSTS.misfit : 0);
+    const isDoubtful = !this.#entry.hasBlock && (value === '' || !isText) && !isSafe(step);
+    if (others && isDoubtful && (value === '' || !this.#isWrittenIn(step))) return;
+    if (others && this.#mayBeText() && !isSafe(step)) return;
+    const doubt = isDoubtful ? COSTS.intoMap : 0;
+    if (others) named(key, others, /[\s=;]|^-|:$/.test(key) ? COSTS.misfit : doubt);
     else {
       const names = key.startsWith('-') ? [] : similarFields(struct!, key);
       for (const name of names) named(name, struct!.fields[name]!, COSTS.spelling);
@@ -314,7 +340,7 @@ export class LinePlacer {
     for (const letter of added.join('').replaceAll(' ', ''))
       meaning = mixed(meaning, letter.charCodeAt(0));
     for (let one: Block | undefined = block; one; one = one.outer)
-      meaning = mixed(meaning, one.keys.length);
+      meaning = mixed(meaning, one.size);
     const last = { entry: this.#entry, reading: this.#reading, lead, added, changes, previous };
     this.#layouts.push({
       cost: cost + (shiftOf(last) === 0 ? 0 : COSTS.movedLine),

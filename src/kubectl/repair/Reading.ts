@@ -71,10 +71,10 @@ export class Trials {
 
   /** Returns the reading after edits that do not overlap, or the one `before` if the work has run out. */
   after(before: Reading, edits: readonly LineEdit[]): Reading {
-    if (edits.length === 0) return before;
-    const lines = edits
-      .toSorted((a, b) => b.at - a.at)
-      .reduce((all, edit) => all.toSpliced(edit.at, edit.count, ...edit.lines), before.lines);
+    if (edits.length === 0 || this.isExhausted) return before;
+    const lines = [...before.lines];
+    for (const edit of edits.toSorted((a, b) => b.at - a.at))
+      lines.splice(edit.at, edit.count, ...edit.lines);
     const text = lines.join('\n');
     if (!this.#known.has(text) && this.affords(text.length))
       this.#known.set(text, read(lines, this.customKinds));

@@ -1,6 +1,7 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { TextError } from '../../errors/manifestAdvice.ts';
 import { wordCandidates } from './candidates.ts';
+import type { Explanation } from './fieldRepairs.ts';
 import { fieldRepair } from './fieldRepairs.ts';
 import type { Candidate, LineEdit, Misfit, Subject, Unmet } from './Misfit.ts';
 import { lineLabel } from './outline.ts';
@@ -55,6 +56,11 @@ function repaired(candidate: Candidate, ended: readonly Misfit[], at = candidate
 function unrepaired(misfit: Misfit): Mistake {
   const { code, params, also, at } = misfit;
   return { ...causeOf(misfit), code, params, also, line: at + 1, reportedAt: [at + 1] };
+}
+
+/** Says what a rule knows about a misfit, even though it has no edit to offer. */
+function explained(misfit: Misfit, { sentence, at }: Explanation): Mistake {
+  return { ...unrepaired(misfit), also: undefined, ...sentence, line: at + 1 };
 }
 
 /** Marks each line that one of several equally likely repairs would change, and says only what is known. */
@@ -177,7 +183,9 @@ export class RepairSearch {
     const hasUnknown = before.misfits.some(({ code }) => code === 'unknownField');
     while (open.length > 0 && mistakes.length < MISTAKES_MAX) {
       const misfit = open[0]!;
-      const edit = this.#word(misfit) ?? fieldRepair(this.#trials, before, misfit)?.edit;
+      const word = this.#word(misfit);
+      const repair = word ? undefined : fieldRepair(this.#trials, before, misfit);
+      const edit = word ?? repair?.edit;
       const after = this.#trials.after(before, edit ? [edit] : []);
       const remains = (old: Misfit) =>
         !edit || after.misfits.some((now) => isSameMisfit(old, now, [edit]));
@@ -185,6 +193,7 @@ export class RepairSearch {
       // A value may be invalid only until the fields that it must agree with are written.
       const isEarly = misfit.code === 'invalid' && (hasUnknown || lacksField(before));
       if (edit && !remains(misfit)) mistakes.push(repaired(edit, ended, misfit.at));
+      else if (repair && !edit) mistakes.push(explained(misfit, repair));
       else if (!isEarly) mistakes.push(unrepaired(misfit));
       else if (!hasUnknown) mistakes.push({ ...unrepaired(misfit), subject: 'missing' });
       open = open.filter((other) => !ended.includes(other));
@@ -201,12 +210,14 @@ export class RepairSearch {
       const rule = open[0]!;
       const subject = lacksField(before) ? 'missing' : rule.subject;
       const repair = fieldRepair(this.#trials, before, rule);
-      const { misfits, unmet } = this.#trials.after(before, repair ? [repair.edit] : []);
+      const edit = repair?.edit;
+      const { misfits, unmet } = this.#trials.after(before, edit ? [edit] : []);
       const ended = open.filter((old) => !unmet.some(({ message }) => message === old.message));
-      const isOffered = repair && ended.includes(rule) && misfits.length <= before.misfits.length;
+      const isOffered = edit && ended.includes(rule) && misfits.length <= before.misfits.length;
       // Nothing else tells of a path's type while the caret is in the file's last path.
-      const isDue = isOffered && repair.edit.code === 'noPathType' && unmet.length === 0;
-      const mistake = isOffered ? repaired(repair.edit, ended, repair.at) : unrepaired(rule);
+      const isDue = isOffered && edit.code === 'noPathType' && unmet.length === 0;
+      const withoutEdit = repair && !edit ? explained(rule, repair) : unrepaired(rule);
+      const mistake = isOffered ? repaired(edit, ended, repair.at) : withoutEdit;
       mistakes.push({ ...mistake, subject: isDue ? 'value' : subject });
       open = open.filter((one) => one.at !== rule.at && !(isOffered && ended.includes(one)));
     }

@@ -183,7 +183,8 @@ export class SchemaCheck {
     const { type, of = ANY } = field;
     if (isScalar(node)) {
       if (node.value === null || node.tag || type === 'any') return;
-      const misfit = valueMisfit(node, field, name);
+      const isFreeKey = !Object.hasOwn(this.#open.at(-1)!.struct.fields, name);
+      const misfit = valueMisfit(node, field, name, isFreeKey);
       if (misfit) this.#add(node, misfit);
     } else if (isSeq(node) && (type === 'list' || type === 'any')) {
       for (const [i, item] of node.items.entries()) this.#value(item, of, `${name}[${i}]`);

@@ -14,7 +14,7 @@ import {
 } from './outline.ts';
 import { closedValues, flowKeys, LINE_MAX } from './punctuation.ts';
 import type { Entry } from './readEntries.ts';
-import { LITERAL } from './readEntries.ts';
+import { LITERAL, literalEnd } from './readEntries.ts';
 
 type Lines = readonly string[];
 
@@ -90,12 +90,10 @@ export function* nearbyCandidates(lines: Lines, misfit: Misfit): Generator<Candi
 }
 
 /** Returns the edit that indents the text of a block scalar: all of it, or the one line that ends it too early. */
-export function literalCandidate(
-  lines: Lines,
-  { at, end, readings }: Entry,
-): Candidate | undefined {
+export function literalCandidate(lines: Lines, { at, readings }: Entry): Candidate | undefined {
   const { value, column, key } = readings[0]!;
-  if (!LITERAL.test(value) || end === at + 1) return undefined;
+  const end = LITERAL.test(value) ? literalEnd(lines, at) : at + 1;
+  if (end === at + 1) return undefined;
   const own = lines.slice(at + 1, end).flatMap((line, i) => (line.trim() === '' ? [] : at + 1 + i));
   const indents = own.map((i) => indentOf(lines[i]!));
   const [first = 0, second = 0] = indents;

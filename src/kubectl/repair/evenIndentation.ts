@@ -10,8 +10,8 @@ function evened(lines: readonly string[]): readonly string[] {
   const open = [{ column: -STEP, by: 0 }];
   let opensBlock = true;
   return lines.map((line) => {
-    if (line.trim() === '') return line;
     const column = indentOf(line);
+    if (column === line.length) return line;
     const outer = open.findLast((block) => block.column <= column)!;
     const isFirst = opensBlock && column > outer.column && outer === open.at(-1);
     const by = isFirst ? outer.column + outer.by + STEP - column : outer.by;
@@ -21,7 +21,7 @@ function evened(lines: readonly string[]): readonly string[] {
       if (keyIn(line) !== undefined) open.push({ column: keyColumn(line), by });
       opensBlock = /(?::|^ *-)$/.test(splitComment(line)[0]);
     }
-    return ' '.repeat(Math.max(column + by, 0)) + line.trimStart();
+    return ' '.repeat(Math.max(column + by, 0)) + line.slice(column);
   });
 }
 

@@ -12,7 +12,7 @@ export function latinKeys(word: string): string {
   });
 }
 
-/** Returns whether a word has a Korean letter outside of a syllable, as no Korean word does. */
+/** Returns whether a word has a Korean letter outside of a syllable. Informal Korean has them too (ㅋㅋ), so this proves nothing about free text. */
 export function hasLoneLetter(word: string): boolean {
   return /[ㄱ-ㅣ]/.test(word);
 }

@@ -5,6 +5,7 @@ import type { Block, Layout, Style } from './Layout.ts';
 import { COSTS, mixed, shiftOf } from './Layout.ts';
 import { closingCost, LinePlacer } from './LinePlacer.ts';
 import type { Entry } from './readEntries.ts';
+import type { Trials } from './Reading.ts';
 import { similarNames } from './similarNames.ts';
 
 /** The most layouts that are carried from one line to the next, and how much more than the best they may cost. */
@@ -13,6 +14,9 @@ const BEHIND_MAX = 3;
 
 /** No slip is assumed in a line that fits and is more lines away from any error. */
 const REACH = 20;
+
+/** Trying a line in one open block takes about as long as parsing this many characters. */
+const BLOCK_WORK = 1;
 
 /** Returns the entries that may have a key, with its value. */
 export function entriesWith(entries: readonly Entry[], name: string) {
@@ -71,10 +75,24 @@ function ended(layout: Layout): Layout {
   return { ...layout, cost };
 }
 
+function depthOf(block: Block | undefined): number {
+  return block ? 1 + depthOf(block.outer) : 0;
+}
+
 /** Returns the layouts after one more entry. */
-function extended(layouts: readonly Layout[], entry: Entry, style: Style, isFar: boolean) {
+function extended(
+  trials: Trials,
+  layouts: readonly Layout[],
+  entry: Entry,
+  style: Style,
+  isFar: boolean,
+) {
   const placed = (above: Layout, most: number) =>
-    entry.readings.flatMap((reading) => new LinePlacer(above, entry, reading, style).place(most));
+    trials.affords(entry.readings.length * depthOf(above.block) * BLOCK_WORK)
+      ? entry.readings.flatMap((reading) =>
+          new LinePlacer(above, entry, reading, style).place(most),
+        )
+      : [];
   const asWritten = (above: Layout) => placed(above, above.cost + COSTS.unevenStep);
   const best = layouts[0]!;
   if (isFar && asWritten(best).length > 0) return layouts.flatMap(asWritten);
@@ -91,13 +109,13 @@ function extended(layouts: readonly Layout[], entry: Entry, style: Style, isFar:
  * cheapest first. All lines are weighed together, so one slip does not hide another.
  */
 export function likelyLayouts(
+  trials: Trials,
   entries: readonly Entry[],
   errorLines: readonly number[],
-  customKinds: readonly Kind[],
 ): readonly Layout[] {
   if (entries.length < 2) return [];
-  const [field, style] = [rootField(entries, customKinds), styleOf(entries)];
-  const root = { field, isList: false, owner: '', keys: [], outer: undefined };
+  const [field, style] = [rootField(entries, trials.customKinds), styleOf(entries)];
+  const root = { field, isList: false, owner: '', keys: [], size: 0, outer: undefined };
   // A whole document may be indented.
   let layouts: readonly Layout[] = [...new Set([0, entries[0]!.indent])].map((column) => ({
     cost: column > 0 ? COSTS.unevenStep : 0,
@@ -108,7 +126,8 @@ export function likelyLayouts(
   }));
   for (const entry of entries) {
     const isFar = errorLines.every((at) => Math.abs(at - entry.at) > REACH);
-    layouts = cheapest(extended(layouts, entry, style, isFar), stateOf);
+    layouts = cheapest(extended(trials, layouts, entry, style, isFar), stateOf);
+    if (trials.isExhausted) return [];
   }
   return cheapest(layouts.map(ended), ({ meaning }) => meaning);
 }

@@ -5,9 +5,9 @@ type Lines = readonly string[];
 /** YAML also reads `name:: a` and `image nginx: 1` as keys, but those need a repair. */
 const USUAL_KEY = /^(?:[\w./ㄱ-ㅣ가-힣-]+$|["'])/;
 
-/** Returns the number of spaces before a line's text. */
+/** Returns the number of spaces before a line's text. In a block scalar, a tab or any other blank is text. */
 export function indentOf(line: string): number {
-  return line.length - line.trimStart().length;
+  return line.search(/[^ ]|$/);
 }
 
 /** Returns the column after a line's indentation and list markers. */
@@ -79,7 +79,7 @@ export function blockEnd(lines: Lines, at: number): number {
 /** Moves lines to the right, or to the left. */
 export function shifted(lines: Lines, by: number): Lines {
   return lines.map((line) =>
-    line.trim() === '' ? line : ' '.repeat(Math.max(0, indentOf(line) + by)) + line.trimStart(),
+    line === '' ? line : ' '.repeat(Math.max(0, indentOf(line) + by)) + line.slice(indentOf(line)),
   );
 }
 

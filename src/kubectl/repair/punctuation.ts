@@ -9,6 +9,9 @@ interface Punctuated extends TextError {
 /** Longer lines are data, and are not searched for punctuation. */
 export const LINE_MAX = 500;
 
+/** Each place at which a quote may end costs a parse. */
+const QUOTE_ENDS_MAX = 8;
+
 const CLOSERS: Readonly<Record<string, string>> = { '"': '"', "'": "'", '[': ']', '{': '}' };
 
 const changed = (code: TextError['code'], text: string, key: string): Punctuated => ({
@@ -17,9 +20,11 @@ const changed = (code: TextError['code'], text: string, key: string): Punctuated
   text,
 });
 
+const countIn = (text: string, mark: string): number => text.split(mark).length - 1;
+
 /** Returns the quotes and brackets that a text has without their partners. */
 function unpaired(text: string): readonly string[] {
-  const count = (mark: string): number => text.split(mark).length - 1;
+  const count = (mark: string): number => countIn(text, mark);
   return Object.entries(CLOSERS).flatMap(([opener, closer]) =>
     (opener === closer ? count(opener) % 2 === 1 : count(opener) > count(closer)) ? closer : [],
   );
@@ -47,15 +52,21 @@ export function* flowKeys(text: string): Generator<Punctuated> {
   }
 }
 
+/** Returns the first ends of items in brackets at which a quote is open. */
+function quoteEnds(value: string, mark: string): readonly number[] {
+  const ends: number[] = [];
+  for (const { index } of value.matchAll(/,| ?[\]}]/g))
+    if (ends.length < QUOTE_ENDS_MAX && countIn(value.slice(0, index), mark) % 2 === 1)
+      ends.push(index);
+  return ends;
+}
+
 /** Yields the ways to close the quotes and brackets of a value, or to put it in quotes. */
 export function* closedValues(value: string): Generator<Punctuated> {
   const marks = unpaired(value);
   for (const mark of marks) {
     const isQuote = mark in CLOSERS;
-    const ends =
-      isQuote && /^[[{]/.test(value)
-        ? Array.from(value.matchAll(/,| ?[\]}]/g), ({ index }) => index)
-        : [value.search(/,?$/)];
+    const ends = isQuote && /^[[{]/.test(value) ? quoteEnds(value, mark) : [value.search(/,?$/)];
     for (const end of ends) {
       const before = value.slice(0, end);
       const isOtherQuote = isQuote && /["']$/.test(before) && marks.length > 1;

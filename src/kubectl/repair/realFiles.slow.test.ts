@@ -1,7 +1,11 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { manifestAdvice } from '../../errors/manifestAdvice.ts';
-import { findMistakes } from './findMistakes.ts';
+import { findMistakes, WORK_MAX } from './findMistakes.ts';
 import { latinKeys } from './latinKeys.ts';
+import type { Layout } from './Layout.ts';
+import { LinePlacer } from './LinePlacer.ts';
+import { readEntries } from './readEntries.ts';
+import { Trials } from './Reading.ts';
 import { repairedText } from './repairedText.ts';
 import { withoutUnfinished } from './whileTyping.ts';
 
@@ -100,6 +104,19 @@ function repairs(text: string): readonly string[] {
   return next ? [next, ...repairs(next)] : [];
 }
 
+/** Expects the repairs to end in a text, also with CRLF in the middle of a longer file. */
+function expectRepaired(typed: string, meant: string): void {
+  const inFile = (text: string) => `${SERVICE}---\n${text}---\n${SERVICE}`.replaceAll('\n', '\r\n');
+  expect(repairs(typed).at(-1)).toBe(meant);
+  expect(repairs(inFile(typed)).at(-1)).toBe(inFile(meant));
+}
+
+const withData = (data: string) => CONFIG.replace(/(?<=^data:\n).*/ms, data);
+const withPaths = (paths: string) =>
+  INGRESS.replace(/(?<=paths:\n).*/s, paths.replace(/^(?=.)/gm, ' '.repeat(10)));
+const times = (count: number, text: (i: number) => string) =>
+  Array.from({ length: count }, (_, i) => text(i)).join('');
+
 const FILES = { WEB, INGRESS, SERVICE, CONFIG };
 
 it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
@@ -139,7 +156,6 @@ it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
   ['WEB', 'app: web\n', 'app: wbe\n', 29, 'wbe'],
   ['WEB', 'tier: front', 'tier: Front!', 10, 'Front!'],
   ['WEB', 'name: data', 'name: dta', 22, 'dta'],
-  ['WEB', 'name: data', 'name: storage', 22, 'storage'],
   ['WEB', 'memory', 'Memory', 20, 'Memory'],
   ['WEB', ': 80', ': 80800', 16, '80800'],
   ['INGRESS', 'Prefix', 'prefix', 27, 'prefix'],
@@ -193,6 +209,7 @@ it.each<[keyof typeof FILES, string | RegExp, string, string]>([
   ],
   ['WEB', 'containerPort: ', '', '16 “ports[0]” takes an indented block'],
   ['WEB', 'nginx', 'nginx\n          hello world', '15 YAML cannot be read'],
+  ['WEB', 'name: data', 'name: storage', '22 The API server'],
   ['SERVICE', 'name: db', 'name: 웹', '4 The API server does not accept “웹”'],
 ])('hides no fault of %s by an edit after %j → %j', (file, right, wrong, sentence) => {
   const text = FILES[file].replace(right, wrong);
@@ -213,6 +230,120 @@ it('leaves Korean text and unusual but valid YAML alone beside a slip', () => {
   );
   expect(mistakesIn(text)).toEqual([]);
   expect(repairs(text.replace('kind: ', 'kind:'))).toEqual([text]);
+});
+
+it('converts no Korean under a key that the author chose, except in a label', () => {
+  const annotated = CONFIG.replace(/^data:/m, '  annotations:\n    displayName: 좋아요ㅎㅎ\n$&');
+  for (const text of [
+    annotated,
+    withData('  name: ㅋㅋ 안녕\n  path: ㅠㅠ\n'),
+    WEB.replace('/data', '/ㅋㅋ 안녕'),
+  ])
+    expect(mistakesIn(text)).toEqual([]);
+  const labeled = CONFIG.replace(/^data:/m, '  labels:\n    name: web\n$&');
+  expectRepaired(labeled.replace('web', 'ㅈ듀'), labeled);
+});
+
+it.each([
+  ['  port:abc\n', '  port: abc\n'],
+  ['  # the port\n  port:abc\n', '  # the port\n  port: abc\n'],
+  ['\n# the port\n  port:80\n', '\n# the port\n  port: "80"\n'],
+  ['  stop.sh |\n    echo bye\n', '  stop.sh: |\n    echo bye\n'],
+  ['immutable true\n', 'immutable: true\n'],
+  ['  echo bye\n', '    echo bye\n'],
+  ['echo bye\n', '    echo bye\n'],
+  ['echo a\necho b\n', '    echo a\n    echo b\n'],
+  ['  http://web\n', '    http://web\n'],
+])('tells whether %j after a block scalar is a part of it', (typed, meant) => {
+  const script = '  run.sh: |\n    echo hi\n';
+  expectRepaired(withData(script + typed), withData(script + meant));
+});
+
+it('makes no further argument of the last line of a script', () => {
+  const args = '          args:\n            - |\n              echo hi\n              echo bye\n';
+  const text = WEB.replace('          ports:\n', `${args}$&`);
+  expectRepaired(text.replace('  echo bye', 'echo bye'), text);
+});
+
+it.each([
+  ['   PORT: 80\n', '  PORT: "80"\n'],
+  ['   x: y\n', '  x: "y"\n'],
+])('aligns %j in a map of strings, and then quotes it', (typed, meant) => {
+  expectRepaired(withData(`  port: "80"\n${typed}`), withData(`  port: "80"\n${meant}`));
+});
+
+it('keeps the tabs and wide spaces of a block scalar that it moves', () => {
+  const makefile = '  Makefile: |\n    all:\n    \techo hi\n    \t\n    \u3000안녕\n';
+  for (const lead of [' ', '    '])
+    expectRepaired(
+      withData(`  a: b\n  c: d\n${makefile.replace(/^(?=.)/gm, lead)}`),
+      withData(`  a: b\n  c: d\n${makefile}`),
+    );
+});
+
+it.each([
+  [
+    '- path: /\n  backend: &to # all\n    serviceName: &name web # ours\n    # not 443\n    servicePort: "80" # plain\n- path: /b\n  backend: *to\n',
+    '- path: /\n  backend: &to # all\n    service:\n      name: &name web # ours\n    # not 443\n      port:\n        number: 80 # plain\n  pathType: Prefix\n- path: /b\n  backend: *to\n  pathType: Prefix\n',
+  ],
+  [
+    '- { path: /, backend: { servicePort: http, serviceName: web } } # all\n',
+    '- { path: /, backend: { service: { port: { name: http }, name: web } }, pathType: Prefix } # all\n',
+  ],
+  [
+    '- path: /\n  pathType:\n  backend:\n    service:\n      name: web\n    servicePort: 80\n',
+    '- path: /\n  pathType: Prefix\n  backend:\n    service:\n      name: web\n      port:\n        number: 80\n',
+  ],
+  [
+    '- path: /\n  pathType: Exact\n  backend:\n    service:\n      name: web\n      port: "80" # plain\n',
+    '- path: /\n  pathType: Exact\n  backend:\n    service:\n      name: web\n      port:\n        number: 80 # plain\n',
+  ],
+])('rewrites the old backend %j where it stands', (typed, meant) => {
+  expectRepaired(withPaths(typed), withPaths(meant));
+});
+
+const oldPath = (i: number) =>
+  `- path: /${i}\n  backend:\n    serviceName: web\n    servicePort: 80\n`;
+
+it('brings 40 paths up to date with one repair', () => {
+  expect(repairs(withPaths(times(40, oldPath))).map(mistakesIn)).toEqual([[]]);
+});
+
+it('still explains an old backend when no work is left for its edit', () => {
+  const text = withPaths(oldPath(0));
+  const costly = withData(times(2000, (i) => `  k${i}:a\n  j${i}: a\n`));
+  const last = mistakesIn([costly, costly, text].join('---\n')).at(-1)!;
+  expect([last.code, last.edit]).toEqual(['oldBackend', undefined]);
+});
+
+it('offers no edit that would lose a comment', () => {
+  const shared = WEB.replace(
+    '  name: web\n',
+    '  name: web\n  labels: &all { app: wbe, tier: front } # mine\n',
+  ).replace(/labels:\n.*\n.*\n/, 'labels: *all # the same\n');
+  expect(mistakesIn(shared)).toMatchObject([{ code: 'unmatched', params: { typed: 'wbe' } }]);
+  expect(repairs(shared).filter((text) => !/&all.*# mine.*# the same/s.test(text))).toEqual([]);
+});
+
+it('tries few ends for an open quote, and counts each as work', () => {
+  const line = `- ["${'a,'.repeat(240)}]`;
+  const trials = new Trials(WORK_MAX, []);
+  const [entry] = readEntries(trials, [line]);
+  expect(entry!.readings.length).toBeLessThan(10);
+  expect(trials.work).toBeGreaterThan(entry!.readings.length * line.length);
+  expect(readEntries(trials, Array<string>(95).fill(line)).length).toBeLessThan(95);
+});
+
+it('counts the placing of each line as work, which does not grow with the keys above it', () => {
+  const place = vi.spyOn(LinePlacer.prototype, 'place');
+  const { mistakes, work } = findMistakes(withData(times(2000, (i) => `  k${i}:a\n  j${i}: a\n`)));
+  const layouts = place.mock.results.flatMap(({ value }) => value as readonly Layout[]);
+  const placed = place.mock.calls.length;
+  place.mockRestore();
+  expect(mistakes).toMatchObject([{ code: 'syntax' }]);
+  expect(work).toBeLessThanOrEqual(WORK_MAX);
+  expect(placed).toBeLessThan(work / 2);
+  expect(layouts.some(({ block }) => block.keys.length > 100)).toBe(false);
 });
 
 it('keeps a continued command whole when it moves its block', () => {

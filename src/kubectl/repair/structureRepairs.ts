@@ -53,8 +53,8 @@ const NEARBY_COST = 0.3;
 const PLANS_MAX = 12;
 const MISFITS_MAX = 5;
 
-/** Placing an entry takes about as long as parsing this many characters. */
-const ENTRY_WORK = 50;
+/** Reading a line and writing it in each layout takes about as long as parsing this many characters. */
+const LINE_WORK = 30;
 
 const OF_STRUCTURE = /^(?:unknownField|duplicate|needs(?:Map|Fields|List|String))$/;
 
@@ -111,7 +111,7 @@ function misplaces(before: Reading, after: Reading): boolean {
 function plansFor(trials: Trials, before: Reading, entries: readonly Entry[]): readonly Plan[] {
   const { lines, misfits, unmet } = before;
   const errorLines = [...misfits, ...unmet].map(({ at }) => at);
-  const layouts = likelyLayouts(entries, errorLines, trials.customKinds).slice(0, PLANS_MAX);
+  const layouts = likelyLayouts(trials, entries, errorLines).slice(0, PLANS_MAX);
   const nearby = misfits.slice(0, MISFITS_MAX).flatMap((one) => [...nearbyCandidates(lines, one)]);
   const literal = syntaxError(before)
     ? entries.flatMap((one) => literalCandidate(lines, one) ?? [])
@@ -143,7 +143,7 @@ function bestPlans(trials: Trials, before: Reading, plans: readonly Plan[]) {
   const scored: Scored[] = [];
   let least = Infinity;
   for (const plan of plans) {
-    if (plan.cost > least + TIE) break;
+    if (plan.cost > least + TIE || trials.isExhausted) break;
     const after = trials.after(before, plan.edits);
     if (misplaces(before, after)) continue;
     const result = judged(trials, after);
@@ -182,8 +182,9 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
     before.misfits.length > 0 &&
     before.misfits.every(({ code, word }) => word && code !== 'needsList');
   if (isOfWords && isValid(judged(trials, before))) return NONE;
-  if (!trials.affords(before.lines.length * ENTRY_WORK)) return NONE;
-  const entries = readEntries(before.lines);
+  if (!trials.affords(before.lines.length * LINE_WORK)) return NONE;
+  const entries = readEntries(trials, before.lines);
+  if (trials.isExhausted) return NONE;
   const separator = before.misfits.length > 0 && separation(before.lines, entries);
   if (separator) return { certain: [separator], rivals: [], edits: [separator] };
   const [best, ...others] = bestPlans(trials, before, plansFor(trials, before, entries));
@@ -193,10 +194,11 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
   const after = (edits: readonly Candidate[]) => judged(trials, trials.after(before, edits));
   // What is valid as it is written stays, however unusual it is.
   const edits = best.edits.reduce((kept, edit) => {
+    if (trials.isExhausted) return kept;
     const without = kept.filter((one) => one !== edit);
     return isWorse(after(without), best) ? kept : without;
   }, best.edits);
-  if (edits.length === 0) return NONE;
+  if (edits.length === 0 || trials.isExhausted) return NONE;
   const plans = [edits, ...others.map((other) => other.edits)];
   const isShared = (edit: Candidate) =>
     plans.every((plan) => plan.some((one) => isSameEdit(one, edit)));

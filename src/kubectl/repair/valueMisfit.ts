@@ -31,7 +31,7 @@ const EXPECTED = {
 /** The fields of a larger struct do not fit in a sentence. */
 const NAMED_MAX = 3;
 
-/** The API server accepts Hangul in some of these, but nothing has such a name. */
+/** The API server accepts Hangul in some of these fields, but nothing has such a name. */
 const NEVER_KOREAN = /^(?:image|key|path|name|\w+Name|\w+Path)$/;
 
 /** Says what a field takes. */
@@ -63,6 +63,7 @@ export function spellings(word: Scalar, names: readonly string[]): readonly Repl
 /** Offers the Latin letters on the keys of a word, unless it may be Korean and the `document` does not have them. */
 export function inLatin(word: Scalar, document = ''): readonly Replacement[] {
   const [typed, meant] = [word.source!, latinKeys(word.source!)];
+  if (/\s/.test(typed)) return [];
   const isKnown = meant !== typed && document.split(/[^\w./-]+/).includes(meant);
   return hasLoneLetter(typed) || isKnown ? [replacement(word, meant)] : [];
 }
@@ -133,8 +134,13 @@ function conversions(word: Scalar, { type }: Field, key: string): readonly Repla
   return key.endsWith('Seconds') && /^\d+s$/.test(typed) ? [bare(typed.slice(0, -1))] : [];
 }
 
-/** Returns what is wrong with a scalar as the value of a field. */
-export function valueMisfit(word: Scalar, field: Field, key: string): WordMisfit | undefined {
+/** Returns what is wrong with a scalar as the value of a field, or of a key that the author chose. */
+export function valueMisfit(
+  word: Scalar,
+  field: Field,
+  key: string,
+  isFreeKey: boolean,
+): WordMisfit | undefined {
   const { value } = word;
   if (field.type === 'string' && typeof value === 'string') {
     const isListed = !field.enum || value === '' || field.enum.includes(value);
@@ -142,7 +148,7 @@ export function valueMisfit(word: Scalar, field: Field, key: string): WordMisfit
     const isNone = key === 'clusterIP' && value !== 'None';
     const [meant] = isNone
       ? spellings(word, ['None'])
-      : NEVER_KOREAN.test(key)
+      : !isFreeKey && NEVER_KOREAN.test(key)
         ? inLatin(word)
         : [];
     return meant && { code: meant.code, params: meant.params, replacements: [meant] };

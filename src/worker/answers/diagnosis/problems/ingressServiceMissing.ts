@@ -1,3 +1,5 @@
+import { backendPort } from '../../../../engine/addons/ingress/upstreams.ts';
+import type { Service } from '../../../../engine/api/core/service/fields.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { useValue } from '../actions.ts';
 import type { IngressSubject } from '../IngressSubject.ts';
@@ -18,6 +20,9 @@ function otherService(
     };
   const own = only(ingress.namesOf('Service').filter((one) => one !== 'kubernetes'));
   if (own === undefined || ingress.backends.some((b) => b.name === own)) return undefined;
+  const service = ingress.evidence.get<Service>(ingress.keyOf('Service', own));
+  const ports = ingress.backends.filter((b) => b.name === name).map(({ port }) => port);
+  if (!ports.every((port) => backendPort(service, port?.name ?? port?.number))) return undefined;
   return {
     en: `.** Your only Service here is ${code(own)}.`,
     ko: ` 여기에 만든 Service는 ${code(own)}뿐입니다.`,

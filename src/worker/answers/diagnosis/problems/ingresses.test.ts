@@ -200,6 +200,10 @@ describeRule('ingress-service-missing', {
         fix: 'Use api: set "api"',
       },
     ],
+    'no Service that lacks the port': [[TO_WEB, service('db', [{ port: 5432, targetPort: 5432 }])]],
+    'no Service that another path uses': [
+      [ingress({ rules: [rule('shop.test'), rule('api.test', backend('api'))] }), service('api')],
+    ],
     'a similar name before another Namespace': [
       [TO_WEB, service('webs'), service('other/web')],
       SIMILAR,
