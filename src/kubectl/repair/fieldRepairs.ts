@@ -114,14 +114,13 @@ function losesText(lines: readonly string[], edit: LineEdit): boolean {
   return count(edit.lines) < count(lines.slice(edit.at, edit.at + edit.count));
 }
 
-function explanation(
+/** Adds the edit that gives a document another text, if that does no damage. */
+function withEdit(
   trials: Trials,
   before: Reading,
-  sentence: TextError,
-  at: number,
-  text: string | undefined,
+  { sentence, at }: Explanation,
+  text: string,
 ): Explanation {
-  if (text === undefined) return { sentence, at };
   const edit = { ...sentence, ...editBetween(before.lines, text.split('\n')) };
   const after = losesText(before.lines, edit) ? before : trials.after(before, [edit]);
   return after === before || syntaxError(after) ? { sentence, at } : { sentence, at, edit };
@@ -142,7 +141,7 @@ export function fieldRepair(
   const ingress = ingressRepair(doc, misfit);
   if (ingress) {
     const text = whole.replace(doc.text, () => ingress.text);
-    return explanation(trials, before, ingress.sentence, misfit.at, text);
+    return withEdit(trials, before, { sentence: ingress.sentence, at: misfit.at }, text);
   }
   const found = RULES.map((rule) => rule(doc.value, misfit)).find(
     (one) => one?.renamed ?? one?.edits.length,
@@ -154,14 +153,8 @@ export function fieldRepair(
   if (place && renamed !== undefined) {
     const line =
       lines[at]!.slice(0, place.column - 1) + renamed + lines[at]!.slice(place.endColumn - 1);
-    return explanation(trials, before, sentence, at, lines.with(at, line).join('\n'));
+    return withEdit(trials, before, { sentence, at }, lines.with(at, line).join('\n'));
   }
-  const isAffordable = trials.affords(PARSES_PER_EDIT * whole.length);
-  return explanation(
-    trials,
-    before,
-    sentence,
-    at,
-    isAffordable ? editDocument(whole, doc, edits) : undefined,
-  );
+  if (!trials.affords(PARSES_PER_EDIT * whole.length)) return { sentence, at };
+  return withEdit(trials, before, { sentence, at }, editDocument(whole, doc, edits));
 }

@@ -59,8 +59,7 @@ function nested(
   doc: ManifestDocument,
   map: YAMLMap,
   entry: Entry,
-  keys: readonly string[],
-  by = 0,
+  { keys, by = 0 }: { readonly keys: readonly string[]; readonly by?: number },
 ): readonly Splice[] {
   const [key, value] = [entry.key!.range!, entry.value!.range!];
   const column = columnOf(doc, entry.key!) + by;
@@ -92,8 +91,8 @@ function serviceSplices(doc: ManifestDocument, backend: YAMLMap): readonly Splic
   const step = begun ? columnOf(doc, begun) - columnOf(doc, service.key!) : STEP;
   const splices = old.flatMap((entry, i) => {
     const keys = entry === name ? ['name'] : ['port', portField(valueOf(doc, entry))];
-    if (service || i > 0) return nested(doc, backend, entry, keys, step);
-    return nested(doc, backend, entry, ['service', ...keys]);
+    if (service || i > 0) return nested(doc, backend, entry, { keys, by: step });
+    return nested(doc, backend, entry, { keys: ['service', ...keys] });
   });
   if (!backend.flow || old.length === 1) return splices;
   // The braces of `service` close after the second field.
@@ -143,7 +142,7 @@ const barePort: Rule = (doc, { code, params }) => {
     const entry = entryOf(service, 'port');
     const value = valueOf(doc, entry);
     if (!entry || !isWord(value)) return [];
-    return { value, splices: nested(doc, service, entry, ['port', portField(value)]) };
+    return { value, splices: nested(doc, service, entry, { keys: ['port', portField(value)] }) };
   });
   if (ports.length === 0) return undefined;
   const { value } = ports[0]!;

@@ -15,9 +15,6 @@ const BEHIND_MAX = 3;
 /** No slip is assumed in a line that fits and is more lines away from any error. */
 const REACH = 20;
 
-/** Trying a line in one open block takes about as long as parsing this many characters. */
-const BLOCK_WORK = 1;
-
 /** Returns the entries that may have a key, with its value. */
 export function entriesWith(entries: readonly Entry[], name: string) {
   return entries.flatMap((entry) => {
@@ -84,11 +81,11 @@ function extended(
   trials: Trials,
   layouts: readonly Layout[],
   entry: Entry,
-  style: Style,
-  isFar: boolean,
+  { style, isFar }: { readonly style: Style; readonly isFar: boolean },
 ) {
+  // Trying a line in one open block takes about as long as parsing a character.
   const placed = (above: Layout, most: number) =>
-    trials.affords(entry.readings.length * depthOf(above.block) * BLOCK_WORK)
+    trials.affords(entry.readings.length * depthOf(above.block))
       ? entry.readings.flatMap((reading) =>
           new LinePlacer(above, entry, reading, style).place(most),
         )
@@ -126,7 +123,7 @@ export function likelyLayouts(
   }));
   for (const entry of entries) {
     const isFar = errorLines.every((at) => Math.abs(at - entry.at) > REACH);
-    layouts = cheapest(extended(trials, layouts, entry, style, isFar), stateOf);
+    layouts = cheapest(extended(trials, layouts, entry, { style, isFar }), stateOf);
     if (trials.isExhausted) return [];
   }
   return cheapest(layouts.map(ended), ({ meaning }) => meaning);
