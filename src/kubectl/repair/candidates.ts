@@ -117,8 +117,11 @@ export function separation(lines: Lines, entries: readonly Entry[]): Candidate |
     const [first, ...others] = entriesWith(entries, name);
     return first && others.find(({ indent, hasDash }) => indent === 0 && !hasDash)?.at;
   });
-  if (seconds.includes(undefined)) return undefined;
-  const at = Math.min(...(seconds as number[]));
+  const found = seconds.filter((at) => at !== undefined);
+  if (found.length < 2) return undefined;
+  const at = Math.min(...found);
   const [dashes] = threeDashes(lines, neighbor(lines, at, -1));
+  // Without dashes, two of the fields may be those of a reference that has lost its indentation.
+  if (!dashes && found.length < seconds.length) return undefined;
   return dashes ?? { code: 'separator', params: {}, at, count: 1, lines: ['---', lines[at]!] };
 }

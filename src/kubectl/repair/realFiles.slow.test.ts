@@ -370,6 +370,11 @@ subjects:
   expect(repairs(binding + SERVICE)).toEqual([`${binding}---\n${SERVICE}`]);
 });
 
+it('keeps two objects apart if the dashes are indented and the first lacks `metadata`', () => {
+  const first = 'apiVersion:v1\nkind: Namespace\nname: shop\n';
+  expect(repairs(`${first}  ---\n${SERVICE}`)[0]).toBe(`${first}---\n${SERVICE}`);
+});
+
 it('reads the keys of syllables, of joined letters, and of Shift', () => {
   expect(['ㅈ듀', 'ㅔㅐㄳ', 'ㅘㅀㅄ', '꽦-1'].map(latinKeys)).toEqual([
     'web',
