@@ -72,6 +72,13 @@ export const useShownCluster = storeHook(useCluster);
 /** The mirror as it is now, for code outside of rendering. */
 export const readCluster = (): ClusterView => useCluster.getState();
 
+/** Returns the mirror as it is now, for a picture that keeps it. Later frames change its Pods and Events in place. */
+export function copyCluster(): ClusterView {
+  const cluster = readCluster();
+  const pods = new PodTable(new Map([...cluster.pods.values()].map((pod) => [pod.uid, pod])));
+  return { ...cluster, pods, events: { rows: new Map(cluster.events.rows) } };
+}
+
 /** Returns whether every node that the page has a row of is powered and ready. */
 export function allNodesRun({ nodes }: ClusterView): boolean {
   const all = Object.values(nodes);

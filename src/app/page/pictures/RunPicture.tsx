@@ -91,16 +91,16 @@ export function RunPicture(props: Props) {
   const { cluster, remarks = isWithheld ? new Map() : plainRemarks(picture) } = slide ?? {};
   const pins = useMemo(() => pinsOf(run, cluster, hidesCauses), [run, cluster, hidesCauses]);
   // Components remember and animate changes of one cluster, so each run gets new ones.
-  const [shown, show] = useState({ run, key: 0 });
+  const [shown, show] = useState({ run, key: 0, count: 0 });
   const name = pictureName(picture);
   const goesOn = isLive && pictureName(shown.run.picture) === name;
-  if (shown.run !== run) show({ run, key: shown.key + (goesOn ? 0 : 1) });
+  if (shown.run !== run) show({ run, key: shown.key + (goesOn ? 0 : 1), count: shown.count + 1 });
   const compared = other && pictureName(other.picture) === name ? other.facts : undefined;
   const style = { width: box.width, height: size === 'phone' ? undefined : box.height };
   return (
     <figure className="run-picture flex-column" data-picture={name} data-size={size} style={style}>
       {found && box.width > 0 ? (
-        <Guard key={shown.key} what="panel">
+        <Guard key={shown.key} what="panel" about={String(shown.count)}>
           {!isWithheld && (!slide || facts === undefined) && (
             <figcaption className="sr">
               <RichText text={found.entry.sentence(facts, picture)} />

@@ -2,7 +2,7 @@ import type { LectureStep } from '../../../../lessons/lecture/Lecture.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Picture, PictureFacts, SceneFields } from '../../../base/picture/PictureEntry.ts';
 import type { ViewFields } from '../../../base/picture/ViewProps.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
+import { copyCluster, readCluster } from '../../../base/stores/clusterStore.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { loadPicture } from '../../pictures/loadPicture.ts';
 import { loadEntry, pictureName, traitsOf } from '../../pictures/pictureTable.ts';
@@ -108,7 +108,7 @@ export class PictureFollower {
     this.#latest = { ...next, facts };
     const isMarked = hasActed && (await loadEntry(facts.picture)).marksChanges;
     const other = isMarked ? this.#before.facts : undefined;
-    return { other, ...drawn, cluster: readCluster(), hasActed, isAsOnSlide };
+    return { other, ...drawn, cluster: copyCluster(), hasActed, isAsOnSlide };
   }
 
   /** The picture keeps the marks and the layout that it shares with other slides, so that nothing moves. */
