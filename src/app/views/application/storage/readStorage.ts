@@ -1,7 +1,7 @@
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { StorageAnswer, WhatIf } from '../../../../protocol/storage.ts';
 import { pathName, tellingRows } from './facts/lanes.ts';
-import type { StorageFacts } from './facts/StorageFacts.ts';
+import { resolveRows, type StorageFacts } from './facts/StorageFacts.ts';
 import { withDiskFates } from './facts/withDiskFates.ts';
 
 function union<T>(a: readonly T[], b: readonly T[], identity: keyof T): readonly T[] {
@@ -21,6 +21,13 @@ function united(a: StorageAnswer, b: StorageAnswer): StorageAnswer {
   };
 }
 
+function changedRows(answer: StorageAnswer, before: StorageAnswer): readonly string[] {
+  const statesOf = (one: StorageAnswer) =>
+    new Map(resolveRows(one).map(({ row, pod }) => [row.id, `${pod?.status} ${pod?.node}`]));
+  const earlier = statesOf(before);
+  return [...statesOf(answer)].flatMap(([id, state]) => (earlier.get(id) === state ? [] : id));
+}
+
 /**
  * Reads where a subject's data lives, and what has become of the files of an earlier answer. If the
  * subject has been deleted since then, the picture goes on with its workload, or its claims and volumes.
@@ -33,7 +40,9 @@ export async function readStorage(
   const { pods = [], claims = [], volumes = [], disks: earlier } = before ?? {};
   for (const key of new Set([subject, ...pods.map(({ workload }) => workload)])) {
     const answer = await order({ ask: 'storage', key, earlier });
-    if (answer) return withDiskFates(answer, before);
+    if (!answer) continue;
+    const facts = withDiskFates(answer, before);
+    return before ? { ...facts, changedRows: changedRows(answer, before) } : facts;
   }
   const answers = await Promise.all(
     [...claims, ...volumes].map(({ key }) => order({ ask: 'storage', key, earlier })),

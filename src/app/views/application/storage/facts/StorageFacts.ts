@@ -8,6 +8,8 @@ export interface StorageFacts extends StorageAnswer {
   readonly leftOn?: Readonly<Record<string, string>>;
   /** By a disk's id, the node to which it was attached. That node stays in the picture. */
   readonly cameFrom?: Readonly<Record<string, string | undefined>>;
+  /** The ids of the rows that are new since then, or whose Pod has another status or node. */
+  readonly changedRows?: readonly string[];
   /** The path that the reader has chosen. The caption and What if… are about it. */
   readonly path?: string;
   /** A prediction is open, so the picture states no rule. */

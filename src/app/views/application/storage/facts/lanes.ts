@@ -113,11 +113,15 @@ export function chooseLanes(
   // One Pod that works beside one that fails says more than two that fail.
   const contrast = first.filter(({ row }) => !row.isFailing).slice(0, 1);
   const earlier = facts.earlierDisks.map((disk) => ({ disk }));
+  const candidates = isOnly ? first : rows;
+  const changed = candidates.filter(({ row }) => row.via && facts.changedRows?.includes(row.id));
   const wanted = new Set([
     ...first.slice(0, 1),
+    ...changed.slice(-1),
     ...contrast,
+    ...changed,
     ...first,
-    ...(isOnly ? [] : rows),
+    ...candidates,
     ...earlier,
   ]);
   const chosen: Partial<ResolvedRow>[] = [];
