@@ -10,12 +10,15 @@ import { useRunSentence } from '../../pictures/loadPicture.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';
 import type { LivePicture } from './LivePicture.ts';
 
-/** A longer sentence takes two lines of smaller type. */
+/** A longer sentence takes two lines. */
 const ONE_LINE = 76;
+const TWO_LINES = 160;
+
+const widthOf = (text: string): number => textWidth(plainText(text));
 
 const nameOf = ({ id, object }: Finding): string => `${id} ${object}`;
 
-/** Says what the picture shows, or a problem that is new. Before the first command, that could give away an answer. */
+/** Says what the last command has led to, and what is new in the picture or among the problems. Before the first command, that could give away an answer. */
 export function LiveCaption({ picture }: { readonly picture: LivePicture | undefined }) {
   const { t } = useTranslation('liveSlide');
   const worded = useWorded();
@@ -24,15 +27,18 @@ export function LiveCaption({ picture }: { readonly picture: LivePicture | undef
   const [earlier, setEarlier] = useState(problems);
   if (picture && !hasActed && earlier !== problems) setEarlier(problems);
   const own = useRunSentence(hasActed ? picture.facts : undefined);
+  const previous = useRunSentence(hasActed ? picture.earlier : undefined);
   const problem = problems.find((one) => !earlier.map(nameOf).includes(nameOf(one)));
-  const isOld = own === '' || earlier.some(({ says }) => worded(says) === own);
+  const isOld = own === '' || own === previous || earlier.some(({ says }) => worded(says) === own);
   const givesWay = hasActed && (isOld || traitsOf(picture.facts.picture).onlyCounts);
-  const text = givesWay && problem ? worded(problem.says) : own || t('follows');
+  const news = givesWay ? problem && worded(problem.says) : own;
+  const both = [picture?.result, news].filter(Boolean).join(' ');
+  const text = (widthOf(both) <= TWO_LINES ? both : news) || own || t('follows');
   return (
     <output
       className="grow"
       data-id="live/caption"
-      data-long={textWidth(plainText(text)) > ONE_LINE || undefined}
+      data-long={widthOf(text) > ONE_LINE || undefined}
       title={plainText(text)}
     >
       <RichText text={text} />

@@ -15,6 +15,10 @@ export interface LivePicture {
   readonly cluster: ClusterView;
   /** The user has changed the cluster, or sent a request. */
   readonly hasActed: boolean;
+  /** What the last action has led to, as a sentence with markup. */
+  readonly result?: string | undefined;
+  /** What was drawn before that action. */
+  readonly earlier?: PictureFacts | undefined;
   /** It still has the slide's remarks, beat and cards. */
   readonly isAsOnSlide: boolean;
 }

@@ -13,6 +13,8 @@ import { actionOfSlide, factsOf, orderBeside } from '../slideFacts.ts';
 import type { LivePicture, LiveView } from './LivePicture.ts';
 import type { Change } from './pictureAfter.ts';
 import { changedKeys, changeOf, pictureAfter, viewAfter, WHOLE } from './pictureAfter.ts';
+import type { Result } from './readResult.ts';
+import { readResult } from './readResult.ts';
 
 /** The slide that goes live. */
 interface Start {
@@ -59,6 +61,7 @@ export class PictureFollower {
   /** The readings before the newest action, and before the next one. */
   #before: Before = { firstRow: 0, begun: undefined };
   #latest = this.#before;
+  #result: Result | undefined;
 
   constructor(start: Start, order: SendOrder) {
     this.slide = start.slide;
@@ -97,7 +100,7 @@ export class PictureFollower {
     const next = await this.#readBefore();
     const actedAt = (await this.#order({ ask: 'effects' }))?.at ?? 0;
     if (actedAt !== this.#actedAt) {
-      [this.#actedAt, this.#before] = [actedAt, this.#latest];
+      [this.#actedAt, this.#before, this.#result] = [actedAt, this.#latest, undefined];
       if (this.#choice === 'own') this.#choice = undefined;
     }
     const hasActed = actedAt > this.#scriptedAt;
@@ -107,8 +110,18 @@ export class PictureFollower {
     await loadPicture(facts.picture);
     this.#latest = { ...next, facts };
     const isMarked = hasActed && (await loadEntry(facts.picture)).marksChanges;
-    const other = isMarked ? this.#before.facts : undefined;
-    return { other, ...drawn, cluster: copyCluster(), hasActed, isAsOnSlide };
+    const earlier = this.#before.facts;
+    const other = isMarked ? earlier : undefined;
+    if (hasActed && !this.#result?.isFinal) this.#result = await this.#readResult();
+    const result = this.#result?.sentence;
+    return { other, ...drawn, cluster: copyCluster(), hasActed, isAsOnSlide, result, earlier };
+  }
+
+  /** The terminal and the picture say how a request or a command in a Pod has ended. */
+  async #readResult(): Promise<Result | undefined> {
+    const { what } = (await this.#order({ ask: 'actionBefore', at: this.#actedAt })) ?? {};
+    if (what === 'exec' || what === 'traffic') return undefined;
+    return readResult(this.#order, this.#scriptedAt, (await this.#now()) + 1);
   }
 
   /** The picture keeps the marks and the layout that it shares with other slides, so that nothing moves. */

@@ -10,11 +10,11 @@ import { setLivePicture, useLiveSlide } from './liveSlideStore.ts';
 const APART_MS = 300;
 
 /** Returns a text that differs if a picture has to be drawn again. Only the map draws the time. */
-function contentOf({ view, facts, hasActed, isAsOnSlide }: LivePicture): string {
+function contentOf({ view, facts, hasActed, isAsOnSlide, result }: LivePicture): string {
   const { picture, now, answers } = facts;
   const time = traitsOf(picture).drawsHops && now;
   return JSON.stringify(
-    [view, hasActed, isAsOnSlide, picture, time, facts.facts, answers],
+    [view, hasActed, isAsOnSlide, result, picture, time, facts.facts, answers],
     (name, value: unknown) => (name === 'at' && value === now ? 0 : value),
   );
 }

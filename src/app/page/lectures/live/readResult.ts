@@ -1,0 +1,29 @@
+import i18next from 'i18next';
+import type { SendOrder } from '../../../../protocol/orders.ts';
+import { fetchLate } from '../../../base/kit/fetchLate.ts';
+import { notedScripts } from '../../../base/session/scriptJournal.ts';
+import { nameResult } from '../../recorder/proposal/nameResult.ts';
+import { readAction } from '../../recorder/proposal/readAction.ts';
+import { readDetails } from '../../recorder/proposal/readDetails.ts';
+
+/** What an action has led to, in the words of a recorded slide's title. */
+export interface Result {
+  readonly sentence: string;
+  /** The action was rejected, so nothing more comes of it. */
+  readonly isFinal: boolean;
+}
+
+/** Reads the result of the last action between two times, µs. It leaves problems to the caption, which knows the new ones. */
+export async function readResult(
+  order: SendOrder,
+  since: number,
+  at: number,
+): Promise<Result | undefined> {
+  const [action, details] = await Promise.all([
+    readAction({ at, since, earlier: since }, { order, scripts: notedScripts() }),
+    readDetails(order, []),
+    fetchLate(() => i18next.loadNamespaces(['proposal', 'undone'])),
+  ]);
+  const title = action && nameResult(action, details);
+  return title ? { sentence: `${title}.`, isFinal: action.rejection !== undefined } : undefined;
+}
