@@ -134,6 +134,8 @@ export class ScreenView {
 
   #show(change: Change): void {
     if (change === 'clear') this.#print(CLEAR);
+    const below = this.#screen.rows - 1;
+    if (change === 'scroll') this.#write('\n'.repeat(below) + move(below, 'A'));
     if (change === 'proposal' && this.line === '') this.#editor.insert(this.#session.draft);
     if (typeof change === 'string') return;
     const colour = COLOURS[toneOf(change)];

@@ -17,8 +17,8 @@ export interface Entry {
   readonly prompt: string;
 }
 
-/** A change of a session: a new entry, an emptied transcript, another prompt or draft, or a draft from the page. */
-export type Change = Entry | 'clear' | 'prompt' | 'proposal';
+/** A change of a session: a new entry, an emptied or scrolled transcript, another prompt or draft, or a draft from the page. */
+export type Change = Entry | 'clear' | 'scroll' | 'prompt' | 'proposal';
 
 /** A running command waits for a line. */
 interface Question {
@@ -188,6 +188,11 @@ export class TerminalSession {
     this.#queue.length = 0;
     this.#running?.abort();
     this.#changed('prompt');
+  }
+
+  /** Scrolls the prompt to the top of the screen. The transcript stays. */
+  scrollAway(): void {
+    this.#changed('scroll');
   }
 
   clear(): void {

@@ -82,13 +82,14 @@ function WhatIf({ actions }: { readonly actions: readonly TypedAction[] }) {
   );
 }
 
-/** Returns the last command, unless a key or a click on the picture has followed it. */
+/** Returns the last command once it has finished, unless a key or a click on the picture has followed it. */
 function useUnreadCommand() {
   const session = useTerminals((terminals) => terminals.shown);
   useSyncExternalStore(session.subscribe, () => session.entries.at(-1));
+  const isFinished = useSyncExternalStore(session.subscribe, () => session.prompt !== undefined);
   const { id, widths } = lastCommand(session.entries);
   const [readId, setReadId] = useState(id);
-  return { widths: id === readId ? [] : widths, dismiss: () => setReadId(id) };
+  return { widths: isFinished && id !== readId ? widths : [], markRead: () => setReadId(id) };
 }
 
 interface Props {
@@ -105,7 +106,7 @@ export function LiveConsole({ width, type, isUpright }: Props) {
   const session = useTerminals((terminals) => terminals.shown);
   const isEditing = useSyncExternalStore(session.subscribe, () => session.editing !== undefined);
   const [isEnlarged, setEnlarged] = useState(false);
-  const { widths, dismiss } = useUnreadCommand();
+  const { widths, markRead } = useUnreadCommand();
   const facts = picture?.facts;
   const actions = useLoadedPicture(facts?.picture)?.entry.whatIf?.(facts!.facts) ?? [];
   const beside = actions.length > 0 && !isUpright ? WHAT_IF_WIDTH * type : 0;
@@ -115,6 +116,12 @@ export function LiveConsole({ width, type, isUpright }: Props) {
   const isLong = rowsOf(output, width - beside, type) > ROWS;
   const fontSize = isLong ? typeFor(widths, width, type) : type;
   const rows = isLong ? rowsOf(widths, width, fontSize) : 0;
+  const dismiss = (): void => {
+    // At the usual size, the last rows of a wide table would wrap into each other.
+    const wraps = rowsOf(output, width - beside, type) > output.length;
+    if (isLong && wraps && !isFull) session.scrollAway();
+    markRead();
+  };
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!hasEditor) focusPrompt(box.current!);
