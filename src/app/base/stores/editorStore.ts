@@ -20,6 +20,8 @@ export interface EditorFile {
   readonly content?: string | undefined;
   /** It has no tab. The active file is never closed. */
   readonly isClosed?: true | undefined;
+  /** It belongs to a lecture's live demo, and is never stored. */
+  readonly isLent?: true;
   /** For converted manifests: the name of their Compose file, and their text before any edit. */
   readonly converted?: { readonly from: string; readonly text: string } | undefined;
 }
@@ -197,11 +199,19 @@ export function forgetSavedFiles(): void {
   storage.remove(FILES_KEY);
 }
 
+/** Returns the files that are stored, and the one of them that is in front. */
+export function storedFiles(): Pick<EditorState, 'files' | 'active'> {
+  const { files, active } = useEditor.getState();
+  const own = files.filter((file) => !file.isLent);
+  if (own.length === files.length) return { files, active };
+  return inFront(own.length > 0 ? own : FIRST_FILES, active);
+}
+
 /** Writes the files to the browser's storage. */
 export function saveFiles(): void {
   // A lesson's files are no part of a new visit.
   if (!savesFiles || !can('ownFiles') || useEditor.getState().aside) return;
-  const { files, active } = useEditor.getState();
+  const { files, active } = storedFiles();
   if (kept && files.reduce((n, f) => n + (f.content ?? f.text).length, 0) > SHARED_MAX) return;
   storage.write(FILES_KEY, JSON.stringify({ files, active }));
 }
@@ -278,6 +288,13 @@ export function markConverted(id: number, converted: EditorFile['converted']): v
         ? { ...file, converted: undefined }
         : file;
     }),
+  }));
+}
+
+/** Records that a file belongs to a lecture. */
+export function markLent(id: number): void {
+  useEditor.setState(({ files }) => ({
+    files: files.map((file) => (file.id === id ? { ...file, isLent: true } : file)),
   }));
 }
 

@@ -1,19 +1,14 @@
-import { discardFile, openFile, useEditor } from '../../base/stores/editorStore.ts';
+import { discardFile, markLent, openFile, useEditor } from '../../base/stores/editorStore.ts';
 
-/** The step's file, while it is in the editor for live use. */
-let lent: { readonly id: number; readonly text: string } | undefined;
-
-/** Opens a step's file in the editor. */
+/** Opens a step's file in the editor, for live use only. */
 export function lendFile(name: string, text: string): void {
   const before = useEditor.getState().files.length;
   openFile(name, text);
   const { files, active } = useEditor.getState();
-  if (files.length > before) lent = { id: active, text };
+  if (files.length > before) markLent(active);
 }
 
-/** Removes that file, unless the user has changed it. */
+/** Removes the lent files. Changes to them end with the demo, like those to its cluster. */
 export function takeBack(): void {
-  const { files } = useEditor.getState();
-  if (lent && files.some((f) => f.id === lent!.id && f.text === lent!.text)) discardFile(lent.id);
-  lent = undefined;
+  for (const { id, isLent } of useEditor.getState().files) if (isLent) discardFile(id);
 }

@@ -4,7 +4,7 @@ import { askForPersistence } from '../../base/kit/storage.ts';
 import { saveBeforeLeaving } from '../../base/kit/unsaved.ts';
 import { readCluster, useCluster } from '../../base/stores/clusterStore.ts';
 import { useContextOf } from '../../base/stores/contextStore.ts';
-import { isExample, useEditor } from '../../base/stores/editorStore.ts';
+import { isExample, storedFiles, useEditor } from '../../base/stores/editorStore.ts';
 import { isSystem } from '../../base/stores/isSystem.ts';
 import { LECTURE_PROFILE } from '../../base/stores/lectureStore.ts';
 import { LESSON_PROFILE } from '../../base/stores/lessonStore.ts';
@@ -125,8 +125,8 @@ export class OpenVisit {
 
   /** Returns the page's files as they are now. */
   files(): FilesRow {
-    const { files, active, binaries, aside } = useEditor.getState();
-    return { files, active, binaries, aside, terminal: useTerminalFiles.getState() };
+    const { binaries, aside } = useEditor.getState();
+    return { ...storedFiles(), binaries, aside, terminal: useTerminalFiles.getState() };
   }
 
   /** Returns the visit as it is now. */

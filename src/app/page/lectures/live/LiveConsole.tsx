@@ -23,7 +23,7 @@ const ROWS = 4;
 const ROW = 1.4;
 const MINUTE_US = 60e6;
 /** The width of the column of "What if" buttons, in the size of the terminal's type. */
-const WHAT_IF_WIDTH = 11;
+const WHAT_IF_WIDTH = 15;
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta']);
 
 const focusPrompt = (box: Element): void => box.querySelector('textarea')?.focus();
@@ -106,6 +106,7 @@ export function LiveConsole({ width, type, isUpright }: Props) {
   const session = useTerminals((terminals) => terminals.shown);
   const isEditing = useSyncExternalStore(session.subscribe, () => session.editing !== undefined);
   const [isEnlarged, setEnlarged] = useState(false);
+  const [isResumed] = useState(picture?.hasActed === true);
   const { widths, markRead } = useUnreadCommand();
   const facts = picture?.facts;
   const actions = useLoadedPicture(facts?.picture)?.entry.whatIf?.(facts!.facts) ?? [];
@@ -144,7 +145,7 @@ export function LiveConsole({ width, type, isUpright }: Props) {
         onKeyDownCapture={({ key }: KeyboardEvent) => MODIFIERS.has(key) || dismiss()}
       >
         <header className="flex-row">
-          <b className="live-mark">{t('live')}</b>
+          <b className="live-mark" title={t('live.about')}>{t(isResumed ? 'resumed' : 'live')}</b>
           <LiveCaption picture={picture} />
           <TimeButtons canUndo={picture?.hasActed === true} />
           <IconButton
