@@ -11,6 +11,13 @@ export function isAside(n: NodeRow): boolean {
   return n.prepared === true || (!n.joined && !n.controlPlane && n.kubeadm !== undefined);
 }
 
+/** Returns whether a running cluster has no Node for one of its machines, as after `kubectl delete node`. */
+export function lacksNode({ nodes }: Pick<Rows, 'nodes'>, name: string): boolean {
+  const node = nodes[name];
+  if (node?.status !== 'Absent' || isUnfinished(node)) return false;
+  return Object.values(nodes).some(({ status }) => status === 'Ready');
+}
+
 /** Returns whether kubeadm has not finished making a machine a node. */
 export function isUnfinished(n: NodeRow): boolean {
   return isAside(n) || (n.kubeadm?.state === 'running' && n.kubeadm.action !== 'upgrade');

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeRow } from '../../../protocol/rows.ts';
+import { lacksNode } from '../../base/graph/joining.ts';
 import type { Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { rectStyle } from '../../base/kit/geometry.ts';
@@ -33,7 +34,9 @@ interface Props {
 function Note({ node, parts, zone }: { node: NodeRow } & Pick<Props, 'parts' | 'zone'>) {
   const { t } = useTranslation('canvas');
   const details = useView((s) => s.details);
+  const isNoNode = useCluster((s) => lacksNode(s, node.name));
   if (node.isUnseen) return null;
+  if (isNoNode) return <span className="note-word wait">{t('noNode')}</span>;
   if (!node.powered) return <span className="note-word fail">{t('poweredOff')}</span>;
   if (node.prepared) return details && <span className="ip">{node.ip}</span>;
   if (node.status === 'NotReady' || node.status === 'Unknown') {

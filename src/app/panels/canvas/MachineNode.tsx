@@ -7,7 +7,7 @@ import { rectStyle } from '../../base/kit/geometry.ts';
 import { nodeModel } from '../../base/draw/nodeModel.ts';
 import { TALL_DISK_H } from '../../base/graph/divideTank.ts';
 import { lookOf } from '../../base/draw/things.ts';
-import { isUnfinished } from '../../base/graph/joining.ts';
+import { isUnfinished, lacksNode } from '../../base/graph/joining.ts';
 import type { Layout, Place } from '../../base/graph/layout.ts';
 import type { Interior } from '../../base/graph/stations.ts';
 import { interiorOf } from '../../base/graph/stations.ts';
@@ -103,7 +103,8 @@ export const MachineNode = memo(function MachineNode({ data }: { data: MachineDa
   const selected = useView((s) => s.selected === `Node/${name}`);
   const isSubject = usePlayback((p) => isFaultOn(p, name));
   const present = node !== undefined && node.status !== 'Absent';
-  const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t('booting');
+  const absence = useCluster((s) => (lacksNode(s, name) ? 'noNode' : 'booting'));
+  const status = node?.isUnseen ? t('unseen') : present ? nodeStatus(node) : t(absence);
   const isLost = node?.powered === false || (present && !place.aside && node.status !== 'Ready');
   // `kubectl get nodes` prints neither, and either can be the cause that a lesson asks for.
   const withheld = !useCan('seeCauses') && { labels: [], taints: [] };

@@ -145,7 +145,9 @@ export function LiveConsole({ width, type, isUpright }: Props) {
         onKeyDownCapture={({ key }: KeyboardEvent) => MODIFIERS.has(key) || dismiss()}
       >
         <header className="flex-row">
-          <b className="live-mark" title={t('live.about')}>{t(isResumed ? 'resumed' : 'live')}</b>
+          <b className="live-mark" title={t('live.about')}>
+            {t(isResumed ? 'resumed' : 'live')}
+          </b>
           <LiveCaption picture={picture} />
           <TimeButtons canUndo={picture?.hasActed === true} />
           <IconButton

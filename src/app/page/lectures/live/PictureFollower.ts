@@ -121,7 +121,10 @@ export class PictureFollower {
   async #readResult(): Promise<Result | undefined> {
     const { what } = (await this.#order({ ask: 'actionBefore', at: this.#actedAt })) ?? {};
     if (what === 'exec' || what === 'traffic') return undefined;
-    return readResult(this.#order, this.#scriptedAt, (await this.#now()) + 1);
+    // A failed download of its texts must not cost the class the picture.
+    return readResult(this.#order, this.#scriptedAt, (await this.#now()) + 1).catch(
+      () => undefined,
+    );
   }
 
   /** The picture keeps the marks and the layout that it shares with other slides, so that nothing moves. */

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import type { SendOrder } from '../../../../protocol/orders.ts';
-import { fetchLate } from '../../../base/kit/fetchLate.ts';
+import { loadTexts } from '../../../base/kit/loadTexts.ts';
 import { notedScripts } from '../../../base/session/scriptJournal.ts';
 import { nameResult } from '../../recorder/proposal/nameResult.ts';
 import { readAction } from '../../recorder/proposal/readAction.ts';
@@ -22,7 +22,7 @@ export async function readResult(
   const [action, details] = await Promise.all([
     readAction({ at, since, earlier: since }, { order, scripts: notedScripts() }),
     readDetails(order, []),
-    fetchLate(() => i18next.loadNamespaces(['proposal', 'undone'])),
+    loadTexts(i18next.language, ['proposal', 'undone']),
   ]);
   const title = action && nameResult(action, details);
   return title ? { sentence: `${title}.`, isFinal: action.rejection !== undefined } : undefined;

@@ -103,6 +103,8 @@ export function nameDeletion(
     });
   if (details.pods.has(key)) return nameState(key, details);
   const objects = nameObjects(keys.filter((one) => gone.some((other) => other.key === one)));
+  const isNode = gone.length === 1 && key.startsWith('Node/');
+  if (isNode) return nameNode(key) || translate('proposal:result.leftCluster', { objects });
   return translate('proposal:result.deleted', { objects, count: gone.length });
 }
 

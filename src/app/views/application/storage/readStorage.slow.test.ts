@@ -2,6 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { claim, claimSpec, on, pod, StorageLab, volume } from '../../../../testing/StorageLab.ts';
 import { storageOrder } from '../../../../testing/storageStates.ts';
 import { causeOf } from './facts/causeOf.ts';
+import { chooseLanes } from './facts/lanes.ts';
 import { countFates } from './facts/withDiskFates.ts';
 import { aboutPath, readStorage } from './readStorage.ts';
 
@@ -41,6 +42,14 @@ beforeAll(async () => {
 it('does not take separate volumes with the same path for one hostPath', async () => {
   const facts = await read(SET);
   expect([facts.disks.length, causeOf(facts).cause]).toEqual([2, 'node']);
+});
+
+it('draws a new replica before an unchanged one', async () => {
+  const before = await read(SET);
+  await lab.type('kubectl scale sts db --replicas=3; wait 5s');
+  const { lanes } = chooseLanes((await readStorage(order, SET, before))!, { most: 2 });
+  expect(lanes.map(({ claim: one }) => one?.name)).toContain('data-db-2');
+  await lab.type('kubectl scale sts db --replicas=2; kubectl delete pvc data-db-2; wait 5s');
 });
 
 it('turns the caption and What if… to the chosen path of a scaled-down StatefulSet', async () => {

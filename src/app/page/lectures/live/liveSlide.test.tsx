@@ -1,0 +1,78 @@
+import { expect, it } from 'vitest';
+import { clickId } from '../../../../testing/page/actions.ts';
+import { expectCount, expectId, expectOne } from '../../../../testing/page/expectShown.ts';
+import { openPage, reloadPage } from '../../../../testing/page/openPage.ts';
+import { byId, bySelector, only } from '../../../../testing/page/queries.ts';
+import { enterCommand, expectOutput, PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
+import type { PictureExample } from '../../../../testing/pictureExamples.ts';
+import { exampleLecture, PICTURE_EXAMPLES } from '../../../../testing/pictureExamples.ts';
+import { sweep } from '../../../../testing/sweep.ts';
+
+const MAP: PictureExample = { picture: { view: 'cluster' }, shows: 'zeta' };
+const picture = bySelector('.lecture-stage .run-picture');
+const liveTools = bySelector('.live-tools[aria-busy="false"]');
+
+async function goLive(lecture: string) {
+  const page = await openPage('/?lang=en&lecture=one.yaml', {
+    stored: PLAIN_TERMINAL,
+    serve: (url) => (url.endsWith('one.yaml') ? lecture : undefined),
+  });
+  await expectCount(bySelector('[data-step][aria-busy="false"]'), 1);
+  await page.user.keyboard('{Escape}');
+  await expectCount(liveTools, 1);
+  return page;
+}
+
+const DELETIONS = [
+  'pods --all --force',
+  'all,pvc --all --wait=false',
+  'node worker-1',
+  'namespace other --wait=false',
+];
+
+// An error on the console fails the test.
+it.each(sweep([MAP, ...PICTURE_EXAMPLES], [MAP]))(
+  'the live picture $picture outlives its subject',
+  async (example) => {
+    const { kubarium } = await goLive(exampleLecture([example]));
+    await enterCommand('kubectl create ns other; kubectl -n other run guest --image=nginx:1.27');
+    for (const [index, what] of DELETIONS.entries()) {
+      await enterCommand(`kubectl delete ${what}; echo done-$((${index}))`);
+      await expectOutput(`done-${index}`);
+      await kubarium.advance('45s');
+    }
+    await expectId('live/caption').toHaveTextContent('Namespace other is deleted.');
+    await expectCount(picture, 1);
+  },
+);
+
+it('says what a command has led to, and that a machine is no longer a Node', async () => {
+  const { kubarium, user } = await goLive(exampleLecture([MAP]));
+  await enterCommand('minikube node stop worker-1');
+  await expectId('live/caption').toHaveTextContent(/worker-1 is off/);
+  await enterCommand('kubectl delete node worker-1');
+  await expectId('live/caption').toHaveTextContent(/worker-1 is no longer in the cluster/);
+  const machine = byId('Node/worker-1', picture);
+  await expectOne(machine).toHaveTextContent(/not a Node.*zeta/);
+  await kubarium.advance('65s');
+  await expectOne(machine).not.toHaveTextContent('zeta');
+
+  await enterCommand('kubectl get pods -A -w');
+  await expectOutput('kube-system');
+  expect(only(bySelector('.live-console')).style.getPropertyValue('--output')).toBe('0px');
+  await user.keyboard('{Control>}c{/Control}{PageDown}');
+  await expectCount(bySelector('.live-slide'), 0);
+  await user.keyboard('{Escape}');
+  await expectOne(bySelector('.live-mark')).toHaveTextContent('Demo resumed');
+});
+
+it('does not keep the file of a slide over a reload', async () => {
+  const files = { lent: 'apiVersion: v1\nkind: Namespace\nmetadata: { name: lent }\n' };
+  const lecture = JSON.parse(exampleLecture([{ ...MAP, do: [{ apply: 'lent' }] }])) as object;
+  await goLive(JSON.stringify({ ...lecture, files }));
+  await clickId('live/editor');
+  await expectOne(bySelector('.file-tab.chosen')).toHaveTextContent('lent.yaml');
+  await reloadPage();
+  const { useEditor } = await import('../../../base/stores/editorStore.ts');
+  expect(useEditor.getState().files.map(({ name }) => name)).toEqual(['nginx.yaml', 'ubuntu.yaml']);
+});
