@@ -180,7 +180,12 @@ describe('the way on', () => {
 it("needs no reset after the learner has only opened the shop's page", async () => {
   const { world, attempt } = await open('write-config');
   const page = { host: 'deployment/web', port: 9898, path: '/' };
-  const response = await requestObject(page, { method: 'GET', headers: {} }, world, new AbortController().signal);
+  const response = await requestObject(
+    page,
+    { method: 'GET', headers: {} },
+    world,
+    new AbortController().signal,
+  );
   expect(response).toMatchObject({ status: 200 });
   expect(wayOn(await attempt.check())).toBe('solve');
 });
