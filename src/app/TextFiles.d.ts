@@ -41,7 +41,7 @@ interface TextFiles {
   newCluster: typeof import('./page/frame/newCluster/newCluster.en.json');
   presenter: typeof import('./page/presenter/presenter.en.json');
   evidence: typeof import('./page/recorder/evidence/evidence.en.json');
-  proposal: typeof import('./page/recorder/proposal/proposal.en.json');
+  proposal: typeof import('./page/lastAction/proposal.en.json');
   strip: typeof import('./page/recorder/strip.en.json');
   recording: typeof import('./page/recorder/recording.en.json');
   ownExperiments: typeof import('./page/authoring/experiment/ownExperiments.en.json');

@@ -18,8 +18,8 @@ export const API_ERRORS: ErrorTable = {
   claimImmutable: {
     message: 'spec is immutable after creation except resources.requests',
     pattern: /immutable after creation except resources\.requests/,
-    en: 'The size of a claim can change only once it is bound, and only grow. Its class and access modes are fixed. Any other change takes a new claim. If this one has files, deleting it can delete them. The deletion waits until no Pod uses it.',
-    ko: 'PVC의 용량은 바인딩된 뒤에 늘릴 수만 있고, 클래스와 접근 모드는 바꿀 수 없습니다. 그 밖의 변경에는 새 PVC가 필요합니다. 이 PVC에 파일이 있다면 지울 때 함께 사라질 수 있습니다. 이 PVC를 쓰는 Pod가 없어져야 삭제가 끝납니다.',
+    en: 'A claim can only grow, and only once it is bound. Any other change takes a new claim, and deleting this one can delete its files. The deletion waits until no Pod uses it.',
+    ko: 'PVC는 바인딩된 뒤에 용량을 늘릴 수만 있습니다. 그 밖의 변경에는 새 PVC가 필요하며, 이 PVC를 지우면 파일도 사라질 수 있습니다. 이 PVC를 쓰는 Pod가 없어져야 삭제가 끝납니다.',
   },
   immutable: {
     message: 'field is immutable',

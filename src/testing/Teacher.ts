@@ -22,7 +22,7 @@ export const DIAGRAM = { kind: 'tour', view: 'application' };
 const LANGUAGES = ['en', 'ko'];
 const TEXT_FILES = [
   'page/recorder/recording',
-  'page/recorder/proposal/proposal',
+  'page/lastAction/proposal',
   'page/frame/undone/undone',
   'views/application/application',
   'views/application/request/request',

@@ -20,8 +20,8 @@ export interface EditorFile {
   readonly content?: string | undefined;
   /** It has no tab. The active file is never closed. */
   readonly isClosed?: true | undefined;
-  /** It belongs to a lecture's live demo, and is never stored. */
-  readonly isLent?: true;
+  /** It belongs to a lecture's live demo, and is not stored. An edit makes it the user's own. */
+  readonly isLent?: true | undefined;
   /** For converted manifests: the name of their Compose file, and their text before any edit. */
   readonly converted?: { readonly from: string; readonly text: string } | undefined;
 }
@@ -237,7 +237,9 @@ export function setText(id: number, text: string): void {
   const old = files.find((f) => f.id === id && f.text !== text);
   if (!old) return;
   useEditor.setState({
-    files: files.map((f) => (f === old ? { ...f, text, content: undefined } : f)),
+    files: files.map((f) =>
+      f === old ? { ...f, text, content: undefined, isLent: undefined } : f,
+    ),
   });
   lastEdit.setState({ file: id });
 }
@@ -272,6 +274,7 @@ export function writeFile(name: string, text: string, content?: string): number 
     text,
     content,
     ...(there?.autoName && { autoName: undefined }),
+    ...(there?.isLent && { isLent: undefined }),
   };
   useEditor.setState({
     files: there ? s.files.map((f) => (f === there ? file : f)) : [...s.files, file],

@@ -8,7 +8,7 @@ export function lendFile(name: string, text: string): void {
   if (files.length > before) markLent(active);
 }
 
-/** Removes the lent files. Changes to them end with the demo, like those to its cluster. */
+/** Removes the lent files that the user has not changed. */
 export function takeBack(): void {
   for (const { id, isLent } of useEditor.getState().files) if (isLent) discardFile(id);
 }

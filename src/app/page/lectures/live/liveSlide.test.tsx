@@ -66,13 +66,26 @@ it('says what a command has led to, and that a machine is no longer a Node', asy
   await expectOne(bySelector('.live-mark')).toHaveTextContent('Demo resumed');
 });
 
-it('does not keep the file of a slide over a reload', async () => {
+async function lendFile() {
   const files = { lent: 'apiVersion: v1\nkind: Namespace\nmetadata: { name: lent }\n' };
   const lecture = JSON.parse(exampleLecture([{ ...MAP, do: [{ apply: 'lent' }] }])) as object;
   await goLive(JSON.stringify({ ...lecture, files }));
   await clickId('live/editor');
   await expectOne(bySelector('.file-tab.chosen')).toHaveTextContent('lent.yaml');
+}
+
+it('does not keep the file of a slide over a reload', async () => {
+  await lendFile();
   await reloadPage();
   const { useEditor } = await import('../../../base/stores/editorStore.ts');
   expect(useEditor.getState().files.map(({ name }) => name)).toEqual(['nginx.yaml', 'ubuntu.yaml']);
+});
+
+it('keeps the file of a slide once it has been changed', async () => {
+  await lendFile();
+  const { setText, useEditor } = await import('../../../base/stores/editorStore.ts');
+  setText(useEditor.getState().active, '# mine');
+  await reloadPage();
+  const { files } = (await import('../../../base/stores/editorStore.ts')).useEditor.getState();
+  expect(files.at(-1)).toMatchObject({ name: 'lent.yaml', text: '# mine' });
 });

@@ -2,9 +2,9 @@ import i18next from 'i18next';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import { loadTexts } from '../../../base/kit/loadTexts.ts';
 import { notedScripts } from '../../../base/session/scriptJournal.ts';
-import { nameResult } from '../../recorder/proposal/nameResult.ts';
-import { readAction } from '../../recorder/proposal/readAction.ts';
-import { readDetails } from '../../recorder/proposal/readDetails.ts';
+import { nameResult } from '../../lastAction/nameResult.ts';
+import { readAction } from '../../lastAction/readAction.ts';
+import { readDetails } from '../../lastAction/readDetails.ts';
 
 /** What an action has led to, in the words of a recorded slide's title. */
 export interface Result {

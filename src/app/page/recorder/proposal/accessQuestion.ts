@@ -8,8 +8,8 @@ import { objectRef } from '../../../base/story/objectKey.ts';
 import type { Grant } from '../../../panels/access/grants.ts';
 import { subjectKey } from '../../../panels/access/grants.ts';
 import { readGrants, requestText } from '../../../views/application/access/readAccess.ts';
-import { nameObjects } from './nameAction.ts';
-import type { Action } from './readAction.ts';
+import { nameObjects } from '../../lastAction/nameAction.ts';
+import type { Action } from '../../lastAction/readAction.ts';
 
 /** A permission that an action has used, asked about or granted. */
 interface Question {

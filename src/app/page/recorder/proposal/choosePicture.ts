@@ -1,8 +1,8 @@
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { MomentSlide } from '../Recording.ts';
-import type { Action } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { problemOf } from './readDetails.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { problemOf } from '../../lastAction/readDetails.ts';
 import type { Suitable } from './suitablePicture.ts';
 import { suitablePicture } from './suitablePicture.ts';
 import { traitsOf } from '../../pictures/pictureTable.ts';

@@ -17,14 +17,14 @@ import {
   describeNewUses,
   describeRecords,
   describeSelection,
-} from './describeRelations.ts';
-import { describeRuling, describeStanding, nameSubject } from './describeRuling.ts';
-import { titleField } from './nameAction.ts';
-import type { Action } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { workloadIn, problemOf } from './readDetails.ts';
-import { lookedUp } from './relatedKeys.ts';
-import { causingWrites } from './readAction.ts';
+} from '../../lastAction/describeRelations.ts';
+import { describeRuling, describeStanding, nameSubject } from '../../lastAction/describeRuling.ts';
+import { titleField } from '../../lastAction/nameAction.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { workloadIn, problemOf } from '../../lastAction/readDetails.ts';
+import { lookedUp } from '../../lastAction/relatedKeys.ts';
+import { causingWrites } from '../../lastAction/readAction.ts';
 
 function describeRejection({ code, message }: NonNullable<Action['rejection']>): string {
   const user = /User "([^"]+)" cannot/.exec(message)?.[1];

@@ -2,11 +2,11 @@ import type { Effects, WrittenField } from '../../../../protocol/effects.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { isDrain, nameObjects } from './nameAction.ts';
-import { wholeApplication } from './nameState.ts';
-import type { Action } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { workloadIn } from './readDetails.ts';
+import { isDrain, nameObjects } from '../../lastAction/nameAction.ts';
+import { wholeApplication } from '../../lastAction/nameState.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { workloadIn } from '../../lastAction/readDetails.ts';
 
 /** A longer value would fill the slide. */
 const VALUE_MAX = 40;

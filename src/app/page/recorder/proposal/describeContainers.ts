@@ -1,7 +1,7 @@
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { literal, literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import type { Details } from './readDetails.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
 
 function sharing({ spec }: Pod): string {
   const { containers = [], volumes = [] } = spec ?? {};

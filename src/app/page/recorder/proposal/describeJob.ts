@@ -1,9 +1,9 @@
 import { parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { nameObjects } from './nameAction.ts';
-import type { Details } from './readDetails.ts';
-import { problemOf } from './readDetails.ts';
+import { nameObjects } from '../../lastAction/nameAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { problemOf } from '../../lastAction/readDetails.ts';
 
 /** Says which of a Job's or CronJob's settings has decided how it runs; or ''. */
 export function describeJob(key: string, details: Details): string {

@@ -8,10 +8,10 @@ import { readCluster } from '../../../base/stores/clusterStore.ts';
 import { batchSentence } from '../../../views/application/statusSentence.ts';
 import { describeContainers } from './describeContainers.ts';
 import { describeJob } from './describeJob.ts';
-import { describeRelations } from './describeRelations.ts';
-import { nameObjects } from './nameAction.ts';
-import type { Details } from './readDetails.ts';
-import { isReady, problemOf } from './readDetails.ts';
+import { describeRelations } from '../../lastAction/describeRelations.ts';
+import { nameObjects } from '../../lastAction/nameAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { isReady, problemOf } from '../../lastAction/readDetails.ts';
 
 const REPLICATED = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet'];
 /** More would not fit on a slide. */

@@ -2,10 +2,10 @@ import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import { literal, literals } from '../../../../protocol/markup.ts';
 import { groupedBy } from '../../../base/kit/groupedBy.ts';
 import { translate } from '../../../base/kit/translate.ts';
-import { nameObjects } from './nameAction.ts';
-import type { Action } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { podOf, workloadIn } from './readDetails.ts';
+import { nameObjects } from '../../lastAction/nameAction.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { podOf, workloadIn } from '../../lastAction/readDetails.ts';
 
 /** More nodes or zones would not fit on a slide. */
 const DOMAINS_MAX = 6;

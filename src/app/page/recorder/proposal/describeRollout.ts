@@ -4,8 +4,8 @@ import { translate } from '../../../base/kit/translate.ts';
 import { isStuck } from '../../../views/application/rollout/isStuck.ts';
 import { rolloutBeat } from '../../../views/application/rollout/rolloutBeat.ts';
 import { describeProblem } from './describeObjects.ts';
-import type { Details } from './readDetails.ts';
-import { problemOf } from './readDetails.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { problemOf } from '../../lastAction/readDetails.ts';
 
 /** Says how far a rollout is, and if it is stuck, why. */
 export function describeRollout(rollout: Rollout, details: Details): string {

@@ -3,9 +3,9 @@ import type { Finding } from '../../../../protocol/problems.ts';
 import { objectRef } from '../../../base/story/objectKey.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import type { MomentSlide } from '../Recording.ts';
-import type { Action } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { relatedKeys } from './relatedKeys.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { relatedKeys } from '../../lastAction/relatedKeys.ts';
 import {
   isUnrelated,
   precedesUpdate,

@@ -6,10 +6,10 @@ import { isAbout } from '../../../base/stores/problemStore.ts';
 import { namespaceInKey } from '../../../views/application/diagram/layout/keys.ts';
 import { stopKeys } from '../../../views/application/still/applicationQuestions.ts';
 import { calloutName } from '../../../views/application/still/hiddenCallouts.ts';
-import type { Action } from './readAction.ts';
-import { causingWrites } from './readAction.ts';
-import type { Details } from './readDetails.ts';
-import { workloadIn } from './readDetails.ts';
+import type { Action } from '../../lastAction/readAction.ts';
+import { causingWrites } from '../../lastAction/readAction.ts';
+import type { Details } from '../../lastAction/readDetails.ts';
+import { workloadIn } from '../../lastAction/readDetails.ts';
 
 /** Returns some keys with the workloads of the Services and Pods among them. */
 function withWorkloads(keys: readonly string[], { application }: Details): string[] {

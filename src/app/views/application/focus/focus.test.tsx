@@ -47,7 +47,7 @@ it('the focus has a link, and follows what the user chooses or changes, but not 
   await expectCount(bySelector('.problem-callout'), 1);
   await expectId('focus/back').toHaveTextContent('All 7 workloads');
   await clickId('focus/back');
-  await expectId(key('a6')).toHaveTextContent('bad selector');
+  await expectId(key('a6')).toHaveTextContent('bad labels');
 
   await openPlace('present');
   await expectCount(bySelector('.present .ov-card'), 7);

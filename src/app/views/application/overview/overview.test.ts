@@ -274,7 +274,7 @@ it('a problem is on the card of its Service, and that of a shared Secret on each
   ];
   const overview = drawOverview(SHOP, { findings });
   expect(['db', 'web', 'cart'].map((name) => faceOf(overview, name).problem)).toMatchObject([
-    { n: 1, reason: 'bad selector' },
+    { n: 1, reason: 'bad labels' },
     { n: 2, reason: 'config' },
     { n: 2, reason: 'config' },
   ]);

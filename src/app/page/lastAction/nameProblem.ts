@@ -1,6 +1,6 @@
-import { literals } from '../../../../protocol/markup.ts';
-import type { Finding, ProblemId } from '../../../../protocol/problems.ts';
-import { translate } from '../../../base/kit/translate.ts';
+import { literals } from '../../../protocol/markup.ts';
+import type { Finding, ProblemId } from '../../../protocol/problems.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
 
 /** The problems that a class causes on purpose, with the key of their title. */

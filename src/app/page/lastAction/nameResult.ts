@@ -1,8 +1,8 @@
-import type { AppWorkload } from '../../../../protocol/application.ts';
-import type { Effects, Ruling } from '../../../../protocol/effects.ts';
-import { literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
-import { objectRef } from '../../../base/story/objectKey.ts';
+import type { AppWorkload } from '../../../protocol/application.ts';
+import type { Effects, Ruling } from '../../../protocol/effects.ts';
+import { literals } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
+import { objectRef } from '../../base/story/objectKey.ts';
 import { newUses } from './describeRelations.ts';
 import { nameSubject } from './describeRuling.ts';
 import { nameAction, nameObjects, titleField } from './nameAction.ts';

@@ -1,9 +1,9 @@
-import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { WrittenField } from '../../../../protocol/effects.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
-import { literal } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
-import { objectRef } from '../../../base/story/objectKey.ts';
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { WrittenField } from '../../../protocol/effects.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+import { literal } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
+import { objectRef } from '../../base/story/objectKey.ts';
 import type { Action } from './readAction.ts';
 
 type Request = Extract<ClusterCommand, { do: 'request' }>;

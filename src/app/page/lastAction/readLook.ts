@@ -1,8 +1,8 @@
-import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { DeniedAccess } from '../../../../engine/api/Request.ts';
-import type { Exchange } from '../../../../protocol/Exchange.ts';
-import { keyOfRow } from '../../../base/stores/keyOfRow.ts';
-import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { DeniedAccess } from '../../../engine/api/Request.ts';
+import type { Exchange } from '../../../protocol/Exchange.ts';
+import { keyOfRow } from '../../base/stores/keyOfRow.ts';
+import { kindNameOf, objectRef } from '../../base/story/objectKey.ts';
 
 /** An error with which the API server has answered. */
 export interface Rejection {

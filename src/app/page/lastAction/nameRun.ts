@@ -1,5 +1,5 @@
-import { literal, literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
+import { literal, literals } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { commandInPod, fitsTitle, nameObjects } from './nameAction.ts';
 import { nameState } from './nameState.ts';
 import type { Action } from './readAction.ts';

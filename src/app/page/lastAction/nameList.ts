@@ -1,7 +1,7 @@
-import { literals } from '../../../../protocol/markup.ts';
-import { translate, wordingLanguage } from '../../../base/kit/translate.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { kindNameOf, objectRef } from '../../../base/story/objectKey.ts';
+import { literals } from '../../../protocol/markup.ts';
+import { translate, wordingLanguage } from '../../base/kit/translate.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { kindNameOf, objectRef } from '../../base/story/objectKey.ts';
 import { fitsTitle, nameObjects } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';

@@ -1,6 +1,6 @@
-import type { Effects, WrittenField } from '../../../../protocol/effects.ts';
-import { literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
+import type { Effects, WrittenField } from '../../../protocol/effects.ts';
+import { literals } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { fitsTitle, nameObjects } from './nameAction.ts';
 
 const LABELS = 'metadata.labels.';

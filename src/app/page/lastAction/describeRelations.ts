@@ -3,9 +3,9 @@ import type {
   AppService,
   AppShelfItem,
   AppWorkload,
-} from '../../../../protocol/application.ts';
-import { literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
+} from '../../../protocol/application.ts';
+import { literals } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
 import type { Action } from './readAction.ts';
 

@@ -1,14 +1,14 @@
-import type { CronJob } from '../../../../engine/api/batch/cronjob/fields.ts';
-import type { Job } from '../../../../engine/api/batch/job/fields.ts';
-import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
-import type { ObjectMeta } from '../../../../engine/api/meta/ObjectMeta.ts';
-import type { Application, AppWorkload } from '../../../../protocol/application.ts';
-import type { StandingRule } from '../../../../protocol/effects.ts';
-import type { EndlessLoad } from '../../../../protocol/load.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
-import type { Finding } from '../../../../protocol/problems.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
-import { isAbout } from '../../../base/stores/problemStore.ts';
+import type { CronJob } from '../../../engine/api/batch/cronjob/fields.ts';
+import type { Job } from '../../../engine/api/batch/job/fields.ts';
+import type { Pod } from '../../../engine/api/core/pod/fields.ts';
+import type { ObjectMeta } from '../../../engine/api/meta/ObjectMeta.ts';
+import type { Application, AppWorkload } from '../../../protocol/application.ts';
+import type { StandingRule } from '../../../protocol/effects.ts';
+import type { EndlessLoad } from '../../../protocol/load.ts';
+import type { SendOrder } from '../../../protocol/orders.ts';
+import type { Finding } from '../../../protocol/problems.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
+import { isAbout } from '../../base/stores/problemStore.ts';
 
 /** What the page's rows do not tell about a cluster. The maps are by key. */
 export interface Details {

@@ -1,7 +1,7 @@
-import type { Ruled, Ruling, RulingOf, StandingRule } from '../../../../protocol/effects.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
-import { literals } from '../../../../protocol/markup.ts';
-import { translate } from '../../../base/kit/translate.ts';
+import type { Ruled, Ruling, RulingOf, StandingRule } from '../../../protocol/effects.ts';
+import { parseKey } from '../../../protocol/keys.ts';
+import { literals } from '../../../protocol/markup.ts';
+import { translate } from '../../base/kit/translate.ts';
 import { nameObjects } from './nameAction.ts';
 
 /** More of a LimitRange's values would not fit on a slide. */

@@ -1,5 +1,5 @@
-import { selects } from '../../../../engine/api/helpers/labelSelector.ts';
-import { parseKey } from '../../../../protocol/keys.ts';
+import { selects } from '../../../engine/api/helpers/labelSelector.ts';
+import { parseKey } from '../../../protocol/keys.ts';
 import type { Action } from './readAction.ts';
 import type { Details } from './readDetails.ts';
 import { podOf, workloadIn } from './readDetails.ts';

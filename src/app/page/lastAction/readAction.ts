@@ -1,14 +1,14 @@
-import type { ClusterCommand } from '../../../../engine/api/ClusterCommand.ts';
-import type { ExecResult } from '../../../../engine/api/Request.ts';
-import type { Effects, RuleName, Ruling } from '../../../../protocol/effects.ts';
-import type { Exchange } from '../../../../protocol/Exchange.ts';
-import { isChange } from '../../../../protocol/isChange.ts';
-import type { LastAction } from '../../../../protocol/lastAction.ts';
-import type { SendOrder } from '../../../../protocol/orders.ts';
-import type { NotedScript } from '../../../../protocol/Script.ts';
-import { can } from '../../../base/stores/permissions.ts';
-import { writesSecret } from '../../../panels/share/secrets.ts';
-import type { Finding } from '../../../../protocol/problems.ts';
+import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
+import type { ExecResult } from '../../../engine/api/Request.ts';
+import type { Effects, RuleName, Ruling } from '../../../protocol/effects.ts';
+import type { Exchange } from '../../../protocol/Exchange.ts';
+import { isChange } from '../../../protocol/isChange.ts';
+import type { LastAction } from '../../../protocol/lastAction.ts';
+import type { SendOrder } from '../../../protocol/orders.ts';
+import type { NotedScript } from '../../../protocol/Script.ts';
+import { can } from '../../base/stores/permissions.ts';
+import { writesSecret } from '../../panels/share/secrets.ts';
+import type { Finding } from '../../../protocol/problems.ts';
 import type { Look, Rejection } from './readLook.ts';
 import { keysInPath, readLook } from './readLook.ts';
 

@@ -1,6 +1,6 @@
-import type { Fault } from '../../../../engine/api/ClusterCommand.ts';
-import { translate } from '../../../base/kit/translate.ts';
-import { readCluster } from '../../../base/stores/clusterStore.ts';
+import type { Fault } from '../../../engine/api/ClusterCommand.ts';
+import { translate } from '../../base/kit/translate.ts';
+import { readCluster } from '../../base/stores/clusterStore.ts';
 import { nameObjects } from './nameAction.ts';
 import { nameState } from './nameState.ts';
 import type { Details } from './readDetails.ts';
