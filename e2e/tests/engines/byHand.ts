@@ -3,19 +3,19 @@ import type { Visitor } from './Visitor.ts';
 
 const SUGGESTIONS = '.suggest-widget.visible';
 
-/** Types a Pod as people do: they pause at the end of a line, and type the spaces of only some lines. */
+/** Types a Pod as people do: they pause while a word is suggested, and type the spaces of only some lines. */
 async function typePod(visitor: Visitor): Promise<void> {
   await visitor.open('lang=en&pace=10&details=0&scenario=small');
   await visitor.click('.editor-text');
   await visitor.sees('.monaco-editor.focused');
   await visitor.selectAll();
-  await visitor.type('apiVersion: v1');
+  await visitor.type('apiVersion: v');
   await visitor.sees(SUGGESTIONS, /v1/);
-  await visitor.type('\nkind: Pod');
-  await visitor.sees('.view-lines', /Pod/);
+  await visitor.type('1\nkind: Po');
+  await visitor.sees('.view-lines', /Po/);
   expect(await visitor.call(() => document.querySelectorAll('.view-line').length)).toBe(2);
   await visitor.sees(SUGGESTIONS, /Pod/);
-  await visitor.type('\nmetadata:\nname: typed\n');
+  await visitor.type('d\nmetadata:\nname: typed\n');
   await visitor.tab.press('Backspace');
   await visitor.type('spec:\ncontainers:\n- name: web\n      image: httpd:2.4\n');
   await visitor.click('[data-id="button/apply"]');
