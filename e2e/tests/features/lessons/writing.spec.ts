@@ -109,7 +109,7 @@ test('on a phone, the editor has the example, the image and the draft, and the r
   await expect(editor.region).toContainText('Apply would create Pod web');
   await editor.apply.click();
   await task.expectPhase('done');
-  await expect(page.getByRole('tab', { name: 'Picture' })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('tab', { name: 'Browser' })).toHaveAttribute('aria-selected', 'true');
   const result = task.region.locator('.task-goal');
   await expect(result).toBeInViewport({ ratio: 1 });
   expect(await result.evaluate((p) => p.scrollWidth - p.clientWidth)).toBe(0);
