@@ -335,8 +335,14 @@ export interface Effects {
   /** The objects that the user's requests were aimed at, whether or not they exist. */
   readonly targets: readonly string[];
   readonly created: readonly Touched[];
-  /** Includes Pods that are still terminating. `node` is the key of a Pod's node, or ''. */
-  readonly deleted: readonly (Touched & { readonly why: DeletionCause; readonly node: string })[];
+  /** Includes objects that are still terminating. */
+  readonly deleted: readonly (Touched & {
+    readonly why: DeletionCause;
+    /** The key of a Pod's node, or ''. */
+    readonly node: string;
+    /** It still exists. */
+    readonly isTerminating?: true;
+  })[];
   /** Objects that existed before, with their first old and last new values. */
   readonly written: readonly (Touched & { readonly fields: readonly WrittenField[] })[];
   /**

@@ -74,6 +74,14 @@ export function writtenFields(
   /** `keys` leads from the field up to the object. */
   const visit = (a: unknown, b: unknown, path: string, keys: readonly string[]): void => {
     if (a === b || fields.length >= most || BOOKKEEPING.test(path)) return;
+    // The fields of a removed affinity, such as a label's key, would read as changes of their own.
+    if (keys[1] === 'affinity' && isBranch(a) && !isBranch(b))
+      return visit(
+        Object.keys(a).map((rule) => rule.replace(/During.*/, '')),
+        b,
+        path,
+        keys,
+      );
     const isList = Array.isArray(a) || Array.isArray(b);
     if ([a, b].flat().some(isBranch)) {
       const [had, has] = [bareNames(a), bareNames(b)];

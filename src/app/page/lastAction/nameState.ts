@@ -6,6 +6,7 @@ import { literal, literals } from '../../../protocol/markup.ts';
 import type { Rollout } from '../../../protocol/rollout.ts';
 import { translate } from '../../base/kit/translate.ts';
 import { readCluster } from '../../base/stores/clusterStore.ts';
+import { isSystem } from '../../base/stores/isSystem.ts';
 import { isStuck } from '../../views/application/rollout/isStuck.ts';
 import { nameObjects } from './nameAction.ts';
 import type { Details } from './readDetails.ts';
@@ -83,7 +84,10 @@ export function nameDeletion(
   details: Details,
 ): string {
   const [key = ''] = keys;
-  const evicted = deleted.filter(({ why }) => why === 'evicted');
+  const allEvicted = deleted.filter(({ why }) => why === 'evicted');
+  // Pictures hide the system's Pods, so a count with them would disagree with the picture.
+  const ownEvicted = allEvicted.filter((one) => !isSystem(parseKey(one.key).namespace));
+  const evicted = ownEvicted.length > 0 ? ownEvicted : allEvicted;
   if (evicted.length > 0) {
     const objects = nameObjects([...new Set(evicted.map(({ node }) => node))]);
     return translate('proposal:result.evicted', { objects, count: evicted.length });
@@ -105,7 +109,8 @@ export function nameDeletion(
   const objects = nameObjects(keys.filter((one) => gone.some((other) => other.key === one)));
   const isNode = gone.length === 1 && key.startsWith('Node/');
   if (isNode) return nameNode(key) || translate('proposal:result.leftCluster', { objects });
-  return translate('proposal:result.deleted', { objects, count: gone.length });
+  const state = gone.some(({ isTerminating }) => isTerminating) ? 'terminating' : 'deleted';
+  return translate(`proposal:result.${state}`, { objects, count: gone.length });
 }
 
 /** Names how far a rollout has come. */

@@ -60,8 +60,10 @@ export function touchedObjects(
     created: created.map(touched),
     deleted: deleted.map((change) => {
       const node = change.latest.spec?.nodeName;
+      const isTerminating = objects.present.get(change.key)?.metadata?.uid === change.uid;
       return {
         ...touched(change),
+        ...(isTerminating && { isTerminating }),
         why: causeOf(objects, change, { written, created }),
         node: node ? `Node/${node}` : '',
       };

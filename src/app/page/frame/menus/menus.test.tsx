@@ -4,6 +4,7 @@ import { expectCount, expectId, expectOne } from '../../../../testing/page/expec
 import { openPage } from '../../../../testing/page/openPage.ts';
 import { openPlace } from '../../../../testing/page/places.ts';
 import { byId, byRole, bySelector, textsOf } from '../../../../testing/page/queries.ts';
+import { PLAIN_TERMINAL } from '../../../../testing/page/terminal.ts';
 
 const PAGE = '/?lang=en&seed=1&paused=1&details=0&scenario=small';
 
@@ -58,7 +59,7 @@ it.each([
   ['article', 'lecture=chapter-pods&read=1', ['button/present', 'present/chapter']],
   ['lesson', 'lesson=first-pod', ['button/present', 'present/chapter']],
 ])('a chapter is presented from its %s', async (place, query, way) => {
-  await openPage(`/?lang=en&${query}`);
+  await openPage(`/?lang=en&${query}`, { stored: PLAIN_TERMINAL });
   for (const id of way) await clickId(id);
   await expectLecture(place === 'lesson' ? /^class:[^:]+:why$/ : /^class:[^:]+:pods$/);
   await expectCount(byId('lecture/leave'), 1);

@@ -154,3 +154,23 @@ it('says what the cluster makes of a load and of a fault', async () => {
     kubelet has a problem on worker-3"
   `);
 });
+
+it('does not call a protected claim deleted, and counts the evicted Pods that are drawn', async () => {
+  const teacher = Teacher.start();
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const pod = {
+    containers: [{ name: 'web', image: 'nginx' }],
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+  };
+  for (const [kind, spec] of Object.entries({ PersistentVolumeClaim: claim, Pod: pod })) {
+    const text = JSON.stringify({ apiVersion: 'v1', kind, metadata: { name: 'data' }, spec });
+    await teacher.type(`echo '${text}' | kubectl apply -f -`, 20);
+  }
+  await teacher.add(DIAGRAM);
+  const titles = await titlesOf(teacher, [
+    'delete pvc data --wait=false',
+    'taint nodes --all gpu=true:NoExecute',
+  ]);
+  expect(titles).toContain('PersistentVolumeClaim data is not gone yet');
+  expect(titles).toContain('1 Pod is evicted');
+});
