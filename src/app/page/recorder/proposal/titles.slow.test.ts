@@ -159,6 +159,7 @@ it('does not call a protected claim deleted, and counts the evicted Pods that ar
   const teacher = Teacher.start();
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const pod = {
+    nodeSelector: { 'kubernetes.io/hostname': 'worker-1' },
     containers: [{ name: 'web', image: 'nginx' }],
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
   };
@@ -166,10 +167,12 @@ it('does not call a protected claim deleted, and counts the evicted Pods that ar
     const text = JSON.stringify({ apiVersion: 'v1', kind, metadata: { name: 'data' }, spec });
     await teacher.type(`echo '${text}' | kubectl apply -f -`, 20);
   }
+  const onNode = JSON.stringify({ spec: { nodeName: 'worker-1' } });
+  await teacher.type(`kubectl run agent -n kube-system --image=nginx --overrides='${onNode}'`, 20);
   await teacher.add(DIAGRAM);
   const titles = await titlesOf(teacher, [
     'delete pvc data --wait=false',
-    'taint nodes --all gpu=true:NoExecute',
+    'taint node worker-1 gpu=true:NoExecute',
   ]);
   expect(titles).toContain('PersistentVolumeClaim data is not gone yet');
   expect(titles).toContain('1 Pod is evicted');
