@@ -29,7 +29,7 @@ describe('an attempt', () => {
     const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
     const examples = [
       ...read('../docs/writing-lessons.md').matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
-    ].map((m) => m[1]!);
+    ].flatMap(([, text]) => (text!.startsWith('buttons:') ? [] : text!));
     expect(examples).toHaveLength(2);
     for (const text of [...examples, read('../app/page/curriculum/draft/example.yaml')]) {
       const { attempt, phaseAfter } = await open(text);
