@@ -1,5 +1,5 @@
 import { decodeBytes } from '../engine/shell/text/decodeBytes.ts';
-import { notText } from '../kubectl/manifest/decodeFile.ts';
+import { notText } from '../engine/kubectl/manifest/decodeFile.ts';
 import { MANIFEST_MAX } from '../kubectl/manifest/manifestMax.ts';
 import { UsageError } from './Subcommand.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readManifest } from '../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../engine/kubectl/manifest/readManifest.ts';
 import { listAt } from '../kubectl/print/read.ts';
 import { converted, withFields } from '../testing/composeCases.ts';
 import { isCompose } from '../kubectl/manifest/isCompose.ts';

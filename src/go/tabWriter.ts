@@ -17,13 +17,19 @@ export const TABLE_TABS: TabOptions = { minWidth: 6, padding: 3, remember: true 
 export class TabWriter {
   readonly #o: TabOptions;
   #text = '';
-  #maxWidths: number[] = [];
+  #maxWidths: number[];
   #lines: string[][] = [];
   #widths: number[] = [];
   #out: string[] = [];
 
-  constructor(o: TabOptions) {
+  /** `remembered` continues the layout of another writer. */
+  constructor(o: TabOptions, remembered: readonly number[] = []) {
     this.#o = o;
+    this.#maxWidths = [...remembered];
+  }
+
+  get remembered(): readonly number[] {
+    return this.#maxWidths;
   }
 
   write(text: string): void {
@@ -58,7 +64,7 @@ export class TabWriter {
         width = Math.max(width, widthOf(this.#lines[i]![column]!) + this.#o.padding);
         i++;
       }
-      this.#widths.push(this.#remembered(column, width));
+      this.#widths.push(this.#widest(column, width));
       this.#format(begin, i);
       this.#widths.pop();
       begin = i;
@@ -67,7 +73,7 @@ export class TabWriter {
     this.#emit(begin, to);
   }
 
-  #remembered(column: number, width: number): number {
+  #widest(column: number, width: number): number {
     if (this.#o.remember !== true) return width;
     this.#maxWidths[column] = Math.max(this.#maxWidths[column] ?? 0, width);
     return this.#maxWidths[column];

@@ -1,8 +1,14 @@
 import { Client } from './client/Client.ts';
-import { errorText, ExitError, KubectlError, quoted, UnknownTypeError } from './client/errors.ts';
+import {
+  errorText,
+  ExitError,
+  KubectlError,
+  quoted,
+  UnknownTypeError,
+} from '../engine/kubectl/errors.ts';
 import type { Command, CommandGroup, Env, Invocation } from './cli/Command.ts';
 import { checkConfig } from './cli/checkConfig.ts';
-import { GLOBAL_FLAGS, parseFlags } from './cli/flags.ts';
+import { GLOBAL_FLAGS, parseFlags } from '../engine/kubectl/cli/flags.ts';
 import { helpText } from './cli/helpText.ts';
 import { overview, VERB_NAMES } from './cli/overview.ts';
 import { suggestions } from './cli/suggestions.ts';

@@ -1,8 +1,9 @@
 import { apiPath } from '../engine/api/apiPath.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { isMap } from '../go/json/jsonValue.ts';
-import type { KubeRequest, KubeResponse, Transport } from '../kubectl/client/Transport.ts';
-import type { Info } from '../kubectl/manifest/manifestObjects.ts';
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { KubeRequest, KubeResponse } from '../engine/kubectl/KubeRequest.ts';
+import type { Info } from '../engine/kubectl/manifest/readObjects.ts';
 
 function fieldsOfValue(value: unknown, path: string): readonly string[] {
   if (Array.isArray(value)) return [path, ...value.flatMap((item) => fieldsOfValue(item, path))];

@@ -1,9 +1,9 @@
 import { decode } from '../engine/api/fields/decode.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
-import { infoKey } from '../kubectl/apply/applyObject.ts';
+import { infoKey } from '../engine/kubectl/apply/applyRequests.ts';
 import { clusterEdits } from '../kubectl/apply/clusterEdits.ts';
-import { isReadInDirectory } from '../kubectl/manifest/isManifest.ts';
-import type { Info } from '../kubectl/manifest/manifestObjects.ts';
+import { isReadInDirectory } from '../engine/kubectl/manifest/manifestFiles.ts';
+import type { Info } from '../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../kubectl/manifest/manifestObjects.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';

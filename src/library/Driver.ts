@@ -2,12 +2,8 @@ import type { ClusterCommand } from '../engine/api/ClusterCommand.ts';
 import type { StreamStep } from '../engine/operations/KubectlActor.ts';
 import { stoppingFault } from '../engine/sim/StepFault.ts';
 import { onAbort } from '../kubectl/client/onAbort.ts';
-import type {
-  KubeRequest,
-  KubeResponse,
-  KubeWatchEvent,
-  Transport,
-} from '../kubectl/client/Transport.ts';
+import type { Transport } from '../kubectl/client/Transport.ts';
+import type { KubeRequest, KubeResponse, KubeWatchEvent } from '../engine/kubectl/KubeRequest.ts';
 import { Refusal, errorText } from '../worker/run/Refusal.ts';
 import type { Run } from '../worker/run/Run.ts';
 

@@ -1,4 +1,4 @@
-import type { KubeRequest, KubeResponse } from '../kubectl/client/Transport.ts';
+import type { KubeRequest, KubeResponse } from '../engine/kubectl/KubeRequest.ts';
 import { textAt } from '../kubectl/print/read.ts';
 import { Refusal } from '../worker/run/Refusal.ts';
 import type { ApiRequest, ApiResponse, Watch, WatchEvent } from './api.ts';

@@ -1,8 +1,8 @@
 import { fromBytes } from '../engine/shell/text/bytes.ts';
 import { applyText } from '../kubectl/apply/applyText.ts';
 import { goDuration } from '../go/duration.ts';
-import { notText } from '../kubectl/manifest/decodeFile.ts';
-import { decodeManifest } from '../kubectl/manifest/decodeManifest.ts';
+import { notText } from '../engine/kubectl/manifest/decodeFile.ts';
+import { decodeManifest } from '../engine/kubectl/manifest/decodeManifest.ts';
 import type { AppCall } from '../protocol/application.ts';
 import type { Finding } from '../protocol/problems.ts';
 import { runLine } from '../terminal/runLine.ts';

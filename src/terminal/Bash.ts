@@ -8,8 +8,9 @@ import type { Tool } from '../engine/shell/Tool.ts';
 import { STANDARD_TOOL_NAMES, standardTool } from '../engine/shell/tools/standardTools.ts';
 import { isToolWrapper } from '../engine/shell/assumedFiles.ts';
 import { Prng } from '../engine/sim/Prng.ts';
-import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../engine/kubectl/manifest/decodeFile.ts';
 import { AsyncPrograms } from './AsyncPrograms.ts';
+import { KubectlStarts } from './KubectlStarts.ts';
 import { terminalTools } from './terminalTools.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { isNodeCopy, kubeconfigCopy, needsNodeFiles, pathHint } from './node/pathHint.ts';
@@ -74,6 +75,7 @@ export class Bash {
   readonly #workstation: Workstation;
   readonly #terminal: BashTerminal;
   readonly #programs = new AsyncPrograms((pid, result) => this.#resume(pid, result));
+  readonly #starts = new KubectlStarts();
   #timer: { readonly at: number; readonly stop: AbortController } | undefined;
   /** The end of the last sleep; a transport may report its time late. */
   #reached = 0;
@@ -103,12 +105,16 @@ export class Bash {
       scriptHint,
       now: () => this.#now(),
       random: () => prng.u32() / 2 ** 32,
-      tool: (name) => this.#discovering(own.get(name) ?? standardTool(name)),
+      tool: (name) => {
+        const tool = this.#discovering(own.get(name) ?? standardTool(name));
+        return name === 'kubectl' || name === 'k' ? this.#afterStart(tool!) : tool;
+      },
       toolNames: () => this.toolNames,
       ...(w.node && { kernelFiles: () => appArmorFiles(w.files) }),
       output: (_, stream, text) => terminal.output(stream, text),
       exited: (pid, code) => {
         this.#programs.exited(pid);
+        this.#starts.exited(pid);
         if (pid === this.session) this.exitCode = code;
       },
     });
@@ -189,6 +195,15 @@ export class Bash {
       this.system.resume(pid, result);
       this.run();
     });
+  }
+
+  #afterStart(kubectl: Tool): Tool {
+    return (c) => {
+      const until = this.#starts.readyAt(c, this.system.process(c.pid)!);
+      if (c.now < until) return { until };
+      this.#starts.started(c.pid);
+      return kubectl(c);
+    };
   }
 
   #discovering(tool: Tool | undefined): Tool | undefined {

@@ -1,13 +1,13 @@
 import type { Kind } from '../engine/api/Kind.ts';
 import { KINDS } from '../engine/api/kinds.ts';
 import type { Command, CommandGroup } from '../kubectl/cli/Command.ts';
-import { GLOBAL_FLAGS } from '../kubectl/cli/flags.ts';
+import { GLOBAL_FLAGS } from '../engine/kubectl/cli/flags.ts';
 import { apiPath } from '../engine/api/apiPath.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import { findKind } from '../kubectl/resources/resourceTypes.ts';
 import { VERBS } from '../kubectl/verbs/verbs.ts';
 import type { Table } from '../engine/api/print/Table.ts';
-import { TABLE_ACCEPT } from '../kubectl/verbs/tableOptions.ts';
+import { TABLE_ACCEPT } from '../engine/kubectl/print/tableOptions.ts';
 
 /** The completions at the cursor. */
 export interface Completions {

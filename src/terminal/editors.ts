@@ -3,13 +3,13 @@ import { baseName, dirName } from '../engine/shell/paths.ts';
 import type { ToolContext } from '../engine/shell/Tool.ts';
 import { NotModelled, ToolError } from '../engine/shell/ToolError.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
-import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../engine/kubectl/manifest/decodeFile.ts';
 import type { AsyncProgram, ProgramIo } from './AsyncPrograms.ts';
 import type { EditedFile } from './EditedFile.ts';
 import { firstNode } from './node/firstNode.ts';
 import type { Keyboard, Workstation } from './Workstation.ts';
 import { shellWord } from '../engine/shell/text/quoting.ts';
-import { KubectlError, quoted } from '../kubectl/client/errors.ts';
+import { KubectlError, quoted } from '../engine/kubectl/errors.ts';
 
 /** Editors for which the terminal opens its own. */
 const INTERACTIVE = /^(?:n?vim?|nano|pico|emacs|code)$/;

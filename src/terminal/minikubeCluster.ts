@@ -1,9 +1,9 @@
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { ADDON_NAMES, Addons, nodeAddress } from '../kubectl/addons/addons.ts';
 import type { Env } from '../kubectl/cli/Command.ts';
-import type { ParsedLine } from '../kubectl/cli/flags.ts';
+import type { ParsedLine } from '../engine/kubectl/cli/flags.ts';
 import { Client } from '../kubectl/client/Client.ts';
-import { KubectlError } from '../kubectl/client/errors.ts';
+import { KubectlError } from '../engine/kubectl/errors.ts';
 import { notNeededHint } from '../kubectl/client/notNeeded.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 

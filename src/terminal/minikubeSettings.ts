@@ -6,7 +6,7 @@ import { PROXY_MODES } from '../engine/api/ProxyMode.ts';
 import { compareQuantities } from '../engine/api/quantity.ts';
 import { SECOND } from '../engine/sim/time.ts';
 import { ADDON_NAMES, Addons } from '../kubectl/addons/addons.ts';
-import type { FlagTable, ParsedLine } from '../kubectl/cli/flags.ts';
+import type { FlagTable, ParsedLine } from '../engine/kubectl/cli/flags.ts';
 import type { Json } from '../kubectl/print/read.ts';
 import { listAt, textAt } from '../kubectl/print/read.ts';
 import type { SendOrder } from './Clusters.ts';

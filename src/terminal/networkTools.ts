@@ -36,7 +36,7 @@ import { listAt, textAt } from '../kubectl/print/read.ts';
 import { KIND_PREFIX } from './kindNodes.ts';
 import { unloaded } from './unloaded.ts';
 import { goYaml } from '../go/yaml/goYaml.ts';
-import { readManifest } from '../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../engine/kubectl/manifest/readManifest.ts';
 import { BUILT_IN_WARNING, builtInManifest } from '../kubectl/resources/builtInManifest.ts';
 import { isNumericHost } from '../go/ip.ts';
 

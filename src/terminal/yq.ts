@@ -8,8 +8,8 @@ import { readJsonValues } from '../engine/shell/tools/jq/JsonReader.ts';
 import type { Value } from '../engine/shell/tools/jq/values.ts';
 import { JqError, toJson } from '../engine/shell/tools/jq/values.ts';
 import { parseOptions } from '../engine/shell/tools/options.ts';
-import { decodeFile } from '../kubectl/manifest/decodeFile.ts';
-import { readManifest } from '../kubectl/manifest/readManifest.ts';
+import { decodeFile } from '../engine/kubectl/manifest/decodeFile.ts';
+import { readManifest } from '../engine/kubectl/manifest/readManifest.ts';
 
 function asYaml(value: Value): string {
   return typeof value === 'string'

@@ -1,6 +1,6 @@
 import type { Surroundings } from '../compose/Conversion.ts';
 import { convertCompose } from '../compose/convertCompose.ts';
-import { readManifest } from '../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../engine/kubectl/manifest/readManifest.ts';
 import { listAt, maybeMap } from '../kubectl/print/read.ts';
 import { plainText } from '../protocol/markup.ts';
 

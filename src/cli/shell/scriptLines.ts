@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { decodeBytes, utf16Order } from '../../engine/shell/text/decodeBytes.ts';
-import { notText } from '../../kubectl/manifest/decodeFile.ts';
+import { notText } from '../../engine/kubectl/manifest/decodeFile.ts';
 import { UsageError } from '../Subcommand.ts';
 import { userText } from '../userText.ts';
 

@@ -72,10 +72,20 @@ export interface ApiCall {
   /** Actor id of the caller, where answers go. */
   readonly client: number;
   readonly request: ApiRequest;
+  /** The Pod that has sent the request over the simulated network. `client` is then the server itself. */
+  readonly pod?: CallingPod;
   /** The definition for the path of a custom resource; set by the server. */
   readonly definition?: Definition;
   /** Is present when the call is repeated after a webhook has answered. */
   readonly admission?: AdmissionProgress;
+}
+
+/** A Pod as the sender of a request. */
+export interface CallingPod {
+  /** `namespace/name`. */
+  readonly key: string;
+  readonly uid: string;
+  readonly node: string;
 }
 
 /** The admission webhooks' responses to a call so far. */

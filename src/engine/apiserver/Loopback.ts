@@ -1,17 +1,19 @@
 import type { Lease } from '../api/coordination/lease/fields.ts';
 import { renewedLease } from '../api/coordination/lease/renewedLease.ts';
-import type { Actor, Part } from '../sim/Actor.ts';
+import type { Actor, Part, StopKind } from '../sim/Actor.ts';
 import { PMap } from '../sim/PMap.ts';
 import { rfc3339Micro } from '../sim/rfc3339.ts';
 import { MINUTE, MS, SECOND } from '../sim/time.ts';
 import { bootstrapObjects, reconciled } from './rbac/bootstrapObjects.ts';
 import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Steps, StepsOf, StepTaking } from '../sim/Steps.ts';
-import type { ApiReply, ApiRequest, ApiResponse, UserInfo } from '../api/Request.ts';
+import type { ApiReply, ApiRequest, ApiResponse, ApiWatchReply, UserInfo } from '../api/Request.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import { requestInfo } from './requestInfo.ts';
 import type { WatchCache } from './WatchCache.ts';
-import type { HttpCall } from './overHttp.ts';
+import type { HeldWatch } from './HeldWatch.ts';
+import { heldWatch, isContinued, openingRequest, watchResponse } from './HeldWatch.ts';
+import type { Connection, HttpCall } from './overHttp.ts';
 import { apiRequestOf, httpResponseOf } from './overHttp.ts';
 
 /** Namespaces that every cluster has from the start. */
@@ -49,6 +51,10 @@ interface Server {
   readonly cache: WatchCache;
 }
 
+interface NetworkCall extends HttpCall {
+  readonly watch?: HeldWatch;
+}
+
 type ResponseStep = StepTaking<{ response: ApiResponse }>;
 
 declare module '../sim/Steps.ts' {
@@ -68,7 +74,7 @@ export class Loopback implements Part {
     /** Handlers that wait for an answer, by the request's id. */
     waiting: new PMap<number, ResponseStep>(),
     /** Requests that came over the simulated network, by id. */
-    fromNetwork: new PMap<number, HttpCall>(),
+    fromNetwork: new PMap<number, NetworkCall>(),
     /** True once the bootstrap policy was requested since the start. */
     policy: false,
     policyAt: 0,
@@ -76,6 +82,9 @@ export class Loopback implements Part {
   readonly handlers = {
     response: (d: ApiReply, e: SimEvent) => this.#onResponse(d, e),
     https: (call: HttpCall) => this.#https(call),
+    watch: (d: ApiWatchReply) => this.#onEvent(d),
+    closed: (d: { id: number; reason: string }) => this.#onClosed(d.id, d.reason),
+    finished: (connection: Connection) => this.#onFinished(connection),
     leased: (a: { response: ApiResponse }) => this.#leased(a.response),
     renew: () => this.#renew(),
     namespaces: () => this.#namespaces(),
@@ -98,11 +107,19 @@ export class Loopback implements Part {
     this.state.lease = undefined;
     this.state.policy = false;
     this.state.waiting.clear();
-    this.state.fromNetwork.clear();
     const { sim, id } = this.#actor;
     const earlier = sim.actors.slice(0, id).filter((a) => a.parts.has('apiserver')).length;
     this.#actor.after(SECOND + earlier * STAGGER_US, 'api.namespaces', undefined);
     this.#actor.after(2 * SECOND, 'api.renew', undefined);
+  }
+
+  /** The kernel closes the connections of a process that ends. */
+  onStop(how: StopKind): void {
+    const { fromNetwork } = this.state;
+    if (how !== 'power')
+      for (const call of fromNetwork.values())
+        this.#toKernel('sockets.hungUp', call, { reset: false });
+    fromNetwork.clear();
   }
 
   /** Whether requests are served. */
@@ -125,19 +142,66 @@ export class Loopback implements Part {
   }
 
   #https(call: HttpCall): void {
-    const request = apiRequestOf(call);
-    if ('code' in request) return this.#respond(call, request);
+    const given = apiRequestOf(call);
+    if ('code' in given) return this.#respond(call, given);
+    const { id: client, now } = this.#actor;
     const id = this.state.next++;
-    this.state.fromNetwork.set(id, call);
-    this.#actor.send(this.#actor, 'apiserver.request', { id, client: this.#actor.id, request });
+    const watch = heldWatch(given, now);
+    this.state.fromNetwork.set(id, watch ? { ...call, watch } : call);
+    const request = watch ? openingRequest(watch, now) : given;
+    const from = call.pod && { pod: call.pod };
+    this.#actor.send(this.#actor, 'apiserver.request', { id, client, request, ...from });
   }
 
   #respond(call: HttpCall, response: ApiResponse): void {
+    this.#toKernel('sockets.respond', call, { response: httpResponseOf(response) });
+  }
+
+  #toKernel<Name extends 'sockets.respond' | 'sockets.hungUp'>(
+    what: Name,
+    { watch: _, ...call }: NetworkCall,
+    more: Partial<Steps[Name]>,
+  ): void {
     const { sim, machine, now } = this.#actor;
     // The call is the whole packet, so it also has the fields that the kernel reads.
-    const packet = call as HttpCall & Steps['sockets.respond'];
-    const answer = { ...packet, response: httpResponseOf(response) };
-    sim.schedule(sim.find(`${machine}/kernel`)!, now, 'sockets.respond', answer);
+    const packet = { ...call, ...more } as Steps[Name];
+    sim.schedule(sim.find(`${machine}/kernel`)!, now, what, packet);
+  }
+
+  #endWatch(id: number): void {
+    this.#actor.send(this.#actor, 'apiserver.cancel', { id, client: this.#actor.id });
+  }
+
+  #onEvent({ id, event, cause, root }: ApiWatchReply): void {
+    const call = this.state.fromNetwork.get(id);
+    const held = call?.watch;
+    if (!held) return;
+    // The objects at the start of a watch were written long ago.
+    const write = isContinued(held) && root !== 0 && { write: { cause, root } };
+    const watch = { ...held, ...write, events: [...held.events, event] };
+    this.state.fromNetwork.set(id, { ...call, watch });
+    if (held.events.length === 0 && isContinued(held)) this.#endWatch(id);
+  }
+
+  #onClosed(id: number, reason: string): void {
+    const call = this.state.fromNetwork.get(id);
+    if (!call?.watch) return;
+    this.state.fromNetwork.delete(id);
+    const { sim, now } = this.#actor;
+    if (call.watch.write) sim.because(call.watch.write.cause || sim.cause, call.watch.write.root);
+    const response = watchResponse(call.watch, reason === 'timeout', now);
+    this.#toKernel('sockets.respond', call, { response });
+  }
+
+  /** Drops the watch of a client that has closed its connection. */
+  #onFinished({ kernel, task }: Connection): void {
+    const { fromNetwork } = this.state;
+    for (const id of fromNetwork.keys()) {
+      const { client, watch } = fromNetwork.get(id)!;
+      if (!watch || client.kernel !== kernel || client.task !== task) continue;
+      fromNetwork.delete(id);
+      this.#endWatch(id);
+    }
   }
 
   #namespaces(): void {
@@ -192,6 +256,10 @@ export class Loopback implements Part {
 
   #onResponse({ id, response }: ApiReply, e: SimEvent): void {
     const call = this.state.fromNetwork.get(id);
+    if (call?.watch && response.watch) {
+      if (!isContinued(call.watch)) this.#endWatch(id);
+      return;
+    }
     if (call) {
       this.state.fromNetwork.delete(id);
       return this.#respond(call, response);

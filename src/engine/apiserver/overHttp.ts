@@ -1,4 +1,4 @@
-import type { ApiRequest, ApiResponse } from '../api/Request.ts';
+import type { ApiRequest, ApiResponse, CallingPod } from '../api/Request.ts';
 
 /** The part of a packet of the simulated network that the API server reads. */
 export interface HttpCall {
@@ -7,6 +7,14 @@ export interface HttpCall {
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
+  readonly client: Connection;
+  readonly pod?: CallingPod;
+}
+
+/** The client's end of a connection. */
+export interface Connection {
+  readonly kernel: number;
+  readonly task: number;
 }
 
 function parseQuery(text: string): Readonly<Record<string, string>> {
@@ -19,22 +27,24 @@ function parseQuery(text: string): Readonly<Record<string, string>> {
   return Object.fromEntries(pairs);
 }
 
-/** Converts a request of a Pod. It has no user: only its token counts. Streams are refused. */
+/** Converts a request of a Pod. It has no user: only its token counts. A followed log is refused. */
 export function apiRequestOf(call: HttpCall): ApiRequest | ApiResponse {
   const { method = 'GET', body } = call;
   const [path = '', text = ''] = call.path.split(/\?(.*)/s);
   const query = parseQuery(text);
-  if ('watch' in query || 'follow' in query || /\/v\d\w*\/watch\//.test(path)) {
-    return { code: 501, body: 'not modelled: watches and followed logs from a Pod\n' };
-  }
+  if ('follow' in query) return { code: 501, body: 'not modelled: a followed log from a Pod\n' };
   const headers = Object.entries(call.headers).map(([k, v]) => [k.toLowerCase(), v] as const);
   return { method, path, query, headers: Object.fromEntries(headers), body };
 }
 
 /** Converts a response for the simulated network. */
-export function httpResponseOf({ code: status, body, denied }: ApiResponse) {
+export function httpResponseOf({ code: status, body, denied, headers: own }: ApiResponse) {
   if (typeof body === 'string') return { status, server: '', body };
-  const headers = { 'Content-Type': 'application/json' };
+  const warning = Object.entries(own ?? {}).find(([name]) => /^warning$/i.test(name))?.[1];
+  const headers = {
+    'Content-Type': 'application/json',
+    ...(warning && { Warning: [warning].flat().join('\n') }),
+  };
   const response = { status, server: '', headers, body: JSON.stringify(body ?? {}, undefined, 2) };
   return denied ? { ...response, failure: { is: 'forbidden', ...denied } as const } : response;
 }

@@ -1,11 +1,12 @@
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
-import { APPLY_DEFAULTS, applyObject } from '../apply/applyObject.ts';
+import { APPLY_DEFAULTS } from '../../engine/kubectl/apply/applyRequests.ts';
+import { applyObject } from '../apply/applyObject.ts';
 import { Client } from '../client/Client.ts';
-import { hasReason, KubectlError } from '../client/errors.ts';
+import { hasReason, KubectlError } from '../../engine/kubectl/errors.ts';
 import type { Transport } from '../client/Transport.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import { listAt, mapAt, textAt } from '../print/read.ts';
 import { learnKinds } from '../resources/customKinds.ts';

@@ -3,7 +3,7 @@ import { NGINX_WEBHOOK } from '../../engine/api/networking/ingress/nginxAnnotati
 import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import INGRESS from '../../scenarios/templates/ingress.yaml?raw';
 import METRICS_SERVER from '../../scenarios/templates/metrics-server.yaml?raw';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 
 // The gallery's add-ons with the names and labels of the published ones, since guides select by them.
 // Selectors stay as they are, so that these objects can be applied over the gallery's.

@@ -2,7 +2,7 @@ import { isMistyped } from '../../engine/api/helpers/isSlip.ts';
 import { templatePath } from '../../engine/api/helpers/podTemplate.ts';
 import { KINDS } from '../../engine/api/kinds.ts';
 import { isMap } from '../../go/json/jsonValue.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 
 /** What is known of an object that an apply has not stored. A part that is unknown is ''. */
 export interface RejectedObject {

@@ -1,21 +1,22 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import { Client } from '../client/Client.ts';
-import { errorText, StatusError, UnknownTypeError } from '../client/errors.ts';
+import { errorText, StatusError, UnknownTypeError } from '../../engine/kubectl/errors.ts';
 import type { Transport } from '../client/Transport.ts';
 import type {
   Info,
   ManifestObjects,
   NamespaceRule,
   Unusable,
-} from '../manifest/manifestObjects.ts';
+} from '../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import type { Position } from '../manifest/positionOf.ts';
 import { positionOf } from '../manifest/positionOf.ts';
 import { learnKinds } from '../resources/customKinds.ts';
-import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from './applyObject.ts';
+import { APPLY_DEFAULTS, infoKey, resultLine } from '../../engine/kubectl/apply/applyRequests.ts';
+import { applyObject } from './applyObject.ts';
 import { refusedFields } from './refusedFields.ts';
 import type { RejectedObject } from './RejectedObject.ts';
 import { rejectedIn, rejectedObject } from './RejectedObject.ts';

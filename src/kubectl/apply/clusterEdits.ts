@@ -6,10 +6,10 @@ import { base64Decode } from '../../go/base64.ts';
 import type { Json } from '../../go/json/jsonValue.ts';
 import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 import type { FieldEdit } from '../../protocol/problems.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { editsBetween } from './editManifest.ts';
-import { readableLastApplied } from './lastApplied.ts';
-import { fieldsIn } from './threeWayPatch.ts';
+import { readableLastApplied } from '../../engine/kubectl/apply/lastApplied.ts';
+import { fieldsIn } from '../../engine/kubectl/apply/threeWayPatch.ts';
 
 /** What commands have done to an object. It tells the fields that they added from defaults. */
 export interface Commanded {

@@ -1,6 +1,6 @@
 import { equalJson, isMap } from '../../go/json/jsonValue.ts';
 import type { FieldEdit, FieldPath } from '../../protocol/problems.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 import { writtenObjects } from './fieldPlace.ts';
 import { rewriteDocument } from './rewriteDocument.ts';
 

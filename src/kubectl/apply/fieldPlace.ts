@@ -3,14 +3,14 @@ import { isAlias, isCollection, isMap, isScalar, isSeq } from 'yaml';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
-import { UnknownTypeError } from '../client/errors.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import { UnknownTypeError } from '../../engine/kubectl/errors.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../manifest/manifestObjects.ts';
 import type { Position } from '../manifest/positionOf.ts';
 import { placeIn } from '../manifest/positionOf.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 import { knownKind } from '../resources/customKinds.ts';
-import { infoKey } from './applyObject.ts';
+import { infoKey } from '../../engine/kubectl/apply/applyRequests.ts';
 
 /** Where a field is written. The columns enclose its key and value, as far as they are on `line`. */
 export interface FieldPlace extends Position {

@@ -1,5 +1,5 @@
 import { base64ErrorAt } from '../../go/base64.ts';
-import type { StatusBody } from '../client/errors.ts';
+import type { StatusBody } from '../../engine/kubectl/errors.ts';
 
 /** A field that a refusal is about. */
 export interface RefusedField {

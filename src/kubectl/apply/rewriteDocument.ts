@@ -3,7 +3,7 @@ import { Document, isCollection, isMap, isScalar, isSeq, visit } from 'yaml';
 import type { Json } from '../../go/json/jsonValue.ts';
 import { equalJson, isMap as isJsonMap } from '../../go/json/jsonValue.ts';
 import { resolvesToText } from '../../go/yaml/yamlScalar.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import type { Entry } from './fieldPlace.ts';
 import { entryEnd, entryOf } from './fieldPlace.ts';
 

@@ -1,27 +1,20 @@
+import type { CommandLine, Streams } from '../../engine/kubectl/cli/CommandLine.ts';
 import type { DownloadFailure } from '../../download/DownloadError.ts';
 import type { Client } from '../client/Client.ts';
 import type { Transport } from '../client/Transport.ts';
-import type { Flags, FlagTable } from './flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 import type { ServerMachine } from '../../engine/api/kubeconfig/reachServer.ts';
 import type { LocalPorts } from '../client/LocalPorts.ts';
 import type { Files } from '../../engine/shell/Files.ts';
 
 /** kubectl's environment: its identity, transport and output streams. */
-export interface Env {
+export interface Env extends Streams {
   readonly transport: Transport;
-  readonly out: (text: string) => void;
-  readonly err: (text: string) => void;
   /** Resolves when the output so far has been taken: a full pipe delays it. */
   readonly drained?: () => Promise<void>;
-  /** What `-f -` reads. */
-  readonly stdin: string;
   /** Cancels a running command, which then exits with code 130. */
   readonly signal: AbortSignal;
   readonly config: KubeConfig;
-  /** What `-f name` reads; undefined when there is no such file. */
-  readonly readFile?: (path: string) => string | undefined;
-  /** Returns the sorted names in a directory; undefined for any other path. */
-  readonly listFiles?: (path: string) => readonly string[] | undefined;
   /** What `-f URL` reads. `file` rejects with `DownloadError`, and `hints` has the advice for that. */
   readonly download?: {
     file(url: string): Promise<string>;
@@ -39,8 +32,6 @@ export interface Env {
   readonly random?: () => number;
   /** The version that kubectl reports as its own, when a node's package has another one. */
   readonly version?: string | undefined;
-  /** Environment variables. */
-  readonly variables?: Readonly<Record<string, string>>;
   /** Is called with every manifest that is read. */
   readonly onManifest?: (source: string, text: string) => void;
   /** Writes a text to a file, opens it in an editor, and returns what the file holds afterwards. */
@@ -73,20 +64,9 @@ export interface KubeConfig {
 }
 
 /** One execution of a verb. */
-export interface Invocation {
-  /** Full name: `rollout status`. */
-  readonly verb: string;
-  readonly args: readonly string[];
-  /** How many of `args` come before `--`. */
-  readonly beforeDash: number;
-  readonly flags: Flags;
+export interface Invocation extends CommandLine {
   readonly env: Env;
   readonly client: Client;
-  readonly namespace: string;
-  /** Is true for the retry after discovery was refreshed. */
-  readonly again: boolean;
-  /** `--namespace` was given. */
-  readonly enforceNamespace: boolean;
 }
 
 /** A verb: its flags and what it does. Failures are thrown; see `errorText`. */
@@ -105,40 +85,3 @@ export interface CommandGroup {
   readonly own?: Command;
   readonly verbs: Readonly<Record<string, Command | CommandGroup>>;
 }
-
-/** Flags by which most verbs choose objects. */
-export const SELECT_FLAGS: FlagTable = {
-  selector: { type: 'string', short: 'l' },
-  'field-selector': { type: 'string' },
-  'all-namespaces': { type: 'bool', short: 'A' },
-  all: { type: 'bool' },
-};
-
-/** Flags that name manifests. */
-export const FILE_FLAGS: FlagTable = {
-  filename: { type: 'list', short: 'f' },
-  kustomize: { type: 'string', short: 'k' },
-  recursive: { type: 'bool', short: 'R' },
-};
-
-/** Flags of verbs that print the object they made or changed. */
-export const PRINT_FLAGS: FlagTable = {
-  output: { type: 'string', short: 'o' },
-  template: { type: 'string' },
-  'allow-missing-template-keys': { type: 'bool', initial: 'true' },
-  'show-managed-fields': { type: 'bool' },
-};
-
-/** Flags of verbs that write. */
-export const WRITE_FLAGS: FlagTable = {
-  'dry-run': { type: 'string', bare: 'unchanged', initial: 'none' },
-  'field-manager': { type: 'string' },
-  validate: { type: 'string', bare: 'strict', initial: 'strict' },
-  'save-config': { type: 'bool' },
-};
-
-/** Flags of the verbs that write and can note their command line as the cause of the change. */
-export const RECORDING_FLAGS: FlagTable = { ...WRITE_FLAGS, record: { type: 'bool' } };
-
-/** The flag of verbs that can change the objects of a manifest without the API server. */
-export const LOCAL_FLAG: FlagTable = { local: { type: 'bool' } };

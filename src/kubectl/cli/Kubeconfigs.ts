@@ -1,7 +1,7 @@
 import { absolutePath, dirName } from '../../engine/shell/paths.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
-import { KubectlError, quoted } from '../client/errors.ts';
-import { decodeFile } from '../manifest/decodeFile.ts';
+import { KubectlError, quoted } from '../../engine/kubectl/errors.ts';
+import { decodeFile } from '../../engine/kubectl/manifest/decodeFile.ts';
 import type { Json } from '../print/read.ts';
 import type { Env, Invocation } from './Command.ts';
 import type { ConfigFile, Section } from './ConfigFile.ts';

@@ -1,10 +1,10 @@
-import { KubectlError, quoted } from '../client/errors.ts';
+import { KubectlError, quoted } from '../../engine/kubectl/errors.ts';
 import type { Json } from '../print/read.ts';
 import { textAt } from '../print/read.ts';
 import type { Invocation } from './Command.ts';
 import type { Connection } from './connect.ts';
 import { connect } from './connect.ts';
-import type { FlagTable } from './flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 import { FILE_FIELDS, Kubeconfigs } from './Kubeconfigs.ts';
 
 /** Verbs that need no API server and no context. */

@@ -12,9 +12,10 @@ import type { Entry, Kubeconfig } from '../../engine/api/kubeconfig/loadKubeconf
 import { connectionOf } from '../../engine/api/kubeconfig/loadKubeconfig.ts';
 import { ANONYMOUS, reachServer } from '../../engine/api/kubeconfig/reachServer.ts';
 import { equalJson } from '../../go/json/jsonValue.ts';
-import { failureOf } from '../client/Client.ts';
-import { ConnectionError, KubectlError } from '../client/errors.ts';
-import type { KubeRequest, Transport } from '../client/Transport.ts';
+import { failureOf } from '../../engine/kubectl/responses.ts';
+import { ConnectionError, KubectlError } from '../../engine/kubectl/errors.ts';
+import type { Transport } from '../client/Transport.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 import type { Json } from '../print/read.ts';
 import { textAt } from '../print/read.ts';
 import type { Env } from './Command.ts';

@@ -1,6 +1,6 @@
 import type { Command, CommandGroup } from './Command.ts';
 import { EXAMPLES } from './examples.ts';
-import type { FlagTable } from './flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 
 /** Returns a short help of our own: examples, and the verbs and flags that are supported. */
 export function helpText(of: Command | CommandGroup, verb: string): string {

@@ -1,4 +1,4 @@
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 
 /**
  * Splits a command line as a shell does: quotes, backslashes, `$'…'`, comments. Pipes,

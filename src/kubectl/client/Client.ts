@@ -1,30 +1,25 @@
+import type { ObjectName, Patch, Query, Requests } from '../../engine/kubectl/requests.ts';
+import {
+  createObject,
+  deleteObject,
+  getObject,
+  sendPatch,
+  updateObject,
+} from '../../engine/kubectl/requests.ts';
+import { failureOf, warningsOf } from '../../engine/kubectl/responses.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { ConnectionError, StatusError } from './errors.ts';
-import type { StatusBody } from './errors.ts';
-import { apiPath } from '../../engine/api/apiPath.ts';
 import { kubeletCertificateWarnings } from './kubeletCertificate.ts';
 import { notNeededWarnings } from './notNeeded.ts';
 import { withoutEffect } from './withoutEffect.ts';
 import { onAbort } from './onAbort.ts';
-import type { KubeRequest, KubeResponse, KubeWatchEvent, Transport } from './Transport.ts';
+import type { Transport } from './Transport.ts';
+import type {
+  KubeRequest,
+  KubeResponse,
+  KubeWatchEvent,
+} from '../../engine/kubectl/KubeRequest.ts';
 import { untilAborted } from './untilAborted.ts';
-import { isUnverified } from '../../engine/api/certificates/goVerify.ts';
-
-type Query = Readonly<Record<string, string>>;
-
-/** The shared address of all API servers. */
-const SERVER = '10.0.0.10:6443';
-
-interface ObjectName {
-  readonly namespace: string;
-  readonly name: string;
-}
-
-interface Patch {
-  readonly type: string;
-  readonly body: unknown;
-}
 
 /**
  * Sends requests by kind, throws the API server's errors and forwards its warnings.
@@ -86,22 +81,6 @@ export class Client {
     this.transport.request(this.#signed(r)).catch(() => undefined);
   }
 
-  /** Deletes an object and returns the API server's response. */
-  delete(k: Kind, { namespace, name }: ObjectName, body: unknown, query: Query): Promise<unknown> {
-    const path = apiPath(k, namespace, name);
-    return this.ask({ method: 'DELETE', path, query, headers: JSON_TYPE, body });
-  }
-
-  update(
-    k: Kind,
-    { namespace, name }: ObjectName,
-    body: unknown,
-    query: Query,
-  ): Promise<KubeObject> {
-    const r = { method: 'PUT', path: apiPath(k, namespace, name), query, headers: JSON_TYPE, body };
-    return this.ask(r as KubeRequest) as Promise<KubeObject>;
-  }
-
   /**
    * Follows changes until `onEvent` returns true, the watch is closed or `signal` ends it. Throws
    * if the watch is refused.
@@ -137,79 +116,42 @@ export class Client {
     return { ...r, headers: { ...r.headers, ...this.#headers } };
   }
 
+  /** Sends each request of some work that kubectl in a Pod shares, and returns its result. */
+  async perform<T>(
+    work: Requests<T>,
+    sleep = (us: number) => this.transport.sleep(us, this.#signal),
+  ): Promise<T> {
+    let step = work.next();
+    while (!step.done) {
+      let body: unknown;
+      try {
+        body = await ('path' in step.value ? this.ask(step.value) : sleep(step.value.sleepUs));
+      } catch (error) {
+        step = work.throw(error);
+        continue;
+      }
+      step = work.next(body);
+    }
+    return step.value;
+  }
+
   get(k: Kind, namespace: string, name: string, query?: Query): Promise<KubeObject> {
-    const path = apiPath(k, namespace, name);
-    return this.ask({ method: 'GET', path, ...(query ? { query } : {}) }) as Promise<KubeObject>;
+    return this.perform(getObject(k, { namespace, name }, query));
   }
 
-  /** Creates an object. Its resourceVersion is left out, so that the output of `get` can be used. */
   create(k: Kind, namespace: string, object: KubeObject, query: Query): Promise<KubeObject> {
-    const { resourceVersion, ...metadata } = object.metadata ?? {};
-    const body = resourceVersion ? { ...object, metadata } : object;
-    const r = { method: 'POST', path: apiPath(k, namespace), query, headers: JSON_TYPE, body };
-    return this.ask(r as KubeRequest) as Promise<KubeObject>;
+    return this.perform(createObject(k, namespace, object, query));
   }
 
-  /** `type` is the middle of the media type: `strategic-merge-patch`. */
-  patch(
-    k: Kind,
-    at: { namespace: string; name: string; subresource?: string },
-    { type, body }: Patch,
-    query: Query,
-  ): Promise<KubeObject> {
-    const suffix = type === 'apply-patch' ? 'yaml' : 'json';
-    const headers = { 'content-type': `application/${type}+${suffix}`, accept: 'application/json' };
-    const path = apiPath(k, at.namespace, at.name, at.subresource);
-    return this.ask({ method: 'PATCH', path, query, headers, body }) as Promise<KubeObject>;
+  update(k: Kind, at: ObjectName, body: unknown, query: Query): Promise<KubeObject> {
+    return this.perform(updateObject(k, at, body, query));
   }
-}
 
-const JSON_TYPE = { 'content-type': 'application/json', accept: 'application/json' };
-
-/** The reason and message for a response that is no Status. Without a message its text is shown. */
-const GENERIC_FAILURES = new Map<number, readonly [reason: string, message?: string]>([
-  [400, ['BadRequest', 'the server rejected our request for an unknown reason']],
-  [401, ['Unauthorized', 'the server has asked for the client to provide credentials']],
-  [403, ['Forbidden']],
-  [404, ['NotFound', 'the server could not find the requested resource']],
-  [405, ['MethodNotAllowed', 'the server does not allow this method on the requested resource']],
-  [409, ['Conflict', 'the server reported a conflict']],
-  [503, ['ServiceUnavailable', 'the server is currently unable to handle the request']],
-]);
-
-function unexpectedFailure(code: number, text: string): readonly [string, string] {
-  if (code < 500)
-    return [
-      '',
-      `the server responded with the status code ${code} but did not return more information`,
-    ];
-  const error = `an error on the server (${JSON.stringify(text)})`;
-  return ['InternalError', `${error} has prevented the request from succeeding`];
-}
-
-/** Converts a failed response into an error. Models: client-go rest transformResponse */
-export function failureOf(answer: KubeResponse): Error {
-  if (answer.code === 0) {
-    if (isUnverified(answer.body))
-      return new ConnectionError(`Unable to connect to the server: ${answer.body}`);
-    return new ConnectionError(
-      `The connection to the server ${SERVER} was refused - did you specify the right host or port?`,
-    );
+  patch(k: Kind, at: ObjectName, patch: Patch, query: Query): Promise<KubeObject> {
+    return this.perform(sendPatch(k, at, patch, query));
   }
-  const status = answer.body as StatusBody | null;
-  if (typeof status === 'object' && status?.kind === 'Status') return new StatusError(status);
-  const text = String(answer.body).trim();
-  const [reason, message = text] =
-    GENERIC_FAILURES.get(answer.code) ?? unexpectedFailure(answer.code, text);
-  return new StatusError({ kind: 'Status', code: answer.code, reason, message });
-}
 
-/** Texts of `Warning: 299 - "text"` headers. */
-function warningsOf(answer: KubeResponse): readonly string[] {
-  const header = Object.entries(answer.headers ?? {}).find(([k]) => k.toLowerCase() === 'warning');
-  if (!header) return [];
-  const values = typeof header[1] === 'string' ? [header[1]] : header[1];
-  return values.flatMap((v) =>
-    [...v.matchAll(/299 \S+ "((?:[^"\\]|\\.)*)"/g)].map((m) => m[1]!.replace(/\\(.)/g, '$1')),
-  );
+  delete(k: Kind, at: ObjectName, body: unknown, query: Query): Promise<unknown> {
+    return this.perform(deleteObject(k, at, body, query));
+  }
 }

@@ -1,8 +1,8 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { StatusError } from './errors.ts';
-import type { StatusBody } from './errors.ts';
+import { StatusError } from '../../engine/kubectl/errors.ts';
+import type { StatusBody } from '../../engine/kubectl/errors.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
 
 const SECOND_US = 1_000_000;

@@ -1,5 +1,5 @@
 import { goDuration } from '../../go/duration.ts';
-import { ExitError, KubectlError } from './errors.ts';
+import { ExitError, KubectlError } from '../../engine/kubectl/errors.ts';
 import type { Transport } from './Transport.ts';
 
 const EXCEEDED =

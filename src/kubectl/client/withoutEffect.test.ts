@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { withoutEffect } from './withoutEffect.ts';
 
 const object = (kind: string, rest: string, apiVersion = 'v1'): string =>

@@ -1,4 +1,4 @@
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 
 /** A refusal that the real kustomize makes too. */
 export class BuildError extends KubectlError {}

@@ -1,6 +1,6 @@
 import { absolutePath, dirName, isWithin } from '../../engine/shell/paths.ts';
 import type { Env } from '../cli/Command.ts';
-import { decodeFile } from '../manifest/decodeFile.ts';
+import { decodeFile } from '../../engine/kubectl/manifest/decodeFile.ts';
 import { BuildError, inContext, notModelled } from './BuildError.ts';
 
 /** What a build reads from and reports to. */

@@ -1,4 +1,4 @@
-import { quoted } from '../client/errors.ts';
+import { quoted } from '../../engine/kubectl/errors.ts';
 import { attempt, BuildError, inContext } from './BuildError.ts';
 import { BUILT_IN_TABLES } from './config/builtInTables.ts';
 import type { FieldTables } from './config/FieldTables.ts';

@@ -1,4 +1,4 @@
-import { splitDocuments } from './splitDocuments.ts';
+import { splitDocuments } from '../../engine/kubectl/manifest/splitDocuments.ts';
 
 /** Returns a function that finds lines in each document of a manifest. After an edit, it reads only the changed one. */
 export function byDocument<Found extends { readonly line: number }>(

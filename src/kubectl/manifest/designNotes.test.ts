@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { designNotes } from './designNotes.ts';
-import { readManifest } from './readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 
 type Objects = Readonly<Record<string, string>>;
 

@@ -1,5 +1,5 @@
-import type { DocumentText } from './splitDocuments.ts';
-import { splitDocuments } from './splitDocuments.ts';
+import type { DocumentText } from '../../engine/kubectl/manifest/splitDocuments.ts';
+import { splitDocuments } from '../../engine/kubectl/manifest/splitDocuments.ts';
 
 /** Returns the document that has a line of a manifest. The separator after it is its last line. */
 export function documentAt(

@@ -31,11 +31,6 @@ export function isYamlName(name: string): boolean {
   return YAML_NAME.test(name);
 }
 
-/** Returns whether kubectl reads a file of this name when `-f` names its directory. */
-export function isReadInDirectory(name: string): boolean {
-  return /\.(?:json|ya?ml)$/.test(name);
-}
-
 /** Returns whether a file of this name is for Kubernetes' API, and not for Helm, kustomize or another tool. */
 export function isManifestName(name: string): boolean {
   return isYamlName(name) && !TOOL_NAME.test(name);

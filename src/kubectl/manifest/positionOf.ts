@@ -1,8 +1,8 @@
 import type { Node, Pair } from 'yaml';
 import { isAlias, isMap, isScalar, isSeq } from 'yaml';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
-import type { ManifestDocument } from './readManifest.ts';
-import { lineOf } from './readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
+import { lineOf } from '../../engine/kubectl/manifest/readManifest.ts';
 
 /** A place in the whole text, 1-based. */
 export interface Position {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readManifest } from './readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { copyHints } from './copyHints.ts';
 
 const HEAD = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n';

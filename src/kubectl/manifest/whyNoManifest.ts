@@ -9,9 +9,9 @@ import {
   isManifestName,
   isYamlName,
 } from './isManifest.ts';
-import type { ManifestDocument } from './readManifest.ts';
-import { readManifest } from './readManifest.ts';
-import { splitDocuments } from './splitDocuments.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
+import { splitDocuments } from '../../engine/kubectl/manifest/splitDocuments.ts';
 
 /** What a file is instead of a manifest. */
 export type NoManifest = 'compose' | 'chart' | 'kustomization' | 'other';

@@ -5,8 +5,8 @@ import type { Cluster } from '../../engine/Cluster.ts';
 import { applyText } from '../apply/applyText.ts';
 import { LAST_APPLIED } from '../../engine/api/meta/lastApplied.ts';
 import type { Transport } from '../client/Transport.ts';
-import { readManifest } from '../manifest/readManifest.ts';
-import { manifestYaml, objectYaml } from './objectYaml.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
+import { manifestYaml, objectYaml } from '../../engine/kubectl/print/objectYaml.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import { bootedCluster } from '../../testing/booted.ts';
 

@@ -1,6 +1,6 @@
 import type { Kind } from '../../engine/api/Kind.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import type { LineEdit, Misfit } from './Misfit.ts';
 import { SchemaCheck } from './SchemaCheck.ts';
 

@@ -8,7 +8,7 @@ import type { FieldError } from '../../engine/api/meta/FieldError.ts';
 import type { TextError } from '../../errors/manifestAdvice.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import { placeIn } from '../manifest/positionOf.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 import { ANY, ANY_OBJECT, hasOtherFields, intendedKind } from './intendedKind.ts';
 import { hasLoneLetter } from './latinKeys.ts';
 import type { Misfit, Unmet } from './Misfit.ts';

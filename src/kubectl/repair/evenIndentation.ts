@@ -1,5 +1,5 @@
 import { equalJson } from '../../go/json/jsonValue.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { hasContent, indentOf, keyColumn, keyIn, splitComment, unevenSteps } from './outline.ts';
 
 const STEP = 2;

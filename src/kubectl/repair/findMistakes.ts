@@ -1,7 +1,7 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import { oddText } from '../manifest/oddText.ts';
-import type { DocumentText } from '../manifest/splitDocuments.ts';
-import { splitDocuments } from '../manifest/splitDocuments.ts';
+import type { DocumentText } from '../../engine/kubectl/manifest/splitDocuments.ts';
+import { splitDocuments } from '../../engine/kubectl/manifest/splitDocuments.ts';
 import type { Mistake } from './RepairSearch.ts';
 import { RepairSearch } from './RepairSearch.ts';
 

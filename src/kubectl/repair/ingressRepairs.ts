@@ -4,7 +4,7 @@ import type { TextError } from '../../errors/manifestAdvice.ts';
 import type { Entry } from '../apply/fieldPlace.ts';
 import { entryEnd, entryOf } from '../apply/fieldPlace.ts';
 import type { Splice } from '../apply/rewriteDocument.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 import type { Misfit } from './Misfit.ts';
 
 /** The fields are rewritten where they stand, so that comments and anchors stay and one pass is enough. */

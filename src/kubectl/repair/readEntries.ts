@@ -1,6 +1,6 @@
 import type { TextError } from '../../errors/manifestAdvice.ts';
 import { BLOCK_SCALAR, YAML_KEY } from '../manifest/lineParts.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { hasContent, indentOf, keyColumn, keyIn, neighbor, splitComment } from './outline.ts';
 import { closedValues, LINE_MAX, withKey } from './punctuation.ts';
 import type { Trials } from './Reading.ts';

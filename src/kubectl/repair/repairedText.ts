@@ -1,5 +1,5 @@
 import { editDocument } from '../apply/editManifest.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { evenIndentation } from './evenIndentation.ts';
 import { selectorEdits } from './fieldRepairs.ts';
 import type { Mistake } from './RepairSearch.ts';

@@ -5,7 +5,7 @@ import { createCluster } from '../../library/library.ts';
 import type { Seeded } from '../../testing/seededSlips.ts';
 import { SLIPS, withSlips } from '../../testing/seededSlips.ts';
 import { sweep } from '../../testing/sweep.ts';
-import { readManifest } from '../manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { findMistakes } from './findMistakes.ts';
 import { repairedText } from './repairedText.ts';
 

@@ -5,7 +5,7 @@ import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import type { FieldPath } from '../../protocol/problems.ts';
 import { valueAt } from '../apply/editManifest.ts';
 import { positionOf } from '../manifest/positionOf.ts';
-import type { ManifestDocument } from '../manifest/readManifest.ts';
+import type { ManifestDocument } from '../../engine/kubectl/manifest/readManifest.ts';
 import type { Unmet } from './Misfit.ts';
 
 /** Validation runs on internal types, and some of its paths cannot be written in a manifest. */

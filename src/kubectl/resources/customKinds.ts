@@ -1,12 +1,7 @@
+import { discover, discoveredKind, kindWith } from '../../engine/kubectl/discovery.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
-import { apiVersionOf, kind } from '../../engine/api/Kind.ts';
-import { kindOfObject, KINDS } from '../../engine/api/kinds.ts';
-import { kindStruct } from '../../engine/api/meta/ObjectMeta.ts';
+import { KINDS } from '../../engine/api/kinds.ts';
 import type { Client } from '../client/Client.ts';
-import { listAt, textAt, textsAt } from '../print/read.ts';
-import type { Json } from '../print/read.ts';
-
-const EVERYTHING = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
 /**
  * The last discovery result for resources that are not built in, mainly custom ones. Real kubectl
@@ -72,46 +67,17 @@ export function everyKind(): readonly Kind[] {
   return [...KINDS, ...learned];
 }
 
-/** Returns the kind that an object names, custom ones included. */
-export function knownKind(apiVersion: string, name: string): Kind | undefined {
-  const own = kindOfObject(apiVersion, name);
-  return own ?? learned.find((k) => k.kind === name && apiVersionOf(k) === apiVersion);
+/** Returns the discovered kinds that are not built in. */
+export function learnedKinds(): readonly Kind[] {
+  return learned;
 }
 
-function kindFrom(r: Json, group: string, version: string): Kind {
-  const resource = textAt(r, 'resource');
-  const name = textAt(r, 'responseKind.kind');
-  return kind({
-    group,
-    version,
-    kind: name,
-    resource,
-    singular: textAt(r, 'singularResource'),
-    shortNames: textsAt(r, 'shortNames'),
-    categories: textsAt(r, 'categories'),
-    namespaced: textAt(r, 'scope') === 'Namespaced',
-    fields: kindStruct(name, {}),
-    validateName: () => [],
-    custom: {
-      place: `${group}/${resource}`,
-      listKind: `${name}List`,
-      read: (stored) => stored,
-      decode: (value) => ({ value, unknown: [], error: undefined }),
-    },
-  });
+/** Returns the kind that an object names, custom ones included. */
+export function knownKind(apiVersion: string, name: string): Kind | undefined {
+  return kindWith(learned, apiVersion, name);
 }
 
 /** Refreshes discovery from the API server. Models: client-go RESTMapper Reset */
 export async function learnKinds(client: Client): Promise<void> {
-  const found: Kind[] = [];
-  for (const path of ['/api', '/apis'] as const) {
-    const discovered = await client.ask({ method: 'GET', path, headers: { accept: EVERYTHING } });
-    for (const group of listAt(discovered, 'items')) {
-      for (const version of listAt(group, 'versions')) {
-        const [name, v] = [textAt(group, 'metadata.name'), textAt(version, 'version')];
-        found.push(...listAt(version, 'resources').map((r) => kindFrom(r, name, v)));
-      }
-    }
-  }
-  learned = found.filter((k) => !kindOfObject(apiVersionOf(k), k.kind));
+  learned = (await client.perform(discover(['/api', '/apis']))).map(discoveredKind);
 }

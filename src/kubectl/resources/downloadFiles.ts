@@ -1,7 +1,7 @@
 import { fileNameIn, pathOnHost } from '../../download/addresses.ts';
 import { DownloadError } from '../../download/DownloadError.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { KubectlError, quoted } from '../client/errors.ts';
+import { KubectlError, quoted } from '../../engine/kubectl/errors.ts';
 import { AFTER_KUBEADM, notNeededHint, POD_NETWORKS } from '../client/notNeeded.ts';
 import { builtInManifest } from './builtInManifest.ts';
 

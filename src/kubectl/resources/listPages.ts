@@ -1,7 +1,7 @@
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { hasReason, KubectlError, quoted, StatusError } from '../client/errors.ts';
-import type { KubeRequest } from '../client/Transport.ts';
+import { hasReason, KubectlError, quoted, StatusError } from '../../engine/kubectl/errors.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 
 /** Objects in one response, as in kubectl. */
 export const CHUNK_SIZE = '500';

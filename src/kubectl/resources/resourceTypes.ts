@@ -1,28 +1,13 @@
+import { requireKind } from '../../engine/kubectl/typeNames.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import { apiVersionOf } from '../../engine/api/Kind.ts';
-import { KubectlError, quoted, UnknownTypeError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { everyKind } from './customKinds.ts';
-import { matchKind, TYPES_OF_ALL } from '../../engine/api/kindNames.ts';
-
-/** Returns the kinds of a category such as `all`; none for another word. */
-export function kindsInCategory(category: string): readonly Kind[] {
-  const first = category === 'all' ? TYPES_OF_ALL : [];
-  const others = everyKind().filter((k) => k.categories?.includes(category));
-  const names = new Set([...first, ...others.map(resourceName)]);
-  return [...names].flatMap((name) => findKind(name) ?? []);
-}
-
-/** kubectl's refusal of an unknown resource type. */
-export function noSuchType(name: string): KubectlError {
-  const [resource = ''] = name.split('.');
-  return new UnknownTypeError(`the server doesn't have a resource type ${quoted(resource)}`);
-}
+import { matchKind } from '../../engine/api/kindNames.ts';
 
 /** Returns the kind that a user names, or throws kubectl's error. */
 export function kindNamed(name: string): Kind {
-  const kind = findKind(name);
-  if (!kind) throw noSuchType(name);
-  return kind;
+  return requireKind(everyKind(), name);
 }
 
 /** Throws as the verbs do that decode a response into a built-in type. Models: runtime.Scheme */
@@ -31,11 +16,6 @@ export function requireBuiltIn(k: Kind, isList = false): void {
   throw new KubectlError(
     `no kind "${k.kind}${isList ? 'List' : ''}" is registered for version "${apiVersionOf(k)}" in scheme "pkg/runtime/scheme.go:111"`,
   );
-}
-
-/** `pods`, `deployments.apps`. */
-export function resourceName(k: Kind): string {
-  return k.group === '' ? k.resource : `${k.resource}.${k.group}`;
 }
 
 /** `Pod`, `Deployment.apps`. Models: apimachinery schema.GroupKind String */

@@ -1,8 +1,8 @@
 import { shortNameMatches } from '../../engine/api/kindNames.ts';
 import type { Invocation } from '../cli/Command.ts';
-import { quoted } from '../client/errors.ts';
+import { quoted } from '../../engine/kubectl/errors.ts';
 import { everyKind } from './customKinds.ts';
-import { resourceName } from './resourceTypes.ts';
+import { resourceName } from '../../engine/kubectl/typeNames.ts';
 
 /** Warns of each short name that several resources have. Models: client-go restmapper shortcutExpander */
 export function warnOfShadowed(c: Invocation, types: readonly string[]): void {

@@ -1,19 +1,21 @@
-import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from '../apply/applyObject.ts';
-import type { Applied, ApplyOptions } from '../apply/applyObject.ts';
+import { applyOptions } from '../../engine/kubectl/apply/applyOptions.ts';
+import { infoKey, resultLine } from '../../engine/kubectl/apply/applyRequests.ts';
+import { applyObject } from '../apply/applyObject.ts';
+import type { Applied, ApplyOptions } from '../../engine/kubectl/apply/applyRequests.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../cli/Command.ts';
-import { dryRunOf, validateOf } from '../cli/dryRun.ts';
-import { hasReason, KubectlError, oneOrMany } from '../client/errors.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
-import type { ObjectPrinter } from '../print/objectPrinter.ts';
-import { objectPrinter } from '../print/objectPrinter.ts';
-import { namesFiles, readFiles } from '../resources/readFiles.ts';
+import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { hasReason, KubectlError, oneOrMany } from '../../engine/kubectl/errors.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
+import type { ObjectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
+import { objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
+import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
 import { LAST_APPLIED } from '../../engine/api/meta/lastApplied.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';
 import { deleteFirst } from './replace.ts';
-import { propagationOf } from './delete.ts';
+import { propagationOf } from '../../engine/kubectl/verbs/deletion.ts';
 
 /** `kubectl apply`. Models: kubectl pkg/cmd/apply */
 export const APPLY: Command = {
@@ -51,7 +53,7 @@ async function run(c: Invocation): Promise<void> {
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
   }
-  const options = optionsOf(c);
+  const options = applyOptions(c);
   const printer = objectPrinter(c);
   const { infos, unusable } = readFiles(c);
   const errors: Error[] = unusable.map((u) => u.error);
@@ -94,31 +96,6 @@ async function prune(c: Invocation, infos: readonly Info[], o: ApplyOptions): Pr
       }
     }
   }
-}
-
-function optionsOf(c: Invocation): ApplyOptions {
-  if (!c.flags.bool('overwrite'))
-    throw new KubectlError('not modelled: kubectl apply --overwrite=false');
-  const serverSide = c.flags.bool('server-side');
-  const dryRun = dryRunOf(c.flags);
-  if (serverSide && dryRun === 'client') {
-    throw new KubectlError(
-      "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
-    );
-  }
-  const forceConflicts = c.flags.bool('force-conflicts');
-  if (forceConflicts && !serverSide) {
-    throw new KubectlError('--force-conflicts only works with --server-side');
-  }
-  const given = c.flags.text('field-manager');
-  const manager = serverSide ? 'kubectl' : APPLY_DEFAULTS.fieldManager;
-  return {
-    dryRun,
-    serverSide,
-    forceConflicts,
-    fieldManager: given === '' ? manager : given,
-    validate: validateOf(c.flags),
-  };
 }
 
 async function applyOne(

@@ -1,10 +1,10 @@
 import type { Command, Invocation } from '../cli/Command.ts';
-import { PRINT_FLAGS } from '../cli/Command.ts';
-import { ExitError, hasReason, KubectlError } from '../client/errors.ts';
+import { PRINT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, hasReason, KubectlError } from '../../engine/kubectl/errors.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { goList } from '../describe/common.ts';
 import { compactRules } from '../describe/policyRules.ts';
-import { objectPrinter } from '../print/objectPrinter.ts';
+import { objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
 import { isTrue, listAt, textAt, textsAt } from '../print/read.ts';
 import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';
 import { findKind } from '../resources/resourceTypes.ts';

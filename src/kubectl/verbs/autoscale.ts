@@ -1,12 +1,13 @@
 import { apiVersionOf } from '../../engine/api/Kind.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../cli/Command.ts';
-import { dryRunOf } from '../cli/dryRun.ts';
-import { KubectlError } from '../client/errors.ts';
-import type { Found } from '../resources/targets.ts';
+import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { dryRunOf } from '../../engine/kubectl/cli/dryRun.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
+import type { Found } from '../../engine/kubectl/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
-import { createAndPrint, generatedObject } from './create/generator.ts';
+import { createAndPrint } from './create/generator.ts';
+import { generatedObject } from '../../engine/kubectl/verbs/generating.ts';
 
 const DEPRECATED =
   "Flag --cpu-percent has been deprecated, Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).\n";

@@ -1,12 +1,13 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { FILE_FLAGS, PRINT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
 import { listAt, mapAt } from '../print/read.ts';
-import { namesFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
 import { targetsOf } from '../resources/targets.ts';
-import { forEachObject, printResult } from './changing.ts';
+import { forEachObject } from './changing.ts';
+import { printResult } from '../../engine/kubectl/print/printResult.ts';
 import type { CertificateSigningRequest } from '../../engine/api/certificates/certificatesigningrequest/fields.ts';
 import { NOT_SIGNED } from '../../engine/api/certificates/placeholders.ts';
 import { clientRequest, issueCertificate } from '../pki/issueCertificate.ts';

@@ -1,16 +1,14 @@
-import type { Kind } from '../../engine/api/Kind.ts';
+import type { ChangingVerb, PatchInput } from '../../engine/kubectl/verbs/ChangingVerb.ts';
+import { patchFound } from '../../engine/kubectl/verbs/ChangingVerb.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { fieldsOfStruct, threeWayPatch } from '../apply/threeWayPatch.ts';
-import type { Invocation } from '../cli/Command.ts';
-import { dryRunOf, dryRunSuffix, validateOf, writeQueryOf } from '../cli/dryRun.ts';
-import { oneOrMany } from '../client/errors.ts';
-import { inStructOrder, jsonText } from '../print/indentedJson.ts';
-import { typeAndName, objectPrinter } from '../print/objectPrinter.ts';
+import { fieldsOfStruct, threeWayPatch } from '../../engine/kubectl/apply/threeWayPatch.ts';
+import type { Command, Invocation } from '../cli/Command.ts';
+import { dryRunOf } from '../../engine/kubectl/cli/dryRun.ts';
+import { KubectlError, oneOrMany } from '../../engine/kubectl/errors.ts';
 import type { Json } from '../print/read.ts';
-import type { Found, Targets } from '../resources/targets.ts';
-import { readTargets } from '../resources/targets.ts';
-import { withChangeCause } from '../cli/changeCause.ts';
-import { patchLocally } from '../resources/patchLocally.ts';
+import type { Found, Targets } from '../../engine/kubectl/targets.ts';
+import { readTargets, targetsOf } from '../resources/targets.ts';
+import { withChangeCause } from '../../engine/kubectl/cli/changeCause.ts';
 
 /** Runs `act` on every target. Continues after failures and throws them at the end. */
 export async function forEachObject(
@@ -33,57 +31,27 @@ export async function forEachObject(
   return found.length;
 }
 
-/**
- * Prints an object in the format of `-o`, or `deployment.apps/web scaled`. Where kubectl holds it as
- * a struct of its `kind`, its JSON has the struct's order.
- */
-export function printResult(c: Invocation, o: KubeObject, operation: string, kind?: Kind): void {
-  const printer = objectPrinter(c);
-  const suffix =
-    c.flags.bool('local') || c.verb === 'taint' || c.verb === 'patch'
-      ? ''
-      : dryRunSuffix(dryRunOf(c.flags));
-  if (kind && printer?.format === 'json') {
-    c.env.out(`${jsonText(inStructOrder(o, kind.fields))}\n`);
-    return;
-  }
-  c.env.out(printer ? printer.print(o) : `${typeAndName(o)} ${operation}${suffix}\n`);
-}
-
-/** Returns the precondition from `--resource-version`. */
-export function lockedBy(c: Invocation): { resourceVersion?: string } {
-  const resourceVersion = c.flags.text('resource-version');
-  return resourceVersion === '' ? {} : { resourceVersion };
-}
-
-interface PatchObjectInput {
-  readonly patch: unknown;
-  readonly manager: string;
-  readonly subresource?: string | undefined;
+/** Returns the command of a verb that kubectl in a Pod shares. */
+export function changingCommand(verb: ChangingVerb): Command {
+  return {
+    flags: verb.flags,
+    async run(c) {
+      const { resources, change } = verb.plan(c);
+      const t = targetsOf(c, resources, {});
+      const count = await forEachObject(c, t, (f) => c.client.perform(change(f, t.single)));
+      if (count === 0 && verb.whenNone) throw new KubectlError(verb.whenNone);
+    },
+  };
 }
 
 /** Patches an object of the cluster; with `--dry-run=client` nothing is sent. */
-export async function patchObject(
+export function patchObject(
   c: Invocation,
   f: Found,
   type: string,
-  { patch, manager, subresource = '' }: PatchObjectInput,
+  input: PatchInput,
 ): Promise<KubeObject> {
-  if (dryRunOf(c.flags) === 'client') {
-    return subresource === '' ? patchLocally(f.object, type, patch) : f.object;
-  }
-  const { name = '', namespace = '' } = f.object.metadata ?? {};
-  const strictness = c.verb === 'edit' && { fieldValidation: validateOf(c.flags) };
-  const query = { ...writeQueryOf(c.flags, manager), ...strictness };
-  if (c.flags.bool('record') && (c.verb === 'patch' || c.verb === 'scale')) {
-    await c.client.patch(
-      f.kind,
-      { name, namespace },
-      { type: 'merge-patch', body: withChangeCause(c, {}) },
-      query,
-    );
-  }
-  return c.client.patch(f.kind, { name, namespace, subresource }, { type, body: patch }, query);
+  return c.client.perform(patchFound(c, f, type, input));
 }
 
 /**

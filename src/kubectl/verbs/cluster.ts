@@ -1,8 +1,8 @@
 import type { Command } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { isOld, OLD_NUMBERS } from '../../engine/api/oldNumbers.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
-import { indentedJson } from '../print/indentedJson.ts';
+import { indentedJson } from '../../engine/kubectl/print/indentedJson.ts';
 import { labelsAt, listAt, textAt } from '../print/read.ts';
 import { KUBERNETES_VERSION } from '../../engine/api/release.ts';
 

@@ -3,12 +3,12 @@ import { base64Bytes } from '../../go/base64.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import type { ConfigFile, Section } from '../cli/ConfigFile.ts';
 import { configObject, SECTIONS } from '../cli/ConfigFile.ts';
-import type { FlagTable } from '../cli/flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 import { FILE_FIELDS, Kubeconfigs } from '../cli/Kubeconfigs.ts';
 import { absolutePath, childPath } from '../../engine/shell/paths.ts';
 import type { Json } from '../print/read.ts';
-import { KubectlError, quoted, usageError } from '../client/errors.ts';
-import { objectPrinter } from '../print/objectPrinter.ts';
+import { KubectlError, quoted, usageError } from '../../engine/kubectl/errors.ts';
+import { objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
 import { textAt } from '../print/read.ts';
 import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';
 

@@ -1,13 +1,13 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Kind } from '../../engine/api/Kind.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
-import { ExitError, hasReason, oneOrMany } from '../client/errors.ts';
+import { FILE_FLAGS, SELECT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, hasReason, oneOrMany } from '../../engine/kubectl/errors.ts';
 import { describerOf } from '../describe/describers.ts';
 import { Writer } from '../describe/Writer.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects, readTargets, targetsOf } from '../resources/targets.ts';
-import { namesFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
 
 /** `kubectl describe`. Models: kubectl pkg/cmd/describe */
 export const DESCRIBE: Command = {

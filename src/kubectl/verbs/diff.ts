@@ -1,15 +1,22 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
-import { asApplied, lastApplied } from '../apply/lastApplied.ts';
-import { fieldsOfStruct, threeWayPatch } from '../apply/threeWayPatch.ts';
+import { asApplied, lastApplied } from '../../engine/kubectl/apply/lastApplied.ts';
+import { fieldsOfStruct, threeWayPatch } from '../../engine/kubectl/apply/threeWayPatch.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS } from '../cli/Command.ts';
-import { errorText, ExitError, hasReason, KubectlError, withSource } from '../client/errors.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import { FILE_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import {
+  errorText,
+  ExitError,
+  hasReason,
+  KubectlError,
+  withSource,
+} from '../../engine/kubectl/errors.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { gnuDiff } from '../print/gnuDiff.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Json } from '../print/read.ts';
 import { labelsAt } from '../print/read.ts';
-import { namesFiles, readFiles } from '../resources/readFiles.ts';
+import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
 
 /**
  * `kubectl diff`: what `apply` would change, according to a server-side dry run. Exit code 1 means

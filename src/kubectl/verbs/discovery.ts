@@ -4,7 +4,7 @@ import {
   staleVersions,
 } from '../../engine/api/helpers/staleDiscovery.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { textAt, textsAt, isTrue, listAt } from '../print/read.ts';
 import type { Json } from '../print/read.ts';
 import { TABLE_TABS, tabbed } from '../../go/tabWriter.ts';

@@ -1,8 +1,8 @@
 import type { Command, Invocation } from '../cli/Command.ts';
-import { PRINT_FLAGS } from '../cli/Command.ts';
+import { PRINT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
-import { asKubeList } from '../print/ListWriter.ts';
-import { objectPrinter } from '../print/objectPrinter.ts';
+import { asKubeList } from '../../engine/kubectl/print/ListWriter.ts';
+import { objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
 import { listObjects } from '../resources/targets.ts';

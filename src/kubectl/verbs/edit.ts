@@ -1,13 +1,19 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS } from '../cli/Command.ts';
-import type { StatusError } from '../client/errors.ts';
-import { ExitError, hasReason, KubectlError, oneOrMany, quoted } from '../client/errors.ts';
-import { readManifest } from '../manifest/readManifest.ts';
-import { typeAndName } from '../print/objectPrinter.ts';
-import { listItems, withoutManagedFields } from '../print/objectYaml.ts';
-import type { Found } from '../resources/targets.ts';
+import { FILE_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import type { StatusError } from '../../engine/kubectl/errors.ts';
+import {
+  ExitError,
+  hasReason,
+  KubectlError,
+  oneOrMany,
+  quoted,
+} from '../../engine/kubectl/errors.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
+import { typeAndName } from '../../engine/kubectl/print/objectPrinter.ts';
+import { listItems, withoutManagedFields } from '../../engine/kubectl/print/objectYaml.ts';
+import type { Found } from '../../engine/kubectl/targets.ts';
 import { readTargets, targetsOf } from '../resources/targets.ts';
 import { sendChange } from './changing.ts';
 

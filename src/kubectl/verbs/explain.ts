@@ -4,7 +4,7 @@ import { apiVersionOf } from '../../engine/api/Kind.ts';
 import { alternativeOf } from '../../engine/api/kinds.ts';
 import type { Command } from '../cli/Command.ts';
 import type { Client } from '../client/Client.ts';
-import { ExitError, KubectlError, quoted } from '../client/errors.ts';
+import { ExitError, KubectlError, quoted } from '../../engine/kubectl/errors.ts';
 import { BuiltInFields } from '../explain/BuiltInFields.ts';
 import type { CustomSchema } from '../explain/customFields.ts';
 import { customKind } from '../explain/customFields.ts';

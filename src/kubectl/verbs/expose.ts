@@ -1,14 +1,15 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import type { Json } from '../print/read.ts';
 import { labelsAt, listAt, numberAt, textAt, valueAt } from '../print/read.ts';
 import { groupKind } from '../resources/resourceTypes.ts';
-import type { Found } from '../resources/targets.ts';
+import type { Found } from '../../engine/kubectl/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';
-import { createAndPrint, generatedObject, pairOf } from './create/generator.ts';
+import { createAndPrint, pairOf } from './create/generator.ts';
+import { generatedObject } from '../../engine/kubectl/verbs/generating.ts';
 import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
 
 /** `kubectl expose`. Models: kubectl pkg/cmd/expose */

@@ -1,54 +1,36 @@
+import { GET_FLAGS, NO_RESOURCE, noneFound } from '../../engine/kubectl/verbs/getting.ts';
 import { ageOf } from '../../engine/api/meta/humanDuration.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
-import { ExitError, hasReason, oneOrMany } from '../client/errors.ts';
+import { ExitError, hasReason, oneOrMany } from '../../engine/kubectl/errors.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
-import type { ObjectPrinter } from '../print/objectPrinter.ts';
-import { objectPrinter } from '../print/objectPrinter.ts';
-import { sortedBy, sortObjects } from '../print/sortBy.ts';
+import type { ObjectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
+import { objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
+import { sortedBy, sortObjects } from '../../engine/kubectl/print/sortBy.ts';
 import type { Row, Table } from '../../engine/api/print/Table.ts';
-import type { Target, Targets } from '../resources/targets.ts';
-import { blameNamespace, selectorQuery, targetsOf, typedItems } from '../resources/targets.ts';
+import type { Target, Targets } from '../../engine/kubectl/targets.ts';
+import { targetsOf } from '../resources/targets.ts';
+import { blameNamespace, selectorQuery, typedItems } from '../../engine/kubectl/targets.ts';
 import { sendRaw } from './raw.ts';
 import { getWatch } from './getWatch.ts';
-import { TABLE_ACCEPT } from './tableOptions.ts';
-import { namesFiles } from '../resources/readFiles.ts';
-import type { KubeRequest } from '../client/Transport.ts';
-import { asKubeList, ListWriter, printsInChunks } from '../print/ListWriter.ts';
+import { TABLE_ACCEPT } from '../../engine/kubectl/print/tableOptions.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
+import { asKubeList, ListWriter, printsInChunks } from '../../engine/kubectl/print/ListWriter.ts';
 import type { Page } from '../resources/listPages.ts';
 import { checkHeld, CHUNK_SIZE, listPages } from '../resources/listPages.ts';
-import { TablesWriter } from './TablesWriter.ts';
+import { TablesWriter } from '../../engine/kubectl/print/TablesWriter.ts';
 
 /** `kubectl get`. Models: kubectl pkg/cmd/get */
 export const GET: Command = {
   flags: {
-    ...SELECT_FLAGS,
-    ...FILE_FLAGS,
-    ...PRINT_FLAGS,
+    ...GET_FLAGS,
     'chunk-size': { type: 'int', initial: CHUNK_SIZE },
-    'ignore-not-found': { type: 'bool' },
-    'label-columns': { type: 'list', short: 'L' },
-    'no-headers': { type: 'bool' },
-    'output-watch-events': { type: 'bool' },
     raw: { type: 'string' },
     'server-print': { type: 'bool', initial: 'true' },
-    'show-kind': { type: 'bool' },
-    'show-labels': { type: 'bool' },
-    'sort-by': { type: 'string' },
-    subresource: { type: 'string' },
-    watch: { type: 'bool', short: 'w' },
-    'watch-only': { type: 'bool' },
   },
   run,
 };
-
-const NO_RESOURCE = `You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.
-
-error: Required resource not specified.
-Use "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).
-See 'kubectl get -h' for help and examples
-`;
 
 async function run(c: Invocation): Promise<void> {
   if (c.flags.has('raw')) return sendRaw(c, 'GET');
@@ -57,7 +39,7 @@ async function run(c: Invocation): Promise<void> {
   }
   const printer = objectPrinter(c);
   const targets = targetsOf(c, c.args, { typeMeansAll: true });
-  if (c.flags.bool('watch') || c.flags.bool('watch-only')) return getWatch(c, targets, printer);
+  if (c.flags.bool('watch') || c.flags.bool('watch-only')) return getWatch(c, targets);
   if (printer) return printObjects(c, targets, printer);
   return printTables(c, targets);
 }
@@ -90,7 +72,7 @@ async function* readPages(
     yield* listPages(c, t.kind, { ...request, query: { ...selectorQuery(c), ...query } });
   } else {
     const read = c.client.ask({ ...request, method: 'GET' });
-    yield (await read.catch((e) => blameNamespace(c, t, e))) as Page & KubeObject;
+    yield (await read.catch((e) => c.client.perform(blameNamespace(t, e)))) as Page & KubeObject;
   }
 }
 
@@ -138,13 +120,6 @@ async function printTables(c: Invocation, t: Targets): Promise<void> {
   writer.flush();
   if (!writer.wrote && failures.length === 0 && !c.flags.bool('ignore-not-found')) noneFound(c, t);
   return raise(failures);
-}
-
-function noneFound(c: Invocation, t: Targets): void {
-  const namespaced = !c.flags.bool('all-namespaces') && t.targets.every((x) => x.kind.namespaced);
-  c.env.err(
-    namespaced ? `No resources found in ${c.namespace} namespace.\n` : 'No resources found\n',
-  );
 }
 
 /** Reads the table of a target: in chunks, or as a whole when it is sorted. */

@@ -1,6 +1,6 @@
 import { childPath } from '../../engine/shell/paths.ts';
 import type { Command } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { buildEnv } from '../kustomize/buildEnv.ts';
 import type { Built } from '../kustomize/kustomize.ts';
 import { kustomize, manifestOf } from '../kustomize/kustomize.ts';

@@ -1,5 +1,5 @@
 import type { Command } from '../cli/Command.ts';
-import { GLOBAL_FLAGS } from '../cli/flags.ts';
+import { GLOBAL_FLAGS } from '../../engine/kubectl/cli/flags.ts';
 import { flagLines } from '../cli/helpText.ts';
 
 /** `kubectl options` */

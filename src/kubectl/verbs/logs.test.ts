@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortened } from '../client/errors.ts';
+import { shortened } from '../../engine/kubectl/errors.ts';
 import { linesAfter } from './logs.ts';
 
 test('[KC17] what is new in a log is found by its time, also when old lines are gone', () => {

@@ -1,7 +1,7 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { hasReason, KubectlError } from '../client/errors.ts';
+import { hasReason, KubectlError } from '../../engine/kubectl/errors.ts';
 import { apiPath } from '../../engine/api/apiPath.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { podSelector } from '../resources/podSelector.ts';

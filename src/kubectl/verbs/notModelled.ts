@@ -1,5 +1,5 @@
 import type { Command } from '../cli/Command.ts';
-import { ExitError } from '../client/errors.ts';
+import { ExitError } from '../../engine/kubectl/errors.ts';
 
 /** Returns a command that fails with "not modelled", for a verb only real kubectl has. */
 export function notModelled(name: string): Command {

@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../cli/Command.ts';
-import type { FlagTable } from '../cli/flags.ts';
-import { KubectlError } from '../client/errors.ts';
-import { readManifest } from '../manifest/readManifest.ts';
-import { patchLocally } from '../resources/patchLocally.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
+import { patchLocally } from '../../engine/kubectl/apply/patchLocally.ts';
 
 /** Flags that patch a generated object. */
 export const OVERRIDE_FLAGS: FlagTable = {

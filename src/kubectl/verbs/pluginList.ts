@@ -2,7 +2,7 @@ import { ACCESS } from '../../engine/shell/Files.ts';
 import { childPath } from '../../engine/shell/paths.ts';
 import type { Command } from '../cli/Command.ts';
 import { VERB_NAMES } from '../cli/overview.ts';
-import { KubectlError } from '../client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 
 /** `kubectl plugin list`. Models: kubectl pkg/cmd/plugin */
 export const PLUGIN_LIST: Command = {

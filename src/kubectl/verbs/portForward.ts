@@ -2,7 +2,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { compileRegex } from '../../engine/shell/text/Regex.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { Client } from '../client/Client.ts';
-import { KubectlError, usageError } from '../client/errors.ts';
+import { KubectlError, usageError } from '../../engine/kubectl/errors.ts';
 import type {
   LocalPorts,
   LocalRequest,
@@ -10,7 +10,7 @@ import type {
   LocalServer,
   RunningForward,
 } from '../client/LocalPorts.ts';
-import type { KubeRequest } from '../client/Transport.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 import { untilAborted } from '../client/untilAborted.ts';
 import { listAt, textAt } from '../print/read.ts';
 import { namedObject, podOf, streamRequest } from './container/target.ts';

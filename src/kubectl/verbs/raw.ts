@@ -1,8 +1,8 @@
 import type { Invocation } from '../cli/Command.ts';
-import { failureOf } from '../client/Client.ts';
-import { KubectlError } from '../client/errors.ts';
-import type { KubeRequest } from '../client/Transport.ts';
-import { decodeFile } from '../manifest/decodeFile.ts';
+import { failureOf } from '../../engine/kubectl/responses.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
+import { decodeFile } from '../../engine/kubectl/manifest/decodeFile.ts';
 
 /** Go's client follows so many redirects. */
 const REDIRECTS_MAX = 10;

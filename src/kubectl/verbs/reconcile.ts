@@ -1,15 +1,16 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { checkCount } from '../../engine/shell/limits.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
-import { dryRunOf } from '../cli/dryRun.ts';
-import { hasReason, KubectlError, oneOrMany } from '../client/errors.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { dryRunOf } from '../../engine/kubectl/cli/dryRun.ts';
+import { hasReason, KubectlError, oneOrMany } from '../../engine/kubectl/errors.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import type { Json } from '../print/read.ts';
 import { listAt, textAt, textsAt } from '../print/read.ts';
-import { namesFiles, readFiles } from '../resources/readFiles.ts';
+import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';
-import { printResult } from './changing.ts';
+import { printResult } from '../../engine/kubectl/print/printResult.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
 const RULE_FIELDS = {

@@ -1,15 +1,23 @@
+import { replaceOne, replaceQuery } from '../../engine/kubectl/verbs/fromManifest.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
-import { dryRunOf, validateOf, writeQueryOf } from '../cli/dryRun.ts';
-import { hasReason, KubectlError, oneOrMany, quoted, withSource } from '../client/errors.ts';
+import { FILE_FLAGS, PRINT_FLAGS, WRITE_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { dryRunOf } from '../../engine/kubectl/cli/dryRun.ts';
+import {
+  hasReason,
+  KubectlError,
+  oneOrMany,
+  quoted,
+  withSource,
+} from '../../engine/kubectl/errors.ts';
 import { follow } from '../client/follow.ts';
-import type { Info } from '../manifest/manifestObjects.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { kindName } from '../../engine/api/kindNames.ts';
-import { namesFiles, readFiles } from '../resources/readFiles.ts';
-import { printResult } from './changing.ts';
-import { propagationOf } from './delete.ts';
+import { readFiles } from '../resources/readFiles.ts';
+import { namesFiles } from '../../engine/kubectl/manifest/manifestFiles.ts';
+import { printResult } from '../../engine/kubectl/print/printResult.ts';
+import { propagationOf } from '../../engine/kubectl/verbs/deletion.ts';
 import { sendRaw } from './raw.ts';
-import { annotated } from '../apply/lastApplied.ts';
+import { annotated } from '../../engine/kubectl/apply/lastApplied.ts';
 
 /** `kubectl replace`. Models: kubectl pkg/cmd/replace */
 export const REPLACE: Command = {
@@ -44,7 +52,7 @@ export const REPLACE: Command = {
     if (force) for (const info of infos) await deleteFirst(c, info);
     for (const info of infos) {
       try {
-        await (force ? createAgain(c, info) : replaceOne(c, info));
+        await (force ? createAgain(c, info) : c.client.perform(replaceOne(c, info)));
       } catch (e) {
         c.env.signal.throwIfAborted();
         errors.push(e as Error);
@@ -54,34 +62,6 @@ export const REPLACE: Command = {
     if (error) throw error;
   },
 };
-
-function queryOf(c: Invocation): Readonly<Record<string, string>> {
-  return { ...writeQueryOf(c.flags, 'kubectl-replace'), fieldValidation: validateOf(c.flags) };
-}
-
-async function replaceOne(c: Invocation, info: Info): Promise<void> {
-  if (dryRunOf(c.flags) === 'client') {
-    printResult(c, info.object, 'replaced');
-    return;
-  }
-  try {
-    const { resourceVersion } = info.object.metadata ?? {};
-    const live =
-      resourceVersion ??
-      (await c.client.get(info.kind, info.namespace, info.name)).metadata?.resourceVersion;
-    const metadata = { ...info.object.metadata, resourceVersion: live };
-    const body = { ...info.object, metadata };
-    const made = await c.client.update(
-      info.kind,
-      { namespace: info.namespace, name: info.name },
-      body,
-      queryOf(c),
-    );
-    printResult(c, made, 'replaced');
-  } catch (e) {
-    throw withSource('replacing', info.source, e);
-  }
-}
 
 const FIVE_MINUTES_US = 300_000_000;
 
@@ -107,6 +87,6 @@ export async function deleteFirst(c: Invocation, info: Info): Promise<void> {
 }
 
 async function createAgain(c: Invocation, info: Info): Promise<void> {
-  const made = await c.client.create(info.kind, info.namespace, info.object, queryOf(c));
+  const made = await c.client.create(info.kind, info.namespace, info.object, replaceQuery(c));
   printResult(c, made, 'replaced');
 }

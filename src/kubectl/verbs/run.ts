@@ -1,11 +1,12 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { PRINT_FLAGS, RECORDING_FLAGS } from '../cli/Command.ts';
-import { ExitError, KubectlError, quoted } from '../client/errors.ts';
+import { PRINT_FLAGS, RECORDING_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, KubectlError, quoted } from '../../engine/kubectl/errors.ts';
 import { attaches, attachRun } from './container/attach.ts';
 import { overridden, OVERRIDE_FLAGS } from './overridden.ts';
-import { createAndPrint, generatedObject, pairOf } from './create/generator.ts';
+import { createAndPrint, pairOf } from './create/generator.ts';
+import { generatedObject } from '../../engine/kubectl/verbs/generating.ts';
 
 /** `kubectl run`. Models: kubectl pkg/cmd/run, pkg/generate/versioned/run.go */
 export const RUN: Command = {

@@ -1,13 +1,15 @@
 import { apiPath } from '../../engine/api/apiPath.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
-import { dryRunOf } from '../cli/dryRun.ts';
-import { KubectlError } from '../client/errors.ts';
+import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { dryRunOf } from '../../engine/kubectl/cli/dryRun.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { follow } from '../client/follow.ts';
 import { numberAt } from '../print/read.ts';
-import type { Found } from '../resources/targets.ts';
+import type { Found } from '../../engine/kubectl/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
-import { forEachObject, lockedBy, patchObject, printResult } from './changing.ts';
+import { forEachObject, patchObject } from './changing.ts';
+import { lockedBy } from '../../engine/kubectl/verbs/ChangingVerb.ts';
+import { printResult } from '../../engine/kubectl/print/printResult.ts';
 
 /** `kubectl scale`. Models: kubectl pkg/cmd/scale, pkg/scale */
 export const SCALE: Command = {

@@ -1,13 +1,14 @@
 import { kindOfObject } from '../../engine/api/kinds.ts';
 import { qualifiedName, labelValue } from '../../engine/api/meta/names.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../cli/Command.ts';
-import { ExitError, KubectlError } from '../client/errors.ts';
+import { PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, KubectlError } from '../../engine/kubectl/errors.ts';
 import type { Json } from '../print/read.ts';
 import { listAt } from '../print/read.ts';
-import type { Found } from '../resources/targets.ts';
+import type { Found } from '../../engine/kubectl/targets.ts';
 import { targetsOf } from '../resources/targets.ts';
-import { forEachObject, printResult, sendChange } from './changing.ts';
+import { forEachObject, sendChange } from './changing.ts';
+import { printResult } from '../../engine/kubectl/print/printResult.ts';
 
 /** `kubectl taint`. Models: kubectl pkg/cmd/taint */
 export const TAINT: Command = {

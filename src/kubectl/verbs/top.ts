@@ -8,9 +8,9 @@ import type {
 import { RESOURCE_METRICS } from '../../engine/api/metrics/ResourceMetrics.ts';
 import { milliValue, nanoValue, quantityValue } from '../../engine/api/quantity.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import type { FlagTable } from '../cli/flags.ts';
-import { hasReason, KubectlError, usageError } from '../client/errors.ts';
-import type { KubeRequest } from '../client/Transport.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
+import { hasReason, KubectlError, usageError } from '../../engine/kubectl/errors.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
 import { TABLE_TABS, TabWriter } from '../../go/tabWriter.ts';
 import { kindNamed } from '../resources/resourceTypes.ts';

@@ -1,5 +1,6 @@
+import { changingCommand } from './changing.ts';
 import type { Command, CommandGroup } from '../cli/Command.ts';
-import { ANNOTATE } from './annotate.ts';
+import { ANNOTATE } from '../../engine/kubectl/verbs/annotate.ts';
 import { APPLY } from './apply.ts';
 import { CAN_I, WHO_AM_I } from './auth.ts';
 import { AUTOSCALE } from './autoscale.ts';
@@ -20,11 +21,11 @@ import { EDIT } from './edit.ts';
 import { CP } from './container/cp.ts';
 import { DEBUG } from './container/debug.ts';
 import { PORT_FORWARD, PROXY } from './portForward.ts';
-import { LABEL } from './label.ts';
+import { LABEL } from '../../engine/kubectl/verbs/label.ts';
 import { VIEW_LAST_APPLIED } from './viewLastApplied.ts';
 import { LOGS } from './logs.ts';
 import { notModelled } from './notModelled.ts';
-import { PATCH } from './patch.ts';
+import { PATCH } from '../../engine/kubectl/verbs/patch.ts';
 import { REPLACE } from './replace.ts';
 import { ROLLOUT_HISTORY } from './rollout/history.ts';
 import { ROLLOUT_STATUS } from './rollout/status.ts';
@@ -72,7 +73,7 @@ const SET: CommandGroup = {
 
 /** Every verb of kubectl. */
 export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
-  annotate: ANNOTATE,
+  annotate: changingCommand(ANNOTATE),
   'api-resources': API_RESOURCES,
   'api-versions': API_VERSIONS,
   apply: {
@@ -107,10 +108,10 @@ export const VERBS: Readonly<Record<string, Command | CommandGroup>> = {
   get: GET,
   kuberc: notModelled('kuberc'),
   kustomize: KUSTOMIZE,
-  label: LABEL,
+  label: changingCommand(LABEL),
   logs: LOGS,
   options: OPTIONS,
-  patch: PATCH,
+  patch: changingCommand(PATCH),
   plugin: { verbs: { list: PLUGIN_LIST } },
   'port-forward': PORT_FORWARD,
   proxy: PROXY,

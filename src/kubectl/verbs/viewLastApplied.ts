@@ -1,7 +1,7 @@
 import { LAST_APPLIED } from '../../engine/api/meta/lastApplied.ts';
 import type { Command } from '../cli/Command.ts';
-import { FILE_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
-import { KubectlError } from '../client/errors.ts';
+import { FILE_FLAGS, SELECT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import { targetsOf } from '../resources/targets.ts';
 import { forEachObject } from './changing.ts';

@@ -1,13 +1,19 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../cli/Command.ts';
-import { hasReason, KubectlError, oneOrMany, quoted, StatusError } from '../client/errors.ts';
+import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
+import {
+  hasReason,
+  KubectlError,
+  oneOrMany,
+  quoted,
+  StatusError,
+} from '../../engine/kubectl/errors.ts';
 import { follow } from '../client/follow.ts';
-import { relaxedPath } from '../print/customColumns.ts';
+import { relaxedPath } from '../../engine/kubectl/print/customColumns.ts';
 import { JsonPath, valueText } from '../../go/jsonpath/jsonPath.ts';
-import { typeAndName, objectPrinter } from '../print/objectPrinter.ts';
+import { typeAndName, objectPrinter } from '../../engine/kubectl/print/objectPrinter.ts';
 import { listAt, numberAt, textAt } from '../print/read.ts';
-import type { Target } from '../resources/targets.ts';
+import type { Target } from '../../engine/kubectl/targets.ts';
 import { listObjects, targetsOf } from '../resources/targets.ts';
 
 /** `kubectl wait`. Models: kubectl pkg/cmd/wait */

@@ -1,4 +1,5 @@
-import type { KubeResponse, Transport } from '../../kubectl/client/Transport.ts';
+import type { Transport } from '../../kubectl/client/Transport.ts';
+import type { KubeResponse } from '../../engine/kubectl/KubeRequest.ts';
 import type { ToPage, ToWorker } from '../../protocol/messages.ts';
 import type { SendOrder, TrialOrder } from '../../protocol/orders.ts';
 import { RunError } from './RunError.ts';

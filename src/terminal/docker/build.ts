@@ -1,4 +1,4 @@
-import { decodeFile } from '../../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../../engine/kubectl/manifest/decodeFile.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
 import { parseOptions } from '../../engine/shell/tools/options.ts';
 import { readContext } from './buildContext.ts';

@@ -1,4 +1,4 @@
-import { decodeFile } from '../../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../../engine/kubectl/manifest/decodeFile.ts';
 import type { ContainerOptions, ImageConfig } from '../../engine/api/DockerCall.ts';
 import { readTree } from '../../engine/shell/fileSets.ts';
 import { absolutePath } from '../../engine/shell/paths.ts';

@@ -1,8 +1,8 @@
 import { rfc3339 } from '../../engine/sim/rfc3339.ts';
 import type { Dict } from '../../go/template/templateValues.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
-import type { FlagTable } from '../../kubectl/cli/flags.ts';
-import { hasReason } from '../../kubectl/client/errors.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
+import { hasReason } from '../../engine/kubectl/errors.ts';
 import { kindNamed } from '../../kubectl/resources/resourceTypes.ts';
 import type { Chart } from './chart/Chart.ts';
 import { fillValues } from './chart/coalesce.ts';

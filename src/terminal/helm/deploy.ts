@@ -1,9 +1,9 @@
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { mergePatch } from '../../engine/api/patch/mergePatch.ts';
 import { goQuote } from '../../go/goQuote.ts';
-import { infoKey } from '../../kubectl/apply/applyObject.ts';
+import { infoKey } from '../../engine/kubectl/apply/applyRequests.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
-import type { Info } from '../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import type { Chart } from './chart/Chart.ts';
 import { crdsOf } from './chart/Chart.ts';
 import { runHooks } from './hooks.ts';

@@ -1,5 +1,5 @@
 import type { Env, Invocation } from '../../kubectl/cli/Command.ts';
-import type { Flags, FlagTable } from '../../kubectl/cli/flags.ts';
+import type { Flags, FlagTable } from '../../engine/kubectl/cli/flags.ts';
 import { VALUE_FLAGS } from './values.ts';
 
 /** Declares flags without a value. */

@@ -1,6 +1,6 @@
 import type { Command, Env, Invocation } from '../../kubectl/cli/Command.ts';
-import type { Flags } from '../../kubectl/cli/flags.ts';
-import { parseFlags } from '../../kubectl/cli/flags.ts';
+import type { Flags } from '../../engine/kubectl/cli/flags.ts';
+import { parseFlags } from '../../engine/kubectl/cli/flags.ts';
 import { flagLines } from '../../kubectl/cli/helpText.ts';
 import { invocation } from '../../kubectl/kubectl.ts';
 import { CHANGE_VERBS } from './changeVerbs.ts';
@@ -15,7 +15,7 @@ import { TEMPLATE } from './template.ts';
 import { TEST } from './testRelease.ts';
 import { checkConfig } from '../../kubectl/cli/checkConfig.ts';
 import type { Connection } from '../../kubectl/cli/connect.ts';
-import { ConnectionError } from '../../kubectl/client/errors.ts';
+import { ConnectionError } from '../../engine/kubectl/errors.ts';
 
 const printing = (text: string): Command => ({
   flags: {},

@@ -1,9 +1,9 @@
 import { apiVersionOf } from '../../engine/api/Kind.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
-import { hasReason } from '../../kubectl/client/errors.ts';
+import { hasReason } from '../../engine/kubectl/errors.ts';
 import { follow } from '../../kubectl/client/follow.ts';
-import type { Info } from '../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../../kubectl/manifest/manifestObjects.ts';
 import { learnKinds } from '../../kubectl/resources/customKinds.ts';
 import { prefixed } from './messages.ts';

@@ -1,7 +1,7 @@
 import { goJson } from '../../go/json/goJson.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Invocation } from '../../kubectl/cli/Command.ts';
-import type { FlagTable } from '../../kubectl/cli/flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 
 /** Chooses between a table, JSON and YAML. */
 export const OUTPUT_FLAG: FlagTable = { output: { type: 'string', short: 'o', initial: 'table' } };

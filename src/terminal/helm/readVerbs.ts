@@ -1,7 +1,7 @@
 import { goPattern } from '../../go/regexp.ts';
 import { goYaml } from '../../go/yaml/goYaml.ts';
 import type { Command, Invocation } from '../../kubectl/cli/Command.ts';
-import type { FlagTable } from '../../kubectl/cli/flags.ts';
+import type { FlagTable } from '../../engine/kubectl/cli/flags.ts';
 import { chartTitle } from './chart/Chart.ts';
 import { checkArguments, switches } from './flags.ts';
 import { GO_TIME } from './functions/times.ts';

@@ -5,7 +5,7 @@ import { floatText } from '../../go/floatText.ts';
 import type { Json } from '../../go/json/jsonValue.ts';
 import { isMap } from '../../go/json/jsonValue.ts';
 import { mapValues } from '../../go/template/templateValues.ts';
-import { readManifest } from '../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../engine/kubectl/manifest/readManifest.ts';
 import { deepCopy } from './functions/dicts.ts';
 
 /** Begins the error for valid YAML whose types are not the wanted ones. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { toBytes } from '../../engine/shell/text/bytes.ts';
 import { bootDriver } from '../../library/bootDriver.ts';
 import { createShell, withTimeout } from '../../library/createShell.ts';
-import { Flags } from '../../kubectl/cli/flags.ts';
+import { Flags } from '../../engine/kubectl/cli/flags.ts';
 import { chartOf } from './chart/Chart.ts';
 import { computedValues } from './chart/coalesce.ts';
 import { assumedCapabilities } from './render/capabilities.ts';

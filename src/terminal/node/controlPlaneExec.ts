@@ -1,6 +1,6 @@
 import { baseName } from '../../engine/shell/paths.ts';
 import { NotModelled, ToolError } from '../../engine/shell/ToolError.ts';
-import { KubectlError } from '../../kubectl/client/errors.ts';
+import { KubectlError } from '../../engine/kubectl/errors.ts';
 import { listAt, textAt } from '../../kubectl/print/read.ts';
 import type { ProgramIo } from '../AsyncPrograms.ts';
 import type { Workstation } from '../Workstation.ts';

@@ -13,12 +13,12 @@ import type { Keyframe } from '../../engine/sim/Simulation.ts';
 import { Simulation } from '../../engine/sim/Simulation.ts';
 import type { SimTime } from '../../engine/sim/time.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
+import type { Transport } from '../../kubectl/client/Transport.ts';
 import type {
   KubeRequest,
   KubeResponse,
   KubeWatchEvent,
-  Transport,
-} from '../../kubectl/client/Transport.ts';
+} from '../../engine/kubectl/KubeRequest.ts';
 import { RecordedKubelet } from './RecordedKubelet.ts';
 
 /** The cluster's administrator. */

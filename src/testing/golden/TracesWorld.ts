@@ -7,7 +7,7 @@ import { SECOND } from '../../engine/sim/time.ts';
 import type { RecordedNode, RecordedStep, TraceRecording } from './tracesFormat.ts';
 import type { Fault } from '../../engine/api/ClusterCommand.ts';
 import { splitLine } from '../../kubectl/cli/splitLine.ts';
-import type { KubeRequest } from '../../kubectl/client/Transport.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 import { kubectl } from '../../kubectl/kubectl.ts';
 import type { Runnable } from '../../library/Driver.ts';
 import { Driver } from '../../library/Driver.ts';

@@ -1,4 +1,4 @@
-import type { KubeRequest } from '../../kubectl/client/Transport.ts';
+import type { KubeRequest } from '../../engine/kubectl/KubeRequest.ts';
 import { recordedClock } from './tracesCompare.ts';
 import type { RecordedStep, TraceRecording } from './tracesFormat.ts';
 

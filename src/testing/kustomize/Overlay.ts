@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { absolutePath, childPath } from '../../engine/shell/paths.ts';
-import { errorText, KubectlError } from '../../kubectl/client/errors.ts';
+import { errorText, KubectlError } from '../../engine/kubectl/errors.ts';
 import { kustomize, manifestOf } from '../../kubectl/kustomize/kustomize.ts';
 import type { BuildEnv } from '../../kubectl/kustomize/Root.ts';
 

@@ -3,7 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { request as send } from 'node:https';
 import { createInterface } from 'node:readline';
 import { json } from 'node:stream/consumers';
-import type { KubeRequest, KubeWatchEvent } from '../../../../src/kubectl/client/Transport.ts';
+import type { KubeRequest, KubeWatchEvent } from '../../../../src/engine/kubectl/KubeRequest.ts';
 
 /** A client of a real API server with a self-signed certificate. */
 export class ApiClient {

@@ -1,10 +1,10 @@
 import type { Stream } from '../../../protocol/messages.ts';
+import type { Transport } from '../../../kubectl/client/Transport.ts';
 import type {
   KubeRequest,
   KubeResponse,
   KubeWatchEvent,
-  Transport,
-} from '../../../kubectl/client/Transport.ts';
+} from '../../../engine/kubectl/KubeRequest.ts';
 import { needEveryFrame } from '../stores/everyFrame.ts';
 import { useTime } from '../stores/timeStore.ts';
 import { scripted } from '../stores/workStore.ts';

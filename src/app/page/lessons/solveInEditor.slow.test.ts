@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { applyText } from '../../../kubectl/apply/applyText.ts';
 import { clusterEdits } from '../../../kubectl/apply/clusterEdits.ts';
 import { writtenObjects } from '../../../kubectl/apply/fieldPlace.ts';
-import { editable } from '../../../kubectl/resources/editableText.ts';
+import { editable } from '../../../engine/kubectl/apply/editableText.ts';
 import type { Attempt } from '../../../lessons/Attempt.ts';
 import { BUILT_IN_COURSES } from '../../../lessons/builtInCourses.ts';
 import type { Lesson } from '../../../lessons/Lesson.ts';

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { clusterEdits } from '../../../kubectl/apply/clusterEdits.ts';
 import { writtenObjects } from '../../../kubectl/apply/fieldPlace.ts';
 import { editsBetween } from '../../../kubectl/apply/editManifest.ts';
-import type { Info } from '../../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../../engine/kubectl/manifest/readObjects.ts';
 import type { Attempt } from '../../../lessons/Attempt.ts';
 import { isInFolder } from '../../../lessons/lessonFolder.ts';
 import type { Outcome } from '../../../lessons/runCommand.ts';

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CloseButton } from '../../base/kit/Button.tsx';
 import { computedKey } from '../../base/kit/translate.ts';
-import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
+import { objectYaml } from '../../../engine/kubectl/print/objectYaml.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
 import { clockParts, duration } from '../../base/kit/clock.ts';
 import { HiddenNote } from '../../base/kit/HiddenNote.tsx';

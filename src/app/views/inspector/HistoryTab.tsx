@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { objectYaml } from '../../../kubectl/print/objectYaml.ts';
+import { objectYaml } from '../../../engine/kubectl/print/objectYaml.ts';
 import type { ObjectAnswer, ObjectVersion } from '../../../protocol/answers.ts';
 import type { DiffLine } from '../../base/kit/lineDiff.ts';
 import { lineDiff } from '../../base/kit/lineDiff.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { manifestYaml, objectYaml } from '../../../kubectl/print/objectYaml.ts';
+import { manifestYaml, objectYaml } from '../../../engine/kubectl/print/objectYaml.ts';
 import { Button } from '../../base/kit/Button.tsx';
 import { CopyButton } from '../../base/kit/CopyButton.tsx';
 import { openFile } from '../../base/stores/editorStore.ts';

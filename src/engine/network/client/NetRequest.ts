@@ -1,3 +1,4 @@
+import type { CallingPod } from '../../api/Request.ts';
 import type { Trust } from '../../api/certificates/verify.ts';
 import type { DnsType } from '../dns/Dns.ts';
 import type { PacketFilter } from '../capture/PacketFilter.ts';
@@ -32,6 +33,8 @@ export interface HttpRequest {
   /** The client asks for the certificate `first`, or does `only` that. Without it TLS is implied. */
   readonly handshake?: 'first' | 'only';
   readonly trust?: Trust;
+  /** The Pod whose process sends it, for an API server to note. It is not part of the message. */
+  readonly pod?: CallingPod;
   /** The name of another client's handshake, whose bytes this one copies. */
   readonly serverName?: string;
   readonly method: string;

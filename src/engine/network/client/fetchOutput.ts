@@ -38,7 +38,8 @@ function seconds(us: number): string {
   return (us / 1_000_000).toFixed(6);
 }
 
-function writtenOut(r: HttpRequest, f: Finding): string {
+/** Returns the text of `--write-out`. */
+export function writtenOut(r: HttpRequest, f: Finding): string {
   const values: Readonly<Record<string, string>> = {
     http_code: String(f.response?.status ?? 0).padStart(3, '0'),
     response_code: String(f.response?.status ?? 0).padStart(3, '0'),

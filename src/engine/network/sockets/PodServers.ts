@@ -44,6 +44,8 @@ export interface HttpResponse {
   readonly by?: string;
   /** What the Gateway that sends it chose for the request. Not part of the message either. */
   readonly choice?: GatewayChoice;
+  /** It is one part of a watch, and a request for this path gets the next. Not part of the message either. */
+  readonly continuesAt?: string;
   /** Why its status is an error. Not part of the message either. */
   readonly failure?: RequestFailure | undefined;
 }

@@ -1,6 +1,7 @@
 import type { Actor, Part, StopKind } from '../../sim/Actor.ts';
 import { PMap } from '../../sim/PMap.ts';
 import type { StepName, Steps, StepsOf, StepTaking } from '../../sim/Steps.ts';
+import type { NetClients } from '../client/NetClients.ts';
 import { DNS_PORT } from '../dns/Dns.ts';
 import { questionIn } from '../dns/overTcp.ts';
 import { reversed, tupleKey } from '../kernel/Conntrack.ts';
@@ -252,10 +253,16 @@ export class Sockets implements Part {
         const pem = api ? asContained(api)?.certificate : undefined;
         const response = serverHello(pem ? { pem } : UNKNOWN_CERTIFICATE);
         this.#after(SERVE_US, { ...a, response });
-      } else if (api) sim.schedule(api, now + SERVE_US, 'api.https', a);
+      } else if (api) sim.schedule(api, now + SERVE_US, 'api.https', this.#withPod(a));
       else this.#after(SERVE_US, { ...a, response: a.tls ? NO_HTTPS : PLAIN_HTTP });
     } else
       this.#back(a, { flag: 'reset', verb: 'RST', what: 'clients.failed' }, { why: 'refused' });
+  }
+
+  #withPod(a: HttpArrived): HttpArrived & Steps['api.https'] {
+    const clients = this.#actor.sim.actor(a.client.kernel).parts.get('clients') as NetClients;
+    const request = clients.state.tasks.get(a.client.task)?.request;
+    return request?.kind === 'http' && request.pod ? { ...a, pod: request.pod } : a;
   }
 
   /** Passes a request to a server in a container. */
@@ -370,7 +377,9 @@ export class Sockets implements Part {
   /** Handles a close by the client. */
   #finished(a: Arrived): void {
     this.state.kept.delete(keyOf(a));
-    if (!this.#handed(a, 'ports.finished')) this.#servers()?.finished(a);
+    const api = a.to === 'host' && this.#apiServerAt(a.packet);
+    if (api) this.#actor.sim.schedule(api, this.#actor.now, 'api.finished', a.client);
+    else if (!this.#handed(a, 'ports.finished')) this.#servers()?.finished(a);
   }
 
   #hungUp(a: HungUp): void {

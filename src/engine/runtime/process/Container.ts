@@ -22,6 +22,11 @@ export interface Container extends NetAccess {
   report(pid: number, feature: string): void;
   /** Returns whether a process may go on without a missing file, and then says so. */
   assumesFile(path: string, pid: number): boolean;
+  /**
+   * Resumes a process after work that takes some time, and after that of the others. Unlike a
+   * `Wait` for a moment, this keeps the cause of the present step.
+   */
+  resumeAfterWork(pid: number, us: number): void;
   /** Starts a load test. The process is resumed with its `Finding`. */
   startLoad(pid: number, request: LoadRequest): void;
   networkNamespace(): NetworkNamespace;

@@ -15,7 +15,6 @@ import { ToolError } from '../../shell/ToolError.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { Command, Launch, ProgramHost } from '../programs/Program.ts';
 import type { Output } from '../containerLog.ts';
-import { LINES_MAX } from '../containerLog.ts';
 import type { ExecCall } from '../Cri.ts';
 import type { NetworkNamespace } from '../../network/interfaces/NetworkNamespace.ts';
 import { networkNamespace } from '../networkNamespace.ts';
@@ -296,9 +295,17 @@ export class ContainerHost implements SystemHost, Container {
     this.endTask(pid);
     const origin = this.#origin(pid);
     const isKept = request.kind === 'dial' && request.keep;
-    const own = isKept ? { ...request, closed: origin.then } : request;
+    const own = isKept ? { ...request, closed: origin.then } : this.#withPod(request);
     const task = this.#kernel().clients.begin({ request: own, ...origin });
     this.state = { ...this.state, tasks: { ...this.state.tasks, [pid]: task } };
+  }
+
+  resumeAfterWork(pid: number, us: number): void {
+    const { actor } = this.#parts;
+    const busyUntil = Math.max(actor.now, this.state.busyUntil ?? 0) + us;
+    this.state = { ...this.state, busyUntil };
+    const change = { kind: 'resume', pid, result: undefined } as const;
+    actor.at(busyUntil, 'processes.change', { id: this.#id, change });
   }
 
   write(pid: number, line: HttpRequestLine, last: boolean): void {
@@ -325,6 +332,12 @@ export class ContainerHost implements SystemHost, Container {
     if (task === undefined) return;
     this.state = { ...this.state, tasks };
     this.#kernel().clients.close(task);
+  }
+
+  #withPod(request: KernelRequest): KernelRequest {
+    const { podKey: key, spec } = this.facts;
+    if (request.kind !== 'http' || !request.tls) return request;
+    return { ...request, pod: { key, uid: spec.podUid, node: this.#parts.actor.machine } };
   }
 
   #hasUser(session: number): boolean {

@@ -10,6 +10,8 @@ export interface ContainerSystemState {
   readonly partial: Readonly<Record<Stream, string>>;
   /** The network task of each process that waits for one. */
   readonly tasks: Readonly<Record<number, number>>;
+  /** The moment of the last `resumeAfterWork`. */
+  readonly busyUntil?: number;
   /** The pid by which others see process 1 in a shared PID namespace. */
   readonly mainPid?: number;
   /** Tools that a package manager has added. Only in stored state; new ones are listed in a file. */

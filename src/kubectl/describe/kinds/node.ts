@@ -1,6 +1,6 @@
 import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { hasReason } from '../../client/errors.ts';
+import { hasReason } from '../../../engine/kubectl/errors.ts';
 import type { Json } from '../../print/read.ts';
 import { isTrue, labelsAt, listAt, textAt, textsAt } from '../../print/read.ts';
 import { listObjects } from '../../resources/targets.ts';

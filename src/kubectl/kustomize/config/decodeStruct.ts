@@ -1,5 +1,5 @@
 import { isMap } from '../../../go/json/jsonValue.ts';
-import { quoted } from '../../client/errors.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
 import { BuildError } from '../BuildError.ts';
 
 /** A Go type of kustomize's configuration. `name` is how errors call it. */

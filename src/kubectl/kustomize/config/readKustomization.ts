@@ -1,5 +1,5 @@
 import { isMap } from '../../../go/json/jsonValue.ts';
-import { quoted } from '../../client/errors.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
 import { attempt, BuildError, inContext, notModelled } from '../BuildError.ts';
 import type { Root } from '../Root.ts';
 import { readValue } from '../tree/readTrees.ts';

@@ -1,8 +1,8 @@
 import { baseName } from '../../../engine/shell/paths.ts';
 import { isUtf8, toBytes } from '../../../engine/shell/text/bytes.ts';
 import { base64Bytes } from '../../../go/base64.ts';
-import { quoted } from '../../client/errors.ts';
-import { contentHash } from '../../resources/contentHash.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
+import { contentHash } from '../../../engine/kubectl/verbs/contentHash.ts';
 import { BuildError, inContext, notModelled } from '../BuildError.ts';
 import type { Generator, GeneratorOptions, Strings } from '../config/Kustomization.ts';
 import { Resource, withId } from '../Resource.ts';

@@ -1,5 +1,5 @@
 import { goYaml } from '../../../go/yaml/goYaml.ts';
-import { quoted } from '../../client/errors.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
 import { attempt, BuildError, inContext } from '../BuildError.ts';
 import type { Patch } from '../config/Kustomization.ts';
 import { readResources, resourcesInFile } from '../readResources.ts';

@@ -1,5 +1,5 @@
 import { goJson } from '../../../go/json/goJson.ts';
-import { quoted } from '../../client/errors.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
 import { BuildError, inContext, notModelled } from '../BuildError.ts';
 import { decodeStruct, sliceType } from '../config/decodeStruct.ts';
 import { REPLACEMENT } from '../config/goTypes.ts';

@@ -1,4 +1,4 @@
-import { quoted } from '../../client/errors.ts';
+import { quoted } from '../../../engine/kubectl/errors.ts';
 import { BuildError, inContext } from '../BuildError.ts';
 import type { FieldSpec, Replica, Strings } from '../config/Kustomization.ts';
 import type { Resource } from '../Resource.ts';

@@ -1,7 +1,7 @@
 import { DEPTH_MAX } from '../../../go/depth.ts';
 import { resolvesToText } from '../../../go/yaml/yamlScalar.ts';
 import { MANIFEST_MAX } from '../../manifest/manifestMax.ts';
-import { readManifest } from '../../manifest/readManifest.ts';
+import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 import { BuildError, notModelled } from '../BuildError.ts';
 import type { Tag } from './plainScalar.ts';
 import { plainScalar } from './plainScalar.ts';

@@ -1,8 +1,8 @@
 import { POD_KIND } from '../../../engine/api/core/pod/pod.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
-import { dryRunOf } from '../../cli/dryRun.ts';
-import { ExitError, KubectlError, quoted, usageError } from '../../client/errors.ts';
+import { dryRunOf } from '../../../engine/kubectl/cli/dryRun.ts';
+import { ExitError, KubectlError, quoted, usageError } from '../../../engine/kubectl/errors.ts';
 import { follow } from '../../client/follow.ts';
 import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Json } from '../../print/read.ts';

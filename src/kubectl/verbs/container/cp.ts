@@ -9,7 +9,7 @@ import {
 import type { Command, Invocation } from '../../cli/Command.ts';
 import type { Member } from '../../../engine/shell/tools/files/tarFormat.ts';
 import { readArchive, writeArchive } from '../../../engine/shell/tools/files/tarFormat.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import { checkExit, runSession } from './session.ts';
 import { containerTarget } from './target.ts';
 

@@ -2,19 +2,20 @@ import { POD_KIND } from '../../../engine/api/core/pod/pod.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { Prng } from '../../../engine/sim/Prng.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { KubectlError, quoted } from '../../client/errors.ts';
+import { KubectlError, quoted } from '../../../engine/kubectl/errors.ts';
 import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, textAt } from '../../print/read.ts';
 import { patchObject } from '../changing.ts';
-import { generatedObject, pairOf } from '../create/generator.ts';
+import { pairOf } from '../create/generator.ts';
+import { generatedObject } from '../../../engine/kubectl/verbs/generating.ts';
 import { changeContainers } from '../set/podSpec.ts';
 import { attaches, attachNew } from './attach.ts';
 import { STREAM_FLAGS } from './session.ts';
 import { namedObject } from './target.ts';
 import { mergePatch } from '../../../engine/api/patch/mergePatch.ts';
-import { decodeFile } from '../../manifest/decodeFile.ts';
-import { readManifest } from '../../manifest/readManifest.ts';
+import { decodeFile } from '../../../engine/kubectl/manifest/decodeFile.ts';
+import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 
 /** The Pod and the container to attach to. */
 type Debugger = readonly [pod: string, container: string];

@@ -1,5 +1,5 @@
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { hasReason, KubectlError, usageError } from '../../client/errors.ts';
+import { hasReason, KubectlError, usageError } from '../../../engine/kubectl/errors.ts';
 import { attach } from './attach.ts';
 import { checkExit, runSession, STREAM_FLAGS } from './session.ts';
 import { containerTarget } from './target.ts';

@@ -1,8 +1,8 @@
 import type { SessionInput, SessionOutput } from '../../../engine/api/Request.ts';
 import type { Env, Invocation } from '../../cli/Command.ts';
-import type { FlagTable } from '../../cli/flags.ts';
-import { ExitError } from '../../client/errors.ts';
-import type { KubeRequest } from '../../client/Transport.ts';
+import type { FlagTable } from '../../../engine/kubectl/cli/flags.ts';
+import { ExitError } from '../../../engine/kubectl/errors.ts';
+import type { KubeRequest } from '../../../engine/kubectl/KubeRequest.ts';
 import type { ContainerTarget } from './target.ts';
 import { streamRequest } from './target.ts';
 

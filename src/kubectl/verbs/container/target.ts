@@ -1,9 +1,9 @@
 import { POD_KIND } from '../../../engine/api/core/pod/pod.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import { apiPath } from '../../../engine/api/apiPath.ts';
-import type { KubeRequest } from '../../client/Transport.ts';
+import type { KubeRequest } from '../../../engine/kubectl/KubeRequest.ts';
 import { listAt, textAt } from '../../print/read.ts';
 import { podSelector } from '../../resources/podSelector.ts';
 import { kindNamed, requireBuiltIn } from '../../resources/resourceTypes.ts';

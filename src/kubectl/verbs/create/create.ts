@@ -1,21 +1,24 @@
+import { generator } from './generator.ts';
+import { createOne } from '../../../engine/kubectl/verbs/fromManifest.ts';
 import type { Command, CommandGroup, Invocation } from '../../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../../cli/Command.ts';
-import { dryRunOf, validateOf, writeQueryOf } from '../../cli/dryRun.ts';
-import { annotated } from '../../apply/lastApplied.ts';
-import { ExitError, KubectlError, oneOrMany, withSource } from '../../client/errors.ts';
-import type { Info } from '../../manifest/manifestObjects.ts';
-import { namesFiles, readFiles } from '../../resources/readFiles.ts';
-import { printResult } from '../changing.ts';
+import {
+  FILE_FLAGS,
+  PRINT_FLAGS,
+  RECORDING_FLAGS,
+} from '../../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, KubectlError, oneOrMany } from '../../../engine/kubectl/errors.ts';
+import type { Info } from '../../../engine/kubectl/manifest/readObjects.ts';
+import { readFiles } from '../../resources/readFiles.ts';
+import { namesFiles } from '../../../engine/kubectl/manifest/manifestFiles.ts';
 import {
   CREATE_CONFIG_MAP,
   CREATE_SECRET_DOCKER,
   CREATE_SECRET_GENERIC,
   CREATE_SECRET_TLS,
-} from './data.ts';
+} from '../../../engine/kubectl/verbs/dataGenerators.ts';
 import {
   CREATE_CLUSTER_ROLE,
   CREATE_CLUSTER_ROLE_BINDING,
-  CREATE_NAMESPACE,
   CREATE_PDB,
   CREATE_PRIORITY_CLASS,
   CREATE_QUOTA,
@@ -23,9 +26,11 @@ import {
   CREATE_ROLE_BINDING,
   CREATE_SERVICE_ACCOUNT,
 } from './others.ts';
+import { CREATE_NAMESPACE } from '../../../engine/kubectl/verbs/objectGenerators.ts';
 import { CREATE_INGRESS, CREATE_SERVICE } from './services.ts';
 import { CREATE_TOKEN } from './token.ts';
-import { CREATE_CRON_JOB, CREATE_DEPLOYMENT, CREATE_JOB } from './workloads.ts';
+import { CREATE_CRON_JOB, CREATE_JOB } from './workloads.ts';
+import { CREATE_DEPLOYMENT } from '../../../engine/kubectl/verbs/objectGenerators.ts';
 import { sendRaw } from '../raw.ts';
 import { manifestObjects } from '../../manifest/manifestObjects.ts';
 import { editObjects } from '../edit.ts';
@@ -55,7 +60,7 @@ const CREATE_FILES: Command = {
     const errors: Error[] = unusable.map((u) => u.error);
     for (const info of infos) {
       try {
-        await (c.flags.bool('edit') ? createEdited(c, info) : createOne(c, info));
+        await (c.flags.bool('edit') ? createEdited(c, info) : c.client.perform(createOne(c, info)));
       } catch (e) {
         c.env.signal.throwIfAborted();
         errors.push(e as Error);
@@ -78,24 +83,9 @@ function createEdited(c: Invocation, { kind, object }: Info): Promise<void> {
       const rule = { namespace: c.namespace, enforce: c.enforceNamespace };
       const { infos, unusable } = manifestObjects(text, path, rule);
       if (unusable[0]) throw unusable[0].error;
-      for (const info of infos) await createOne(c, info);
+      for (const info of infos) await c.client.perform(createOne(c, info));
     },
   });
-}
-
-async function createOne(c: Invocation, info: Info): Promise<void> {
-  const body = c.flags.bool('save-config') ? annotated(info.object) : info.object;
-  if (dryRunOf(c.flags) === 'client') {
-    printResult(c, body, 'created');
-    return;
-  }
-  const manager = writeQueryOf(c.flags, 'kubectl-create');
-  const query = { ...manager, fieldValidation: validateOf(c.flags) };
-  try {
-    printResult(c, await c.client.create(info.kind, info.namespace, body, query), 'created');
-  } catch (e) {
-    throw withSource('creating', info.source, e);
-  }
 }
 
 /** `kubectl create` and its generators. */
@@ -104,17 +94,17 @@ export const CREATE: CommandGroup = {
   verbs: {
     clusterrole: CREATE_CLUSTER_ROLE,
     clusterrolebinding: CREATE_CLUSTER_ROLE_BINDING,
-    cm: CREATE_CONFIG_MAP,
-    configmap: CREATE_CONFIG_MAP,
+    cm: generator(CREATE_CONFIG_MAP),
+    configmap: generator(CREATE_CONFIG_MAP),
     cronjob: CREATE_CRON_JOB,
     cj: CREATE_CRON_JOB,
-    deployment: CREATE_DEPLOYMENT,
-    deploy: CREATE_DEPLOYMENT,
+    deployment: generator(CREATE_DEPLOYMENT),
+    deploy: generator(CREATE_DEPLOYMENT),
     ingress: CREATE_INGRESS,
     ing: CREATE_INGRESS,
     job: CREATE_JOB,
-    namespace: CREATE_NAMESPACE,
-    ns: CREATE_NAMESPACE,
+    namespace: generator(CREATE_NAMESPACE),
+    ns: generator(CREATE_NAMESPACE),
     pdb: CREATE_PDB,
     poddisruptionbudget: CREATE_PDB,
     pc: CREATE_PRIORITY_CLASS,
@@ -127,9 +117,9 @@ export const CREATE: CommandGroup = {
     serviceaccount: CREATE_SERVICE_ACCOUNT,
     secret: {
       verbs: {
-        'docker-registry': CREATE_SECRET_DOCKER,
-        generic: CREATE_SECRET_GENERIC,
-        tls: CREATE_SECRET_TLS,
+        'docker-registry': generator(CREATE_SECRET_DOCKER),
+        generic: generator(CREATE_SECRET_GENERIC),
+        tls: generator(CREATE_SECRET_TLS),
       },
     },
     service: { verbs: CREATE_SERVICE },

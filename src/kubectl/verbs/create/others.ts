@@ -1,15 +1,10 @@
 import type { Kind } from '../../../engine/api/Kind.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { ExitError, KubectlError, UnknownTypeError } from '../../client/errors.ts';
+import { ExitError, KubectlError, UnknownTypeError } from '../../../engine/kubectl/errors.ts';
 import { kindNamed } from '../../resources/resourceTypes.ts';
 import { amounts } from '../set/others.ts';
-import { generator, generatedObject } from './generator.ts';
-
-/** Models: kubectl pkg/cmd/create/create_namespace.go */
-export const CREATE_NAMESPACE: Command = generator({
-  flags: {},
-  make: (_, name) => generatedObject('v1', 'Namespace', { name }, { spec: {}, status: {} }),
-});
+import { generator } from './generator.ts';
+import { generatedObject } from '../../../engine/kubectl/verbs/generating.ts';
 
 /** Models: kubectl pkg/cmd/create/create_serviceaccount.go */
 export const CREATE_SERVICE_ACCOUNT: Command = generator({

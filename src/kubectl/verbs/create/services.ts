@@ -1,7 +1,8 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
-import { generator, generatedObject } from './generator.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
+import { generator } from './generator.ts';
+import { generatedObject } from '../../../engine/kubectl/verbs/generating.ts';
 
 const TCP = { tcp: { type: 'list' } } as const;
 

@@ -1,11 +1,11 @@
 import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { Command } from '../../cli/Command.ts';
-import { PRINT_FLAGS } from '../../cli/Command.ts';
-import { ExitError, KubectlError } from '../../client/errors.ts';
+import { PRINT_FLAGS } from '../../../engine/kubectl/cli/flagTables.ts';
+import { ExitError, KubectlError } from '../../../engine/kubectl/errors.ts';
 import { apiPath } from '../../../engine/api/apiPath.ts';
 import { textAt } from '../../print/read.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { objectPrinter } from '../../print/objectPrinter.ts';
+import { objectPrinter } from '../../../engine/kubectl/print/objectPrinter.ts';
 
 /** `kubectl create token`. Models: kubectl pkg/cmd/create/create_token.go */
 export const CREATE_TOKEN: Command = {

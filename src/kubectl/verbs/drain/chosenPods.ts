@@ -1,7 +1,7 @@
 import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
-import { hasReason, KubectlError } from '../../client/errors.ts';
+import { hasReason, KubectlError } from '../../../engine/kubectl/errors.ts';
 import { listAt, textAt } from '../../print/read.ts';
 import { listObjects } from '../../resources/targets.ts';
 

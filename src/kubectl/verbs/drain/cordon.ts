@@ -1,11 +1,12 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { WRITE_FLAGS } from '../../cli/Command.ts';
-import type { FlagTable } from '../../cli/flags.ts';
-import { KubectlError, quoted } from '../../client/errors.ts';
-import type { Found } from '../../resources/targets.ts';
+import { WRITE_FLAGS } from '../../../engine/kubectl/cli/flagTables.ts';
+import type { FlagTable } from '../../../engine/kubectl/cli/flags.ts';
+import { KubectlError, quoted } from '../../../engine/kubectl/errors.ts';
+import type { Found } from '../../../engine/kubectl/targets.ts';
 import { readTargets, targetsOf } from '../../resources/targets.ts';
-import { printResult, sendChange } from '../changing.ts';
+import { sendChange } from '../changing.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
 
 /** Node selection and dry-run flags of `cordon`, `uncordon` and `drain`. */
 export const NODE_FLAGS: FlagTable = {

@@ -1,7 +1,7 @@
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { dryRunOf } from '../../cli/dryRun.ts';
-import { AggregateFailure, quoted } from '../../client/errors.ts';
-import { printResult } from '../changing.ts';
+import { dryRunOf } from '../../../engine/kubectl/cli/dryRun.ts';
+import { AggregateFailure, quoted } from '../../../engine/kubectl/errors.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
 import { chosenPods } from './chosenPods.ts';
 import { cordonNodes, NODE_FLAGS, nodesOf } from './cordon.ts';
 import { removePods } from './removePods.ts';

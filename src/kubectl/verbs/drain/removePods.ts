@@ -2,11 +2,11 @@ import type { Kind } from '../../../engine/api/Kind.ts';
 import { kindOfObject } from '../../../engine/api/kinds.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Invocation } from '../../cli/Command.ts';
-import { dryRunOf, dryRunSuffix } from '../../cli/dryRun.ts';
+import { dryRunOf, dryRunSuffix } from '../../../engine/kubectl/cli/dryRun.ts';
 import { durationText } from '../../../go/duration.ts';
-import { hasReason, KubectlError, quoted, StatusError } from '../../client/errors.ts';
+import { hasReason, KubectlError, quoted, StatusError } from '../../../engine/kubectl/errors.ts';
 import { apiPath } from '../../../engine/api/apiPath.ts';
-import { printResult } from '../changing.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
 import { isLongDeleted } from './chosenPods.ts';
 
 /** Delay before retrying a refused eviction, µs. */

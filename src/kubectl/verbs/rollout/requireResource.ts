@@ -1,6 +1,6 @@
 import type { Invocation } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
-import { namesFiles } from '../../resources/readFiles.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
+import { namesFiles } from '../../../engine/kubectl/manifest/manifestFiles.ts';
 
 /** Refuses a rollout verb that names nothing. */
 export function requireResource(c: Invocation): void {

@@ -1,12 +1,12 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Kind } from '../../../engine/api/Kind.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { FILE_FLAGS, SELECT_FLAGS } from '../../cli/Command.ts';
-import { KubectlError, quoted } from '../../client/errors.ts';
+import { FILE_FLAGS, SELECT_FLAGS } from '../../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError, quoted } from '../../../engine/kubectl/errors.ts';
 import { follow } from '../../client/follow.ts';
 import { listAt, numberAt, textAt, valueAt } from '../../print/read.ts';
 import { groupKind } from '../../resources/resourceTypes.ts';
-import type { Found } from '../../resources/targets.ts';
+import type { Found } from '../../../engine/kubectl/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
 import { hasHistory } from '../../resources/revisions.ts';
 import { forEachObject } from '../changing.ts';

@@ -1,12 +1,18 @@
 import { rfc3339 } from '../../../engine/sim/rfc3339.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { FILE_FLAGS, PRINT_FLAGS, SELECT_FLAGS, WRITE_FLAGS } from '../../cli/Command.ts';
-import { KubectlError, quoted } from '../../client/errors.ts';
+import {
+  FILE_FLAGS,
+  PRINT_FLAGS,
+  SELECT_FLAGS,
+  WRITE_FLAGS,
+} from '../../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError, quoted } from '../../../engine/kubectl/errors.ts';
 import { isTrue } from '../../print/read.ts';
-import { resourceName } from '../../resources/resourceTypes.ts';
-import type { Found } from '../../resources/targets.ts';
+import { resourceName } from '../../../engine/kubectl/typeNames.ts';
+import type { Found } from '../../../engine/kubectl/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
-import { forEachObject, patchObject, printResult } from '../changing.ts';
+import { forEachObject, patchObject } from '../changing.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
 import { requireResource } from './requireResource.ts';
 
 const FLAGS = { ...SELECT_FLAGS, ...FILE_FLAGS, ...PRINT_FLAGS, ...WRITE_FLAGS };

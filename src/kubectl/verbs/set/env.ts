@@ -1,10 +1,10 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
-import { decodeFile } from '../../manifest/decodeFile.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
+import { decodeFile } from '../../../engine/kubectl/manifest/decodeFile.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, maybeMap, textAt } from '../../print/read.ts';
-import type { Found } from '../../resources/targets.ts';
+import type { Found } from '../../../engine/kubectl/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
 import { forEachObject } from '../changing.ts';
 import type { EnvChange } from './envFrom.ts';

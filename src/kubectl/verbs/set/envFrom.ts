@@ -1,5 +1,5 @@
 import type { Invocation } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import { labelsAt } from '../../print/read.ts';
 import { readTargets, targetsOf } from '../../resources/targets.ts';
 

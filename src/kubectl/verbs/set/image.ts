@@ -7,13 +7,14 @@ import {
   SELECT_FLAGS,
   RECORDING_FLAGS,
   WRITE_FLAGS,
-} from '../../cli/Command.ts';
-import { KubectlError, oneOrMany, quoted } from '../../client/errors.ts';
-import type { Found } from '../../resources/targets.ts';
+} from '../../../engine/kubectl/cli/flagTables.ts';
+import { KubectlError, oneOrMany, quoted } from '../../../engine/kubectl/errors.ts';
+import type { Found } from '../../../engine/kubectl/targets.ts';
 import { targetsOf } from '../../resources/targets.ts';
-import { forEachObject, printResult, sendChange } from '../changing.ts';
+import { forEachObject, sendChange } from '../changing.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
 import { changeContainers, withPodSpec } from './podSpec.ts';
-import { namesFiles } from '../../resources/readFiles.ts';
+import { namesFiles } from '../../../engine/kubectl/manifest/manifestFiles.ts';
 
 /** Flags of the verbs below `set`. */
 export const SET_FLAGS = {

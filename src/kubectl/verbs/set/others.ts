@@ -1,14 +1,15 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import { canonicalQuantity, quantityError } from '../../../engine/api/quantity.ts';
 import type { Command } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import { labelsAt, mapAt } from '../../print/read.ts';
 import { targetsOf } from '../../resources/targets.ts';
-import { forEachObject, patchObject, printResult } from '../changing.ts';
-import { RECORDING_FLAGS } from '../../cli/Command.ts';
+import { forEachObject, patchObject } from '../changing.ts';
+import { printResult } from '../../../engine/kubectl/print/printResult.ts';
+import { RECORDING_FLAGS } from '../../../engine/kubectl/cli/flagTables.ts';
 import { changeAll, SET_FLAGS } from './image.ts';
 import { changeContainers, withPodSpec } from './podSpec.ts';
-import { namesFiles } from '../../resources/readFiles.ts';
+import { namesFiles } from '../../../engine/kubectl/manifest/manifestFiles.ts';
 
 /** `kubectl set resources`. Models: kubectl pkg/cmd/set/set_resources.go */
 export const SET_RESOURCES: Command = {

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import type { Json } from '../../print/read.ts';
 import { listAt, mapAt, maybeMap, textAt } from '../../print/read.ts';
 

@@ -1,6 +1,6 @@
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { Command } from '../../cli/Command.ts';
-import { KubectlError } from '../../client/errors.ts';
+import { KubectlError } from '../../../engine/kubectl/errors.ts';
 import { listAt } from '../../print/read.ts';
 import { subjectsOf } from '../create/others.ts';
 import { changeAll, SET_FLAGS } from './image.ts';

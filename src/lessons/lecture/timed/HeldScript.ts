@@ -1,10 +1,10 @@
 import { applyText } from '../../../kubectl/apply/applyText.ts';
+import type { Transport } from '../../../kubectl/client/Transport.ts';
 import type {
   KubeRequest,
   KubeResponse,
   KubeWatchEvent,
-  Transport,
-} from '../../../kubectl/client/Transport.ts';
+} from '../../../engine/kubectl/KubeRequest.ts';
 import { forgetKinds } from '../../../kubectl/resources/customKinds.ts';
 import type { SendOrder } from '../../../protocol/orders.ts';
 import type { Script } from '../../../protocol/Script.ts';

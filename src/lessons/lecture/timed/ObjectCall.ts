@@ -1,5 +1,5 @@
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
-import type { KubeResponse } from '../../../kubectl/client/Transport.ts';
+import type { KubeResponse } from '../../../engine/kubectl/KubeRequest.ts';
 import type { Script } from '../../../protocol/Script.ts';
 
 /** A successful request about one object, with the object that came back. */

@@ -1,6 +1,6 @@
 import type { ClusterCommand } from '../../../engine/api/ClusterCommand.ts';
 import { MS, SECOND } from '../../../engine/sim/time.ts';
-import type { KubeRequest } from '../../../kubectl/client/Transport.ts';
+import type { KubeRequest } from '../../../engine/kubectl/KubeRequest.ts';
 import type { Instant } from '../../../protocol/Exchange.ts';
 import type { LessonPort } from '../../Attempt.ts';
 import { commandOf } from './commandFields.ts';

@@ -1,6 +1,6 @@
 import type { Dict } from '../../../go/template/templateValues.ts';
 import type { Env } from '../../../kubectl/cli/Command.ts';
-import { decodeFile } from '../../../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../../../engine/kubectl/manifest/decodeFile.ts';
 import { prefixing } from '../messages.ts';
 import { parseValues } from '../values.ts';
 import type { ChartFiles } from './chartFiles.ts';

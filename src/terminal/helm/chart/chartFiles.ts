@@ -3,7 +3,7 @@ import { checkCount } from '../../../engine/shell/limits.ts';
 import { fromGzip, isGzip } from '../../../engine/shell/tools/files/gzip.ts';
 import { readArchive } from '../../../engine/shell/tools/files/tarFormat.ts';
 import type { Env } from '../../../kubectl/cli/Command.ts';
-import { decodeFile } from '../../../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../../../engine/kubectl/manifest/decodeFile.ts';
 import { pathMatcher } from '../globs.ts';
 
 /** Files by their path within a chart. */

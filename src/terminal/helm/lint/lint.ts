@@ -1,6 +1,6 @@
 import type { Dict } from '../../../go/template/templateValues.ts';
 import type { Command, Invocation } from '../../../kubectl/cli/Command.ts';
-import { decodeFile } from '../../../kubectl/manifest/decodeFile.ts';
+import { decodeFile } from '../../../engine/kubectl/manifest/decodeFile.ts';
 import type { Chart } from '../chart/Chart.ts';
 import { loadChart } from '../chart/Chart.ts';
 import { chartFiles, fullPath } from '../chart/chartFiles.ts';

@@ -2,7 +2,7 @@ import { dns1035Label, dns1123Label, dns1123Subdomain } from '../../../engine/ap
 import { pathSegmentName } from '../../../engine/api/rbac/subjects.ts';
 import { goQuote } from '../../../go/goQuote.ts';
 import { isMap } from '../../../go/json/jsonValue.ts';
-import { readManifest } from '../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 import { textAt } from '../../../kubectl/print/read.ts';
 import type { Chart } from '../chart/Chart.ts';
 import { crdsOf } from '../chart/Chart.ts';

@@ -1,7 +1,7 @@
 import { goQuote } from '../../../go/goQuote.ts';
 import { takes, typed } from '../../../go/template/templateValues.ts';
 import type { Invocation } from '../../../kubectl/cli/Command.ts';
-import type { Flags } from '../../../kubectl/cli/flags.ts';
+import type { Flags } from '../../../engine/kubectl/cli/flags.ts';
 import { learnKinds, everyKind } from '../../../kubectl/resources/customKinds.ts';
 import { apiVersionOf } from '../../../engine/api/Kind.ts';
 import { textAt } from '../../../kubectl/print/read.ts';

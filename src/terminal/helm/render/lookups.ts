@@ -2,7 +2,7 @@ import { apiPath } from '../../../engine/api/apiPath.ts';
 import type { Dict } from '../../../go/template/templateValues.ts';
 import { withIntegers } from '../../../go/template/templateValues.ts';
 import type { Client } from '../../../kubectl/client/Client.ts';
-import { hasReason } from '../../../kubectl/client/errors.ts';
+import { hasReason } from '../../../engine/kubectl/errors.ts';
 import { listAt } from '../../../kubectl/print/read.ts';
 import { everyKind, knownKind } from '../../../kubectl/resources/customKinds.ts';
 import { apiVersionOf } from '../../../engine/api/Kind.ts';

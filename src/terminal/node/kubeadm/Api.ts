@@ -7,7 +7,7 @@ import { reachServer } from '../../../engine/api/kubeconfig/reachServer.ts';
 import { KUBERNETES_FOLDER } from '../../../engine/api/nodePaths.ts';
 import type { Manifest } from '../../../engine/api/kubeadm/Manifest.ts';
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
-import type { KubeRequest, KubeResponse } from '../../../kubectl/client/Transport.ts';
+import type { KubeRequest, KubeResponse } from '../../../engine/kubectl/KubeRequest.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
 import { listAt, mapAt, textAt } from '../../../kubectl/print/read.ts';
 import { fail } from './KubeadmError.ts';

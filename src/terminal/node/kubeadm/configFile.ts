@@ -4,7 +4,7 @@ import { PKI_FOLDER, RUNTIME_ENDPOINT } from '../../../engine/api/nodePaths.ts';
 import { NotModelled } from '../../../engine/shell/ToolError.ts';
 import { goDuration } from '../../../go/duration.ts';
 import { isMap } from '../../../go/json/jsonValue.ts';
-import { readManifest } from '../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../engine/kubectl/manifest/readManifest.ts';
 import type { Json } from '../../../kubectl/print/read.ts';
 import { textAt } from '../../../kubectl/print/read.ts';
 import type { CommandLine } from './CommandLine.ts';

@@ -1,6 +1,6 @@
-import { infoKey } from '../../../../kubectl/apply/applyObject.ts';
+import { infoKey } from '../../../../engine/kubectl/apply/applyRequests.ts';
 import { Client } from '../../../../kubectl/client/Client.ts';
-import { hasReason } from '../../../../kubectl/client/errors.ts';
+import { hasReason } from '../../../../engine/kubectl/errors.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { sessionTransport } from '../../../base/session/transport.ts';
 import { useCluster } from '../../../base/stores/clusterStore.ts';

@@ -1,6 +1,6 @@
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
-import { withoutLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
+import { withoutLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 
 const NOISE = new Set([
   'resourceVersion',

@@ -5,7 +5,7 @@ import { podTotals } from '../../../../engine/api/helpers/podTotals.ts';
 import { ZONE_LABEL } from '../../../../engine/api/machines.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { milliValue, quantityValue } from '../../../../engine/api/quantity.ts';
-import type { Info } from '../../../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
 import { placementRules } from '../../../../protocol/placementRules.ts';
 import type { ClusterView } from '../../../base/stores/clusterStore.ts';
 import type { Hop } from '../../../base/story/Hop.ts';

@@ -1,4 +1,4 @@
-import type { Info } from '../../../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
 import { isLargeApply } from '../../../base/session/largeApply.ts';
 import { holdAsking } from '../../../base/session/repeatAsking.ts';

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { clusterEdits } from '../../../../kubectl/apply/clusterEdits.ts';
 import { editManifest, editsBetween } from '../../../../kubectl/apply/editManifest.ts';
-import { EDIT_HEADER, editable } from '../../../../kubectl/resources/editableText.ts';
+import { EDIT_HEADER, editable } from '../../../../engine/kubectl/apply/editableText.ts';
 import type { FieldEdit } from '../../../../protocol/problems.ts';
 import { type EditorFile, useEditor } from '../../../base/stores/editorStore.ts';
 import { useApplying } from '../apply/applying.ts';

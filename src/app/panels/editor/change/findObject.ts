@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { WrittenObject } from '../../../../kubectl/apply/fieldPlace.ts';
 import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
-import { asApplied, readableLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
+import { asApplied, readableLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import { parseKey } from '../../../../protocol/keys.ts';
 import { namespaceOf, useContextOf } from '../../../base/stores/contextStore.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';

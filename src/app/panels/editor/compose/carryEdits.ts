@@ -1,8 +1,8 @@
 import type { Conversion, ConvertedObject } from '../../../../compose/Conversion.ts';
 import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { rewriteDocument } from '../../../../kubectl/apply/rewriteDocument.ts';
-import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
-import { splitDocuments } from '../../../../kubectl/manifest/splitDocuments.ts';
+import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
+import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
 import { mergeValue } from './mergeValue.ts';
 
 /** A document of a file. Its key is `Deployment api`, or undefined if it has only comments. */

@@ -3,7 +3,7 @@ import { formattedAdvice, repairLabel } from '../../../../errors/manifestAdvice.
 import { isRejectedPatch } from '../../../../errors/withoutPatch.ts';
 import { documentAt } from '../../../../kubectl/manifest/documentAt.ts';
 import { oddText } from '../../../../kubectl/manifest/oddText.ts';
-import { splitDocuments } from '../../../../kubectl/manifest/splitDocuments.ts';
+import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
 import { repairedText } from '../../../../kubectl/repair/repairedText.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';

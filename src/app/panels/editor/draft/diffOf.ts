@@ -1,5 +1,5 @@
 import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
-import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
+import { objectYaml } from '../../../../engine/kubectl/print/objectYaml.ts';
 import type { DiffLine } from '../../../base/kit/lineDiff.ts';
 import { folded, lineDiff } from '../../../base/kit/lineDiff.ts';
 import { essence } from '../apply/outcomeOf.ts';

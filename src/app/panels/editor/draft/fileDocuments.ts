@@ -1,10 +1,10 @@
-import type { Info } from '../../../../kubectl/manifest/manifestObjects.ts';
+import type { Info } from '../../../../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
-import { infoKey } from '../../../../kubectl/apply/applyObject.ts';
+import { infoKey } from '../../../../engine/kubectl/apply/applyRequests.ts';
 import type { RejectedObject } from '../../../../kubectl/apply/RejectedObject.ts';
 import { rejectedIn } from '../../../../kubectl/apply/RejectedObject.ts';
-import type { DocumentText } from '../../../../kubectl/manifest/splitDocuments.ts';
-import { splitDocuments } from '../../../../kubectl/manifest/splitDocuments.ts';
+import type { DocumentText } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
+import { splitDocuments } from '../../../../engine/kubectl/manifest/splitDocuments.ts';
 import { everyKind } from '../../../../kubectl/resources/customKinds.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 

@@ -3,7 +3,7 @@ import { equalJson } from '../../../../go/json/jsonValue.ts';
 import { clusterEdits } from '../../../../kubectl/apply/clusterEdits.ts';
 import { editsBetween, valueAt } from '../../../../kubectl/apply/editManifest.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
-import { asApplied, readableLastApplied } from '../../../../kubectl/apply/lastApplied.ts';
+import { asApplied, readableLastApplied } from '../../../../engine/kubectl/apply/lastApplied.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import type { LineRange } from '../text/unapplied.ts';
 import type { FileDocument, FileObject } from './fileDocuments.ts';

@@ -1,4 +1,4 @@
-import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { whileSending } from '../../../base/session/fileReads.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import {

@@ -1,9 +1,9 @@
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import { absolutePath, childPath } from '../../../../engine/shell/paths.ts';
 import type { AppliedObject } from '../../../../kubectl/apply/applyText.ts';
-import { errorText } from '../../../../kubectl/client/errors.ts';
+import { errorText } from '../../../../engine/kubectl/errors.ts';
 import { kustomize, manifestOf } from '../../../../kubectl/kustomize/kustomize.ts';
-import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { HOME } from '../../../../terminal/HomeFiles.ts';
 import { editorText } from '../opening/fileContents.ts';

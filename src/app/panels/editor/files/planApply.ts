@@ -1,5 +1,5 @@
 import { absolutePath } from '../../../../engine/shell/paths.ts';
-import { notText } from '../../../../kubectl/manifest/decodeFile.ts';
+import { notText } from '../../../../engine/kubectl/manifest/decodeFile.ts';
 import { editorText, isUneditedExample } from '../opening/fileContents.ts';
 import {
   folderPrefix,

@@ -1,7 +1,7 @@
 import { normalizeFileName } from '../../../../engine/shell/fileNames.ts';
 import type { DecodedBytes } from '../../../../engine/shell/text/decodeBytes.ts';
-import { decodeContent } from '../../../../kubectl/manifest/decodeFile.ts';
-import { decodeManifest } from '../../../../kubectl/manifest/decodeManifest.ts';
+import { decodeContent } from '../../../../engine/kubectl/manifest/decodeFile.ts';
+import { decodeManifest } from '../../../../engine/kubectl/manifest/decodeManifest.ts';
 import {
   discardFile,
   dropVerdicts,

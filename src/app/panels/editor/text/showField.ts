@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
 import { fieldPlace } from '../../../../kubectl/apply/fieldPlace.ts';
-import { EDIT_HEADER, editableText } from '../../../../kubectl/resources/editableText.ts';
+import { EDIT_HEADER, editableText } from '../../../../engine/kubectl/apply/editableText.ts';
 import type { FieldPath } from '../../../../protocol/problems.ts';
 import { session } from '../../../base/session/session.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { KubeObject } from '../../../../engine/api/meta/ObjectMeta.ts';
-import { editableText } from '../../../../kubectl/resources/editableText.ts';
+import { editableText } from '../../../../engine/kubectl/apply/editableText.ts';
 import type { ReachGate } from '../../../../protocol/reach.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { useIsPinned } from '../../../base/kit/pinnable.ts';

@@ -1,5 +1,5 @@
 import { editsBetween } from '../../../../kubectl/apply/editManifest.ts';
-import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import { maybeMap } from '../../../../kubectl/print/read.ts';
 import { withoutHash } from '../../../../kubectl/resources/revisions.ts';
 import { parseKey } from '../../../../protocol/keys.ts';

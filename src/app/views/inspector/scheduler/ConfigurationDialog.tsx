@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parse } from 'yaml';
-import { objectYaml } from '../../../../kubectl/print/objectYaml.ts';
+import { objectYaml } from '../../../../engine/kubectl/print/objectYaml.ts';
 import type { Answers } from '../../../../protocol/questions.ts';
 import { Button } from '../../../base/kit/Button.tsx';
 import { Dialog } from '../../../base/kit/Dialog.tsx';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { editManifest } from '../../../../kubectl/apply/editManifest.ts';
-import { readManifest } from '../../../../kubectl/manifest/readManifest.ts';
+import { readManifest } from '../../../../engine/kubectl/manifest/readManifest.ts';
 import type { Helpful } from './changePod.ts';
 import { changedValue, workloadEdit } from './changePod.ts';
 import { podLines } from './podLines.ts';

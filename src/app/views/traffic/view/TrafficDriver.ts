@@ -6,7 +6,7 @@ import type {
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { ProxyMode } from '../../../../engine/api/ProxyMode.ts';
 import { MODE_TRAITS } from '../../../../engine/api/ProxyMode.ts';
-import type { KubeRequest, KubeResponse } from '../../../../kubectl/client/Transport.ts';
+import type { KubeRequest, KubeResponse } from '../../../../engine/kubectl/KubeRequest.ts';
 import type { SendOrder } from '../../../../protocol/orders.ts';
 import type { Choice, Parties, Target } from '../../../../protocol/parties.ts';
 import { OUTSIDE_CLIENT } from '../../../../protocol/parties.ts';

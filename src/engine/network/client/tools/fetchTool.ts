@@ -1,4 +1,4 @@
-import type { Tool, ToolContext } from '../../../shell/Tool.ts';
+import type { Tool, ToolContext, Wait } from '../../../shell/Tool.ts';
 import { NotModelled, ToolError } from '../../../shell/ToolError.ts';
 import { attempt, readOperand } from '../../../shell/tools/input.ts';
 import { SECOND } from '../../../sim/time.ts';
@@ -6,7 +6,7 @@ import { clientOutput } from '../clientOutput.ts';
 import type { ClientOutput } from '../clientProgram.ts';
 import type { Detours } from '../detours.ts';
 import { detour } from '../detours.ts';
-import { redirectOutput } from '../fetchOutput.ts';
+import { redirectOutput, writtenOut } from '../fetchOutput.ts';
 import type { HttpRequest } from '../NetRequest.ts';
 import type { Finding } from '../NetTask.ts';
 import type { FetchCommand } from '../parseFetch.ts';
@@ -14,6 +14,7 @@ import { parseFetch, parseUrl } from '../parseFetch.ts';
 import { urlHost } from '../urlHost.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { canBind } from './NetAccess.ts';
+import { beforeNextPart, SILENCE_MAX_US } from './watchParts.ts';
 
 const REDIRECTS_MAX = 50;
 const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
@@ -22,6 +23,8 @@ const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
 interface Fetching extends FetchCommand {
   readonly redirects: number;
   readonly retries: number;
+  /** A watch of which the first part is printed: that part, and where the next one is. */
+  readonly watch?: { readonly first: Finding; readonly startedAt: number; readonly path: string };
 }
 
 /** Prints a client's output and returns its exit code. */
@@ -78,6 +81,50 @@ function withoutChecks(c: ToolContext, request: HttpRequest): HttpRequest {
   return { ...request, trust: { insecure: true } };
 }
 
+/** Prints the further parts of a watch as one response. Returns the exit code at its end. */
+function followWatch(c: ToolContext<Fetching>, net: NetAccess): number | Wait {
+  const [state, request] = [c.state!, c.state!.requests[0]!];
+  const { first, startedAt, path } = state.watch!;
+  const finding = c.result as Finding | undefined;
+  const totalUs = c.now - startedAt;
+  const leftUs = request.maxTimeUs > 0 ? request.maxTimeUs - totalUs : Infinity;
+  if (!finding && leftUs > 0) {
+    // The certificate was checked for the first part.
+    const { handshake: _, ...checked } = request;
+    net.send(c.pid, { ...checked, path, maxTimeUs: Math.min(leftUs, SILENCE_MAX_US) });
+    return {};
+  }
+  const response = finding?.response;
+  if (response?.status === 200) {
+    if (request.file === '') c.out(response.body);
+    else c.files.append(request.file, response.body);
+  }
+  if (response?.continuesAt) {
+    c.state = { ...state, watch: { first, startedAt, path: response.continuesAt } };
+    return beforeNextPart(c, response);
+  }
+  const end: Finding = response
+    ? { ...first, totalUs }
+    : {
+        ...first,
+        totalUs,
+        response: undefined,
+        outcome: finding?.outcome === 'timeout' || !finding ? 'timeout' : 'reset',
+      };
+  const { stderr, exit } = clientOutput({ ...request, verbose: false }, end);
+  if (exit !== 0) c.err(stderr);
+  c.out(writtenOut(request, { ...first, totalUs }));
+  return exit;
+}
+
+/** Goes on with the next URL, or ends with the exit code of the last. */
+function afterRequest(c: ToolContext<Fetching>, code: number): number | Wait {
+  const { watch: _, requests, ...state } = c.state!;
+  if (requests.length === 1 || (code !== 0 && c.name === 'wget')) return code;
+  c.state = { ...state, requests: requests.slice(1), redirects: 0, retries: 0 };
+  return { until: c.now };
+}
+
 /** Returns `curl` and BusyBox's `wget`. */
 export function fetchTool(net: NetAccess): Tool<Fetching> {
   return (c) => {
@@ -86,6 +133,10 @@ export function fetchTool(net: NetAccess): Tool<Fetching> {
       redirects: 0,
       retries: 0,
     };
+    if (c.state.watch) {
+      const result = followWatch(c, net);
+      return typeof result === 'number' ? afterRequest(c, result) : result;
+    }
     const { requests, retry, retries, redirects, followsRedirects } = c.state;
     const request = requests[0]!;
     const finding = c.result as Finding | undefined;
@@ -108,14 +159,19 @@ export function fetchTool(net: NetAccess): Tool<Fetching> {
       c.state = { ...c.state, requests: requests.with(0, next), redirects: redirects + 1 };
       return { until: c.now };
     }
+    const path = finding.response?.continuesAt;
+    if (path) {
+      c.state = { ...c.state, watch: { first: finding, startedAt: c.now - finding.totalUs, path } };
+      return (
+        printOutput(c, clientOutput({ ...request, writeOut: '' }, finding)) || { until: c.now }
+      );
+    }
     const code = printOutput(c, clientOutput(request, finding));
     const isTransient = retry?.exits.includes(code) || TRANSIENT.has(finding.response?.status ?? 0);
     if (retry && isTransient && retries < retry.times) {
       c.state = { ...c.state, retries: retries + 1 };
       return { until: c.now + (retry.delayUs || SECOND * (1 << Math.min(retries, 9))) };
     }
-    if (requests.length === 1 || (code !== 0 && c.name === 'wget')) return code;
-    c.state = { ...c.state, requests: requests.slice(1), redirects: 0, retries: 0 };
-    return { until: c.now };
+    return afterRequest(c, code);
   };
 }

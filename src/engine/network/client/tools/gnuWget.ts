@@ -184,6 +184,7 @@ export function gnuWget(net: NetAccess): Tool<Downloads> {
       net.send(c.pid, request);
       return {};
     }
+    if ((c.result as Finding).response?.continuesAt) throw new NotModelled('a watch; use curl');
     const result = conclude(step, request, c.result as Finding);
     if (typeof result !== 'number') return result;
     const code = before && result ? Math.min(before, result) : before || result;

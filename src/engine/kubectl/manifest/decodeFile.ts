@@ -1,0 +1,23 @@
+import { toBytes } from '../../shell/text/bytes.ts';
+import type { DecodedBytes } from '../../shell/text/decodeBytes.ts';
+import { decodeBytes } from '../../shell/text/decodeBytes.ts';
+import { ToolError } from '../../shell/ToolError.ts';
+
+/** Returns the message for a file that is refused at a line. */
+export function notText(name: string, line: number): string {
+  return `${name}:${line}: not a text in UTF-8 or UTF-16`;
+}
+
+/** Reads a shell's file or pipe, whose string holds bytes (`engine/shell/text/bytes.ts`). */
+export function decodeContent(content: string): DecodedBytes {
+  // oxlint-disable-next-line no-control-regex -- zeros are a sign of UTF-16
+  const isPlain = !/^\uFEFF|[\0\udc80-\udcff]|\r(?!\n)/u.test(content);
+  return isPlain ? { text: content } : decodeBytes(toBytes(content));
+}
+
+/** Returns the text of a shell's file or pipe. Throws if `decode` refuses it. */
+export function decodeFile(name: string, content: string, decode = decodeContent): string {
+  const decoded = decode(content);
+  if ('text' in decoded) return decoded.text;
+  throw new ToolError(notText(name, decoded.line));
+}
