@@ -164,7 +164,7 @@ export class Loopback implements Part {
   ): void {
     const { sim, machine, now } = this.#actor;
     // The call is the whole packet, so it also has the fields that the kernel reads.
-    const packet = { ...call, ...more } as Steps[Name];
+    const packet = { ...call, ...more } as unknown as Steps[Name];
     sim.schedule(sim.find(`${machine}/kernel`)!, now, what, packet);
   }
 

@@ -30,14 +30,14 @@ export function firstRead(c: CommandLine, { kind, namespace, name }: Target) {
 /** Returns the response to `firstRead` as events. A named object is left to the watch, which begins with it. */
 export function firstEvents(c: CommandLine, t: Target, page: KubeObject): KubeWatchEvent[] {
   if (t.name !== '' || c.flags.bool('watch-only')) return [];
-  const objects = 'items' in page ? typedItems(page, t.kind) : [page];
+  const objects = Object.hasOwn(page, 'items') ? typedItems(page, t.kind) : [page];
   return objects.map((object) => ({ type: 'ADDED', object }));
 }
 
 /** Returns the watch that follows `firstRead`. The version of a single object may be too old to begin at. */
 export function watchRequest(c: CommandLine, t: Target, listed = '0'): KubeRequest {
   const read = firstRead(c, t);
-  const from =
+  const from: Record<string, string> =
     t.name === ''
       ? { resourceVersion: listed }
       : { fieldSelector: `metadata.name=${t.name}`, resourceVersion: '0' };

@@ -15,6 +15,7 @@ import { ToolError } from '../../shell/ToolError.ts';
 import type { Actor } from '../../sim/Actor.ts';
 import type { Command, Launch, ProgramHost } from '../programs/Program.ts';
 import type { Output } from '../containerLog.ts';
+import { LINES_MAX } from '../containerLog.ts';
 import type { ExecCall } from '../Cri.ts';
 import type { NetworkNamespace } from '../../network/interfaces/NetworkNamespace.ts';
 import { networkNamespace } from '../networkNamespace.ts';
