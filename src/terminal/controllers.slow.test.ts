@@ -98,7 +98,7 @@ describe.each(Object.entries(PLACES))('[KC28] a controller in %s', (_, { start, 
   });
 
   it.each(Object.entries(LOOPS))(
-    'reacts to its own writes %s at a limited rate',
+    '[KC93] reacts to its own writes %s at a limited rate',
     async (_how, more) => {
       const lab = await defined(`kubectl get greetings -w -o name | while read -r g; do
   kubectl patch $g --type=merge -p '{"spec":{"text":"'$RANDOM'"}}' ${more}
@@ -114,7 +114,7 @@ done`);
   );
 });
 
-it('[KC28] slows a loop in the foreground of the terminal too', async () => {
+it('[KC93] slows a loop in the foreground of the terminal too', async () => {
   const lab = await defined(`kubectl get greetings -w -o name | while read -r g; do
   kubectl patch $g --type=merge -p '{"spec":{"text":"'$RANDOM'"}}' > /dev/null
 done`);

@@ -14,7 +14,7 @@ import { parseFetch, parseUrl } from '../parseFetch.ts';
 import { urlHost } from '../urlHost.ts';
 import type { NetAccess } from './NetAccess.ts';
 import { canBind } from './NetAccess.ts';
-import { beforeNextPart, SILENCE_MAX_US } from './watchParts.ts';
+import { beforeNextPart, forPart, SILENCE_MAX_US } from './watchParts.ts';
 
 const REDIRECTS_MAX = 50;
 const TRANSIENT = new Set([408, 429, 500, 502, 503, 504]);
@@ -92,7 +92,7 @@ function followWatch(c: ToolContext<Fetching>, net: NetAccess): number | Wait {
     // The certificate was checked for the first part.
     const { handshake: _, ...checked } = request;
     net.send(c.pid, { ...checked, path, maxTimeUs: Math.min(leftUs, SILENCE_MAX_US) });
-    return {};
+    return forPart(c);
   }
   const response = finding?.response;
   if (response?.status === 200) {

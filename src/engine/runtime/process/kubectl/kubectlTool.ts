@@ -14,7 +14,7 @@ import type { NetAccess } from '../../../network/client/tools/NetAccess.ts';
 import type { Process } from '../../../shell/system/SystemState.ts';
 import type { Tool, ToolContext, Wait } from '../../../shell/Tool.ts';
 import { NotModelled } from '../../../shell/ToolError.ts';
-import { SECOND } from '../../../sim/time.ts';
+import { MINUTE, SECOND } from '../../../sim/time.ts';
 import type { Container } from '../Container.ts';
 import { readDiscovery, writeDiscovery } from './discoveryCache.ts';
 import { InClusterCall, PendingRequest } from './InClusterCall.ts';
@@ -105,7 +105,8 @@ export function kubectlTool(container: Container): Tool<KubectlState> {
     if (!c.state) {
       c.state = { findings: [], discovered: readDiscovery(c) };
       container.resumeAfterWork(c.pid, KUBECTL_START_US);
-      return {};
+      // A restart of the runtime would lose that step.
+      return { until: c.now + MINUTE };
     }
     if (/^(?:help|--help|-h|)$/.test(c.args.join(' '))) {
       c.out(`Usage: kubectl COMMAND\nIn a simulated Pod: ${[...VERBS.keys()].join(', ')}\n`);

@@ -13,7 +13,7 @@ import {
 } from '../../../kubectl/verbs/watching.ts';
 import type { Finding } from '../../../network/client/NetTask.ts';
 import type { NetAccess } from '../../../network/client/tools/NetAccess.ts';
-import { beforeNextPart } from '../../../network/client/tools/watchParts.ts';
+import { beforeNextPart, forPart } from '../../../network/client/tools/watchParts.ts';
 import type { ToolContext, Wait } from '../../../shell/Tool.ts';
 import type { InClusterCall } from './InClusterCall.ts';
 import type { KubectlState, Watching } from './KubectlState.ts';
@@ -57,7 +57,7 @@ export function continueWatch(
   const finding = c.result as Finding | undefined;
   if (!finding) {
     net.send(c.pid, call.request({ ...firstRead(call, target), path: watching.path, query: {} }));
-    return {};
+    return forPart(c);
   }
   const { response } = finding;
   if (watching.isOpen && response?.status !== 200) return 0;
