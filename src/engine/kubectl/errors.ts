@@ -123,7 +123,7 @@ export function shortened(text: string): string {
   if (text.length < 5 * SHOWN) return text;
   return text.replace(/\S{1000,}/g, (value) => {
     const left = value.length - SHOWN;
-    return `${value.slice(0, SHOWN)}… (${left.toLocaleString('en-US')} more characters)`;
+    return `${value.slice(0, SHOWN)}… (${String(left).replace(/\B(?=(?:\d{3})+$)/g, ',')} more characters)`;
   });
 }
 

@@ -25,7 +25,7 @@ export interface ObjectGenerator<Line = CommandLine, Made = KubeObject> extends 
 }
 
 /** Returns the single name argument, or throws kubectl's error. */
-export function nameOf(c: CommandLine): string {
+export function nameArgument(c: CommandLine): string {
   const given = c.args.slice(0, c.beforeDash);
   if (given.length === 1) return given[0]!;
   throw new ExitError(

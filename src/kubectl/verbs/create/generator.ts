@@ -1,5 +1,5 @@
 import type { Creation, ObjectGenerator } from '../../../engine/kubectl/verbs/generating.ts';
-import { createGenerated, nameOf } from '../../../engine/kubectl/verbs/generating.ts';
+import { createGenerated, nameArgument } from '../../../engine/kubectl/verbs/generating.ts';
 import type { KubeObject } from '../../../engine/api/meta/ObjectMeta.ts';
 import type { Command, Invocation } from '../../cli/Command.ts';
 import { PRINT_FLAGS, WRITE_FLAGS } from '../../../engine/kubectl/cli/flagTables.ts';
@@ -13,7 +13,7 @@ export function generator(
     flags: { ...PRINT_FLAGS, ...WRITE_FLAGS, ...g.flags },
     ...(g.required ? { required: g.required } : {}),
     run: async (c) => {
-      const name = nameOf(c);
+      const name = nameArgument(c);
       const command = c.args.slice(1);
       const object = await g.make(c, name, command);
       await createAndPrint(c, object, 'created', g);

@@ -15,7 +15,7 @@ import { CREATE_CONFIG_MAP, CREATE_SECRET_GENERIC } from '../../../kubectl/verbs
 import { DELETE_FLAGS } from '../../../kubectl/verbs/deletion.ts';
 import { createOne, replaceOne } from '../../../kubectl/verbs/fromManifest.ts';
 import type { ObjectGenerator } from '../../../kubectl/verbs/generating.ts';
-import { createGenerated, generatedObject, nameOf } from '../../../kubectl/verbs/generating.ts';
+import { createGenerated, generatedObject, nameArgument } from '../../../kubectl/verbs/generating.ts';
 import { GET_FLAGS } from '../../../kubectl/verbs/getting.ts';
 import { LABEL } from '../../../kubectl/verbs/label.ts';
 import { CREATE_DEPLOYMENT, CREATE_NAMESPACE } from '../../../kubectl/verbs/objectGenerators.ts';
@@ -51,7 +51,7 @@ function generating(
     flags: { ...flags, ...g.flags },
     required: g.required,
     run(call) {
-      const made = g.make(call, nameOf(call), call.args.slice(1));
+      const made = g.make(call, nameArgument(call), call.args.slice(1));
       call.perform(createGenerated(call, made, 'created', g));
     },
   };
