@@ -24,7 +24,8 @@ const CONTINUED = 'continuedUntil';
 
 /** Returns the watch that a request may open. The server's response tells whether it does. */
 export function heldWatch(request: ApiRequest, now: number): HeldWatch | undefined {
-  if (request.query?.['watch'] === undefined && !/\/v\d\w*\/watch\//.test(request.path)) return undefined;
+  if (request.query?.['watch'] === undefined && !/\/v\d\w*\/watch\//.test(request.path))
+    return undefined;
   const seconds = Number(param(request, 'timeoutSeconds'));
   const endsAt = Number(param(request, CONTINUED)) || (seconds > 0 ? now + seconds * SECOND : 0);
   return { request, endsAt, events: [] };

@@ -15,7 +15,11 @@ import { CREATE_CONFIG_MAP, CREATE_SECRET_GENERIC } from '../../../kubectl/verbs
 import { DELETE_FLAGS } from '../../../kubectl/verbs/deletion.ts';
 import { createOne, replaceOne } from '../../../kubectl/verbs/fromManifest.ts';
 import type { ObjectGenerator } from '../../../kubectl/verbs/generating.ts';
-import { createGenerated, generatedObject, nameArgument } from '../../../kubectl/verbs/generating.ts';
+import {
+  createGenerated,
+  generatedObject,
+  nameArgument,
+} from '../../../kubectl/verbs/generating.ts';
 import { GET_FLAGS } from '../../../kubectl/verbs/getting.ts';
 import { LABEL } from '../../../kubectl/verbs/label.ts';
 import { CREATE_DEPLOYMENT, CREATE_NAMESPACE } from '../../../kubectl/verbs/objectGenerators.ts';
