@@ -47,7 +47,7 @@ it('[KC92] gives curl one stream, its time limits and 410', async () => {
   const lab = await running('true');
   const curl = (words: string): Promise<string> =>
     lab.run(`kubectl exec w -- bash -c '${CURL} ${words}'`);
-  await lab.run('for i in 1 2 3; do sleep 1; kubectl label cm a x=$i --overwrite; done > log &');
+  await lab.run('(for i in 1 2 3; do sleep 1; kubectl label cm a x=$i --overwrite; done > log &)');
   const url = `${MAPS}?watch=1&labelSelector=x`;
   expect(await curl(`"${url}&timeoutSeconds=5" | jq -j .type,.object.metadata.labels.x`)).toBe(
     'ADDED0MODIFIED1MODIFIED2MODIFIED3',
