@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { DEFINE_GREETING, INSTALL_GREETER, writeFile } from '../testing/greeterExample.ts';
 import { TerminalLab } from '../testing/TerminalLab.ts';
 
@@ -63,6 +63,7 @@ const LOOPS = {
 
 async function defined(script?: string): Promise<TerminalLab> {
   const lab = new TerminalLab(1, 1);
+  onTestFinished(() => lab.close());
   expect(await lab.run(DEFINE_GREETING)).toBe('');
   if (script) expect(await lab.run(writeFile('controller.sh', script) + ADMIN)).toBe('');
   return lab;

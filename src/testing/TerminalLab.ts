@@ -43,6 +43,11 @@ export class TerminalLab {
     }
   }
 
+  /** Ends the jobs of the terminal. One that watches would run the clock for ever. */
+  close(): void {
+    this.#shell.close();
+  }
+
   /** The failures of all machines. */
   failures(): readonly ProgramFailure[] {
     return this.driver.run.cluster.runtimes.flatMap((r) => r.containerd.failures.list());

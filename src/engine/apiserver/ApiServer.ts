@@ -305,8 +305,8 @@ export class ApiServer implements Part {
   }
 
   #onEvents(d: EtcdWatchReply): void {
-    // A member on another machine may still serve the watch of a connection that was given up.
-    if (this.state.storeAt !== this.#actor.machine && d.revision <= this.state.revision) return;
+    // The member may still serve the watch of an earlier connection.
+    if (d.revision <= this.state.revision) return;
     for (const change of d.events) {
       const parsed = parseChange(change);
       this.#cache.apply(parsed);

@@ -35,6 +35,11 @@ export class EtcdWatches {
     const { revision } = s;
     if (r.from > 0 && r.from <= s.compacted)
       return { type: 'error', reason: 'compacted', revision };
+    // A client that asks again has lost the connection of its earlier watch, as in a restart.
+    for (const id of s.watches.keys()) {
+      const w = s.watches.get(id)!;
+      if (w.client === client && w.key === r.key && w.end === r.end) s.watches.delete(id);
+    }
     const watch = ++s.serial;
     const next = this.#store.firstChange(r.from > 0 ? r.from : revision + 1);
     s.watches.set(watch, { client, key: r.key, end: r.end, next });

@@ -1,3 +1,4 @@
+import { getObject } from '../../engine/kubectl/requests.ts';
 import type { Found, Target, TargetRules, Targets } from '../../engine/kubectl/targets.ts';
 import {
   blameNamespace,
@@ -57,15 +58,11 @@ export async function readTargets(c: Invocation, t: Targets): Promise<FoundAll> 
 async function readTarget(c: Invocation, t: Target): Promise<Found[]> {
   const { kind, namespace, name, info } = t;
   if (info && c.flags.bool('local')) return [{ kind, object: info.object }];
-  if (name !== '')
-    return [
-      {
-        kind,
-        object: await c.client
-          .get(kind, namespace, name)
-          .catch((e) => c.client.perform(blameNamespace(t, e))),
-      },
-    ];
+  if (name !== '') {
+    const at = { namespace, name, subresource: c.flags.text('subresource') };
+    const read = c.client.perform(getObject(kind, at));
+    return [{ kind, object: await read.catch((e) => c.client.perform(blameNamespace(t, e))) }];
+  }
   return (await listObjects(c, kind, namespace)).map((object) => ({ kind, object }));
 }
 

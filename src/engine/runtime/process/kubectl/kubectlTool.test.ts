@@ -13,4 +13,25 @@ it("[KC28] watches, applies and patches with the rights of the Pod's account", a
   expect(await lab.run('kubectl exec deploy/greeter -- kubectl label greeting hello a=b')).toMatch(
     /^Error from server \(Forbidden\): .*:greeter" cannot patch resource "greetings"/,
   );
+  const patch = 'patch deploy hello --subresource=status -p {}';
+  for (const kubectl of [
+    'kubectl exec deploy/greeter -- kubectl',
+    'kubectl --as=system:serviceaccount:default:greeter',
+  ])
+    expect(await lab.run(`${kubectl} ${patch}`)).toContain(
+      'cannot get resource "deployments/status"',
+    );
+});
+
+it('[KC28] takes flags among the words of a verb, arguments without dashes, and a spoiled cache', async () => {
+  const lab = new TerminalLab(1, 1);
+  await lab.run(`kubectl create rolebinding e --clusterrole=edit --serviceaccount=default:default
+kubectl run c --image=alpine/k8s:1.36.3 -- sleep 1d; kubectl wait --for=condition=Ready pod/c`);
+  const script = `mkdir -p ~/.kube/cache/discovery; echo [null,{}] > ~/.kube/cache/discovery/resources.json
+kubectl create --image nginx deploy a; kubectl auth can-i "*" "*"
+kubectl run b --image=busybox sleep 9; kubectl run d --image=busybox -- x --y=false
+kubectl get po b d -o jsonpath={..args}`;
+  expect(await lab.run(`kubectl exec c -- bash -c '${script}'`)).toBe(
+    'deployment.apps/a created\nno\npod/b created\npod/d created\n["sleep","9"] ["x","--y=false"]',
+  );
 });

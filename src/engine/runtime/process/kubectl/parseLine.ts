@@ -15,12 +15,14 @@ const SHORT_TYPES = new Map([
   ['ns', 'namespace'],
 ]);
 
+/** Flags whose value could be mistaken for a word of the verb. */
+const TAKES_VALUE =
+  /^(?:-[nflo]|--(?:namespace|filename|selector|output|field-manager|image|replicas))$/;
+
 /** Returns the full name of the verb, and the positions of its words. */
 function verbOf(args: readonly string[]): readonly [string, readonly number[]] {
   const places = [...args.keys()].filter(
-    (i) =>
-      !args[i]!.startsWith('-') &&
-      !/^(?:-[nfo]|--namespace|--filename|--output)$/.test(args[i - 1] ?? ''),
+    (i) => !args[i]!.startsWith('-') && !TAKES_VALUE.test(args[i - 1] ?? ''),
   );
   const words = places.map((i) => SHORT_TYPES.get(args[i]!) ?? args[i]!);
   const group = words[0] === 'create' && words[1] === 'secret' ? 3 : 2;
@@ -30,7 +32,10 @@ function verbOf(args: readonly string[]): readonly [string, readonly number[]] {
 
 function parseOwnFlags(words: readonly string[], name: string, { flags }: Verb): ParsedLine {
   // A flag that is turned off needs no model.
-  const kept = words.filter((w) => !/^--[\w-]+=false$/.test(w) || w.slice(2, -6) in flags);
+  const end = words.includes('--') ? words.indexOf('--') : words.length;
+  const kept = words.filter(
+    (w, i) => i > end || !/^--[\w-]+=false$/.test(w) || w.slice(2, -6) in flags,
+  );
   try {
     return parseFlags(kept, flags, name, { namespace: GLOBAL_FLAGS['namespace']! });
   } catch (error) {

@@ -27,8 +27,7 @@ export function readTarget(
   { headers, query }: Pick<KubeRequest, 'headers' | 'query'> = {},
 ): KubeObject {
   const { kind, namespace, name } = target;
-  const subresource = call.verb === 'get' ? call.flags.text('subresource') : '';
-  const path = apiPath(kind, namespace, name, subresource);
+  const path = apiPath(kind, namespace, name, call.flags.text('subresource'));
   const all = { ...(name === '' && selectorQuery(call)), ...query };
   try {
     return call.ask({ method: 'GET', path, query: all, ...(headers && { headers }) }) as KubeObject;

@@ -55,7 +55,9 @@ function generating(
     flags: { ...flags, ...g.flags },
     required: g.required,
     run(call) {
-      const made = g.make(call, nameArgument(call), call.args.slice(1));
+      // Only `run` takes the container's arguments without `--`.
+      const name = (g === RUN && call.args[0]) || nameArgument(call);
+      const made = g.make(call, name, call.args.slice(1));
       call.perform(createGenerated(call, made, 'created', g));
     },
   };
@@ -92,7 +94,9 @@ function logs(call: InClusterCall): void {
 function canI(call: InClusterCall): void {
   const [verb, object = '', second] = call.args;
   const [type = '', name = second] = object.split('/');
-  const { group, resource } = requireKind(call.kinds, type);
+  if (object.startsWith('/')) throw new NotModelled('kubectl auth can-i for a URL in a Pod');
+  const { group, resource } =
+    type === '*' ? { group: '', resource: type } : requireKind(call.kinds, type);
   const namespace = call.flags.bool('all-namespaces') ? '' : call.namespace;
   const subresource = call.flags.text('subresource');
   const { status } = call.ask({
