@@ -21,7 +21,7 @@ import { openRun } from './cluster/openRun.ts';
 import { ApiEndpoint } from './http/ApiEndpoint.ts';
 import { LivePages } from './LivePages.ts';
 import { OutsideProxy } from './outside/OutsideProxy.ts';
-import { Webhooks } from './webhooks/Webhooks.ts';
+import { callWebhook } from './webhooks/callWebhook.ts';
 
 /** The API's port when none is given. When it is busy, every second one after it is tried. */
 export const USUAL_API_PORT = 6443;
@@ -60,14 +60,14 @@ function startCluster(
   const prepare = (run: Run): void => {
     installKeys(run.cluster.sim, authenticator);
     run.cluster.planes.eachServer(({ apiServer }, i) => {
-      const webhooks = new Webhooks(i, apiServer.env, () => started[0]);
       apiServer.host = {
         certificate: authenticator.certificate,
         sign: (text) => authenticator.sign(text),
         verify: (text, signature) => authenticator.verify(text, signature),
         keySet: () => authenticator.keySet(),
         staticUser: (token) => authenticator.staticUser(token),
-        webhooks: (phase, attributes) => webhooks.admit(phase, attributes),
+        // A journal that is being replayed contains the answers.
+        callWebhook: (call, asked) => started[0] && callWebhook(started[0], i, call, asked),
       };
     });
   };

@@ -82,6 +82,8 @@ export interface ApiCall {
 interface AdmissionProgress {
   readonly answers: Readonly<Record<string, unknown>>;
   readonly warnings: readonly string[];
+  /** When the server gives the request up. Webhooks on loopback take real time, and do not set it. */
+  readonly until?: number;
   /** The generated name and uid that a validating webhook has seen. The new object keeps them. */
   readonly identity?: { readonly name: string; readonly uid: string };
 }

@@ -46,7 +46,9 @@ import type { Watcher } from './Watcher.ts';
 import { WatchHub } from './WatchHub.ts';
 import type { Witness } from './Witness.ts';
 import type { HostServices } from './HostServices.ts';
-import { SUSPENDED } from './HostServices.ts';
+import type { WebhookCall } from './webhooks/WebhookCall.ts';
+import { SUSPENDED } from './webhooks/WebhookCall.ts';
+import { WebhookClient } from './webhooks/WebhookClient.ts';
 import { compactByCount, compactTo } from './Compactor.ts';
 import { hasSystemObjects, systemObjectWrites } from './systemObjects.ts';
 import { forwardMetrics, metricsResponse } from './metrics/metricsApi.ts';
@@ -156,8 +158,9 @@ export class ApiServer implements Part {
   readonly store: StoreConnection;
   readonly authorizer: Authorizer;
   readonly certificates: ServerCertificates;
-  /** Is set by the machine. */
+  /** These two are set by the machine. */
   describedImage: Environment['describedImage'];
+  webhookProgram: Environment['webhookProgram'];
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
   readonly #env: Environment;
@@ -168,6 +171,7 @@ export class ApiServer implements Part {
   readonly #renewals: LeaseRenewals;
   readonly #dispatcher: Dispatcher;
   readonly #health: HealthChecks;
+  readonly #webhooks: WebhookClient;
 
   constructor(actor: Actor, members: Members, tokens: TokenFile = {}) {
     this.#actor = actor;
@@ -227,6 +231,7 @@ export class ApiServer implements Part {
       isUp: (binary: string) => actor.sim.find(`${actor.machine}/${binary}`)?.up === true,
     };
     this.#dispatcher = new Dispatcher(parts);
+    this.#webhooks = new WebhookClient(actor, env, pass);
   }
 
   /** Whether the watch cache is filled. */
@@ -392,15 +397,15 @@ export class ApiServer implements Part {
   }
 
   #dispatch(call: ApiCall): void {
-    this.witness?.(call, { step: 'authorized' });
+    if (!call.admission) this.witness?.(call, { step: 'authorized' });
     const response = this.#dispatcher.begin(call, this.state.ready);
     if (response) this.#reply(call, response);
   }
 
   #reply(call: ApiCall, given: ApiResponse): void {
-    if (given.code === SUSPENDED.code) return;
+    if (given.code === SUSPENDED) return this.#webhooks.send(call, given.body as WebhookCall);
     const response = call.admission ? warned(given, call.admission.warnings) : given;
-    this.#send(call, this.#rendered(call, response));
+    return this.#send(call, this.#rendered(call, response));
   }
 
   #send(call: ApiCall, response: ApiResponse): void {

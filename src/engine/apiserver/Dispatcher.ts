@@ -294,6 +294,7 @@ function withNamespace(env: Environment, ns: KubeObject): Environment {
     host: env.host,
     witness: env.witness,
     describedImage: env.describedImage,
+    webhookProgram: env.webhookProgram,
     settings: env.settings,
     get: (resource, namespace, name) =>
       resource === 'namespaces' && name === ns.metadata?.name

@@ -1,16 +1,6 @@
 import type { ClusterKeys } from '../api/core/serviceaccount/token.ts';
-import type { KubeObject } from '../api/meta/ObjectMeta.ts';
-import type { Attributes } from './admission/Attributes.ts';
-import type { ApiResponse, UserInfo } from '../api/Request.ts';
-
-/** The result of the webhooks of one phase: the admitted object, or the response that ends the request. */
-export type WebhookResult = { readonly object: KubeObject | undefined } | ApiResponse;
-
-/**
- * Ends the handling of a request without a response. The host repeats the request with the command
- * `resume` when a webhook has answered.
- */
-export const SUSPENDED: ApiResponse = { code: 102, body: {} };
+import type { ApiCall, UserInfo } from '../api/Request.ts';
+import type { WebhookCall } from './webhooks/WebhookCall.ts';
 
 /**
  * The services that `kubarium serve` adds to an API server: everything that needs secrets or real
@@ -21,6 +11,6 @@ export interface HostServices extends ClusterKeys {
   keySet(): object;
   /** Returns the user of a static bearer token. */
   staticUser(token: string): UserInfo | undefined;
-  /** Applies the responses of the matching webhooks; returns `SUSPENDED` when one is missing. */
-  webhooks(phase: 'mutating' | 'validating', a: Attributes): WebhookResult;
+  /** Asks a webhook on loopback. The host repeats the request with the command `resume` when that has answered. */
+  callWebhook(call: ApiCall, asked: WebhookCall): void;
 }

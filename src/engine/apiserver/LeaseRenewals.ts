@@ -36,8 +36,7 @@ export class LeaseRenewals {
   commit(call: ApiCall, info: RequestInfo): boolean {
     if (info.kind !== LEASE || info.subresource !== '' || !sharing.on) return false;
     const { method, query, body } = call.request;
-    // A host's webhooks must not be called twice.
-    if (method !== 'PUT' || query || !body || this.#env.host) return false;
+    if (method !== 'PUT' || query || !body) return false;
     const known = keys.get(info);
     const record = this.#cache.record(known ?? storageKey(LEASE, info.namespace, info.name));
     if (!record) return false;

@@ -2,6 +2,8 @@ import type { Actor, Part } from '../sim/Actor.ts';
 import type { StepsOf } from '../sim/Steps.ts';
 import { SECOND } from '../sim/time.ts';
 import type { ApiCall, ApiResponse, PodRequest } from '../api/Request.ts';
+import type { Fetched } from './Fetched.ts';
+import { transportError } from './Fetched.ts';
 import { failure } from './status.ts';
 import { withProxyLinks } from './subresources/proxyLinks.ts';
 
@@ -17,43 +19,13 @@ export interface Proxied {
   readonly prefix: string;
 }
 
-/** The fields of the network's result that a proxy reads. */
-interface Fetched {
-  readonly task: number;
-  readonly data: Proxied;
-  readonly finding: {
-    readonly outcome: string;
-    readonly connectedUs: number;
-    readonly rawReply?: string;
-    readonly response?: {
-      readonly status: number;
-      readonly server: string;
-      readonly body: string;
-      readonly headers?: Readonly<Record<string, string>>;
-    };
-  };
-}
-
-const DIAL_ERRORS: Readonly<Record<string, string>> = {
-  refused: 'connect: connection refused',
-  unreachable: 'connect: no route to host',
-};
-
-/** Returns the error of Go's HTTP transport. */
-function errorOf({ data: { http }, finding: { outcome, connectedUs, rawReply } }: Fetched): string {
-  if (connectedUs === 0)
-    return `dial tcp ${http.ip}:${http.port}: ${DIAL_ERRORS[outcome] ?? 'i/o timeout'}`;
-  if (outcome === 'reset') return 'read: connection reset by peer';
-  if (outcome === 'timeout') return 'context deadline exceeded';
-  if (!rawReply) return 'EOF';
-  return http.tls
-    ? 'tls: first record does not look like a TLS handshake'
-    : `net/http: HTTP/1.x transport connection broken: malformed HTTP response ${JSON.stringify(rawReply)}`;
-}
-
-function responseOf(f: Fetched): ApiResponse {
+function responseOf(f: Fetched<Proxied>): ApiResponse {
   if (!f.finding.response)
-    return failure(503, 'ServiceUnavailable', `error trying to reach service: ${errorOf(f)}`);
+    return failure(
+      503,
+      'ServiceUnavailable',
+      `error trying to reach service: ${transportError(f.data.http, f.finding)}`,
+    );
   const { status: code, server, body, headers } = f.finding.response;
   const kept = Object.entries({ ...(server && { Server: server }), ...headers }).filter(
     ([name]) => !name.startsWith('Access-Control-Allow-'),
@@ -73,7 +45,7 @@ declare module '../sim/Steps.ts' {
  */
 export class ProxyClient implements Part {
   readonly state = {};
-  readonly handlers = { fetched: (f: Fetched) => this.#reply(f.data.call, responseOf(f)) };
+  readonly handlers = { fetched: (f: Fetched<Proxied>) => this.#reply(f.data.call, responseOf(f)) };
   readonly #actor: Actor;
   readonly #reply: (call: ApiCall, r: ApiResponse) => void;
 

@@ -5,7 +5,10 @@ import type { Environment } from './Task.ts';
 import type { WatchCache } from './WatchCache.ts';
 import { storedObject } from './storage.ts';
 
-interface Server extends Pick<Environment, 'serviceCIDR' | 'host' | 'witness' | 'describedImage'> {
+interface Server extends Pick<
+  Environment,
+  'serviceCIDR' | 'host' | 'witness' | 'describedImage' | 'webhookProgram'
+> {
   readonly state: Pick<Environment, 'settings'>;
 }
 
@@ -41,6 +44,10 @@ export class ServerEnvironment implements Environment {
 
   get describedImage() {
     return this.#server.describedImage;
+  }
+
+  get webhookProgram() {
+    return this.#server.webhookProgram;
   }
 
   get onReason() {

@@ -1,3 +1,4 @@
+import type { Container } from '../api/core/pod/containerFields.ts';
 import type { KubeObject } from '../api/meta/ObjectMeta.ts';
 import type { EtcdCompare, EtcdOp } from '../etcd/EtcdApi.ts';
 import type { Prng } from '../sim/Prng.ts';
@@ -50,6 +51,12 @@ export type Outcome =
 /** The step after a write: the response, or the next task. */
 export type Step = { readonly response: ApiResponse } | { readonly task: Task };
 
+/** A program that answers AdmissionReviews. */
+export interface WebhookProgram {
+  /** It serves a certificate that can be verified. */
+  readonly hasCertificate: boolean;
+}
+
 /** Inputs of procedures: the server's watch cache, virtual time, seeded random numbers. */
 export interface Environment {
   readonly now: SimTime;
@@ -62,6 +69,8 @@ export interface Environment {
   podsOn?(node: string): readonly KubeObject[] | undefined;
   /** Returns what the user says that an image does. Only the simulator's own warnings read it. */
   readonly describedImage?: ((image: string) => string | undefined) | undefined;
+  /** Returns the program of a container, if that can answer a webhook's calls here. */
+  readonly webhookProgram?: ((container: Container) => WebhookProgram | undefined) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
   /** kubeadm's when undefined. */

@@ -25,7 +25,7 @@ import {
 import type { SimTime } from '../sim/time.ts';
 import { SECOND } from '../sim/time.ts';
 import type { Environment, Outcome, Procedure, Step, Task, Written } from './Task.ts';
-import { SUSPENDED } from './HostServices.ts';
+import { SUSPENDED } from './webhooks/WebhookCall.ts';
 
 const PROCEDURES: Readonly<Record<string, Procedure>> = {
   create: CREATE as Procedure,
@@ -120,7 +120,7 @@ export class Transactor {
     const outcome = earlier?.length ? withWarnings(computed, earlier) : computed;
     if (outcome.do === 'next') this.run(outcome.task);
     else if (outcome.do === 'answer') {
-      const suspended = outcome.response.code === SUSPENDED.code;
+      const suspended = outcome.response.code === SUSPENDED;
       if (fresh || suspended || (!old && task.procedure !== 'create')) {
         this.#in.reply(task.call, outcome.response);
       } else this.#read(task);

@@ -13,6 +13,7 @@ import type { SimEvent } from '../sim/SimEvent.ts';
 import type { Continuation, DataOf, StepsOf } from '../sim/Steps.ts';
 import { MS, SECOND } from '../sim/time.ts';
 import { DIALLED_HEADER, INSECURE_HEADER, UNVERIFIED } from '../api/certificates/goVerify.ts';
+import { WRITE_TIMEOUT_US } from '../api/writeTimeout.ts';
 import { API_SERVICE_IP } from '../api/kubeconfig/clusterEndpoint.ts';
 
 /** Timeout of a request. Models: client-go rest.Config Timeout of components */
@@ -20,6 +21,12 @@ const TIMEOUT_US = 10 * SECOND;
 
 /** Exec, log and proxy requests have no timeout; the API server detects a missing peer itself. */
 const UNLIMITED = /\/(?:exec|attach|portforward|log)$|^\/api\/v1(?:\/[^/]+){4}\/proxy\b/;
+
+/**
+ * A write may wait for admission webhooks until the server itself gives up. It still ends after the
+ * usual time if the server is silent, and so does the renewal of a Lease.
+ */
+const WRITE_US = WRITE_TIMEOUT_US + SECOND;
 
 const LEASE = /^\/apis\/coordination\.k8s\.io\//;
 
@@ -31,6 +38,8 @@ interface Waiting {
   readonly incarnation: number;
   /** µs; 0 once a watch is open, Infinity for a command without a time limit. */
   readonly deadline: number;
+  /** µs; the later deadline of a write to a server that can be reached. */
+  readonly until?: number;
   readonly cause: number;
   readonly root: number;
 }
@@ -162,7 +171,9 @@ export class ApiClient implements Part {
       ? Infinity
       : this.#actor.now + (r.timeoutUs ?? TIMEOUT_US);
     const { id: at = -1, incarnation = 0 } = server ?? {};
-    const waiting = { then, data, server: at, incarnation, deadline, cause, root };
+    const lease = LEASE.test(r.path);
+    const until = lease || r.method === 'GET' || r.timeoutUs ? 0 : this.#actor.now + WRITE_US;
+    const waiting = { then, data, server: at, incarnation, deadline, until, cause, root };
     this.state.waiting.set(id, waiting);
     this.#armSweep();
     if (!server || reason) {
@@ -173,7 +184,6 @@ export class ApiClient implements Part {
       r.user || r.headers?.['authorization'] ? r : { ...r, user: this.#options.user };
     const headers = this.#options.headers?.();
     const request = headers ? { ...own, headers: { ...own.headers, ...headers } } : own;
-    const lease = LEASE.test(r.path);
     this.#actor.send(
       server,
       'apiserver.request',
@@ -259,8 +269,7 @@ export class ApiClient implements Part {
     const w = this.state.waiting.get(d.id);
     if (!w) return;
     if (d.response.watch) {
-      const { then, data, server, incarnation, cause, root } = w;
-      this.state.waiting.set(d.id, { then, data, server, incarnation, deadline: 0, cause, root });
+      this.state.waiting.set(d.id, { ...w, deadline: 0 });
       if (w.deadline !== 0) this.#watches++;
       this.#armKeepAlive();
     } else this.#forget(d.id, w);
@@ -315,7 +324,9 @@ export class ApiClient implements Part {
     if (this.state.waiting.size === this.#watches) return;
     const { now } = this.#actor;
     const late = (w: Waiting): boolean =>
-      w.deadline === Infinity ? this.#silent(w) : w.deadline <= now;
+      w.deadline === Infinity
+        ? this.#silent(w)
+        : w.deadline <= now && ((w.until ?? 0) <= now || this.#silent(w));
     const open = this.#giveUp(e, (w) => w.deadline > 0 && (late(w) || this.#gone(w)));
     if (open.requests) this.#armSweep();
   }

@@ -11,6 +11,7 @@ import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { listenerAt } from '../etcd/addresses.ts';
 import { describedImage } from '../runtime/described/describedImages.ts';
+import { webhookProgramOf } from '../runtime/images/webhookPrograms.ts';
 
 type ManagerFlags = ConstructorParameters<typeof ControllerManager>[3];
 
@@ -50,6 +51,7 @@ export class ControlPlanes {
     const memberAt = (url: string) => listenerAt(etcds, name, url);
     const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
     server.apiServer.describedImage = (image) => describedImage(sim, image);
+    server.apiServer.webhookProgram = webhookProgramOf;
     const { state } = server.apiServer;
     if (version) state.settings = { ...state.settings, version };
     etcds.push(etcd);

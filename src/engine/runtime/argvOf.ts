@@ -5,7 +5,11 @@ import type { NewContainer } from './Cri.ts';
 export const ARGUMENT_MAX = 131_072;
 
 /** Returns a container's command line: `command` replaces the entry point, `args` the image's command. */
-export function argvOf({ command, args, image }: NewContainer): readonly string[] {
+export function argvOf({
+  command,
+  args,
+  image,
+}: Pick<NewContainer, 'command' | 'args' | 'image'>): readonly string[] {
   if (command.length > 0) return [...command, ...args];
   const { entrypoint, cmd } = imageOf(image);
   return [...entrypoint, ...(args.length > 0 ? args : cmd)];

@@ -3,28 +3,16 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request as post } from 'node:https';
 import type { MutatingWebhook } from '../../../engine/api/admissionregistration/webhookFields.ts';
-import { parseGoJson } from '../../../go/json/parseGoJson.ts';
+import type { ApiCall } from '../../../engine/api/Request.ts';
 import { BODY_BYTES_MAX } from '../../../engine/apiserver/body/readBody.ts';
-
-/** The checked content of an AdmissionResponse, or why there is none. */
-export type WebhookAnswer =
-  | { readonly error: string }
-  | {
-      readonly allowed: boolean;
-      readonly code: number;
-      readonly reason: string;
-      readonly message: string;
-      readonly warnings: readonly string[];
-      readonly patch?: unknown;
-    };
-
-type Json = Readonly<Record<string, unknown>> | null | undefined;
-
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+import { parseAnswer, reviewText } from '../../../engine/apiserver/webhooks/review.ts';
+import type { WebhookAnswer, WebhookCall } from '../../../engine/apiserver/webhooks/WebhookCall.ts';
+import { withAnswer } from '../../../engine/apiserver/webhooks/WebhookCall.ts';
+import type { LiveCluster } from '../cluster/LiveCluster.ts';
 
 async function exchange(
   hook: MutatingWebhook,
-  review: object,
+  review: string,
   signal: AbortSignal,
 ): Promise<string> {
   const { url = '', caBundle } = hook.clientConfig ?? {};
@@ -38,7 +26,7 @@ async function exchange(
     ...trust,
   });
   // A later error also ends the response's stream.
-  request.on('error', () => undefined).end(JSON.stringify(review));
+  request.on('error', () => undefined).end(review);
   const [response] = (await once(request, 'response')) as [IncomingMessage];
   let text = '';
   for await (const chunk of response.setEncoding('utf8')) {
@@ -50,36 +38,28 @@ async function exchange(
   return text;
 }
 
-function parseAnswer(text: string, uid: string): WebhookAnswer {
-  const response = (parseGoJson(text).value as Json)?.['response'] as Json;
-  if (response?.['uid'] !== uid)
-    return { error: `received invalid webhook response: expected response.uid="${uid}"` };
-  const { allowed, warnings, patch } = response;
-  const { code, reason, message } = (response['status'] as Json) ?? {};
-  return {
-    allowed: allowed === true,
-    code: typeof code === 'number' && code >= 400 && code < 600 ? Math.floor(code) : 400,
-    reason: textOf(reason),
-    message: textOf(message),
-    warnings: Array.isArray(warnings) ? warnings.map(textOf) : [],
-    ...(patch ? { patch: parseGoJson(Buffer.from(textOf(patch), 'base64').toString()).value } : {}),
-  };
-}
-
-/** Posts an AdmissionRequest to a webhook's URL. Redirects are not followed. */
-export async function callWebhook(hook: MutatingWebhook, request: object): Promise<WebhookAnswer> {
+/** Posts a review to a webhook's URL. Redirects are not followed. */
+async function answerOf(asked: WebhookCall): Promise<WebhookAnswer> {
+  const { hook } = asked;
   const uid = randomUUID();
-  const version = hook.admissionReviewVersions?.find((v) => v === 'v1' || v === 'v1beta1');
-  const review = {
-    kind: 'AdmissionReview',
-    apiVersion: `admission.k8s.io/${version}`,
-    request: { uid, ...request },
-  };
   const signal = AbortSignal.timeout((hook.timeoutSeconds ?? 10) * 1000);
   try {
-    return parseAnswer(await exchange(hook, review, signal), uid);
+    return parseAnswer(await exchange(hook, reviewText(asked, uid), signal), uid);
   } catch (error) {
     const why = signal.aborted ? 'context deadline exceeded' : (error as Error).message;
     return { error: `failed to call webhook: Post "${hook.clientConfig?.url}": ${why}` };
   }
+}
+
+/** Asks a webhook on loopback, and records its answer as the command that resumes a request. */
+export function callWebhook(
+  live: LiveCluster,
+  server: number,
+  call: ApiCall,
+  asked: WebhookCall,
+): void {
+  const { root } = live.run.cluster.sim;
+  void answerOf(asked).then((answer) =>
+    live.command({ do: 'resume', server, call: withAnswer(call, asked, answer), root }),
+  );
 }

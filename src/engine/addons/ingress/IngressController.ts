@@ -35,6 +35,7 @@ import { CLUSTER_DNS, CLUSTER_DOMAIN } from '../../api/kubeletDefaults.ts';
 import type { ConfigMap } from '../../api/core/configmap/fields.ts';
 import { excessOf } from '../../network/sockets/nginxBodyLimit.ts';
 import type { RequestFailure } from '../../network/sockets/RequestFailure.ts';
+import { answerReview } from './answerReview.ts';
 import { bodyLimit } from './bodyLimit.ts';
 
 /** Resolves the name of an ExternalName backend. */
@@ -120,6 +121,7 @@ export class IngressController implements Part {
     poll: (backends: Backends) => void (this.state.backends = backends),
     request: (a: HttpArrived) => this.#request(a),
     route: (a: HttpArrived) => this.#route(a),
+    review: (a: HttpArrived) => this.#respond(a, answerReview(a.body ?? '', this)),
     upstream: (d: Finished<Proxied>) => this.#answered(d),
   };
   readonly #actor: Actor;

@@ -4,6 +4,7 @@ import type { Certificate } from './Certificate.ts';
 import { namesOfType } from './Certificate.ts';
 import type { Placeholder } from './placeholders.ts';
 import { CLUSTER_CA, toPem } from './placeholders.ts';
+import type { CertificateProblem } from './verify.ts';
 import { coversName, goNameError } from './verify.ts';
 import { isNumericHost } from '../../../go/ip.ts';
 
@@ -65,6 +66,21 @@ export function verifyError(certificate: Certificate, now: number, host?: string
     (host === undefined ? undefined : hostError(certificate, host)) ??
     (isIssuedBy(certificate, CLUSTER_CA) ? undefined : UNKNOWN_AUTHORITY)
   );
+}
+
+/** Returns Go's error for a chain with problems. It checks the leaf's dates and names before the issuers. */
+export function chainError(
+  served: {
+    readonly chain: readonly Certificate[];
+    readonly problems: readonly CertificateProblem[];
+  },
+  host: string,
+  now: number,
+): string {
+  const leaf = served.chain[0]!;
+  const isLate = served.problems.every((p) => p === 'expired' || p === 'notYetValid');
+  const ofIssuer = isLate ? 'x509: certificate has expired or is not yet valid' : UNKNOWN_AUTHORITY;
+  return dateError(leaf, now) ?? hostError(leaf, host) ?? ofIssuer;
 }
 
 /** Returns the error with which a server of Kubernetes refuses a client certificate. Placeholders have no identifiers. */

@@ -16,6 +16,8 @@ export interface AdmissionPlugin {
   readonly kinds?: readonly string[];
   /** Custom kinds that it handles besides `kinds`. One may have a built-in kind's name, as Longhorn's `Node` does. */
   readonly customKinds?: readonly string[];
+  /** It tells the witness of its changes and refusals itself. */
+  readonly takesNotes?: true;
   admit?(a: Attributes, env: Environment): KubeObject | undefined | Refusal;
   validate?(a: Attributes, env: Environment): Refusal | undefined;
   /** Returns warnings for a request that is admitted. */

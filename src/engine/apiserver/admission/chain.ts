@@ -106,11 +106,11 @@ function isOff({ name, isOptional }: AdmissionPlugin, env: Environment): boolean
 
 function denied(
   a: Attributes,
-  { name }: AdmissionPlugin,
+  { name, takesNotes }: AdmissionPlugin,
   refusal: Refusal,
   env: Environment,
 ): ApiResponse {
-  if (a.call) env.witness?.(a.call, { step: 'denied', plugin: name });
+  if (a.call && !takesNotes) env.witness?.(a.call, { step: 'denied', plugin: name });
   return refusal.response;
 }
 
@@ -125,7 +125,7 @@ export function admit(
     const result = plugin.admit!(at, env);
     if (result instanceof Refusal) return denied(a, plugin, result, env);
     if (result === at.object) continue;
-    if (a.call)
+    if (a.call && !plugin.takesNotes)
       env.witness?.(a.call, {
         step: 'mutated',
         plugin: plugin.name,

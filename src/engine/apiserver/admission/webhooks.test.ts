@@ -1,37 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { AdmissionCase, AdmissionRequest } from '../../../testing/admissionOf.ts';
-import { admissionOf, UNCHANGED } from '../../../testing/admissionOf.ts';
-import type { WebhookResult } from '../HostServices.ts';
-import { badRequest } from '../status.ts';
-import { isOnLoopback } from './webhooks.ts';
+import type { AdmissionCase } from '../../../testing/admissionOf.ts';
+import { admissionOf, named } from '../../../testing/admissionOf.ts';
+import { isOnLoopback } from '../webhooks/calledWebhooks.ts';
 
-const { outcome, warnings } = admissionOf('AdmissionWebhook', { object: {} });
+const { warnings } = admissionOf('AdmissionWebhook', {
+  object: {},
+  stored: { services: [named('shop/operator')] },
+});
 
 describe("the host's webhooks", () => {
-  const answering = (phase: string, result: WebhookResult): AdmissionRequest => ({
-    host: { webhooks: (asked, { object }) => (asked === phase ? result : { object }) },
-  });
-  const changed = { object: { metadata: { name: 'changed' } } };
-  const without = (plugin: string) => ({ settings: { disabledPlugins: [plugin] } });
-
-  it.each<AdmissionCase>([
-    ['are absent in the browser', {}, UNCHANGED],
-    ['change an object', answering('mutating', changed), changed.object],
-    ['do not change it while validating', answering('validating', changed), UNCHANGED],
-    ['refuse while mutating', answering('mutating', badRequest('no')), '400 no'],
-    ['refuse while validating', answering('validating', badRequest('no')), '400 no'],
-    [
-      'do not mutate without the plugin',
-      { ...answering('mutating', changed), ...without('MutatingAdmissionWebhook') },
-      UNCHANGED,
-    ],
-    [
-      'do not validate without the plugin',
-      { ...answering('validating', badRequest('no')), ...without('ValidatingAdmissionWebhook') },
-      UNCHANGED,
-    ],
-  ])('%s', (_, request, expected) => expect(outcome(request)).toEqual(expected));
-
   it.each([
     ['https://127.0.0.1:8443/check', true],
     ['https://[::1]:8443', true],
@@ -51,18 +28,14 @@ describe('a new configuration of webhooks', () => {
   const object = {
     webhooks: [
       { name: 'local', clientConfig: { url: 'https://localhost' } },
-      { name: 'service' },
-      { name: 'validate.nginx.ingress.kubernetes.io' },
+      { name: 'service', clientConfig: { service: { namespace: 'shop', name: 'operator' } } },
+      { name: 'missing', clientConfig: { service: { namespace: 'shop', name: 'gone' } } },
     ],
   };
   const notCalled = (name: string) => `not modelled: admission webhook ${name} is not called`;
 
   it.each<AdmissionCase>([
-    [
-      'warns of all but that of ingress-nginx',
-      { kind, object },
-      ['local', 'service'].map(notCalled),
-    ],
+    ['warns of those that are not called', { kind, object }, ['local', 'service'].map(notCalled)],
     [
       'does not warn of those that the host calls',
       { kind, object, host: {} },

@@ -2,34 +2,51 @@ import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
-import { NGINX_WEBHOOK } from '../../api/networking/ingress/nginxAnnotations.ts';
+import type { Environment } from '../Task.ts';
+import { isCalled } from '../webhooks/calledWebhooks.ts';
+import { consultWebhooks, matches, registeredFor } from '../webhooks/consultWebhooks.ts';
+import type { Phase } from '../webhooks/WebhookCall.ts';
 import type { AdmissionPlugin } from './Admission.ts';
-import { isDisabled, Refusal } from './Admission.ts';
+import { Refusal } from './Admission.ts';
+import type { Attributes } from './Attributes.ts';
 
-/** Whether `kubarium serve` calls a webhook: only those with a URL on loopback. */
-export function isOnLoopback(hook: MutatingWebhook): boolean {
-  return /^https:\/\/(127\.0\.0\.1|\[::1\]|localhost)(:\d+)?(\/|$)/.test(
-    hook.clientConfig?.url ?? '',
-  );
+const NONE: readonly string[] = [];
+
+function notCalled({ name }: MutatingWebhook): string {
+  return `not modelled: admission webhook ${name} is not called`;
 }
 
-/** Passes requests to the host's webhooks, and warns when a configuration has others. */
+function passedBy(phase: Phase, a: Attributes, env: Environment): readonly string[] {
+  const all = registeredFor(phase, a, env);
+  if (all.length === 0) return NONE;
+  return all
+    .filter(
+      ({ hook, configuration }) => matches(hook, a, env) && !isCalled(hook, configuration, env),
+    )
+    .map(({ hook }) => notCalled(hook));
+}
+
+/** Asks the admission webhooks. Warns of those that are not called: when they are registered, and at each request for them. */
 export const webhooks: AdmissionPlugin = {
   name: 'AdmissionWebhook',
+  takesNotes: true,
   admit(a, env) {
-    if (isDisabled('MutatingAdmissionWebhook', env)) return a.object;
-    const result = env.host?.webhooks('mutating', a) ?? a;
+    const result = consultWebhooks('mutating', a, env);
     return 'code' in result ? new Refusal(result) : result.object;
   },
   validate(a, env) {
-    if (isDisabled('ValidatingAdmissionWebhook', env)) return undefined;
-    const result = env.host?.webhooks('validating', a) ?? a;
+    const result = consultWebhooks('validating', a, env);
     return 'code' in result ? new Refusal(result) : undefined;
   },
   warnings(a, env) {
-    if (a.old || a.kind.group !== 'admissionregistration.k8s.io') return [];
-    return ((a.object as MutatingWebhookConfiguration).webhooks ?? [])
-      .filter((hook) => hook.name !== NGINX_WEBHOOK && !(env.host && isOnLoopback(hook)))
-      .map((hook) => `not modelled: admission webhook ${hook.name} is not called`);
+    if (a.old || a.kind.group !== 'admissionregistration.k8s.io') {
+      const mutating = passedBy('mutating', a, env);
+      const validating = passedBy('validating', a, env);
+      return mutating.length === 0 ? validating : [...new Set([...mutating, ...validating])];
+    }
+    const configuration = a.object as MutatingWebhookConfiguration;
+    return (configuration.webhooks ?? [])
+      .filter((hook) => !isCalled(hook, configuration, env))
+      .map(notCalled);
   },
 };

@@ -31,6 +31,8 @@ export interface ServerSettings {
   readonly enabledPlugins?: readonly string[];
   /** Is negative, so that the settings in older snapshots have the plugin, as their manifests do. */
   readonly lacksNodeRestriction?: true;
+  /** `--enable-aggregator-routing`: a webhook is dialled at an endpoint instead of its ClusterIP. */
+  readonly routesToEndpoints?: true;
   readonly encryption?: readonly Encryption[];
   readonly podSecurity?: SecurityConfig;
   readonly nodePorts: readonly [first: number, last: number];

@@ -32,7 +32,7 @@ export const API_SERVER_FLAGS: SettingTable = {
   modelled: `admission-control-config-file encryption-provider-config
     advertise-address anonymous-auth:b=true authorization-mode:l=AlwaysAllow bind-address=0.0.0.0 client-ca-file
     default-not-ready-toleration-seconds:i=300 default-unreachable-toleration-seconds:i=300 disable-admission-plugins:l
-    enable-admission-plugins:l etcd-cafile etcd-certfile etcd-keyfile etcd-servers:l kubelet-client-certificate
+    enable-admission-plugins:l enable-aggregator-routing:b etcd-cafile etcd-certfile etcd-keyfile etcd-servers:l kubelet-client-certificate
     kubelet-client-key proxy-client-cert-file proxy-client-key-file requestheader-client-ca-file secure-port:i=6443
     service-account-key-file:l service-account-signing-key-file service-node-port-range=30000-32767 tls-cert-file
     tls-private-key-file`,
@@ -45,7 +45,7 @@ export const API_SERVER_FLAGS: SettingTable = {
     authorization-webhook-cache-unauthorized-ttl:d authorization-webhook-config-file authorization-webhook-version
     coordinated-leadership-lease-duration:d coordinated-leadership-renew-deadline:d coordinated-leadership-retry-period:d
     cors-allowed-origins:l debug-socket-path default-watch-cache-size:i delete-collection-workers:i egress-selector-config-file
-    emulation-forward-compatible:b enable-aggregator-routing:b enable-bootstrap-token-auth:b=true enable-garbage-collector:b=true
+    emulation-forward-compatible:b enable-bootstrap-token-auth:b=true enable-garbage-collector:b=true
     enable-logs-handler:b=false enable-priority-and-fairness:b=true
     encryption-provider-config-automatic-reload:b endpoint-reconciler-type=lease etcd-compaction-interval:d=5m
     etcd-count-metric-poll-period:d etcd-db-metric-poll-interval:d etcd-healthcheck-timeout:d=2s etcd-prefix=/registry

@@ -208,6 +208,7 @@ export function readSettings(start: ServerStart, ip: string): ServerSettings {
     disabledPlugins: flags.list('disable-admission-plugins'),
     ...(enabledPlugins.length > 0 && { enabledPlugins }),
     ...(!enabled.includes('NodeRestriction') && { lacksNodeRestriction: true }),
+    ...(flags.isOn('enable-aggregator-routing') && { routesToEndpoints: true }),
     ...(encryption && { encryption }),
     ...(podSecurity && { podSecurity }),
     nodePorts: parsePortRange(flags.text('service-node-port-range')) as readonly [number, number],

@@ -19,7 +19,7 @@ function unavailable(message: string): ApiResponse {
 }
 
 /** Chooses a ready endpoint. Models: registry/core/service/storage ResourceLocation */
-function serviceTarget(
+export function serviceTarget(
   service: Service,
   port: string,
   id: string,

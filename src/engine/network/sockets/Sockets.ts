@@ -270,8 +270,10 @@ export class Sockets implements Part {
     // nc writes its answer before it reads the request, so the kernel already has it.
     const arrived = server.model === 'nc' ? a : this.#hold(a, owner);
     const isWeb = (a.packet.dport === 80 || a.packet.dport === 443) && !(isRaw(a) && !a.body);
-    const proxy = isWeb ? this.#proxyOf(server.model) : undefined;
-    if (proxy) sim.schedule(proxy, now + SERVE_US, 'ingress.request', arrived);
+    const isReview = a.tls === true && a.method === 'POST';
+    const proxy = isWeb || isReview ? this.#proxyOf(server.model) : undefined;
+    if (proxy)
+      sim.schedule(proxy, now + SERVE_US, isWeb ? 'ingress.request' : 'ingress.review', arrived);
     else if (server.model === GATEWAY_PROXY) {
       const process = sim.find(`${machine}/${GATEWAY_PROXY}`)!;
       sim.schedule(process, now + SERVE_US, 'gatewayProxy.request', { arrived, container });

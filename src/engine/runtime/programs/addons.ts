@@ -26,9 +26,6 @@ const ingressController: Model = {
       stderr: 'not modelled: its further log lines and the access log\n',
       onTerm: GRACEFUL,
       server: { model: 'nginx-ingress-controller', sockets: socketsOf(command, host) },
-      ...(flagOf(command.argv, 'validating-webhook') !== undefined && {
-        notModelled: 'the admission webhook of ingress-nginx',
-      }),
     });
   },
   respond: () => ({ ...text('ok'), cacheable: true }),

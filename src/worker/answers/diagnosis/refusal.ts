@@ -3,7 +3,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { ResourceQuota } from '../../../engine/api/core/resourcequota/fields.ts';
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import { addQuantities, compareQuantities } from '../../../engine/api/quantity.ts';
-import { isOnLoopback } from '../../../engine/apiserver/admission/webhooks.ts';
+import { isOnLoopback } from '../../../engine/apiserver/webhooks/calledWebhooks.ts';
 import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';

@@ -1,4 +1,5 @@
 import type { ApiCall } from '../../../engine/api/Request.ts';
+import { WRITE_TIMEOUT_US } from '../../../engine/api/writeTimeout.ts';
 import type { RequestNote } from '../../../engine/apiserver/Witness.ts';
 import type { Cluster } from '../../../engine/Cluster.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
@@ -7,7 +8,7 @@ import type { Run } from '../../run/Run.ts';
 import { replayAround } from '../failover/replayAround.ts';
 
 /** A request is followed for this long: a little longer than its client waits. */
-const SPAN_US = 12 * SECOND;
+const SPAN_US = WRITE_TIMEOUT_US + 2 * SECOND;
 
 /** Names a request by a row of the trace: the request itself, or a message that it has caused. */
 export interface RequestQuestion {

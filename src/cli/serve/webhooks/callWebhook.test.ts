@@ -107,11 +107,11 @@ it('calls webhooks on loopback once, and applies their patch, warning, denial an
   }
 });
 
-it('skips a webhook behind a Service, with a warning', async () => {
+it('skips a webhook behind a Service whose program does not run here, with a warning', async () => {
   const { headers } = await register(
     'validating',
     'b',
-    'clientConfig: {service: {namespace: a, name: b}}',
+    'clientConfig: {service: {namespace: default, name: kubernetes}}',
   );
   expect(headers.warning).toContain('not modelled: admission webhook b.example.com is not called');
   expect((await server.post(MAPS, 'metadata: {name: b, labels: {hook: b}}')).code).toBe(201);

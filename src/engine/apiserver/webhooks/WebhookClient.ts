@@ -1,0 +1,183 @@
+import { base64Decode } from '../../../go/base64.ts';
+import { chainError, UNVERIFIED } from '../../api/certificates/goVerify.ts';
+import { readCertificates } from '../../api/certificates/readPem.ts';
+import type { Service } from '../../api/core/service/fields.ts';
+import type { ApiCall, ApiResponse } from '../../api/Request.ts';
+import { WRITE_TIMEOUT_US } from '../../api/writeTimeout.ts';
+import type { Actor, Part } from '../../sim/Actor.ts';
+import type { StepsOf } from '../../sim/Steps.ts';
+import { SECOND } from '../../sim/time.ts';
+import type { Fetched } from '../Fetched.ts';
+import { transportError } from '../Fetched.ts';
+import { failure } from '../status.ts';
+import { newUid } from '../strategy/newName.ts';
+import { serviceTarget } from '../subresources/proxy.ts';
+import type { Environment } from '../Task.ts';
+import { programBehind, serviceOf } from './calledWebhooks.ts';
+import { parseAnswer, reviewText } from './review.ts';
+import type { WebhookAnswer, WebhookCall } from './WebhookCall.ts';
+import { withAnswer } from './WebhookCall.ts';
+
+/** Where a review is sent. */
+interface Address {
+  readonly ip: string;
+  readonly port: number;
+}
+
+/** A request whose review is on its way. */
+interface Calling extends Address, Pick<WebhookCall, 'key' | 'identity'> {
+  readonly call: ApiCall;
+  readonly uid: string;
+  readonly host: string;
+  readonly url: string;
+  /** The server's incarnation. A request does not outlive it. */
+  readonly incarnation: number;
+}
+
+const HEADERS = {
+  'User-Agent': 'kube-apiserver-admission',
+  Accept: 'application/json, */*',
+  'Content-Type': 'application/json',
+};
+
+const NO_AUTHORITY =
+  'could not get REST client: unable to load root certificates: unable to parse bytes as PEM block';
+
+/** Models: apimachinery pkg/api/errors NewGenericServerResponse */
+const STATUS_ERRORS: Readonly<Record<number, string>> = {
+  400: 'the server rejected our request for an unknown reason',
+  404: 'the server could not find the requested resource',
+  503: 'the server is currently unable to handle the request',
+};
+
+const TIMED_OUT = failure(
+  504,
+  'Timeout',
+  'Timeout: request did not complete within requested timeout - context deadline exceeded',
+  {},
+);
+
+const failed = (why: string): WebhookAnswer => ({ error: `failed to call webhook: ${why}` });
+
+/** Returns an address, or why there is none. Models: apiserver pkg/util/proxy ResolveCluster, ResolveEndpoint */
+function addressOf(service: Service, port: number, env: Environment): Address | string {
+  const { name = '' } = service.metadata ?? {};
+  const { clusterIP = '', ports } = service.spec ?? {};
+  const byEndpoint = env.settings?.routesToEndpoints;
+  if (clusterIP === 'None' && !byEndpoint) return 'cannot route to service with ClusterIP "None"';
+  if (!ports?.some((p) => p.port === port))
+    return `no service port ${port} found for service "${name}"`;
+  if (!byEndpoint) return { ip: clusterIP, port };
+  const target = serviceTarget(service, String(port), name, env);
+  return 'code' in target
+    ? `no endpoints available for service "${name}"`
+    : { ip: target.pod.status?.podIP ?? '', port: target.port };
+}
+
+function connectionError({ data, finding }: Fetched<Calling>, now: number): string {
+  const { outcome, handshake } = finding;
+  if (outcome === 'timeout') return 'context deadline exceeded';
+  if (handshake?.failure === 'plain') return 'http: server gave HTTP response to HTTPS client';
+  if (handshake?.failure === 'alert') return 'remote error: tls: unrecognized name';
+  if (handshake?.failure) return UNVERIFIED + chainError(handshake, data.host, now);
+  return transportError({ ...data, tls: true }, finding);
+}
+
+function answerOf(fetched: Fetched<Calling>, now: number): WebhookAnswer {
+  const { url, uid } = fetched.data;
+  const { response } = fetched.finding;
+  if (!response) return failed(`Post "${url}": ${connectionError(fetched, now)}`);
+  const { status, body } = response;
+  if (status >= 200 && status <= 206) return parseAnswer(body, uid);
+  const other =
+    status >= 500
+      ? `an error on the server (${JSON.stringify(body.trim())}) has prevented the request from succeeding`
+      : `the server responded with the status code ${status} but did not return more information`;
+  return failed(STATUS_ERRORS[status] ?? other);
+}
+
+declare module '../../sim/Steps.ts' {
+  interface Steps extends StepsOf<'webhookClient', WebhookClient> {}
+}
+
+/**
+ * Posts AdmissionReviews to the Services of webhooks, as packets from the API server's machine.
+ * The request travels in the queue, so this part has no state.
+ * Models: apiserver pkg/util/webhook/client.go
+ */
+export class WebhookClient implements Part {
+  readonly state = {};
+  readonly handlers = { fetched: (f: Fetched<Calling>) => this.#fetched(f) };
+  readonly #actor: Actor;
+  readonly #env: Environment;
+  readonly #reply: (call: ApiCall, r: ApiResponse) => void;
+
+  constructor(actor: Actor, env: Environment, reply: (call: ApiCall, r: ApiResponse) => void) {
+    this.#actor = actor;
+    this.#env = env;
+    this.#reply = reply;
+    actor.addPart('webhookClient', this);
+  }
+
+  /** Asks a webhook. The request is handled again with its answer. */
+  send(given: ApiCall, asked: WebhookCall): void {
+    const env = this.#env;
+    const { hook, key, identity } = asked;
+    const { service: reference, caBundle = '' } = hook.clientConfig ?? {};
+    if (!reference) return env.host?.callWebhook(given, asked);
+    const { sim, machine, now, id, incarnation } = this.#actor;
+    const { answers = {}, warnings = [], until = now + WRITE_TIMEOUT_US } = given.admission ?? {};
+    if (now >= until) return this.#reply(given, TIMED_OUT);
+    const call = { ...given, admission: { ...given.admission, answers, warnings, until } };
+    const maxTimeUs = Math.min((hook.timeoutSeconds ?? 10) * SECOND, until - now);
+    const { name, namespace, port = 443 } = reference;
+    const host = `${name}.${namespace}.svc`;
+    const path = `${reference.path || '/'}?timeout=${Math.ceil(maxTimeUs / SECOND)}s`;
+    const url = `https://${host}:${port}${path}`;
+    const service = serviceOf(hook, env);
+    const authorities = base64Decode(caBundle);
+    const isVerified = service && programBehind(service, env)?.hasCertificate;
+    if (isVerified && caBundle && readCertificates(authorities).length === 0)
+      return this.#resume(call, asked, { error: NO_AUTHORITY });
+    const address = service ? addressOf(service, port, env) : `service "${name}" not found`;
+    if (typeof address === 'string')
+      return this.#resume(call, asked, failed(`Post "${url}": ${address}`));
+    const uid = newUid(env.prng);
+    const headers = { Host: `${host}:${port}`, ...HEADERS };
+    const line = { method: 'POST', path, headers, body: reviewText(asked, uid), tls: true };
+    const data = {
+      call,
+      key,
+      ...(identity && { identity }),
+      ...address,
+      uid,
+      host,
+      url,
+      incarnation,
+    };
+    sim.schedule(sim.find(`${machine}/kernel`)!, now, 'clients.fetch', {
+      target: { ...line, host: address.ip, port: address.port },
+      ...(isVerified && { verifies: { host, authorities } }),
+      connectTimeoutUs: 0,
+      maxTimeUs,
+      then: { actor: id, what: 'webhookClient.fetched', data },
+    });
+    return undefined;
+  }
+
+  #fetched(fetched: Fetched<Calling>): void {
+    const { data } = fetched;
+    const { now, incarnation } = this.#actor;
+    if (data.incarnation !== incarnation) return;
+    if (now >= data.call.admission!.until!) this.#reply(data.call, TIMED_OUT);
+    else this.#resume(data.call, data, answerOf(fetched, now));
+  }
+
+  #resume(
+    call: ApiCall,
+    asked: Pick<WebhookCall, 'key' | 'identity'>,
+    answer: WebhookAnswer,
+  ): void {
+    this.#actor.after(0, 'apiserver.resume', withAnswer(call, asked, answer));
+  }
+}
