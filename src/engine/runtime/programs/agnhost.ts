@@ -5,6 +5,7 @@ import { agnhostHostname } from './agnhostHostname.ts';
 import { agnhostNetexec } from './agnhostNetexec.ts';
 import { agnhostNettest } from './agnhostNettest.ts';
 import { agnhostPorter } from './agnhostPorter.ts';
+import { agnhostWebhook } from './agnhostWebhook.ts';
 import { agnhostWebserver } from './agnhostWebserver.ts';
 import {
   bind,
@@ -21,7 +22,6 @@ import { livenessReply } from './samples.ts';
 
 /** Sub-commands that serve: the flag for the port, and its default. */
 const SERVERS = new Map<string, readonly [flag: string, port: string]>([
-  ['webhook', ['port', '443']],
   ['liveness', ['port', '8080']],
   ['fake-gitserver', ['port', '8000']],
 ]);
@@ -38,6 +38,7 @@ export const agnhost: Model<string> = {
     if (command === 'porter') return agnhostPorter.start({ ...line, argv: args }, host);
     if (command === 'netexec') return agnhostNetexec.start({ ...line, argv: args }, host);
     if (command === 'serve-hostname') return agnhostHostname.start({ ...line, argv: args }, host);
+    if (command === 'webhook') return agnhostWebhook.start({ ...line, argv: args }, host);
     // These wait for the network, for time or for signals, so they run as tools of the shell.
     if (AGNHOST_NETWORK_TOOLS.has(command) || AGNHOST_TOOLS.has(command)) return { exec: argv };
     const [flag, usual] = SERVERS.get(command) ?? [];
@@ -50,7 +51,6 @@ export const agnhost: Model<string> = {
         address: port ?? '',
       });
     return bind(host, {
-      ...(command === 'webhook' && { notModelled: 'agnhost webhook: it serves only /readyz' }),
       onTerm: command === 'liveness' ? GO_DEFAULT : GRACEFUL,
       server: { model: 'agnhost', sockets: [socket], config: command },
     });
@@ -60,9 +60,9 @@ export const agnhost: Model<string> = {
     const uptimeUs = host.now - startedAt;
     if (command === 'liveness') return livenessReply(request.path, uptimeUs);
     if (command === 'fake-gitserver') return text('I am a fake git server');
+    // Only in stored state: new servers of these commands have their own models.
     if (command === 'webhook')
       return request.path === '/readyz' ? text('ok') : text('not modelled: admission\n', 501);
-    // Only in stored state: new servers of these commands have their own models.
     if (command === 'serve-hostname') return text(host.hostname);
     const model = command === 'test-webserver' ? agnhostWebserver : agnhostNetexec;
     return model.respond!(request, { ...server, config: undefined }, host);

@@ -6,6 +6,7 @@ import { agnhostNettest } from './agnhostNettest.ts';
 import { agnhostHostname } from './agnhostHostname.ts';
 import { agnhostNetexec } from './agnhostNetexec.ts';
 import { agnhostPorter } from './agnhostPorter.ts';
+import { agnhostWebhook } from './agnhostWebhook.ts';
 import { agnhostWebserver } from './agnhostWebserver.ts';
 import { argocdPassword } from './argocdPassword.ts';
 import { memcached, mysqld, postgres } from './databases.ts';
@@ -43,6 +44,7 @@ const MODELS: Readonly<Record<string, Model>> = {
   'agnhost-netexec': agnhostNetexec,
   'agnhost-guestbook': agnhostGuestbook,
   'agnhost-porter': agnhostPorter,
+  'agnhost-webhook': agnhostWebhook,
   'agnhost-webserver': agnhostWebserver,
   'echo-basic': echoBasic,
   fortio: fortioServer,
