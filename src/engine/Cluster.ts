@@ -4,6 +4,7 @@ import { PolicyModels } from './addons/overlaycni/PolicyModels.ts';
 import { newestProcess } from './etcd/members/newestProcess.ts';
 import type { ClusterConfig, MachineConfig, Preset } from './api/ClusterConfig.ts';
 import type { ApiServerActor } from './apiserver/ApiServerActor.ts';
+import { recordOlderConfigurations } from './apiserver/webhooks/olderConfigurations.ts';
 import type { Manifest } from './api/kubeadm/Manifest.ts';
 import { bootManifests } from './bootstrap/manifests.ts';
 import type { ControllerManager } from './controllers/ControllerManager.ts';
@@ -121,8 +122,8 @@ export class Cluster {
     const controlPlanes = listOf(size.controlPlanes, controlPlaneMachine);
     const workers = listOf(size.workers, workerMachine);
     const addons = size.addons ?? false;
-    const { seed, epoch, preset, prepared, version, strictFrom } = size;
-    const given = Object.entries({ epoch, preset, prepared, version, strictFrom });
+    const { seed, epoch, preset, prepared, version, strictFrom, webhooksFrom } = size;
+    const given = Object.entries({ epoch, preset, prepared, version, strictFrom, webhooksFrom });
     const optional = Object.fromEntries(given.filter(([, value]) => value !== undefined));
     this.config = { seed, controlPlanes, workers, addons, ...optional };
     const others = prepared ?? listOf(preset?.nodes ?? 0, workerMachine);
@@ -300,6 +301,7 @@ export class Cluster {
   /** Runs a command that `refusal` accepts. Returns its root, which is also a request's ticket. */
   command(c: ClusterCommand): number {
     const root = this.sim.command();
+    recordOlderConfigurations(this);
     switch (c.do) {
       case 'request':
         this.#request(c, root);

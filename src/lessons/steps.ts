@@ -1,5 +1,6 @@
 import type { Downloads } from '../download/Downloads.ts';
 import { applyText } from '../kubectl/apply/applyText.ts';
+import { patient } from '../kubectl/client/patience.ts';
 import type { Transport } from '../kubectl/client/Transport.ts';
 import type { SendOrder } from '../protocol/orders.ts';
 import type { ShellFiles } from '../terminal/HomeFiles.ts';
@@ -34,7 +35,9 @@ async function runStep(step: Step, context: StepContext): Promise<Outcome> {
   const { order, transport, vars, signal } = context;
   if (step.run) {
     const line = fill(step.run, vars);
-    const { ok, output } = await runCommand(line, context, signal);
+    // A step that may fail can be there to show a webhook's error.
+    const reach = step.mayFail ? context : { ...context, transport: patient(transport, signal) };
+    const { ok, output } = await runCommand(line, reach, signal);
     return { ok, output: `$ ${line}\n${output}`.trim() };
   }
   if (step.apply) {

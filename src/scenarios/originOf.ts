@@ -3,7 +3,7 @@ import type { NodeDescription } from '../engine/api/nodes/NodeDescription.ts';
 import { descriptionOf } from '../engine/api/nodes/NodeDescription.ts';
 import { tryNodes } from '../engine/api/nodes/readNodes.ts';
 import { ALL_SCENARIOS, scenarioConfig } from './scenarios.ts';
-import { withStrictFrom } from '../engine/api/strictFrom.ts';
+import { withPresentRules } from '../engine/api/strictFrom.ts';
 
 interface Origin {
   /** Is '' for a cluster that no scenario gives. */
@@ -13,7 +13,7 @@ interface Origin {
 
 /** Returns the scenario that a cluster was started from, and its workers if they were described. */
 export function originOf(config: ClusterConfig): Origin {
-  const text = JSON.stringify(withStrictFrom(config, 0));
+  const text = JSON.stringify(withPresentRules(config));
   for (const nodes of [undefined, config.workers.map(descriptionOf)]) {
     const found = ALL_SCENARIOS.find(
       ({ id }) => JSON.stringify(tryNodes(scenarioConfig(id, config.seed), nodes)) === text,

@@ -45,6 +45,7 @@ function collecting(transport: Transport, { created, updated }: Written): Transp
     watch: (request, onEvent, signal) => transport.watch(request, onEvent, signal),
     now: () => transport.now(),
     sleep: (us, signal) => transport.sleep(us, signal),
+    isPatient: transport.isPatient,
     beforeApply: (objects) => transport.beforeApply?.(objects),
   };
 }

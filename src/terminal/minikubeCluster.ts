@@ -76,7 +76,8 @@ const addons: Verb = async ({ args: [, action = 'list', name = ''] }, env) => {
       `not modelled: minikube addons ${action} ${name} (see minikube addons list)`,
     );
   }
-  await all[action](name);
+  if ((await all[action](name)) === false)
+    env.err(`❗  The '${name}' addon is not ready after a minute. See: kubectl get pods -A\n`);
   env.out(`🌟  The '${name}' addon is ${action}d\n`);
   return 0;
 };

@@ -60,4 +60,6 @@ export interface ClusterConfig {
    * delays that 1.1.0 did not simulate, so that its recordings keep their results. Absent: 0.
    */
   readonly strictFrom?: number;
+  /** Webhook configurations from before this time (µs) are those of 1.4 or earlier, which called no Service. */
+  readonly webhooksFrom?: number;
 }

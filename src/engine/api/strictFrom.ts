@@ -8,3 +8,9 @@ export function withStrictFrom(config: ClusterConfig, strictFrom: number): Clust
   const { strictFrom: _, ...rest } = config;
   return strictFrom > 0 ? { ...rest, strictFrom } : rest;
 }
+
+/** Returns a configuration without the times that keep the rules of earlier releases. They do not change the boot. */
+export function withPresentRules(config: ClusterConfig): ClusterConfig {
+  const { strictFrom: _, webhooksFrom: __, ...rest } = config;
+  return rest;
+}

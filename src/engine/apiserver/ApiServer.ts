@@ -158,9 +158,10 @@ export class ApiServer implements Part {
   readonly store: StoreConnection;
   readonly authorizer: Authorizer;
   readonly certificates: ServerCertificates;
-  /** These two are set by the machine. */
+  /** These three are set by the machine. */
   describedImage: Environment['describedImage'];
   webhookProgram: Environment['webhookProgram'];
+  isOlder: Environment['isOlder'];
   readonly #actor: Actor;
   readonly #etcd: EtcdClient;
   readonly #env: Environment;

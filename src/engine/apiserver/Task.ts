@@ -71,6 +71,8 @@ export interface Environment {
   readonly describedImage?: ((image: string) => string | undefined) | undefined;
   /** Returns the program of a container, if that can answer a webhook's calls here. */
   readonly webhookProgram?: ((container: Container) => WebhookProgram | undefined) | undefined;
+  /** Returns whether 1.4 or earlier has created the webhook configuration with a uid. */
+  readonly isOlder?: ((uid: string | undefined) => boolean) | undefined;
   /** `--service-cluster-ip-range`; kubeadm's default when undefined. */
   readonly serviceCIDR?: string | undefined;
   /** kubeadm's when undefined. */

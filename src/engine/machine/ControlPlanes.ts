@@ -7,6 +7,7 @@ import type { ContainerdActor } from '../runtime/ContainerdActor.ts';
 import { AREA } from '../runtime/files/Disk.ts';
 import { fileNode } from '../shell/fileNodes.ts';
 import { SchedulerActor } from '../scheduler/SchedulerActor.ts';
+import { isOlderConfiguration } from '../apiserver/webhooks/olderConfigurations.ts';
 import type { Actor } from '../sim/Actor.ts';
 import type { Simulation } from '../sim/Simulation.ts';
 import { listenerAt } from '../etcd/addresses.ts';
@@ -52,6 +53,7 @@ export class ControlPlanes {
     const server = new ApiServerActor(sim, name, { member: () => etcd, memberAt, ip });
     server.apiServer.describedImage = (image) => describedImage(sim, image);
     server.apiServer.webhookProgram = webhookProgramOf;
+    server.apiServer.isOlder = (uid) => isOlderConfiguration(sim, this.#config, uid);
     const { state } = server.apiServer;
     if (version) state.settings = { ...state.settings, version };
     etcds.push(etcd);

@@ -1,3 +1,4 @@
+import type { Deployment } from '../../engine/api/apps/deployment/fields.ts';
 import { MS, SECOND } from '../../engine/sim/time.ts';
 import GATEWAY from '../../scenarios/gateway/controller.yaml?raw';
 import { gatewayDefinitions } from '../../scenarios/gateway/definitions.ts';
@@ -17,6 +18,8 @@ interface Addon {
   readonly manifest: (client: Client) => string | Promise<string>;
   /** Its CustomResourceDefinitions. Those that the cluster has from elsewhere stay as they are. */
   readonly definitions?: () => string;
+  /** Its Deployment answers a webhook, so minikube waits until that is ready. */
+  readonly isAwaited?: true;
 }
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
@@ -27,6 +30,9 @@ const INSTALLED = 'kubarium/addon';
 /** Time for a definition to be served or an object to be deleted, and the interval of the checks. */
 const WAIT_US = 60 * SECOND;
 const CHECK_US = 200 * MS;
+
+/** The nodes write their rules for a new endpoint within this time. */
+const RULES_US = 1200 * MS;
 
 /** Returns the address of a node; by default of the first. */
 export async function nodeAddress(client: Client, name = ''): Promise<string> {
@@ -61,7 +67,11 @@ const ADDONS = new Map<string, Addon>([
   ],
   [
     'ingress',
-    { deployment: 'ingress-nginx/deployments/ingress-nginx-controller', manifest: ingressManifest },
+    {
+      deployment: 'ingress-nginx/deployments/ingress-nginx-controller',
+      manifest: ingressManifest,
+      isAwaited: true,
+    },
   ],
   [
     'metrics-server',
@@ -102,14 +112,16 @@ export class Addons {
     return (await this.#client.send({ method: 'GET', path })).code === 200;
   }
 
-  async enable(name: string): Promise<void> {
-    const { definitions, manifest } = ADDONS.get(name)!;
+  /** Returns false if an add-on that is waited for has not become ready. It stays installed. */
+  async enable(name: string): Promise<boolean> {
+    const { definitions, manifest, deployment, isAwaited } = ADDONS.get(name)!;
     if (definitions) await this.#define(name, definitions());
     for (const info of objectsIn(await manifest(this.#client))) {
       if (info.kind.kind === 'Namespace')
         await this.#awaitRemoval(`/api/v1/namespaces/${info.name}`);
       await this.#apply(info);
     }
+    return !isAwaited || this.#awaitReady(`/apis/apps/v1/namespaces/${deployment}`);
   }
 
   /** Deleting a definition deletes its objects. */
@@ -145,6 +157,18 @@ export class Addons {
       await this.#sleep(CHECK_US);
     }
     throw new KubectlError(failure);
+  }
+
+  async #awaitReady(path: string): Promise<boolean> {
+    for (let waited = 0; waited < WAIT_US; waited += SECOND) {
+      const { body } = await this.#client.send({ method: 'GET', path });
+      if ((body as Deployment | undefined)?.status?.readyReplicas) {
+        if (waited > 0) await this.#sleep(RULES_US);
+        return true;
+      }
+      await this.#sleep(SECOND);
+    }
+    return false;
   }
 
   /** Waits until an object that an earlier `disable` has deleted is gone. */

@@ -2,6 +2,7 @@ import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
 import { fieldPathSteps } from '../../protocol/fieldPathSteps.ts';
 import { Client } from '../client/Client.ts';
 import { errorText, StatusError, UnknownTypeError } from '../client/errors.ts';
+import { backendsFirst, patient } from '../client/patience.ts';
 import type { Transport } from '../client/Transport.ts';
 import type {
   Info,
@@ -82,7 +83,8 @@ export async function applyText(
   };
   if (o.only === undefined) for (const u of unusable) push(unusableResult(u, text, o.namespace));
   const chosen = infos.filter((info) => o.only === undefined || infoKey(info) === o.only);
-  for (const info of chosen) push(await applyInfo(info, transport, o));
+  const waiting = patient(transport, o.signal);
+  for (const info of backendsFirst(chosen)) push(await applyInfo(info, waiting, o));
   return results.sort((a, b) => a.line - b.line);
 }
 

@@ -42,6 +42,8 @@ export interface Transport {
   now(): number;
   /** Waits in the cluster's time. */
   sleep(us: number, signal: AbortSignal): Promise<void>;
+  /** It acts for a file or a step, and waits for webhooks. See `patience.ts`. */
+  readonly isPatient?: boolean | undefined;
   /** Learns how many objects `kubectl apply` is about to send. Returns a function to call afterwards. */
   beforeApply?(objects: number): (() => void) | undefined;
 }

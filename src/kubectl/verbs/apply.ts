@@ -1,3 +1,4 @@
+import { backendsFirst } from '../client/patience.ts';
 import { APPLY_DEFAULTS, applyObject, infoKey, resultLine } from '../apply/applyObject.ts';
 import type { Applied, ApplyOptions } from '../apply/applyObject.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
@@ -59,7 +60,7 @@ async function run(c: Invocation): Promise<void> {
     throw new KubectlError('no objects passed to apply');
   }
   const afterApply = c.env.transport.beforeApply?.(infos.length);
-  for (const info of infos) {
+  for (const info of c.env.transport.isPatient ? backendsFirst(infos) : infos) {
     try {
       await applyOne(c, info, options, printer);
     } catch (e) {

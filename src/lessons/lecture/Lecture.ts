@@ -170,6 +170,7 @@ const chapter = v.strictObject({
     v.strictObject({
       engine: scalar,
       strictFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
+      webhooksFrom: v.optional(whole(0, Number.MAX_SAFE_INTEGER)),
       /** The colors that workloads had on the teacher's page, by `namespace/name`. */
       hues: v.optional(v.record(v.string(), whole(1, 6))),
     }),

@@ -10,8 +10,13 @@ function endOfRecording(steps: Chapter['steps']): number {
   return Math.max(...acting.map(({ at }) => (at === undefined ? 0 : at + 1)));
 }
 
-/** Returns the cluster with which a chapter starts. Releases up to 1.1.0 recorded times, but no engine. */
+/**
+ * Returns the cluster with which a chapter starts. Releases up to 1.1.0 recorded times, but no engine,
+ * and those up to 1.4 no `webhooksFrom`.
+ */
 export function chapterConfig({ start, steps, recorded }: Chapter): ClusterConfig {
   const strictFrom = recorded ? (recorded.strictFrom ?? 0) : endOfRecording(steps);
-  return withStrictFrom(startConfig(start), strictFrom);
+  const webhooksFrom = recorded?.webhooksFrom ?? endOfRecording(steps);
+  const config = withStrictFrom(startConfig(start), strictFrom);
+  return webhooksFrom > 0 ? { ...config, webhooksFrom } : config;
 }

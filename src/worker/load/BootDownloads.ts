@@ -1,12 +1,11 @@
 import type { ClusterConfig } from '../../engine/api/ClusterConfig.ts';
+import { withPresentRules } from '../../engine/api/strictFrom.ts';
 import type { ToWorker } from '../../protocol/messages.ts';
 import type { Order } from '../../protocol/orders.ts';
 import { unpackBoots } from './packedBoot.ts';
 import type { StoredBoot } from './storedBoots.ts';
 
-/** Recordings of an earlier release add `strictFrom`, which does not change the boot. */
-const keyOf = (config: ClusterConfig): string =>
-  JSON.stringify({ ...config, strictFrom: undefined });
+const keyOf = (config: ClusterConfig): string => JSON.stringify(withPresentRules(config));
 
 /** Returns whether an order starts a new cluster, and so can use a stored boot. A replay boots itself. */
 export function takesBoot(

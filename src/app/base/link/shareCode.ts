@@ -30,6 +30,8 @@ export interface SharedRun {
   readonly seed: number;
   /** As in the cluster's configuration, or 0. Codes of 1.1.0 and earlier lack it, and are strict after `until`. */
   readonly strictFrom?: number;
+  /** Likewise. Codes of 1.4 and earlier lack it, and no webhook that they have registered is called. */
+  readonly webhooksFrom?: number;
   readonly commands: readonly RecordedCommand[];
   readonly until: Stamp;
   /** State hash at `until`; '' if the history was left out. */
@@ -185,6 +187,7 @@ function problemOf(run: Partial<SharedRun>): string {
   if (!Array.isArray(run.commands) || !run.commands.every(isCommand)) return 'commands';
   if (!isCount(run.seed)) return 'seed';
   if (run.strictFrom !== undefined && !isCount(run.strictFrom)) return 'strictFrom';
+  if (run.webhooksFrom !== undefined && !isCount(run.webhooksFrom)) return 'webhooksFrom';
   if (run.pods !== undefined && !isPodOutline(run.pods)) return 'pods';
   if (run.hop && !(isCount(run.hop.root) && isCount(run.hop.n))) return 'hop';
   if (typeof run.file?.name !== 'string' || typeof run.file.text !== 'string') return 'file';

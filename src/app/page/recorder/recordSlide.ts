@@ -12,7 +12,7 @@ import { proposeEvidence } from './evidence/proposeEvidence.ts';
 import type { MomentSlide, RecordedAction, RecordedRun, Recording, Take } from './Recording.ts';
 import { endOf, hasMoment, runOf } from './Recording.ts';
 import { transcribe } from './transcribe.ts';
-import { withStrictFrom } from '../../../engine/api/strictFrom.ts';
+import { withPresentRules } from '../../../engine/api/strictFrom.ts';
 
 /** Why a slide cannot be added. */
 export type Refusal = 'large' | 'old' | 'changed';
@@ -39,7 +39,7 @@ const CLEARANCE_US = 2;
 
 function historyOf({ config, commands }: RunInput, until: number): string {
   const past = commands.filter(({ at }) => at <= until).map((c) => [c.at, c.step, c.command]);
-  return hashHex(hashValue(JSON.parse(JSON.stringify([withStrictFrom(config, 0), past]))));
+  return hashHex(hashValue(JSON.parse(JSON.stringify([withPresentRules(config), past]))));
 }
 
 function countUntil(all: readonly { readonly at: number }[], until: number): number {
@@ -143,7 +143,7 @@ async function recordRun(
     !script || added.some((one) => one.at === began && one.script?.text === script.text);
   const continues = continued && open.every((one) => one.at > continued.at || isKept(one));
   const { scenario, nodes } = originOf(config);
-  const { strictFrom, seed } = config;
+  const { strictFrom, webhooksFrom = 0, seed } = config;
   const colors = await huesOf(passed && runOf(recording, passed), order);
   return {
     id: continues ? continued.run : Math.max(0, ...recording.runs.map(({ id }) => id)) + 1,
@@ -151,6 +151,7 @@ async function recordRun(
     recorded: {
       engine: isExact ? revision : 'mixed',
       ...(strictFrom && { strictFrom }),
+      webhooksFrom,
       ...colors,
     },
     actions: [...settled, ...added].sort((a, b) => a.commands[0]! - b.commands[0]!),

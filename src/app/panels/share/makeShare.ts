@@ -53,6 +53,7 @@ export function sharedRunOf({
     ...originOf(config),
     seed: config.seed,
     strictFrom: config.strictFrom ?? 0,
+    webhooksFrom: config.webhooksFrom ?? 0,
     commands,
     until,
     hash,

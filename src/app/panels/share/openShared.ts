@@ -27,7 +27,8 @@ import type { Screen } from '../../base/screen/Screen.ts';
 function inputOf(run: SharedRun) {
   const { scenario, nodes, seed, commands, until, strictFrom = until.at + 1 } = run;
   const config = withStrictFrom(withNodes(scenarioConfig(scenario, seed), nodes), strictFrom);
-  return { config, commands, until };
+  const { webhooksFrom = until.at } = run;
+  return { config: { ...config, ...(webhooksFrom > 0 && { webhooksFrom }) }, commands, until };
 }
 
 /** A run that this engine has shared may have been started by an earlier one. */

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { patient } from '../../../kubectl/client/patience.ts';
 import type { Transport } from '../../../kubectl/client/Transport.ts';
 import { Shell } from '../../../terminal/Shell.ts';
 import { clusters } from '../../base/session/clusters.ts';
@@ -200,8 +201,10 @@ export function runInTerminal(
   signal: AbortSignal,
 ): Promise<{ exitCode: number; stderr: string }> {
   const idle = showIdleTerminal();
-  Object.assign(transport, SCRIPTED);
-  return idle.runScripted(line, signal).finally(() => Object.assign(transport, TYPED));
+  Object.assign(transport, patient(SCRIPTED, signal));
+  return idle
+    .runScripted(line, signal)
+    .finally(() => Object.assign(transport, TYPED, { isPatient: false }));
 }
 
 /** Shows one of the terminals. */

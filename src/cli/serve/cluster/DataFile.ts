@@ -142,7 +142,10 @@ function replay(bytes: Buffer, prepare: (run: Run) => void): Run {
   const { config, cluster } = snapshot;
   // The rules of 1.1.0 apply to its journal too, which goes on after the snapshot.
   const isLenient = engine !== revision && (config.strictFrom ?? 0) > cluster.sim.now;
-  const run = new Run(isLenient ? withStrictFrom(config, NEVER_STRICT) : config, snapshot);
+  // So do those of 1.4 for webhooks.
+  const isUncalled = engine !== revision && config.webhooksFrom === cluster.sim.now;
+  const replayed = isUncalled ? { ...config, webhooksFrom: NEVER_STRICT } : config;
+  const run = new Run(isLenient ? withStrictFrom(replayed, NEVER_STRICT) : replayed, snapshot);
   prepare(run);
   // What follows the last line feed is an entry that a kill interrupted.
   for (const line of bytes
@@ -155,5 +158,6 @@ function replay(bytes: Buffer, prepare: (run: Run) => void): Run {
   }
   run.cluster.sim.faults.length = 0;
   const present = isLenient ? withStrictFrom(config, run.stamp().at) : config;
-  return new Run(present, { cluster: run.cluster.save(), commands: [] });
+  const ended = isUncalled && { webhooksFrom: run.stamp().at - 1 };
+  return new Run({ ...present, ...ended }, { cluster: run.cluster.save(), commands: [] });
 }

@@ -53,6 +53,7 @@ describe("ingress-nginx's webhook", () => {
   });
   const { outcome, warnings } = admissionOf('IngressNginx', {
     kind: 'Ingress',
+    isOlder: () => true,
     stored: {
       ...configurations('other.example.com', WEBHOOK),
       ingressclasses: [
@@ -162,6 +163,7 @@ describe("ingress-nginx's webhook", () => {
     ],
     ['leaves deletions', { old: object }, UNCHANGED],
     ['leaves the status', { object, old: object, subresource: 'status' }, UNCHANGED],
+    ['leaves a newer configuration to the controller', { object, isOlder: () => false }, UNCHANGED],
     ['needs its configuration', { object, stored: configurations('other.example.com') }, UNCHANGED],
     [
       'needs the plugin for webhooks',

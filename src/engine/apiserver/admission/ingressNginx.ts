@@ -10,7 +10,6 @@ import {
 import { nginxError } from '../../api/networking/ingress/nginxChecks.ts';
 import { badRequest } from '../status.ts';
 import type { Environment } from '../Task.ts';
-import { isCalled } from '../webhooks/calledWebhooks.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import { isDisabled, Refusal } from './Admission.ts';
 
@@ -19,8 +18,9 @@ function isConfigured(env: Environment): boolean {
     'validatingwebhookconfigurations',
     '',
   );
-  return all.some((c) =>
-    c.webhooks?.some((hook) => hook.name === NGINX_WEBHOOK && !isCalled(hook, c, env)),
+  return all.some(
+    ({ metadata, webhooks }) =>
+      env.isOlder?.(metadata?.uid) && webhooks?.some(({ name }) => name === NGINX_WEBHOOK),
   );
 }
 
@@ -30,9 +30,8 @@ function isServed(ingress: Ingress, env: Environment): boolean {
 }
 
 /**
- * The checks of ingress-nginx's webhook with its default settings, while a configuration names it.
- * Also warns of the annotations that have no effect here.
- * Models: ingress-nginx 1.14 CheckIngress
+ * Warns of the annotations that have no effect here. For a configuration of 1.4 or earlier, it also
+ * runs the checks of ingress-nginx's webhook in place of a call.
  */
 export const ingressNginx: AdmissionPlugin = {
   name: 'IngressNginx',

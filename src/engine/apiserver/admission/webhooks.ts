@@ -2,6 +2,7 @@ import type {
   MutatingWebhook,
   MutatingWebhookConfiguration,
 } from '../../api/admissionregistration/webhookFields.ts';
+import { NGINX_WEBHOOK } from '../../api/networking/ingress/nginxAnnotations.ts';
 import type { Environment } from '../Task.ts';
 import { isCalled } from '../webhooks/calledWebhooks.ts';
 import { consultWebhooks, matches, registeredFor } from '../webhooks/consultWebhooks.ts';
@@ -20,6 +21,7 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
   const all = registeredFor(phase, a, env);
   if (all.length === 0) return NONE;
   return all
+    .filter(({ configuration }) => !env.isOlder?.(configuration.metadata?.uid))
     .filter(
       ({ hook, configuration }) => matches(hook, a, env) && !isCalled(hook, configuration, env),
     )
@@ -45,8 +47,10 @@ export const webhooks: AdmissionPlugin = {
       return mutating.length === 0 ? validating : [...new Set([...mutating, ...validating])];
     }
     const configuration = a.object as MutatingWebhookConfiguration;
+    const isChecked = (hook: MutatingWebhook) =>
+      hook.name === NGINX_WEBHOOK && env.isOlder?.(configuration.metadata?.uid);
     return (configuration.webhooks ?? [])
-      .filter((hook) => !isCalled(hook, configuration, env))
+      .filter((hook) => !isCalled(hook, configuration, env) && !isChecked(hook))
       .map(notCalled);
   },
 };

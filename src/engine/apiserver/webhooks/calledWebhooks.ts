@@ -43,10 +43,11 @@ export function programBehind(
  */
 export function isCalled(
   hook: MutatingWebhook,
-  _configuration: MutatingWebhookConfiguration,
+  { metadata }: MutatingWebhookConfiguration,
   env: Environment,
 ): boolean {
   if (!hook.clientConfig?.service) return env.host !== undefined && isOnLoopback(hook);
+  if (env.isOlder?.(metadata?.uid)) return false;
   const service = serviceOf(hook, env);
   return !service || programBehind(service, env) !== undefined;
 }

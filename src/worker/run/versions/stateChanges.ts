@@ -7,6 +7,7 @@ import { addCpuCounters } from './addCpuCounters.ts';
 import { addDiskAndServers } from './addDiskAndServers.ts';
 import type { ClusterConfig } from '../../../engine/api/ClusterConfig.ts';
 import { keepFilesVisible } from './keepFilesVisible.ts';
+import { keepWebhooksUncalled } from './keepWebhooksUncalled.ts';
 import { markLenient } from './markLenient.ts';
 
 /**
@@ -31,6 +32,7 @@ const CHANGES: readonly StateChange[] = [
   addCpuCounters,
   markLenient,
   keepFilesVisible,
+  keepWebhooksUncalled,
 ];
 
 /** Version of the state that the engine saves now. */
@@ -39,9 +41,17 @@ export const STATE_VERSION = CHANGES.length + 1;
 /** The version that 1.1.0 saved. */
 const LAST_LENIENT_VERSION = 3;
 
-/** Returns the configuration of a saved cluster, in which the containers of 1.1.0 up to a time keep running. */
+/** The version that 1.4 saved. */
+const LAST_UNCALLED_VERSION = 6;
+
+/**
+ * Returns the configuration of a cluster that was saved at a time. The containers of 1.1.0 keep
+ * running, and the webhooks of 1.4 are not called.
+ */
 export function presentConfig(config: ClusterConfig, from: number, until: number): ClusterConfig {
-  return from > LAST_LENIENT_VERSION ? config : { ...config, strictFrom: until + 1 };
+  if (from > LAST_UNCALLED_VERSION) return config;
+  const lenient = from <= LAST_LENIENT_VERSION && { strictFrom: until + 1 };
+  return { ...config, ...lenient, webhooksFrom: until };
 }
 
 function changed(
