@@ -75,8 +75,8 @@ export const KUBERNETES: Suite = {
     { labels: 'Conformance && Serial && sig-scheduling', processes: 1 },
     { labels: 'Conformance && Serial && !sig-scheduling', processes: 1 },
   ]),
-  // They need a webhook or an API server that runs in a Pod.
-  notModelled: /AdmissionWebhook|CustomResource(?:ConversionWebhook|FieldSelectors)|Aggregator/,
+  // They need a conversion webhook, or a second API server.
+  notModelled: /CustomResource(?:ConversionWebhook|FieldSelectors)|\] Aggregator /,
 };
 
 /** Kubernetes' specs on NetworkPolicy. */

@@ -3,6 +3,12 @@ import type { ApiResponse } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
 import type { Attributes } from './Attributes.ts';
 
+/** The admitted object, or the response that ends or suspends the request. */
+export type Admitted = { readonly object: KubeObject | undefined } | ApiResponse;
+
+/** Runs the built-in mutating plugins once more, on an object that a webhook has changed. */
+export type Readmit = (a: Attributes, env: Environment) => Admitted;
+
 /**
  * A step of the admission chain. `admit` comes before validation and returns the object, changed or
  * not; `validate` comes after it. Either may refuse.
@@ -18,7 +24,7 @@ export interface AdmissionPlugin {
   readonly customKinds?: readonly string[];
   /** It tells the witness of its changes and refusals itself. */
   readonly takesNotes?: true;
-  admit?(a: Attributes, env: Environment): KubeObject | undefined | Refusal;
+  admit?(a: Attributes, env: Environment, readmit: Readmit): KubeObject | undefined | Refusal;
   validate?(a: Attributes, env: Environment): Refusal | undefined;
   /** Returns warnings for a request that is admitted. */
   warnings?(a: Attributes, env: Environment): readonly string[];

@@ -1,8 +1,7 @@
 import type { Kind } from '../../api/Kind.ts';
-import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import type { ApiResponse } from '../../api/Request.ts';
 import type { Environment } from '../Task.ts';
-import type { AdmissionPlugin } from './Admission.ts';
+import type { AdmissionPlugin, Admitted } from './Admission.ts';
 import type { Attributes } from './Attributes.ts';
 import { isDisabled, isEnabled, Refusal } from './Admission.ts';
 import { claimResize } from './claimResize.ts';
@@ -114,15 +113,11 @@ function denied(
   return refusal.response;
 }
 
-/** Runs the mutating plugins; each may change or reject the object. */
-export function admit(
-  a: Attributes,
-  env: Environment,
-): { readonly object: KubeObject | undefined } | ApiResponse {
+function mutate(plugins: readonly AdmissionPlugin[], a: Attributes, env: Environment): Admitted {
   let at = a;
-  for (const plugin of chainOf(a.kind).admitting) {
+  for (const plugin of plugins) {
     if (isOff(plugin, env)) continue;
-    const result = plugin.admit!(at, env);
+    const result = plugin.admit!(at, env, readmit);
     if (result instanceof Refusal) return denied(a, plugin, result, env);
     if (result === at.object) continue;
     if (a.call && !plugin.takesNotes)
@@ -134,8 +129,24 @@ export function admit(
       });
     at = { ...at, object: result };
   }
-  if (a.call) env.witness?.(a.call, { step: 'admitted' });
   return { object: at.object };
+}
+
+/** A policy's patch may not be repeatable, so policies run only once. Models: admission/reinvocation.go */
+function readmit(a: Attributes, env: Environment): Admitted {
+  const all = chainOf(a.kind).admitting;
+  return mutate(
+    all.filter((plugin) => plugin !== webhooks && plugin !== mutatingAdmissionPolicy),
+    a,
+    env,
+  );
+}
+
+/** Runs the mutating plugins; each may change or reject the object. */
+export function admit(a: Attributes, env: Environment): Admitted {
+  const admitted = mutate(chainOf(a.kind).admitting, a, env);
+  if (a.call && !('code' in admitted)) env.witness?.(a.call, { step: 'admitted' });
+  return admitted;
 }
 
 /** Runs the validating plugins; returns the first rejection. */

@@ -54,7 +54,7 @@ export function isAbout(m: MatchResources | undefined, a: Attributes, env: Envir
   if (m.excludeResourceRules?.some((r) => isOf(r, a))) return false;
   const object = a.object ?? a.old;
   const selected = [a.object, a.old].some(
-    (o) => o && selects(m.objectSelector, o.metadata?.labels),
+    (o) => o?.metadata && selects(m.objectSelector, o.metadata.labels),
   );
   if (!isEmptySelector(m.objectSelector) && !selected) return false;
   if (isEmptySelector(m.namespaceSelector)) return true;
@@ -62,19 +62,22 @@ export function isAbout(m: MatchResources | undefined, a: Attributes, env: Envir
   return own === undefined || selects(m.namespaceSelector, own.metadata?.labels);
 }
 
+function typeOf(a: Attributes): { readonly kind: object; readonly resource: object } {
+  const { group, version, kind } = a.objectType ?? a.kind;
+  return {
+    kind: { group, version, kind },
+    resource: { group: a.kind.group, version: a.kind.version, resource: a.kind.resource },
+  };
+}
+
 /** Models: apiserver pkg/admission/plugin/cel CreateAdmissionRequest; what is empty is left out */
 export function admissionRequest(a: Attributes): object {
-  const { group, version, kind, resource } = a.kind;
-  const [ownKind, ownResource] = [
-    { group, version, kind },
-    { group, version, resource },
-  ];
+  const [own, requested] = [typeOf(a), typeOf(a.requested ?? a)];
   return {
-    kind: ownKind,
-    resource: ownResource,
+    ...own,
     subResource: a.subresource || undefined,
-    requestKind: ownKind,
-    requestResource: ownResource,
+    requestKind: requested.kind,
+    requestResource: requested.resource,
     requestSubResource: a.subresource || undefined,
     name: a.name || undefined,
     namespace: a.namespace || undefined,

@@ -4,7 +4,7 @@ import type {
 } from '../../api/admissionregistration/webhookFields.ts';
 import type { Environment } from '../Task.ts';
 import { isCalled } from '../webhooks/calledWebhooks.ts';
-import { consultWebhooks, matches, registeredFor } from '../webhooks/consultWebhooks.ts';
+import { consultWebhooks, matched, registeredFor } from '../webhooks/consultWebhooks.ts';
 import type { Phase } from '../webhooks/WebhookCall.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import { Refusal } from './Admission.ts';
@@ -21,7 +21,7 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
   if (all.length === 0) return NONE;
   return all
     .filter(
-      ({ hook, configuration }) => matches(hook, a, env) && !isCalled(hook, configuration, env),
+      ({ hook, configuration }) => matched(hook, a, env) && !isCalled(hook, configuration, env),
     )
     .map(({ hook }) => notCalled(hook));
 }
@@ -30,8 +30,8 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
 export const webhooks: AdmissionPlugin = {
   name: 'AdmissionWebhook',
   takesNotes: true,
-  admit(a, env) {
-    const result = consultWebhooks('mutating', a, env);
+  admit(a, env, readmit) {
+    const result = consultWebhooks('mutating', a, env, readmit);
     return 'code' in result ? new Refusal(result) : result.object;
   },
   validate(a, env) {

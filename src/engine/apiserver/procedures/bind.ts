@@ -77,7 +77,8 @@ export function beginBind(c: RequestContext, env: Environment): Task<Bound> | Ap
   if (decoded.object.metadata?.name !== c.info.name)
     return badRequest('name in URL does not match name in Binding object');
   const dryRun = isDryRun(request);
-  const admitted = admit(attributes(c, 'CREATE', decoded.object, { old: undefined, dryRun }), env);
+  const asked = attributes(c, 'CREATE', decoded.object, { old: undefined, dryRun });
+  const admitted = admit({ ...asked, objectType: BINDING }, env);
   if ('code' in admitted) return admitted;
   const binding = admitted.object as Binding;
   const errors = validateBinding(binding);

@@ -6,6 +6,7 @@ import type { ApiResponse, PodRequest, SessionInput } from '../../api/Request.ts
 import type { RequestContext } from '../RequestContext.ts';
 import { badRequest, notFound } from '../status.ts';
 import type { Environment } from '../Task.ts';
+import { admitSession } from './admitSession.ts';
 import { checkLogOptions, containerOf, hosted, runningIn } from './podConnect.ts';
 import { proxy } from './proxy.ts';
 
@@ -37,6 +38,12 @@ export function connect(
   if (subresource.startsWith('proxy')) return proxy(c, env, proxies);
   const wrong = subresource === 'log' ? checkLogOptions(c.request, name) : undefined;
   if (wrong) return wrong;
+  const { body } = c.request;
+  const input = typeof body === 'object' ? (body as SessionInput) : undefined;
+  // Upstream has one request for a whole session. Ours after the first only carry its streams.
+  const opens = ['exec', 'attach'].includes(subresource) && input?.session === undefined;
+  const request = opens ? admitSession(c, env) : c.request;
+  if ('code' in request) return request;
   const pod: Pod | undefined = env.get('pods', namespace, name);
   if (!pod) return notFound(c.kind, name);
   const node = pod.spec?.nodeName;
@@ -46,14 +53,13 @@ export function connect(
     return typeof container === 'string' ? notFound(c.kind, node) : container;
   }
   if (subresource === 'log') return kubelets.logs(c.call, pod);
-  const container = subresource === 'portforward' ? (hosted(pod) ?? '') : runningIn(c.request, pod);
+  const container = subresource === 'portforward' ? (hosted(pod) ?? '') : runningIn(request, pod);
   if (typeof container !== 'string') return container;
   if (c.request.headers?.['upgrade'] === undefined) return badRequest('Upgrade request required');
   if (subresource === 'portforward') return forward(c, pod, kubelets);
-  const { body } = c.request;
-  const session = { container, ...(typeof body === 'object' && { input: body as SessionInput }) };
+  const session = { container, ...(input && { input }) };
   if (subresource === 'attach') return kubelets.send(c.call, pod, 'attach', session);
-  const command = params(c.request, 'command');
+  const command = params(request, 'command');
   if (command.length === 0)
     return badRequest('you must specify at least 1 command for the container');
   return kubelets.send(c.call, pod, 'exec', { ...session, command });

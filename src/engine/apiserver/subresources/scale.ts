@@ -146,7 +146,8 @@ export function scaleOf(given: KubeObject, kind: Kind): KubeObject {
   } as KubeObject;
 }
 
-function scaled(given: KubeObject, old: KubeObject, kind: Kind): KubeObject | ApiResponse {
+/** Returns an object with the replicas of a Scale. */
+export function scaled(given: KubeObject, old: KubeObject, kind: Kind): KubeObject | ApiResponse {
   const asked = given as Scale;
   const replicas = asked.spec?.replicas ?? 0;
   const field = lacking(old, kind);

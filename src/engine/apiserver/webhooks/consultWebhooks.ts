@@ -6,20 +6,18 @@ import { CelError } from '../../api/apiextensions/cel/CelError.ts';
 import type { KubeObject } from '../../api/meta/ObjectMeta.ts';
 import { semanticEqual } from '../../api/meta/semanticEqual.ts';
 import type { ApiResponse } from '../../api/Request.ts';
+import type { Admitted, Readmit } from '../admission/Admission.ts';
 import { isDisabled } from '../admission/Admission.ts';
 import type { Attributes } from '../admission/Attributes.ts';
-import { patchObject } from '../admission/mutation.ts';
 import { isAbout, isMeant, policyVariables } from '../admission/policyEvaluation.ts';
-import { failure } from '../status.ts';
+import { failure, forbiddenBy, isResponse } from '../status.ts';
 import type { Environment } from '../Task.ts';
 import type { RequestNote } from '../Witness.ts';
 import { isCalled } from './calledWebhooks.ts';
 import { questionOf } from './review.ts';
+import { inEachVersion, patchShown } from './versions.ts';
 import type { Phase, WebhookAnswer } from './WebhookCall.ts';
 import { suspendedFor } from './WebhookCall.ts';
-
-/** The admitted object, or the response that ends or suspends the request. */
-type Result = { readonly object: KubeObject | undefined } | ApiResponse;
 
 /** A webhook in its configuration. */
 interface Registered {
@@ -50,16 +48,25 @@ export function registeredFor(
   );
 }
 
-/** Returns whether a request matches a webhook's rules, selectors and conditions. */
-export function matches(
+/**
+ * Returns a request as a webhook gets it: in the first version that its rules name. Is undefined
+ * when its rules, selectors or conditions do not match, and a Status when a condition fails.
+ * Models: webhook/generic ShouldCallHook
+ */
+export function matched(
   hook: MutatingWebhook,
   a: Attributes,
   env: Environment,
-): boolean | CelError {
+): Attributes | ApiResponse | undefined {
   const { rules: resourceRules, namespaceSelector, objectSelector } = hook;
-  if (!resourceRules?.length) return false;
-  if (!isAbout({ resourceRules, namespaceSelector, objectSelector }, a, env)) return false;
-  return !hook.matchConditions || isMeant(hook, policyVariables(hook, a, env));
+  if (!resourceRules?.length) return undefined;
+  const shown = inEachVersion(a)
+    .slice(0, hook.matchPolicy === 'Exact' ? 1 : undefined)
+    .find((one) => isAbout({ resourceRules, namespaceSelector, objectSelector }, one, env));
+  if (!shown || !hook.matchConditions) return shown;
+  const meant = isMeant(hook, policyVariables(hook, shown, env));
+  if (!(meant instanceof CelError)) return meant ? shown : undefined;
+  return hook.failurePolicy === 'Ignore' ? undefined : forbiddenBy(a.kind, a.name, meant.message);
 }
 
 function internalError(message: string): ApiResponse {
@@ -68,7 +75,12 @@ function internalError(message: string): ApiResponse {
   });
 }
 
-function resultOf({ hook, phase }: Registered, answer: WebhookAnswer, a: Attributes): Result {
+function resultOf(
+  { hook, phase }: Registered,
+  answer: WebhookAnswer,
+  a: Attributes,
+  shown: Attributes,
+): Admitted {
   if ('error' in answer) {
     return hook.failurePolicy === 'Ignore'
       ? a
@@ -80,22 +92,23 @@ function resultOf({ hook, phase }: Registered, answer: WebhookAnswer, a: Attribu
     return failure(answer.code, answer.reason, text);
   }
   if (phase === 'validating' || !answer.patch || !a.object) return a;
-  const object = patchObject(a.kind, a.object, answer.patch);
+  const object = patchShown(a, shown, answer.patch);
   if (typeof object === 'string') return internalError(object);
+  if (isResponse(object)) return object;
   return semanticEqual(object, a.object) ? a : { object };
 }
 
 function noteOf(
   { hook, configuration, phase }: Registered,
-  answer: WebhookAnswer,
+  answer: WebhookAnswer | undefined,
   before: KubeObject | undefined,
-  result: Result,
+  result: Admitted,
 ): RequestNote {
   const { plugin } = PHASES[phase];
   const webhook = {
     name: hook.name ?? '',
     configuration: configuration.metadata?.name ?? '',
-    ...('error' in answer && { error: answer.error }),
+    ...(answer && 'error' in answer && { error: answer.error }),
   };
   if ('code' in result) return { step: 'denied', plugin, webhook };
   return result.object === before
@@ -109,17 +122,20 @@ function invoke(
   isAgain: boolean,
   a: Attributes,
   env: Environment,
-): Result | undefined {
+): Admitted | undefined {
   const { hook, configuration, phase } = registered;
-  const matched = matches(hook, a, env);
-  if (!matched) return undefined;
+  const shown = matched(hook, a, env);
+  if (!shown) return undefined;
   const version = a.old?.metadata?.[a.operation === 'DELETE' ? 'uid' : 'resourceVersion'] ?? '';
   const key = `${phase} ${configuration.metadata?.name} ${hook.name} ${version}${isAgain ? ' again' : ''}`;
-  const given = a.call!.admission?.answers[key] as WebhookAnswer | undefined;
-  if (!given && !isCalled(hook, configuration, env)) return undefined;
-  const answer = matched instanceof CelError ? { error: matched.message } : given;
-  if (!answer) return suspendedFor({ hook, phase, key, ...questionOf(phase, a) });
-  const result = resultOf(registered, answer, a);
+  const answer = a.call!.admission?.answers[key] as WebhookAnswer | undefined;
+  if (!answer && !isCalled(hook, configuration, env)) return undefined;
+  if ('code' in shown) {
+    env.witness?.(a.call!, noteOf(registered, undefined, a.object, shown));
+    return shown;
+  }
+  if (!answer) return suspendedFor({ hook, phase, key, ...questionOf(phase, shown) });
+  const result = resultOf(registered, answer, a, shown);
   env.witness?.(a.call!, noteOf(registered, answer, a.object, result));
   return result;
 }
@@ -127,22 +143,34 @@ function invoke(
 /**
  * Applies the answers of a phase's webhooks in order. A step cannot wait, so the request is suspended
  * at the first missing answer, and handled again from its start when that has arrived.
+ * After a change the built-in plugins run again, and then the webhooks that ask for it.
  * Models: apiserver pkg/admission/plugin/webhook. Reduced: validating webhooks are asked in turn.
  */
-export function consultWebhooks(phase: Phase, a: Attributes, env: Environment): Result {
+export function consultWebhooks(
+  phase: Phase,
+  a: Attributes,
+  env: Environment,
+  readmit?: Readmit,
+): Admitted {
   const all = registeredFor(phase, a, env);
   if (all.length === 0) return a;
-  const again = all.filter(({ hook }) => hook.reinvocationPolicy === 'IfNeeded');
   const results = new Map<Registered, KubeObject | undefined>();
-  let { object } = a;
-  for (const [i, registered] of [...all, ...again].entries()) {
-    const isAgain = i >= all.length;
-    if (isAgain && (results.get(registered) ?? object) === object) continue;
-    const result = invoke(registered, isAgain, { ...a, object }, env);
-    if (!result) continue;
-    if ('code' in result) return result;
-    ({ object } = result);
-    results.set(registered, object);
-  }
-  return { object };
+  const pass = (from: Attributes, isAgain: boolean): Admitted => {
+    let { object } = from;
+    for (const registered of all) {
+      const isStale = (results.get(registered) ?? object) !== object;
+      if (isAgain && !(isStale && registered.hook.reinvocationPolicy === 'IfNeeded')) continue;
+      const result = invoke(registered, isAgain, { ...a, object }, env);
+      if (!result) continue;
+      if ('code' in result) return result;
+      ({ object } = result);
+      results.set(registered, object);
+    }
+    return { object };
+  };
+  const first = pass(a, false);
+  if ('code' in first || first.object === a.object) return first;
+  const again = readmit?.({ ...a, ...first }, env) ?? first;
+  if ('code' in again) return again;
+  return pass({ ...a, ...(semanticEqual(again.object, first.object) ? first : again) }, true);
 }

@@ -26,7 +26,10 @@ export function questionOf(phase: Phase, a: Attributes): Pick<WebhookCall, 'requ
     ...admissionRequest(shown),
     object: shown.object ?? null,
     oldObject: a.old ?? null,
-    options: { kind: OPTIONS[a.operation], apiVersion: 'meta.k8s.io/v1' },
+    options:
+      a.operation === 'CONNECT'
+        ? null
+        : { kind: OPTIONS[a.operation], apiVersion: 'meta.k8s.io/v1' },
   };
   return creates && phase === 'validating' ? { request, identity: { name, uid } } : { request };
 }
