@@ -104,7 +104,7 @@ describe("the paths of agnhost's webhook", () => {
   });
 });
 
-describe('agnhost webhook in a Pod', () => {
+describe('[NW53] agnhost webhook in a Pod', () => {
   let lab: TerminalLab;
   beforeAll(async () => {
     lab = new TerminalLab(1, 1);

@@ -67,7 +67,7 @@ const note = (version: string, name: string, fields: object, options = ''): stri
     options,
   );
 
-describe('CONNECT', () => {
+describe('[AS60] CONNECT', () => {
   it('lets a webhook refuse exec and attach, but not logs', async () => {
     await register('Validating', {
       path: '/always-deny',
@@ -108,7 +108,7 @@ describe('CONNECT', () => {
   });
 });
 
-describe('versions', () => {
+describe('[AS61] versions', () => {
   const START = { data: { 'mutation-start': 'yes' } };
   const SHOWN = "--dry-run=server -o jsonpath='{.apiVersion} {.data} {.more}'";
   const stage = (version: string) => ({
@@ -183,7 +183,7 @@ describe('versions', () => {
   });
 });
 
-describe('a deletion', () => {
+describe('[AS61] a deletion', () => {
   it('is judged by the stored object, also as part of a collection', async () => {
     await register('Validating', { path: '/custom-resource', resources: ['notes'] });
     await lab.run(note('v1', 'a', {}));
@@ -198,7 +198,7 @@ describe('a deletion', () => {
   });
 });
 
-describe('after a patch', () => {
+describe('[AS62] after a patch', () => {
   const RUN = 'kubectl run webhook-to-be-mutated --image=nginx --dry-run=server';
 
   it('the added container gets its defaults and what the built-in plugins add', async () => {
@@ -220,7 +220,7 @@ describe('after a patch', () => {
   });
 });
 
-describe('match conditions', () => {
+describe('[AS63] match conditions', () => {
   const create = (name: string) => lab.run(`kubectl create configmap ${name} --dry-run=server`);
   const denyIf = (expression: string, failurePolicy = 'Fail') =>
     register('Validating', {
