@@ -122,6 +122,7 @@ export async function connect(
 export function connected(transport: Transport, { user, failure }: Connection): Transport {
   if (!user && !failure) return transport;
   return {
+    isPatient: transport.isPatient,
     now: () => transport.now(),
     sleep: (us, signal) => transport.sleep(us, signal),
     request: (r, signal) =>

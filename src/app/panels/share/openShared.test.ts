@@ -117,3 +117,12 @@ it('leaves the cluster alone for an unknown scenario or a damaged code', async (
   expect(useShare.getState().state).toMatchObject({ is: 'broken', problem: 'damaged' });
   expect(worker.orders()).toEqual([]);
 });
+
+it.each([
+  ['1.4', {}, 9e6],
+  ['a later release', { webhooksFrom: 0 }, undefined],
+])('calls the webhooks of a run of %s from then on', async (_, fields, webhooksFrom) => {
+  await open(fields);
+  const [{ config }] = worker.orders() as [{ config: { webhooksFrom?: number } }];
+  expect(config.webhooksFrom).toBe(webhooksFrom);
+});

@@ -52,7 +52,7 @@ const client = (service: object, caBundle = '$(base64 -w0 hook.crt)') => ({
   },
 });
 
-it('patches first and validates then, and tells the witness what each webhook did', async () => {
+it('[AS64] patches first and validates then, and tells the witness what each webhook did', async () => {
   await register('Validating', { path: '/configmaps' }, { path: '/always-deny' });
   await register('Mutating', { path: '/nothing', failurePolicy: 'Ignore' }, {});
   const row = driver.run.cluster.sim.trace.marks().caused;
@@ -77,7 +77,7 @@ it('patches first and validates then, and tells the witness what each webhook di
   ]);
 });
 
-describe('a call that fails', () => {
+describe('[AS65] a call that fails', () => {
   const UNVERIFIED = 'tls: failed to verify certificate: x509: certificate';
 
   it.each<readonly [string, Partial<AgnhostHook>, string, string?]>([
@@ -120,7 +120,7 @@ describe('a call that fails', () => {
   });
 });
 
-describe('a slow webhook', () => {
+describe('[AS66] a slow webhook', () => {
   it('fails after its timeout, or is ignored then', async () => {
     await register('Mutating', { path: SLOW, timeoutSeconds: 2 });
     const late = post('context deadline exceeded', `hook.hooks.svc:443${SLOW}?timeout=2s`);
@@ -138,7 +138,7 @@ describe('a slow webhook', () => {
   });
 });
 
-it('passes a webhook whose program does not run here, and says so', async () => {
+it('[AS67] passes a webhook whose program does not run here, and says so', async () => {
   await lab.run(`kubectl create deployment operator --image example.com/operator
 kubectl expose deployment operator --port 443`);
   const warning = 'Warning: not modelled: admission webhook mutating-0.example.com is not called\n';

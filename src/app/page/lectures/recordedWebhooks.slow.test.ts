@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { chapterConfig } from '../../../lessons/lecture/chapterConfig.ts';
+import { readLecture } from '../../../lessons/lecture/readLecture.ts';
+import { createIngress, NGINX_URL } from '../../../testing/ingressAtOnce.ts';
+import { LessonWorld } from '../../../testing/LessonWorld.ts';
+import { Rehearsal } from './Rehearsal.ts';
+
+const APPLY = `kubectl apply -f ${NGINX_URL}`;
+
+it.each([
+  ['1.4 has recorded a manifest', {}, APPLY, 'ingress.networking.k8s.io/web'],
+  [
+    '1.4 has recorded the add-on',
+    {},
+    'minikube addons enable ingress',
+    'ingress.networking.k8s.io/web',
+  ],
+  ['a later release has recorded the refusal', { webhooksFrom: 0 }, APPLY, ''],
+])('keeps the result of an early Ingress when %s', async (_, fields, install, ingresses) => {
+  const actions = [
+    { run: install, at: '10s' },
+    { run: createIngress(), at: '11.5s', mayFail: true },
+  ];
+  const steps = [{ id: 'a', kind: 'tour', text: 'T', at: '30s', do: actions }];
+  const recorded = { engine: 'other', ...fields };
+  const read = readLecture(
+    JSON.stringify({ id: 'l', title: 'T', chapters: [{ title: 'T', recorded, steps }] }),
+  );
+  if ('problems' in read) throw new Error(JSON.stringify(read.problems));
+  const [world, chapter] = [new LessonWorld(), read.value.chapters[0]!];
+  await world.order({ ask: 'start', config: chapterConfig(chapter), paused: true });
+  await new Rehearsal(read.value, world, new AbortController().signal).run(chapter);
+  expect((await world.run('kubectl get ingress -o name')).output).toBe(ingresses);
+});
