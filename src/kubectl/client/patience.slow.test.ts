@@ -11,7 +11,7 @@ import { applyText } from '../apply/applyText.ts';
 import { builtInManifest } from '../resources/builtInManifest.ts';
 
 const CREATE = createIngress();
-const REFUSED = /failed calling webhook "validate\.nginx.*connect: connection refused/;
+const REFUSED = /failed calling webhook "validate\.nginx.*: failed to call webhook: Post/;
 
 const WITH_INGRESS = builtInManifest(NGINX_URL) + INGRESS_DOCUMENT;
 
@@ -72,7 +72,7 @@ describe('applying for the user', () => {
   });
 
   it.each([
-    ['waits a minute in all for a controller without a node', 'true', REFUSED, 60],
+    ['waits a minute in all for a controller without a node', 'sleep 3', /connect: connection refused/, 60],
     [
       'does not wait for a missing Service',
       'kubectl delete service -n ingress-nginx --all',

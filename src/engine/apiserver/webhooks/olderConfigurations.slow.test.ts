@@ -35,7 +35,7 @@ it('a recording of an earlier release creates its Ingress at once, and keeps its
   const lab = new TerminalLab();
   const { config } = lab.driver.run.cluster;
   await lab.run(`kubectl apply -f ${NGINX_URL}`);
-  expect(await lab.run(createIngress('a'))).toContain('connection refused');
+  expect(await lab.run(createIngress('a'))).toContain('failed calling webhook');
 
   const { commands } = lab.driver.run;
   const until = lab.driver.run.stamp();
