@@ -18,7 +18,7 @@ it.each([
   ['a later release has recorded the refusal', { webhooksFrom: 0 }, APPLY, ''],
 ])('keeps the result of an early Ingress when %s', async (_, fields, install, ingresses) => {
   const actions = [
-    { run: install, at: '10s' },
+    { run: install, at: `10s${' +20ms'.repeat(40)}` },
     { run: createIngress(), at: '11.5s', mayFail: true },
   ];
   const steps = [{ id: 'a', kind: 'tour', text: 'T', at: '30s', do: actions }];
