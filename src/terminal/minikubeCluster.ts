@@ -76,7 +76,8 @@ const addons: Verb = async ({ args: [, action = 'list', name = ''] }, env) => {
       `not modelled: minikube addons ${action} ${name} (see minikube addons list)`,
     );
   }
-  if ((await all[action](name)) === false)
+  if (action === 'disable') await all.disable(name);
+  else if (!(await all.enable(name, () => env.out(`🔎  Verifying ${name} addon...\n`))))
     env.err(`❗  The '${name}' addon is not ready after a minute. See: kubectl get pods -A\n`);
   env.out(`🌟  The '${name}' addon is ${action}d\n`);
   return 0;

@@ -244,6 +244,25 @@ describe('a packet', () => {
     expect(f.hops.at(-1)!.rules.at(-1)!.text).toContain('default/web has no endpoints');
   });
 
+  it.each([
+    [0, 'rejected'],
+    [1, 'noRoute'],
+  ])(
+    '[NW10] that is repeated after a Service has got rules for %i endpoints ends as %s',
+    (replicas, end) => {
+      const c = withWeb(13, replicas);
+      const { name, ip } = c.machines[1]!;
+      const clusterIP = '10.96.7.7';
+      const send = () =>
+        fly(c, { from: 'host', machine: name }, tcp(ip, 44_000, clusterIP, 80), 'open');
+      expect(send().end.end).toBe('noRoute');
+      const spec = { clusterIP, selector: { app: 'web' }, ports: [{ port: 80 }] };
+      post(c, '/api/v1/namespaces/default/services', { metadata: { name: 'late' }, spec });
+      run(c, 3);
+      expect(send().end.end).toBe(end);
+    },
+  );
+
   it('[NW11] does not pass a cut wire', () => {
     const c = withWeb(14, 1);
     const [pod] = podsOf(c);

@@ -112,8 +112,11 @@ export class Addons {
     return (await this.#client.send({ method: 'GET', path })).code === 200;
   }
 
-  /** Returns false if an add-on that is waited for has not become ready. It stays installed. */
-  async enable(name: string): Promise<boolean> {
+  /**
+   * Returns false if an add-on that is waited for has not become ready. It stays installed.
+   * `onWait` is called when that wait begins.
+   */
+  async enable(name: string, onWait?: () => void): Promise<boolean> {
     const { definitions, manifest, deployment, isAwaited } = ADDONS.get(name)!;
     if (definitions) await this.#define(name, definitions());
     for (const info of objectsIn(await manifest(this.#client))) {
@@ -121,7 +124,9 @@ export class Addons {
         await this.#awaitRemoval(`/api/v1/namespaces/${info.name}`);
       await this.#apply(info);
     }
-    return !isAwaited || this.#awaitReady(`/apis/apps/v1/namespaces/${deployment}`);
+    if (!isAwaited) return true;
+    onWait?.();
+    return this.#awaitReady(`/apis/apps/v1/namespaces/${deployment}`);
   }
 
   /** Deleting a definition deletes its objects. */
@@ -163,7 +168,8 @@ export class Addons {
     for (let waited = 0; waited < WAIT_US; waited += SECOND) {
       const { body } = await this.#client.send({ method: 'GET', path });
       if ((body as Deployment | undefined)?.status?.readyReplicas) {
-        if (waited > 0) await this.#sleep(RULES_US);
+        // The template's controller may have been ready long before the webhook's Service existed.
+        await this.#sleep(RULES_US);
         return true;
       }
       await this.#sleep(SECOND);

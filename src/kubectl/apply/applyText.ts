@@ -61,6 +61,8 @@ export interface ApplyTextOptions {
   readonly signal?: AbortSignal;
   /** Called with each result as it comes. */
   readonly onResult?: (r: AppliedObject) => void;
+  /** Called with the name of a webhook for which the next result waits. */
+  readonly onWait?: (webhook: string) => void;
 }
 
 /**
@@ -83,7 +85,7 @@ export async function applyText(
   };
   if (o.only === undefined) for (const u of unusable) push(unusableResult(u, text, o.namespace));
   const chosen = infos.filter((info) => o.only === undefined || infoKey(info) === o.only);
-  const waiting = patient(transport, o.signal);
+  const waiting = patient(transport, o.signal, o.onWait);
   for (const info of backendsFirst(chosen)) push(await applyInfo(info, waiting, o));
   return results.sort((a, b) => a.line - b.line);
 }

@@ -16,6 +16,7 @@ export function loggingTransport({ transport, config, err }: Env, level: number)
       );
   };
   return {
+    isPatient: transport.isPatient,
     now: () => transport.now(),
     sleep: (us, signal) => transport.sleep(us, signal),
     watch: (request, onEvent, signal) => transport.watch(request, onEvent, signal),

@@ -6,6 +6,7 @@ import { openCluster } from '../../library/openCluster.ts';
 import { createIngress, INGRESS_DOCUMENT, NGINX_URL } from '../../testing/ingressAtOnce.ts';
 import { LessonWorld } from '../../testing/LessonWorld.ts';
 import { scenarioConfig } from '../../scenarios/scenarios.ts';
+import TEMPLATE from '../../scenarios/templates/ingress.yaml?raw';
 import { TerminalLab } from '../../testing/TerminalLab.ts';
 import { applyText } from '../apply/applyText.ts';
 import { builtInManifest } from '../resources/builtInManifest.ts';
@@ -33,7 +34,7 @@ describe('a shell', () => {
   it('is refused until the controller is ready, which then checks each Ingress', async () => {
     const lab = new TerminalLab();
     await lab.run(`kubectl apply -f ${NGINX_URL}`);
-    expect(await lab.run(CREATE)).toMatch(REFUSED);
+    expect(await lab.run(CREATE)).toMatch(/nginx.*: failed to call webhook: .*connection refused/);
     await lab.run('sleep 30');
     expect(await lab.run(`${CREATE}; ${createIngress('copy', 'web')}`)).toMatch(
       /web created\n.*denied the request: host "web.test" and path "\/" is already defined in ingress default\/web/,
@@ -42,7 +43,14 @@ describe('a shell', () => {
 
   it('can create an Ingress as soon as minikube has enabled the add-on', async () => {
     const output = await new TerminalLab().run(`minikube addons enable ingress && ${CREATE}`);
-    expect(output).toMatch(/enabled\ningress.networking.k8s.io\/web created\n/);
+    expect(output).toMatch(/Verifying.*\n.*enabled\ningress.networking.k8s.io\/web created\n/);
+  });
+
+  it("can also do that when the add-on takes over the template's controller", async () => {
+    const lab = new TerminalLab();
+    await applyText(TEMPLATE, lab.driver, { namespace: 'default' });
+    const output = await lab.run(`sleep 30; minikube addons enable ingress && ${CREATE}`);
+    expect(output).toContain('ingress.networking.k8s.io/web created');
   });
 
   it('is told when the add-on does not become ready', async () => {
@@ -72,7 +80,12 @@ describe('applying for the user', () => {
   });
 
   it.each([
-    ['waits a minute in all for a controller without a node', 'sleep 3', /connect: connection refused/, 60],
+    [
+      'waits a minute in all for a controller without a node',
+      'sleep 3',
+      /connect: connection refused/,
+      60,
+    ],
     [
       'does not wait for a missing Service',
       'kubectl delete service -n ingress-nginx --all',

@@ -15,13 +15,23 @@ const WAIT_US = 60 * SECOND;
 const PAUSE_MAX_US = 4 * SECOND;
 
 /** Waiting does not create a Service or a port, and does not change a certificate. */
-function mayPassLater({ code, body }: KubeResponse): boolean {
-  const message = code === 500 ? textAt(body, 'message') : '';
-  return /failed to call webhook: Post "[^"]*": (?!service "|no service port|tls: )/.test(message);
+const UNANSWERED =
+  /webhook "([^"]+)": failed to call webhook: Post "[^"]*": (?!service "|no service port|tls: )/;
+
+/** Returns the name of the webhook that has not answered, if it may do so later. */
+function awaitedBy({ code, body }: KubeResponse): string | undefined {
+  return code === 500 ? UNANSWERED.exec(textAt(body, 'message'))?.[1] : undefined;
 }
 
-/** Returns a transport that repeats the requests whose webhook does not answer, for a minute in all. */
-export function patient(transport: Transport, stop = new AbortController().signal): Transport {
+/**
+ * Returns a transport that repeats the requests whose webhook does not answer, for a minute in all.
+ * `onWait` gets the webhook's name before each pause.
+ */
+export function patient(
+  transport: Transport,
+  stop = new AbortController().signal,
+  onWait?: (webhook: string) => void,
+): Transport {
   if (transport.isPatient) return transport;
   let until: number | undefined;
   return {
@@ -29,9 +39,11 @@ export function patient(transport: Transport, stop = new AbortController().signa
     async request(request, signal) {
       for (let us = SECOND; ; us = Math.min(2 * us, PAUSE_MAX_US)) {
         const response = await transport.request(request, signal);
-        if (!mayPassLater(response)) return response;
+        const webhook = awaitedBy(response);
+        if (!webhook) return response;
         until ??= transport.now() + WAIT_US;
         if (transport.now() >= until) return response;
+        onWait?.(webhook);
         await transport.sleep(us, signal ?? stop);
         if ((signal ?? stop).aborted) return response;
       }

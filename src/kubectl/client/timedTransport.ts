@@ -16,6 +16,7 @@ export function timedTransport(transport: Transport, timeout: string): Transport
   if (us <= 0) return transport;
   const timeoutSeconds = String(Math.ceil(us / 1e6));
   return {
+    isPatient: transport.isPatient,
     now: () => transport.now(),
     sleep: (length, signal) => transport.sleep(length, signal),
     watch: (r, onEvent, signal) =>

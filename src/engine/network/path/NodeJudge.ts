@@ -4,6 +4,7 @@ import type { NodeJudgement } from '../netfilter/judgeAtNode.ts';
 import { judgeAtNode } from '../netfilter/judgeAtNode.ts';
 import { JudgementCache } from '../netfilter/JudgementCache.ts';
 import type { HookEnv, HookPacket, Netfilter } from '../netfilter/Netfilter.ts';
+import { NO_RECENT } from '../netfilter/RecentList.ts';
 import type { Fabric, NetMachine } from './Fabric.ts';
 import { isOwn } from './ownAddresses.ts';
 
@@ -49,5 +50,15 @@ export class NodeJudge {
     this.#rules = rules;
     this.#cache = undefined;
     return judgeAtNode(rules, packet, env);
+  }
+
+  /** Returns the judgement if a rule rejects a packet as it is addressed. No endpoint is chosen or remembered. */
+  rejection(packet: HookPacket): NodeJudgement | undefined {
+    const rules = this.#machine.kernel.netfilterFor(packet);
+    // IPVS owns its addresses, and its schedulers would count the packet as a new connection.
+    if (rules.owns) return undefined;
+    const env = { ...this.#elsewhere, chance: () => false, recent: NO_RECENT };
+    const judged = judgeAtNode(rules, packet, env);
+    return judged.end === 'REJECT' && !judged.to ? judged : undefined;
   }
 }

@@ -61,6 +61,11 @@ function stateAfter(flag: Flag, t: Tracked, now: number): ConnState {
   return t.reply || t.connection.state !== 'SYN_SENT' ? 'ESTABLISHED' : 'SYN_SENT';
 }
 
+function hookPacket(p: Tuple, inInterface: string, state: CtState): HookPacket {
+  const { protocol, src, sport, dst, dport } = p;
+  return { protocol, src, sport, dst, dport, inInterface, mark: 0, state, dnat: false };
+}
+
 /** What the rules, or a connection's entry, make of a packet. */
 interface Decision {
   readonly judged: NodeJudgement;
@@ -278,6 +283,8 @@ export class Walker {
     const out = reversed(known.reply ? c.original : c.reply);
     const state = stateAfter(flag, known, this.#now);
     m.kernel.conntrack.note(c, state, this.#now);
+    if (state === 'SYN_SENT' && out.dst === p.dst && this.#rejectsRepeated(m, p, passage))
+      return { packet: p, end: 'REJECT' };
     if (c.isVirtual)
       m.kernel.balancer.count(realServerOf(c), known.reply ? 'out' : 'in', this.#now);
     const judged = this.#judge(m, withSource(out, p.src, out.sport), inInterface, 'ESTABLISHED');
@@ -293,20 +300,20 @@ export class Walker {
     return { packet: out, end: judged.end };
   }
 
+  /**
+   * Whether a rule that is newer than a connection rejects its repeated SYN. NAT is decided only once,
+   * but the packet still has the state NEW for the filter rules. Models: linux nf_conntrack_core.c resolve_normal_ct
+   */
+  #rejectsRepeated(m: NetMachine, p: Tuple, { inInterface, hops }: Passage): boolean {
+    const judged = NodeJudge.of(this.#fabric, m).rejection(hookPacket(p, inInterface, 'NEW'));
+    if (!judged) return false;
+    hops.judged(m.name, judged, p, p);
+    m.kernel.log.note(this.#now, p, p, judged);
+    return true;
+  }
+
   #judge(m: NetMachine, p: Tuple, inInterface: string, state: CtState): NodeJudgement {
-    const { protocol, src, sport, dst, dport } = p;
-    const packet: HookPacket = {
-      protocol,
-      src,
-      sport,
-      dst,
-      dport,
-      inInterface,
-      mark: 0,
-      state,
-      dnat: false,
-    };
-    return NodeJudge.of(this.#fabric, m).judge(packet);
+    return NodeJudge.of(this.#fabric, m).judge(hookPacket(p, inInterface, state));
   }
 
   /**

@@ -82,11 +82,11 @@ function ProgressText({ stopped, done, documents }: Progress) {
   );
 }
 
-function DeletionText({ object }: { object: string }) {
+function WaitText({ text }: { text: string }) {
   const { t } = useTranslation('editor');
   return (
     <p>
-      <RichText text={t('deleting', { name: parseKey(object).name })} />{' '}
+      <RichText text={text} />{' '}
       <Button look="link" onClick={stopApplying}>
         {t('stop')}
       </Button>
@@ -163,10 +163,11 @@ function useResults(): readonly Verdict[] {
 
 /** Renders Apply with its result in one line, and above them what needs attention. */
 export function Outcome() {
+  const { t } = useTranslation('editor');
   const first = useFirstScreen();
   const verdicts = useResults();
   const project = useProject();
-  const { pending, progress, deleting } = useApplying();
+  const { pending, progress, deleting, webhook } = useApplying();
   const [unfolded, setUnfolded] = useState<readonly Verdict[]>();
   const open = unfolded === verdicts;
   const active = useEditor((s) => s.active);
@@ -194,8 +195,10 @@ export function Outcome() {
   const compares = noted && showsCauses && !pending && !isRejected;
   const single = !isRejected && verdicts.length === 1 && verdicts[0]!.ok && !progress;
   const result = (): ReactNode => {
+    if (pending && webhook) return <WaitText text={t('webhook', { name: webhook })} />;
     if (progress) return <ProgressText {...progress} />;
-    if (pending && deleting) return <DeletionText object={deleting} />;
+    if (pending && deleting)
+      return <WaitText text={t('deleting', { name: parseKey(deleting).name })} />;
     if (tellsOfDraft)
       return (
         <p className="draft-state" data-id="editor/draft">

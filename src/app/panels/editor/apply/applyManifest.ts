@@ -5,9 +5,11 @@ import type { AppliedObject, ApplyTextOptions } from '../../../../kubectl/apply/
 import { applyText } from '../../../../kubectl/apply/applyText.ts';
 import { noteScript } from '../../../base/session/scriptJournal.ts';
 import { sessionTransport, transport } from '../../../base/session/transport.ts';
+import { useCluster } from '../../../base/stores/clusterStore.ts';
 import type { Verdict } from '../../../base/stores/editorStore.ts';
 import { usePlayback } from '../../../base/stores/playback.ts';
 import type { ApplyProgress } from './applying.ts';
+import { awaitWebhook, stopApplying, useApplying } from './applying.ts';
 import { captionRefusal } from './captionRefusal.ts';
 import { namespaceFor } from '../change/findObject.ts';
 import { outcomeOf } from './outcomeOf.ts';
@@ -66,16 +68,27 @@ export async function sendManifest(
   const hurried = untilLeft(sessionTransport({ run: false, hurry: true }), options.signal);
   const paced = untilLeft(transport, options.signal);
   const noted = options.only === undefined ? noteScript('manifest', text) : undefined;
+  // No request is open between two tries, so the next one would reach another cluster unnoticed.
+  const unsubscribe = useCluster.subscribe(({ epoch }, was) => {
+    if (epoch !== was.epoch && useApplying.getState().webhook) stopApplying();
+  });
   let ok = false;
   try {
     const results = await applyText(text, isLargeApply(documents) ? hurried : paced, {
       ...options,
       namespace: namespaceFor(text, options.only),
       addonTransport: hurried,
+      onWait: awaitWebhook,
+      onResult(result) {
+        awaitWebhook('');
+        options.onResult?.(result);
+      },
     });
     ok = results.every(({ verb }) => verb !== 'failed');
     return results;
   } finally {
+    unsubscribe();
+    awaitWebhook('');
     noted?.end(ok);
   }
 }

@@ -45,6 +45,8 @@ interface Applying {
   readonly progress: Progress | undefined;
   /** The key of the object whose deletion it waits for, or ''. */
   readonly deleting: string;
+  /** The name of the webhook whose answer it waits for, or ''. */
+  readonly webhook: string;
   /** The text with which each file was last applied, and the file that was applied last. */
   readonly sent: Readonly<Record<number, string | undefined>>;
   readonly last: EditorFile | undefined;
@@ -54,6 +56,7 @@ export const useApplying = create<Applying>(() => ({
   pending: false,
   progress: undefined,
   deleting: '',
+  webhook: '',
   sent: {},
   last: undefined,
 }));
@@ -72,6 +75,11 @@ export function stopApplying(): void {
 /** Records the object that must be gone before the Apply can go on; '' once the wait is over. */
 export function awaitDeletion(deleting: string): void {
   useApplying.setState({ deleting });
+}
+
+/** Records the webhook that must answer before the Apply can go on; '' once the wait is over. */
+export function awaitWebhook(webhook: string): void {
+  if (webhook !== useApplying.getState().webhook) useApplying.setState({ webhook });
 }
 
 /** Asks before the page unloads in the middle of an Apply, whose remaining objects would not be created. */

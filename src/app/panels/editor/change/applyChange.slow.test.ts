@@ -2,6 +2,7 @@ import { beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { scenarioConfig } from '../../../../scenarios/scenarios.ts';
 import { connectSession } from '../../../../testing/connectSession.ts';
 import { HandClock } from '../../../../testing/HandClock.ts';
+import { INGRESS_DOCUMENT, NGINX_URL } from '../../../../testing/ingressAtOnce.ts';
 import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
 import { automation } from '../../../base/session/automation.ts';
@@ -229,6 +230,27 @@ it.each([
   await ended;
   expect(awaited).toEqual([object, '']);
   expect(useCommandNote.getState()).toMatchObject({ file: 1, why: 'editor:replace.stopped' });
+  expect(errors()).toEqual([]);
+});
+
+it.each([
+  ['Stop', stopApplying],
+  ['another cluster', beginEpoch],
+])('names a webhook that does not answer, until %s ends the wait', async (_, end) => {
+  await automation.kubectl(`kubectl apply -f ${NGINX_URL}`);
+  await automation.kubectl('scale -n ingress-nginx deployment --all --replicas=0');
+  await automation.advance('3s');
+  const awaited: string[] = [];
+  onTestFinished(
+    useApplying.subscribe(({ webhook }, was) => {
+      if (webhook === was.webhook) return;
+      awaited.push(webhook);
+      if (webhook) queueMicrotask(end);
+    }),
+  );
+  open(INGRESS_DOCUMENT);
+  expect(await applyActive()).toBe(false);
+  expect(awaited).toEqual(['validate.nginx.ingress.kubernetes.io', '']);
   expect(errors()).toEqual([]);
 });
 
