@@ -53,6 +53,7 @@ describe('a link of 1.1.0', async () => {
   const config = {
     ...scenarioConfig(shared.scenario, shared.seed),
     strictFrom: shared.until.at + 1,
+    webhooksFrom: shared.until.at,
   };
   const input = { ...shared, config };
   const selected = shared.selected.split('/')[2]!;
