@@ -2,6 +2,7 @@ import { applyOptions } from '../../engine/kubectl/apply/applyOptions.ts';
 import { infoKey, resultLine } from '../../engine/kubectl/apply/applyRequests.ts';
 import { applyObject } from '../apply/applyObject.ts';
 import type { Applied, ApplyOptions } from '../../engine/kubectl/apply/applyRequests.ts';
+import { backendsFirst } from '../client/patience.ts';
 import type { Command, Invocation } from '../cli/Command.ts';
 import { FILE_FLAGS, PRINT_FLAGS, RECORDING_FLAGS } from '../../engine/kubectl/cli/flagTables.ts';
 import { hasReason, KubectlError, oneOrMany } from '../../engine/kubectl/errors.ts';
@@ -61,7 +62,7 @@ async function run(c: Invocation): Promise<void> {
     throw new KubectlError('no objects passed to apply');
   }
   const afterApply = c.env.transport.beforeApply?.(infos.length);
-  for (const info of infos) {
+  for (const info of c.env.transport.isPatient ? backendsFirst(infos) : infos) {
     try {
       await applyOne(c, info, options, printer);
     } catch (e) {
