@@ -115,6 +115,7 @@ export type ProblemId =
   | 'gateway-no-route'
   | 'request-too-large'
   | 'login-fails'
+  | 'webhook-fails'
   | 'hpa-target-missing'
   | 'hpa-no-metrics-server'
   | 'hpa-no-request'

@@ -48,7 +48,11 @@ function isOf(r: ResourceRule, a: Attributes): boolean {
 }
 
 /** Models: apiserver pkg/admission/plugin/policy/matching */
-export function isAbout(m: MatchResources | undefined, a: Attributes, env: Environment): boolean {
+export function isAbout(
+  m: MatchResources | undefined,
+  a: Attributes,
+  env: Pick<Environment, 'get'>,
+): boolean {
   if (!m) return true;
   if (m.resourceRules?.length && !m.resourceRules.some((r) => isOf(r, a))) return false;
   if (m.excludeResourceRules?.some((r) => isOf(r, a))) return false;

@@ -20,7 +20,7 @@ import { claimKeysOf } from '../storage/StorageLookup.ts';
 /** The kinds that admission reads for a Pod or a claim, by resource. */
 export const ADMISSION_KINDS: ReadonlyMap<string, string> = new Map(
   KINDS.filter(({ kind }) =>
-    /^(?:Namespace|LimitRange|ResourceQuota|ServiceAccount|(?:Priority|Runtime|Storage)Class|Mutating.+|ValidatingAdmission.+)$/.test(
+    /^(?:Namespace|LimitRange|ResourceQuota|ServiceAccount|(?:Priority|Runtime|Storage)Class|Mutating.+|Validating.+)$/.test(
       kind,
     ),
   ).map(({ resource, kind }) => [resource, kind]),

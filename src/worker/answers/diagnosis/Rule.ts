@@ -1,3 +1,4 @@
+import type { MutatingWebhookConfiguration } from '../../../engine/api/admissionregistration/webhookFields.ts';
 import type { HorizontalPodAutoscaler } from '../../../engine/api/autoscaling/horizontalpodautoscaler/fields.ts';
 import type { Node } from '../../../engine/api/core/node/fields.ts';
 import type { PersistentVolumeClaim } from '../../../engine/api/core/persistentvolumeclaim/fields.ts';
@@ -21,6 +22,8 @@ export interface Subjects {
   readonly autoscaler: Subject<HorizontalPodAutoscaler>;
   readonly budget: Subject<PodDisruptionBudget>;
   readonly node: Subject<Node>;
+  /** A configuration of mutating or validating webhooks. */
+  readonly webhooks: Subject<MutatingWebhookConfiguration>;
   /** An object of any kind that is deleted and has finalizers. */
   readonly held: Subject;
 }

@@ -44,6 +44,8 @@ const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
   ['HorizontalPodAutoscaler', 'autoscaler'],
   ['PodDisruptionBudget', 'budget'],
   ['Node', 'node'],
+  ['MutatingWebhookConfiguration', 'webhooks'],
+  ['ValidatingWebhookConfiguration', 'webhooks'],
 ]);
 
 /** Returns as what rules examine an object; undefined if none does. */

@@ -45,7 +45,7 @@ export function isMakingRoom(w: WorkloadSubject): boolean {
 }
 
 /** Returns the message with which the API server refuses the Pods that a workload lacks, or ''. */
-function lastMessage(w: WorkloadSubject): string {
+export function lastMessage(w: WorkloadSubject): string {
   const [maker] = w.makers;
   if (!maker || w.lacking === 0 || isMakingRoom(w)) return '';
   const hasCondition = maker.kind?.startsWith('Replica');

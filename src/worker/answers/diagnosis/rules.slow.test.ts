@@ -32,7 +32,8 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'data-locked': [],
   'ingress-no-rule': [],
   ...Object.fromEntries(REQUEST_APPS.map(({ id }) => [id, []])),
-  // Roles are not watched.
+  // Roles and webhook configurations are not watched.
+  'webhook-fails': [],
   'finalizer-holds: without a controller': [],
   // A real load balancer has minutes to answer.
   'load-balancer-no-address': [],

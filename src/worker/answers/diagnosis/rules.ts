@@ -73,6 +73,7 @@ import { ingressRewritesPath } from './problems/ingressRewritesPath.ts';
 import { gatewayNoRoute } from './problems/gatewayNoRoute.ts';
 import { requestTooLarge } from './problems/requestTooLarge.ts';
 import { loginFails } from './problems/loginFails.ts';
+import { webhookFails } from './problems/webhookFails.ts';
 
 /** Every kind of problem. Those of one object are shown in this order. */
 export const RULES = [
@@ -145,6 +146,7 @@ export const RULES = [
   gatewayNoRoute,
   requestTooLarge,
   loginFails,
+  webhookFails,
   hpaTargetMissing,
   hpaNoMetricsServer,
   hpaNoRequest,

@@ -24,6 +24,7 @@ const SHOWN_BY: Readonly<Partial<Record<ProblemId, Output>>> = {
   'service-account-missing': 'events',
   'quota-exceeded': 'events',
   'pods-refused': 'events',
+  'webhook-fails': 'events',
   'data-locked': 'log',
   'init-container-fails': 'lastLog',
   'container-crashes': 'lastLog',

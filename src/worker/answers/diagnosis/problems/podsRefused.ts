@@ -32,6 +32,8 @@ export const podsRefused: Rule<'workload'> = {
     const { objection, judged, field } = refusal;
     const isExceeded = objection.rule === 'quota' && objection.found.asked;
     if (isExceeded || objection.source.startsWith('ServiceAccount/')) return [];
+    // `webhook-fails` names the cause, and ends with it. A real cluster's webhooks are not read.
+    if (objection.words.includes('failed calling webhook') && !w.evidence.isReal) return [];
     const why = reasonOf(objection, judged);
     const says = {
       en: `**The Pods of ${w.name} cannot be created:** ${why.en}.`,
