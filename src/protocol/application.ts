@@ -126,6 +126,8 @@ export interface AppUse {
 /** The topmost owner of Pods, or a Pod without one. */
 export interface AppWorkload extends Named {
   readonly kind: string;
+  /** The object that owns it, as its card names it: `Greeting hello`. */
+  readonly owner?: string;
   /** The first container's image. */
   readonly image: string;
   /** A stand-in plays that container. */

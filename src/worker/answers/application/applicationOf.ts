@@ -10,6 +10,7 @@ import { serviceFacts } from './serviceFacts.ts';
 import { shelfFacts } from './shelfFacts.ts';
 import type { Workload } from '../../read/Workload.ts';
 import { inOrder, workloadsIn } from '../../read/Workload.ts';
+import { workloadOf } from '../../read/workloadOf.ts';
 import { workloadFacts } from './workloadFacts.ts';
 
 /** Names of workloads that a folded Namespace shows. */
@@ -20,7 +21,7 @@ const FOLDED = { complete: false, entrances: [], services: [], workloads: [], sh
 /** Returns a Namespace's workloads without reading its Pods, so without those that have no owner. */
 function controllersIn({ objects }: ClusterIndex, namespace: string): readonly Stored[] {
   return inOrder(objects, namespace, ...WORKLOAD_RESOURCES.values()).filter(
-    (o) => !o.metadata?.ownerReferences,
+    (o) => workloadOf(objects, o) === o,
   );
 }
 

@@ -77,6 +77,12 @@ function countsOf({ object }: Workload, pods: readonly AppPod[]) {
   return { wanted: replicas, ready, schedule };
 }
 
+/** Returns the controller of a workload, or else its first owner. A static Pod's Node is none. */
+function ownerOf({ metadata }: Stored) {
+  const owners = metadata?.ownerReferences?.filter(({ kind }) => kind !== 'Node');
+  return owners?.find(({ controller }) => controller) ?? owners?.[0];
+}
+
 /** Returns the cards of a Namespace. `all` has the workloads of every Namespace that was read. */
 export function workloadFacts(
   index: ClusterIndex,
@@ -97,9 +103,11 @@ export function workloadFacts(
       const { kind, name } = spec?.scaleTargetRef ?? {};
       return `${kind}/${namespace}/${name}` === key;
     });
+    const owner = ownerOf(object);
     return {
       ...named(object),
       kind: object.kind ?? '',
+      ...(owner && { owner: `${owner.kind} ${owner.name}` }),
       image: first?.image ?? '',
       ...(first && isPlayed(first, template, built) && { isPlayed: true }),
       labels: labelTexts(template.metadata?.labels),

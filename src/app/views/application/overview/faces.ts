@@ -6,7 +6,7 @@ import { podMark } from '../../../base/graph/podMark.ts';
 import type { MarkName } from '../../../base/kit/marks.ts';
 import { spokenChanges } from '../diagram/layout/changeText.ts';
 import type { Setting } from '../diagram/layout/Drawing.ts';
-import { countOf } from '../diagram/layout/spoken.ts';
+import { countOf, ownedBy } from '../diagram/layout/spoken.ts';
 import { isTroubled } from '../diagram/layout/tiles.ts';
 import { BROWSER } from '../Places.ts';
 import { affectedBy } from '../problems/affectedBy.ts';
@@ -157,6 +157,7 @@ export class Faces {
       card.form === 'release' && t('release'),
       isObject ? t('say.in', { kind, namespace }) : note,
       workload && (workload.schedule || countOf(workload, this.#state)),
+      workload && ownedBy(workload, this.#state),
       callers.length > 0 && t('calledBy', list(callers)),
       calls.length > 0 && t('say.calls', list(calls)),
     ]

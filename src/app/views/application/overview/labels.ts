@@ -72,7 +72,7 @@ function iconsOf({ workload }: Card): CardIcon[] {
 }
 
 function ownNote({ key, form, workload, totals }: Card, t: Setting['t']): string {
-  if (workload) return workload.nextRun ?? workload.schedule;
+  if (workload) return workload.nextRun ?? (workload.schedule || (workload.owner ?? ''));
   if (totals) return t('workloads', { count: totals.workloads });
   return form === 'missing' ? t('loose.missing') : parseKey(key).kind;
 }

@@ -5,7 +5,7 @@ type Reason = KeyAfter<'diagram:reason.'>;
 
 /** The first pattern that matches a problem's id names its reason. */
 const REASONS: readonly (readonly [RegExp, Reason])[] = [
-  [/^(?:quota|pods-refused|service-account)/, 'refused'],
+  [/^(?:quota|pods-refused|service-account|webhook)/, 'refused'],
   [/^service-no-endpoints/, 'noReplicas'],
   [/^load-balancer/, 'address'],
   [/rewrites/, 'path'],

@@ -4,7 +4,7 @@ import type { Rect } from '../../../../base/kit/geometry.ts';
 import { fieldSpans } from './changeText.ts';
 import type { Thing } from './Drawing.ts';
 import { type Sheet, toneOf } from './Sheet.ts';
-import { countOf, spokenWorkload } from './spoken.ts';
+import { countOf, ownedBy, spokenWorkload } from './spoken.ts';
 import { type Span, span, widthOf, wrap } from './text.ts';
 import { drawPods, pitchOf, rowsFor, type Seat, tileOf } from './tiles.ts';
 
@@ -79,7 +79,10 @@ function headOf(sheet: Sheet, w: AppWorkload, width: number) {
   // A change replaces the kind before it takes a further line, which would move the Pods.
   const shared = widthOf(kind, ...detail) <= room ? [kind, ...detail] : detail;
   const about = isOneLine ? [image || changed ? shared : alone] : [alone, detail];
-  const rest = wrap([...about, [span(w.schedule, 'code')]], room);
+  const rest = wrap(
+    [...about, [span(w.schedule, 'code')], [span(ownedBy(w, sheet.setting), 'dim')]],
+    room,
+  );
   const lines = [...title.lines, ...rest.lines];
   return { aside, text: { lines, w: Math.max(title.w, rest.w), h: title.h + rest.h } };
 }

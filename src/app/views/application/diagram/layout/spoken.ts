@@ -43,6 +43,11 @@ export function countOf(w: AppWorkload, { t, draft }: Pick<Setting, 't' | 'draft
   return t(w.kind === 'Job' ? 'count.done' : ready, { ready: w.ready, wanted: w.wanted });
 }
 
+/** Returns `Owner: Greeting hello`, or ''. */
+export function ownedBy({ owner }: AppWorkload, { t }: Pick<Setting, 't'>): string {
+  return owner ? t('owner', { owner }) : '';
+}
+
 /** Returns what is wrong with a Pod or what it is doing; '' for a ready one. */
 export function podReason(pod: AppPod, { t }: Setting): string {
   if (pod.class === 'good') return '';
@@ -72,6 +77,7 @@ export function spokenWorkload(w: AppWorkload, setting: Setting): string {
     `${w.kind} ${w.name}`,
     countOf(w, setting),
     w.schedule,
+    ownedBy(w, setting),
     w.isPlayed && setting.t('played'),
     names && setting.t('say.calls', { names }),
     uses && setting.t('say.uses', { names: uses }),
