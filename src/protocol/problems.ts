@@ -116,6 +116,8 @@ export type ProblemId =
   | 'request-too-large'
   | 'login-fails'
   | 'webhook-fails'
+  | 'controller-loops'
+  | 'hpa-overridden'
   | 'hpa-target-missing'
   | 'hpa-no-metrics-server'
   | 'hpa-no-request'

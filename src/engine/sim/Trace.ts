@@ -25,6 +25,16 @@ export interface TraceInfo {
   readonly num?: number;
   /** The payload, by reference; shown when a message is opened. */
   readonly body?: unknown;
+  /** The Pod that sends a request of the API or gets its answer. Its packets have rows of their own. */
+  readonly pod?: TracedPod | undefined;
+}
+
+/** A Pod at one end of a message, where the row has the API server at both. */
+export interface TracedPod {
+  readonly node: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
 }
 
 /** A row's `body` that is replaced, along with its `object`, when the row is first read. */
@@ -188,10 +198,13 @@ export class Trace {
   witness: ((actor: number, info: TraceInfo) => void) | undefined;
   /** Hears why components act or wait. Reasons are not rows: without a listener none is even built. */
   onReason: ((reason: Reason) => void) | undefined;
+  /** Hears each response and watch event with its receiver, at any level. It must change nothing. */
+  onAnswer: ((to: number, info: TraceInfo) => void) | undefined;
 
   /** Writes a row: `at` is when the message left or the work was done, `until` when it arrived. */
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
     if (this.witness && info.kind === 'work') this.witness(e.from, info);
+    if (info.kind === 'response' || info.kind === 'watch') this.onAnswer?.(e.to, info);
     if (this.level === 'off' || (e.root === 0 && this.level === 'caused')) return;
     const ring = e.root === 0 ? this.#background : this.#caused;
     ring.add(e, at, until, info);

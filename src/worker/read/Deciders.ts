@@ -2,6 +2,7 @@ import type { ServerSettings } from '../../engine/apiserver/start/ServerSettings
 import type { AskedPage, RequestFailure } from '../../engine/network/sockets/RequestFailure.ts';
 import type { Programs } from '../../engine/runtime/Programs.ts';
 import type { ForkSource } from '../../engine/scheduler/why/SchedulerFork.ts';
+import type { RepeatedWrites } from './RepeatedWrites.ts';
 
 /** The last requests with a fault that no manifest predicts, because it depends on what a client sends. */
 export interface LastRequests {
@@ -17,6 +18,7 @@ export interface LastRequests {
 
 /** The code that would decide the next request or placement. Asking it changes nothing. */
 export interface Deciders {
+  readonly writes: RepeatedWrites;
   lastRequests(): LastRequests;
   programsOn(
     node: string,

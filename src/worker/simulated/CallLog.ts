@@ -17,6 +17,8 @@ import { flightFailure } from '../../engine/network/path/flightFailure.ts';
 import type { LastRequests } from '../read/Deciders.ts';
 import { callerOf } from './callerOf.ts';
 import { withRefusal } from './withRefusal.ts';
+import type { SavedWrites } from './WriteLog.ts';
+import { WriteLog } from './WriteLog.ts';
 
 type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
 
@@ -29,6 +31,7 @@ export interface SavedCalls {
   readonly unrouted: Unrouted | undefined;
   readonly last: LastRequests;
   readonly refused: readonly RefusedCall[];
+  readonly writes: SavedWrites;
 }
 
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
@@ -59,6 +62,7 @@ export function answeredName({ asked }: NetTask): string {
  */
 export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
+  readonly writes: WriteLog;
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
   #unrouted: Unrouted | undefined;
@@ -76,7 +80,9 @@ export class CallLog implements ClientListener, ObservedCalls {
 
   private constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.writes = new WriteLog(cluster);
     cluster.fabric.listeners.push(this);
+    cluster.sim.trace.onAnswer = (to, message) => this.writes.note(to, message);
   }
 
   get changes(): number {
@@ -105,10 +111,12 @@ export class CallLog implements ClientListener, ObservedCalls {
 
   save(): SavedCalls {
     const calls = this.#calls.snap();
-    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused };
+    const writes = this.writes.save();
+    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused, writes };
   }
 
-  load({ calls, unrouted, last = {}, refused = [] }: Partial<SavedCalls> = {}): void {
+  load({ calls, unrouted, last = {}, refused = [], writes }: Partial<SavedCalls> = {}): void {
+    this.writes.load(writes);
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;

@@ -14,6 +14,7 @@ export function decidersOf(
 ): Deciders {
   const running = () => cluster.sim.actors.filter(({ up }) => up);
   return {
+    writes: CallLog.of(cluster).writes,
     lastRequests: () => CallLog.of(cluster).lastRequests,
     programsOn: (node) => runtimeOn(node)?.programs,
     filesVersion(node) {

@@ -22,6 +22,7 @@ export interface Subjects {
   readonly autoscaler: Subject<HorizontalPodAutoscaler>;
   readonly budget: Subject<PodDisruptionBudget>;
   readonly node: Subject<Node>;
+  readonly namespace: Subject;
   /** A configuration of mutating or validating webhooks. */
   readonly webhooks: Subject<MutatingWebhookConfiguration>;
   /** An object of any kind that is deleted and has finalizers. */

@@ -46,6 +46,10 @@ export function showPod(pod: Pod): Action {
   return { button: { en: 'Show the Pod', ko: 'Pod 보기' }, remedy };
 }
 
+export function showObject(object: string): Action {
+  return { button: { en: 'Show it', ko: '오브젝트 보기' }, remedy: { do: 'inspect', object } };
+}
+
 export function rollBack(object: string): Action {
   return { button: { en: 'Roll back', ko: '롤백하기' }, remedy: { do: 'rollBack', object } };
 }

@@ -44,6 +44,7 @@ const SUBJECTS: ReadonlyMap<string | undefined, keyof Subjects> = new Map([
   ['HorizontalPodAutoscaler', 'autoscaler'],
   ['PodDisruptionBudget', 'budget'],
   ['Node', 'node'],
+  ['Namespace', 'namespace'],
   ['MutatingWebhookConfiguration', 'webhooks'],
   ['ValidatingWebhookConfiguration', 'webhooks'],
 ]);

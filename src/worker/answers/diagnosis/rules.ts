@@ -74,6 +74,8 @@ import { gatewayNoRoute } from './problems/gatewayNoRoute.ts';
 import { requestTooLarge } from './problems/requestTooLarge.ts';
 import { loginFails } from './problems/loginFails.ts';
 import { webhookFails } from './problems/webhookFails.ts';
+import { controllerLoops } from './problems/controllerLoops.ts';
+import { hpaOverridden } from './problems/hpaOverridden.ts';
 
 /** Every kind of problem. Those of one object are shown in this order. */
 export const RULES = [
@@ -147,6 +149,8 @@ export const RULES = [
   requestTooLarge,
   loginFails,
   webhookFails,
+  controllerLoops,
+  hpaOverridden,
   hpaTargetMissing,
   hpaNoMetricsServer,
   hpaNoRequest,

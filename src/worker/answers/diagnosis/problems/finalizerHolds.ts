@@ -1,6 +1,7 @@
 import { isWorkload } from '../../../../engine/api/helpers/podTemplate.ts';
 import type { Worded } from '../../../../protocol/problems.ts';
 import { filesLostWith } from '../../storage/lostFiles.ts';
+import { showObject } from '../actions.ts';
 import type { Fault, Rule } from '../Rule.ts';
 import { lossWarning } from '../storage/lossCaveat.ts';
 import type { Subject } from '../Subject.ts';
@@ -53,6 +54,21 @@ function removal({ evidence, object, name, namespace }: Subject, index: number):
   };
 }
 
+/** Returns the sentence and the symptom for an object that keeps its whole Namespace from being deleted. */
+function inDeletedNamespace({ evidence, object, name, namespace }: Subject, finalizer: string) {
+  // The object is held whether or not its Namespace may be read.
+  if (evidence.hides('Namespace')) return undefined;
+  if (!evidence.get(`Namespace/${namespace}`)?.metadata?.deletionTimestamp) return undefined;
+  const what = `${object.kind} ${plain(name)}`;
+  return {
+    says: {
+      en: `**The Namespace ${namespace} is stuck terminating.** No controller removes the finalizer ${code(finalizer)} from its ${what}. This happens when the operator is deleted before its objects.`,
+      ko: `**네임스페이스 ${namespace}의 삭제가 끝나지 않습니다.** ${what}의 파이널라이저 ${code(finalizer)}[을/를] 제거하는 컨트롤러가 없습니다. 오퍼레이터를 오브젝트보다 먼저 삭제하면 이렇게 됩니다.`,
+    },
+    symptom: `kubectl describe namespace ${namespace}`,
+  };
+}
+
 export const finalizerHolds: Rule<'held'> = {
   id: 'finalizer-holds',
   of: 'held',
@@ -74,15 +90,12 @@ export const finalizerHolds: Rule<'held'> = {
         en: `**${what} is stuck terminating.** The finalizer ${code(finalizer)} blocks deletion ${why.en}.`,
         ko: `**${what}[을/를] 삭제했지만 남아 있습니다.** ${why.ko} 파이널라이저 ${code(finalizer)}[이/가] 삭제를 막습니다.`,
       };
-      const show = {
-        button: { en: 'Show it', ko: '오브젝트 보기' },
-        remedy: { do: 'inspect', object: held.key },
-      } as const;
-      const action = (user ? undefined : removal(held, i)) ?? show;
+      const action = (user ? undefined : removal(held, i)) ?? showObject(held.key);
       return [
         {
           field: ['metadata', 'finalizers', i],
           says,
+          ...(!user && inDeletedNamespace(held, finalizer)),
           action,
           breaks: [],
           ...(user && { storage: held.key }),
