@@ -221,7 +221,7 @@ export interface TraceRowView {
   readonly num: number;
   /** Payload summary in Kubernetes terms: a node, an event's reason, a status; or ''. */
   readonly note: string;
-  /** `cp-1/etcd` */
+  /** `cp-1/etcd`; `worker-1/Pod web` for a client of the API or a webhook. */
   readonly from: string;
   readonly to: string;
 }

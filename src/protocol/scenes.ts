@@ -40,8 +40,8 @@ export interface Replication {
     | undefined;
 }
 
-/** The stages of the API server, in their order. */
-export const GATES = ['who', 'may', 'fill', 'valid', 'limits'] as const;
+/** The stages of the API server, in their order. `mutating` and `validating` are webhooks. */
+export const GATES = ['who', 'may', 'fill', 'mutating', 'valid', 'validating', 'limits'] as const;
 
 export type Gate = (typeof GATES)[number];
 
@@ -66,10 +66,23 @@ export interface QuotaUse {
   readonly milli: Readonly<Record<'hard' | 'used' | 'asked', number>>;
 }
 
+/** The call of a webhook, and what came of it. */
+export interface WebhookVerdict {
+  readonly gate: Extract<Gate, 'mutating' | 'validating'>;
+  readonly name: string;
+  /** The call has failed for `ignored` and `failed`, and the failure policy has decided. */
+  readonly result: 'patched' | 'allowed' | 'ignored' | 'denied' | 'failed';
+  /** The fields that its patch has set. */
+  readonly patch: readonly ObjectField[];
+  /** The end of the call's error, or the webhook's reason; or ''. */
+  readonly why: string;
+}
+
 /** One request on its way through the API server. */
 export interface Passage {
-  /** The program that has sent it. */
+  /** The program that has sent it, or `Pod` with that Pod's name. */
   readonly client: string;
+  readonly pod: string | undefined;
   /** As authorization names them: `create`, `pods/exec`. */
   readonly verb: string;
   readonly resource: string;
@@ -91,7 +104,9 @@ export interface Passage {
   /** The admission plugin that has refused it, or ''. */
   readonly plugin: string;
   readonly written: readonly ObjectField[];
+  /** Without the patches of webhooks. */
   readonly added: readonly AddedField[];
+  readonly webhooks: readonly WebhookVerdict[];
   /** The fields that validation has refused, each with its rule. */
   readonly invalid: readonly (ObjectField & { readonly why: string })[];
   readonly quota: QuotaUse | undefined;

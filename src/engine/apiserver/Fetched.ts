@@ -8,6 +8,8 @@ export interface Fetched<D> {
   readonly finding: {
     readonly outcome: string;
     readonly connectedUs: number;
+    /** The address at which its first packet arrived. */
+    readonly endpoint?: string;
     readonly rawReply?: string;
     readonly handshake?: {
       readonly failure?: string;

@@ -25,7 +25,7 @@ export interface TraceInfo {
   readonly num?: number;
   /** The payload, by reference; shown when a message is opened. */
   readonly body?: unknown;
-  /** The Pod that sends a request of the API or gets its answer. Its packets have rows of their own. */
+  /** The Pod at the other end: a client of the API, or a webhook. Its packets have rows of their own. */
   readonly pod?: TracedPod | undefined;
 }
 
@@ -63,6 +63,7 @@ export interface TraceRow {
   readonly object: string;
   readonly num: number;
   readonly body: unknown;
+  readonly pod?: TracedPod | undefined;
 }
 
 /** Ring of columns: cheap to write, rows are made on reading. */
@@ -76,6 +77,7 @@ class Ring {
   readonly #verbs: string[] = emptyArray();
   readonly #objects: string[] = emptyArray();
   readonly #bodies: unknown[] = emptyArray();
+  readonly #pods: (TracedPod | undefined)[] = emptyArray();
   written = 0;
   #oldest = 0;
   /** End of the stored rows, including those after `written`. */
@@ -104,6 +106,7 @@ class Ring {
     this.#verbs[i] = info.verb;
     this.#objects[i] = info.object;
     this.#bodies[i] = info.body;
+    this.#pods[i] = info.pod;
     this.written++;
     if (this.written > this.#newest) this.#newest = this.written;
     if (this.written - this.#oldest > this.#n) this.#oldest = this.written - this.#n;
@@ -173,6 +176,7 @@ class Ring {
       verb: this.#verbs[i]!,
       object: this.#objects[i]!,
       body: this.#bodies[i],
+      pod: this.#pods[i],
     };
   }
 }

@@ -1,8 +1,19 @@
+import type {
+  MutatingWebhook,
+  MutatingWebhookConfiguration,
+} from '../../engine/api/admissionregistration/webhookFields.ts';
 import type { ServerSettings } from '../../engine/apiserver/start/ServerSettings.ts';
 import type { AskedPage, RequestFailure } from '../../engine/network/sockets/RequestFailure.ts';
 import type { Programs } from '../../engine/runtime/Programs.ts';
 import type { ForkSource } from '../../engine/scheduler/why/SchedulerFork.ts';
 import type { RepeatedWrites } from './RepeatedWrites.ts';
+
+/** The call of a webhook as it was then, with Go's error and the time in µs. */
+export interface FailedReview {
+  readonly hook: MutatingWebhook;
+  readonly error: string;
+  readonly at: number;
+}
 
 /** The last requests with a fault that no manifest predicts, because it depends on what a client sends. */
 export interface LastRequests {
@@ -14,6 +25,8 @@ export interface LastRequests {
   readonly rejected?: string | undefined;
   /** `rewrite-target` has changed its path. */
   readonly rewritten?: AskedPage | undefined;
+  /** The calls of webhooks that have failed, by name. Until one succeeds. */
+  readonly webhooks?: Readonly<Record<string, FailedReview | undefined>>;
 }
 
 /** The code that would decide the next request or placement. Asking it changes nothing. */
@@ -29,6 +42,8 @@ export interface Deciders {
   bodyLimit(ingress: string): number;
   /** Returns whether a proxy of a Gateway (`namespace/name`) has a route for a GET request. */
   hasRoute(gateway: string, page: AskedPage): boolean;
+  /** Returns whether an API server would call a webhook, instead of warning that it cannot. */
+  callsWebhook(hook: MutatingWebhook, configuration: MutatingWebhookConfiguration): boolean;
   scheduler(): ForkSource | undefined;
   /** The flags of an API server that runs. */
   serverSettings(): ServerSettings | undefined;

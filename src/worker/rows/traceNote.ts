@@ -1,9 +1,16 @@
+import { API_PORT } from '../../engine/api/kubeconfig/clusterEndpoint.ts';
+import type { Flight } from '../../engine/network/path/Flight.ts';
+import type { Arrived } from '../../engine/network/sockets/messages.ts';
 import type { TraceRow } from '../../engine/sim/Trace.ts';
 
 interface HopBody {
   readonly place?: string;
   readonly what?: string;
   readonly rules?: readonly { readonly chain?: string }[];
+}
+
+interface PacketBody extends Pick<Flight, 'packet'> {
+  readonly payload: Partial<Arrived>;
 }
 
 interface Body {
@@ -106,6 +113,14 @@ function droppedBy(hops: readonly HopBody[]): string {
   return (last.rules ?? []).map((r) => r.chain ?? '').join(', ');
 }
 
+/** Returns whether a packet is part of a Pod's request to the Service `kubernetes`, or of a webhook's call. */
+function carriesApi({ object, body }: TraceRow): boolean {
+  const { packet, payload } = (body ?? {}) as Partial<PacketBody>;
+  if (payload?.client?.isReview) return true;
+  const isRequest = object.endsWith(':443') && packet?.dport === API_PORT;
+  return isRequest || (object.includes(`:${API_PORT} >`) && packet?.sport === 443);
+}
+
 /**
  * Summarises a message's payload for captions: the node of a binding, the reason of an event, the
  * state in a status. Names and words are Kubernetes' own, the same in each language.
@@ -114,6 +129,7 @@ export function traceNote(r: TraceRow): string {
   if (typeof r.body === 'string') return shortened(r.body);
   if (r.kind === 'response' && r.num >= 400)
     return shortened((r.body as Body | undefined)?.message ?? '');
+  if (r.kind === 'packet') return carriesApi(r) ? 'API' : '';
   if (r.kind === 'lost') return droppedBy((r.body as Body | undefined)?.hops ?? []);
   if (r.kind !== 'request' || typeof r.body !== 'object' || r.body === null) return '';
   const body = r.body as Body;

@@ -1,3 +1,5 @@
+import { REVIEW } from '../../engine/api/admissionregistration/reviewVerb.ts';
+import type { TracedReview } from '../../engine/apiserver/webhooks/traceReview.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { ClientListener, IngressRoute } from '../../engine/network/client/ClientListener.ts';
 import type { Finding, NetTask } from '../../engine/network/client/NetTask.ts';
@@ -82,7 +84,10 @@ export class CallLog implements ClientListener, ObservedCalls {
     this.#cluster = cluster;
     this.writes = new WriteLog(cluster);
     cluster.fabric.listeners.push(this);
-    cluster.sim.trace.onAnswer = (to, message) => this.writes.note(to, message);
+    cluster.sim.trace.onAnswer = (to, message) =>
+      message.verb === REVIEW
+        ? this.#noteReview(message.body as TracedReview)
+        : this.writes.note(to, message);
   }
 
   get changes(): number {
@@ -184,6 +189,15 @@ export class CallLog implements ClientListener, ObservedCalls {
     else if (last.tooLarge && 'body' in request) this.#last = { ...last, tooLarge: undefined };
     else if (last.unmatched?.from === source.ip && choice && then.what !== 'loads.done')
       this.#last = { ...last, unmatched: undefined };
+  }
+
+  #noteReview({ hook, answer }: TracedReview): void {
+    const { name = '' } = hook;
+    const { webhooks } = this.#last;
+    const at = this.#cluster.sim.now;
+    const failed = 'error' in answer ? { hook, error: answer.error, at } : undefined;
+    if (failed ?? webhooks?.[name])
+      this.#last = { ...this.#last, webhooks: { ...webhooks, [name]: failed } };
   }
 
   #taskOf({ kernel, task }: ClientRef): NetTask | undefined {

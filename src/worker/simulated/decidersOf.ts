@@ -1,5 +1,6 @@
 import type { GatewayProxyActor } from '../../engine/addons/gateway/proxy/GatewayProxyActor.ts';
 import { IngressControllerActor } from '../../engine/addons/ingress/IngressControllerActor.ts';
+import { isCalled } from '../../engine/apiserver/webhooks/calledWebhooks.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { Containerd } from '../../engine/runtime/Containerd.ts';
 import type { Deciders } from '../read/Deciders.ts';
@@ -33,6 +34,10 @@ export function decidersOf(
         (actor) =>
           actor.name.endsWith('/gateway-proxy') &&
           (actor as GatewayProxyActor).proxy.hasRoute(gateway, page),
+      ),
+    callsWebhook: (hook, configuration) =>
+      cluster.apiServers.some(
+        ({ apiServer }) => apiServer.ready && isCalled(hook, configuration, apiServer.env),
       ),
     scheduler: () => schedulerOf(cluster)?.whySource,
     serverSettings: () => cluster.apiServers.find(({ up }) => up)?.apiServer.env.settings,

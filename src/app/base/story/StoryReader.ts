@@ -1,8 +1,9 @@
+import { REVIEW } from '../../../engine/api/admissionregistration/reviewVerb.ts';
 import { STAND_IN_NOTE } from '../../../engine/api/core/pod/standIn.ts';
 import { START_NOTE } from '../../../engine/api/core/pod/startNote.ts';
 import { ALL_MACHINES } from '../../../engine/api/machines.ts';
 import type { TraceRowView } from '../../../protocol/rows.ts';
-import { binaryOf, isClient, machineOf } from './actors.ts';
+import { binaryOf, isClient, isPod, machineOf } from './actors.ts';
 import type { NewHop } from './groups.ts';
 import { ALL_READY, Groups, RUNNING } from './groups.ts';
 import type { Hop, HopParams, HopPair, Story } from './Hop.ts';
@@ -50,6 +51,8 @@ interface OpenWrite {
   readonly row: TraceRowView;
   /** The API server has sent it to etcd. */
   sent: boolean;
+  /** The calls of webhooks, which are told after the request. */
+  readonly reviews: TraceRowView[];
 }
 
 interface Growing {
@@ -109,6 +112,7 @@ export class StoryReader {
   push(r: TraceRowView): readonly Hop[] {
     const before = this.#growing.length;
     if (r.kind !== 'work') this.#causes.set(r.id, r.cause);
+    if (r.verb === REVIEW) return this.#review(r);
     switch (r.kind) {
       case 'request':
         this.#request(r);
@@ -133,6 +137,8 @@ export class StoryReader {
         );
         break;
       case 'packet':
+        // A packet with a note belongs to a request of the API, which has its own hop.
+        if (r.note) break;
         this.#addRow(
           r,
           r.from === r.to && / 127\./.test(r.object) ? 'packet.loopback' : 'packet',
@@ -169,9 +175,21 @@ export class StoryReader {
       return;
     }
     if (READS.has(r.verb) || NOISE.has(objectRef(r.object).resource)) return;
-    const open = { row: r, sent: false };
+    const open = { row: r, sent: false, reviews: [] };
     this.#requests.set(r.id, open);
     if (isClient(r.from)) this.#requests.set(r.root, open);
+  }
+
+  /** Follows a request through the call of a webhook. */
+  #review(r: TraceRowView): readonly Hop[] {
+    const open = this.#requests.get(r.cause) ?? this.#postponed(r);
+    if (open) this.#requests.set(r.id, open);
+    if (r.kind === 'request') open?.reviews.push(r);
+    return [];
+  }
+
+  #reviewed({ reviews }: OpenWrite): void {
+    for (const r of reviews) this.#addRow(r, 'webhook', { name: r.object });
   }
 
   /** A request to etcd. Only the write of the object itself shows that every check has passed. */
@@ -200,6 +218,7 @@ export class StoryReader {
     const words: HopParams = failed ? { note: '', message: request.note } : {};
     const code = isResized && ref.resource === 'nodes' ? 'node.resized' : requestCode(request, ref);
     this.#addRow(request, code, { ...params, ...words, ...this.#further(request) }, failed);
+    this.#reviewed(open);
     if (!this.#write && isClient(request.from)) {
       this.#write = { put, index: 0, done: false };
       this.#addRow(
@@ -263,16 +282,18 @@ export class StoryReader {
       this.#committed(r);
     } else if (r.num >= 400) this.#refused(r, open);
     else if (isClient(r.to) && !READS.has(r.verb)) {
-      if (open?.sent === false && r.num !== SWITCHED) this.#asked(open.row);
+      if (open?.sent === false && r.num !== SWITCHED) this.#asked(open);
       const note = open?.sent ? open.row.note : '';
       const effect = nodeEffect(note) ?? podEffect(note);
       this.#addRow(r, effect?.code ?? answerCode(r, open), { ...effect, code: r.num });
     }
   }
 
-  #asked(request: TraceRowView): void {
-    this.#effect(request);
-    this.#addRow(request, requestCode(request, objectRef(request.object)), {});
+  #asked(open: OpenWrite): void {
+    const { row } = open;
+    this.#effect(row);
+    this.#addRow(row, requestCode(row, objectRef(row.object)), {});
+    this.#reviewed(open);
   }
 
   #refused(r: TraceRowView, open: OpenWrite | undefined): void {
@@ -281,7 +302,7 @@ export class StoryReader {
       const routine = RETRIED.has(r.num) || (r.num >= 500 && this.#phase !== undefined);
       if (!open || routine || objectRef(r.object).resource === 'events') return;
     }
-    if (open?.sent === false) this.#asked(open.row);
+    if (open?.sent === false) this.#asked(open);
     const stage = refusalStage(r.verb, r.num, r.note);
     const unknown = open?.sent === true && r.num >= 500 && !r.note.includes('too large');
     this.#addRow(
@@ -317,7 +338,7 @@ export class StoryReader {
     if (origin?.from === r.to) return;
     const p: Pending = { row: r, ref: objectRef(r.object) };
     this.#watchById.set(r.id, p);
-    this.#watchByTarget.set(`${r.to} ${fullName(p.ref)}`, p);
+    this.#watchByTarget.set(targetOf(r.to, p.ref), p);
   }
 
   #lost(r: TraceRowView): void {
@@ -331,10 +352,9 @@ export class StoryReader {
   /** Adds the watch event that triggered an action, before the action itself. */
   #effect(r: TraceRowView, put?: TraceRowView): void {
     const own = this.#watchById.get(r.cause);
-    const name = fullName(objectRef(put?.object ?? r.object));
-    const p = own ?? this.#watchByTarget.get(`${r.from} ${name}`);
+    const p = own ?? this.#watchByTarget.get(targetOf(r.from, objectRef((put ?? r).object)));
     if (!p || this.#hopOfRow.has(p.row.id)) return;
-    this.#watchByTarget.delete(`${r.from} ${fullName(p.ref)}`);
+    this.#watchByTarget.delete(targetOf(r.from, p.ref));
     const kind = kindNameOf(p.ref.resource);
     this.#addRow(p.row, watchCode(p.row), { name: fullName(p.ref), kind });
   }
@@ -393,6 +413,11 @@ interface HopOfInput {
   readonly code: string;
   readonly params: HopParams;
   readonly failed: boolean;
+}
+
+/** Identifies the watch event on which a process acts. A script acts on its last one, whatever the object. */
+function targetOf(actor: string, ref: ObjectRef): string {
+  return isPod(actor) ? actor : `${actor} ${fullName(ref)}`;
 }
 
 function hopOf(

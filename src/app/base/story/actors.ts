@@ -8,6 +8,11 @@ export function machineOf(actor: string): string {
   return actor.slice(0, actor.indexOf('/'));
 }
 
+/** A Pod that calls the API, or that answers as a webhook. */
+export function isPod(actor: string): boolean {
+  return actor.includes('/Pod ');
+}
+
 /** A client outside the cluster. */
 export function isClient(actor: string): boolean {
   return machineOf(actor) === 'client';

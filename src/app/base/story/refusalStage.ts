@@ -12,7 +12,7 @@ export type RefusalStage =
 /** The first match with "CODE MESSAGE" counts. */
 const STAGES: readonly (readonly [RegExp, RefusalStage])[] = [
   [/^401/, 'authentication'],
-  [/ValidatingAdmissionPolicy/, 'admission'],
+  [/ValidatingAdmissionPolicy|webhook "/, 'admission'],
   [/^403.*(User ".*" cannot |attempting to grant)/, 'authorization'],
   [/^403/, 'admission'],
   [/^41[35]|strict decoding|cannot be handled as|cannot unmarshal/, 'decoding'],

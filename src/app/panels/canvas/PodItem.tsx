@@ -220,6 +220,7 @@ export const PodItem = memo(function PodItem(props: Props) {
       style={{ width: w, height: h, '--workload': `var(--w${chip.hue})` } as CSSProperties}
       data-id={`Pod/${namespace}/${name}`}
       data-uid={uid}
+      data-actor={`${pod.node}/Pod ${name}`}
       data-size={size}
       data-version={version || undefined}
       data-probe={t('probe')}

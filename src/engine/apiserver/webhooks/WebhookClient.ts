@@ -1,6 +1,7 @@
 import { base64Decode } from '../../../go/base64.ts';
 import { chainError, UNVERIFIED } from '../../api/certificates/goVerify.ts';
 import { readCertificates } from '../../api/certificates/readPem.ts';
+import type { Pod } from '../../api/core/pod/fields.ts';
 import type { Service } from '../../api/core/service/fields.ts';
 import type { ApiCall, ApiResponse } from '../../api/Request.ts';
 import { WRITE_TIMEOUT_US } from '../../api/writeTimeout.ts';
@@ -15,6 +16,7 @@ import { serviceTarget } from '../subresources/proxy.ts';
 import type { Environment } from '../Task.ts';
 import { programBehind, serviceOf } from './calledWebhooks.ts';
 import { parseAnswer, reviewText } from './review.ts';
+import { traceReview } from './traceReview.ts';
 import type { WebhookAnswer, WebhookCall } from './WebhookCall.ts';
 import { withAnswer } from './WebhookCall.ts';
 
@@ -24,8 +26,13 @@ interface Address {
   readonly port: number;
 }
 
+/** A review, with the step that has asked for it. */
+interface Asked extends Pick<WebhookCall, 'key' | 'identity' | 'hook'> {
+  readonly cause: number;
+}
+
 /** A request whose review is on its way. */
-interface Calling extends Address, Pick<WebhookCall, 'key' | 'identity'> {
+interface Calling extends Address, Asked {
   readonly call: ApiCall;
   readonly uid: string;
   readonly host: string;
@@ -120,12 +127,13 @@ export class WebhookClient implements Part {
   }
 
   /** Asks a webhook. The request is handled again with its answer. */
-  send(given: ApiCall, asked: WebhookCall): void {
+  send(given: ApiCall, question: WebhookCall): void {
     const env = this.#env;
-    const { hook, key, identity } = asked;
+    const { hook, key, identity } = question;
     const { service: reference, caBundle = '' } = hook.clientConfig ?? {};
-    if (!reference) return env.host?.callWebhook(given, asked);
+    if (!reference) return env.host?.callWebhook(given, question);
     const { sim, machine, now, id, incarnation } = this.#actor;
+    const asked = { hook, key, ...(identity && { identity }), cause: sim.cause };
     const { answers = {}, warnings = [], until = now + WRITE_TIMEOUT_US } = given.admission ?? {};
     if (now >= until) return this.#reply(given, TIMED_OUT);
     const call = { ...given, admission: { ...given.admission, answers, warnings, until } };
@@ -144,11 +152,10 @@ export class WebhookClient implements Part {
       return this.#resume(call, asked, failed(`Post "${url}": ${address}`));
     const uid = newUid(env.prng);
     const headers = { Host: `${host}:${port}`, ...HEADERS };
-    const line = { method: 'POST', path, headers, body: reviewText(asked, uid), tls: true };
+    const line = { method: 'POST', path, headers, body: reviewText(question, uid), tls: true };
     const data = {
       call,
-      key,
-      ...(identity && { identity }),
+      ...asked,
       ...address,
       uid,
       host,
@@ -170,14 +177,17 @@ export class WebhookClient implements Part {
     const { now, incarnation } = this.#actor;
     if (data.incarnation !== incarnation) return;
     if (now >= data.call.admission!.until!) this.#reply(data.call, TIMED_OUT);
-    else this.#resume(data.call, data, answerOf(fetched, now));
+    else this.#resume(data.call, data, answerOf(fetched, now), fetched.finding.endpoint);
   }
 
-  #resume(
-    call: ApiCall,
-    asked: Pick<WebhookCall, 'key' | 'identity'>,
-    answer: WebhookAnswer,
-  ): void {
-    this.#actor.after(0, 'apiserver.resume', withAnswer(call, asked, answer));
+  #resume(call: ApiCall, asked: Asked, answer: WebhookAnswer, endpoint?: string): void {
+    const { sim, now } = this.#actor;
+    const seq = sim.schedule(this.#actor, now, 'apiserver.resume', withAnswer(call, asked, answer));
+    const { namespace = '' } = asked.hook.clientConfig!.service!;
+    const pods: readonly Pod[] = endpoint ? this.#env.list('pods', namespace) : [];
+    const pod = pods.find(
+      ({ status }) => status?.podIP === endpoint && status?.phase === 'Running',
+    );
+    traceReview(this.#actor, { ...asked, answer, pod, resumed: seq });
   }
 }

@@ -219,6 +219,7 @@ export class NetClients implements Part {
 
   #ref(id: number, t: NetTask): ClientRef {
     const client = { kernel: this.#actor.id, task: id, round: t.round, costs: t.costs };
+    if (t.then.what === 'webhookClient.fetched') Object.assign(client, { isReview: true });
     return t.handshake ? { ...client, ...verdictOf(t.handshake) } : client;
   }
 

@@ -16,6 +16,8 @@ export interface ClientRef {
   /** The client's verdict on a certificate, for the trace. It is not part of the message. */
   readonly problems?: readonly CertificateProblem[];
   readonly refuses?: true;
+  /** The client is an API server that calls a webhook. That is only for the trace, too. */
+  readonly isReview?: true;
 }
 
 /** The owner of the receiving socket: a Pod's uid, or `host` for the machine. */

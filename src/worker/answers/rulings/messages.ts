@@ -55,6 +55,14 @@ export function reasonIn(message: string): string {
   return message.replace(/^.*? is (?:forbidden|invalid): |^.*? cannot be handled as a \w+: /s, '');
 }
 
+/** Returns why a webhook has refused a request or could not be called, without its name and URL. */
+export function webhookReason(message: string): string {
+  return message.replace(
+    /^failed to call webhook: (?:Post "\S*": )?|^.*? denied the request:? /,
+    '',
+  );
+}
+
 function quotasIn(reason: string, judged: Judged): readonly Objection[] {
   const [, name, lacking, containers = ''] =
     /^(?:exceeded|failed) quota: ([^\s,:]+)(?:: must specify ([^\s,]+)(?: for: ([^\s;]+))?)?/.exec(

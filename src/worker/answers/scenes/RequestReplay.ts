@@ -1,3 +1,4 @@
+import { REVIEW } from '../../../engine/api/admissionregistration/reviewVerb.ts';
 import type { ApiCall } from '../../../engine/api/Request.ts';
 import { WRITE_TIMEOUT_US } from '../../../engine/api/writeTimeout.ts';
 import type { RequestNote } from '../../../engine/apiserver/Witness.ts';
@@ -26,7 +27,7 @@ function requestBehind({ sim, apiServers }: Cluster, n: number): TraceRow | unde
   let earliest: TraceRow | undefined;
   for (let r: TraceRow | undefined = last; r && r.at >= from; r = sim.trace.row(r.n - 1, false)) {
     if (r.root !== last.root || r.kind === 'work') continue;
-    const isRequest = r.kind === 'request' && servers.has(r.to);
+    const isRequest = r.kind === 'request' && servers.has(r.to) && r.verb !== REVIEW;
     if (isRequest && r.id === wanted) return r;
     if (r.id === wanted) wanted = r.cause;
     if (isRequest && r.cause === r.root) earliest = r;
@@ -53,8 +54,9 @@ export class RequestReplay {
     return request && new RequestReplay(run, request);
   }
 
-  /** The program that has sent the request. */
+  /** The program that has sent the request, or `Pod`. */
   get client(): string {
+    if (this.request.pod) return 'Pod';
     return this.cluster.sim.actor(this.request.from).name.split('/')[1]!;
   }
 

@@ -8,14 +8,20 @@ import { infoOf } from '../../../engine/apiserver/RequestContext.ts';
 import type { Status } from '../../../engine/apiserver/status.ts';
 import type { RequestNote } from '../../../engine/apiserver/Witness.ts';
 import { fieldPathSteps } from '../../../protocol/fieldPathSteps.ts';
-import type { Gate, ObjectField, Passage, QuotaUse } from '../../../protocol/scenes.ts';
+import type {
+  Gate,
+  ObjectField,
+  Passage,
+  QuotaUse,
+  WebhookVerdict,
+} from '../../../protocol/scenes.ts';
 import { GATES } from '../../../protocol/scenes.ts';
 import type { Stored } from '../../read/ObjectSource.ts';
 import { StoredObjects } from '../../read/StoredObjects.ts';
 import { workloadName } from '../../read/workloadOf.ts';
 import type { Run } from '../../run/Run.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
-import { reasonIn, reportedObjections } from '../rulings/messages.ts';
+import { reasonIn, reportedObjections, webhookReason } from '../rulings/messages.ts';
 import { changedFields } from './objectFields.ts';
 import type { RequestQuestion } from './RequestReplay.ts';
 import { RequestReplay } from './RequestReplay.ts';
@@ -50,11 +56,38 @@ function writtenFields(r: ApiRequest, kind: string): readonly ObjectField[] {
 
 function addedFields(notes: Notes, kind: string): Passage['added'] {
   const added = notes.flatMap((note) => {
-    if (note.step !== 'defaulted' && note.step !== 'mutated') return [];
+    if (note.step !== 'defaulted' && (note.step !== 'mutated' || note.webhook)) return [];
     const plugin = note.step === 'mutated' ? note.plugin : '';
     return changedFields(note.before, note.after, true).map((field) => ({ ...field, plugin }));
   });
-  return kind === 'Secret' ? added.filter((f) => !/^(?:data|stringData)\b/.test(f.path)) : added;
+  return withoutSecrets(added, kind);
+}
+
+function withoutSecrets<F extends ObjectField>(fields: readonly F[], kind: string): readonly F[] {
+  return kind === 'Secret' ? fields.filter((f) => !/^(?:data|stringData)\b/.test(f.path)) : fields;
+}
+
+function verdictsOf(notes: Notes, kind: string, message: string): readonly WebhookVerdict[] {
+  return notes.flatMap((note) => {
+    if (!('webhook' in note) || !note.webhook) return [];
+    const {
+      step,
+      plugin,
+      webhook: { name, error },
+    } = note;
+    const results = error
+      ? ({ mutated: 'patched', passed: 'ignored', denied: 'failed' } as const)
+      : ({ mutated: 'patched', passed: 'allowed', denied: 'denied' } as const);
+    const patch = step === 'mutated' ? changedFields(note.before, note.after, true) : [];
+    const why = error ?? (step === 'denied' ? message : '');
+    return {
+      gate: plugin.startsWith('Mutating') ? 'mutating' : 'validating',
+      name,
+      result: results[step],
+      patch: withoutSecrets(patch, kind),
+      why: webhookReason(why),
+    };
+  });
 }
 
 function invalidFields(status: Status, written: readonly ObjectField[]): Passage['invalid'] {
@@ -97,6 +130,7 @@ function quotaUse(notes: Notes): QuotaUse | undefined {
 /** Returns the gates that a request has passed, and where it was refused. */
 function course(
   notes: Notes,
+  webhooks: readonly WebhookVerdict[],
   method: string,
   code: number,
 ): Pick<Passage, 'passed' | 'refusedAt' | 'plugin'> {
@@ -107,6 +141,8 @@ function course(
     : (notes.find((n) => n.step === 'denied')?.plugin ?? '');
   const refusingGate = (): Gate | 'store' => {
     if (!has('authorized')) return code === 403 ? 'may' : 'who';
+    const last = webhooks.at(-1);
+    if (last?.result === 'denied' || last?.result === 'failed') return last.gate;
     if (plugin !== '') return has('validated') ? 'limits' : 'fill';
     if (has('validated') || !WITH_OBJECT.has(method) || !UNREADABLE.has(code)) return 'store';
     return has('admitted') ? 'valid' : 'fill';
@@ -115,16 +151,18 @@ function course(
   const ran: Readonly<Record<Gate, boolean>> = {
     who: true,
     may: has('authorized'),
-    fill: has('admitted'),
+    fill: has('admitted') || webhooks.length > 0,
+    mutating: webhooks.some(({ gate }) => gate === 'mutating'),
     valid: has('validated') && WITH_OBJECT.has(method),
-    limits: has('validated'),
+    validating: webhooks.some(({ gate }) => gate === 'validating'),
+    limits: has('validated') && refusedAt !== 'validating',
   };
   return { passed: GATES.filter((gate) => ran[gate] && gate !== refusedAt), refusedAt, plugin };
 }
 
-/** Returns the notes without those of attempts that the server has repeated with a newer object. */
+/** Returns the notes without those of attempts that the server has repeated with a newer object, or with a webhook's answer. */
 function lastAttempt(notes: Notes): Notes {
-  const from = notes.findLastIndex((n) => n.step === 'defaulted');
+  const from = notes.findLastIndex((n) => n.step === 'defaulted' || n.step === 'authorized');
   return notes.filter((n, i) => i >= from || n.step === 'authorized' || n.step === 'charged');
 }
 
@@ -141,7 +179,7 @@ function passageOf(
   call: ApiCall,
   notes: Notes,
   { code, body }: ApiResponse,
-): Omit<Passage, 'client' | 'role' | 'workload'> {
+): Omit<Passage, 'client' | 'pod' | 'role' | 'workload'> {
   const { request } = call;
   const info = infoOf(call);
   const { verb, resource, subresource, path, namespace } = accessOf(request, info);
@@ -151,7 +189,8 @@ function passageOf(
   const key =
     notes.filter((n) => n.step === 'sent').find((n) => n.procedure !== 'charge')?.key ?? '';
   const given = (field: string) => written.find((f) => f.path === `metadata.${field}`)?.value;
-  const gates = course(notes, request.method, code);
+  const webhooks = verdictsOf(notes, kind, status.message ?? '');
+  const gates = course(notes, webhooks, request.method, code);
   const { username, groups } = userOf(request);
   return {
     verb,
@@ -168,6 +207,7 @@ function passageOf(
     ...gates,
     written,
     added: addedFields(notes, kind),
+    webhooks,
     invalid: gates.refusedAt === 'valid' ? invalidFields(status, written) : [],
     quota: quotaUse(notes),
     key,
@@ -211,7 +251,13 @@ export function passage(run: Run, question: RequestQuestion): Passage | undefine
     if (note.step !== 'answered') return;
     const facts = passageOf(call, lastAttempt(notes), note.response);
     const workload = workloadIn(new StoredObjects(new EtcdSource(replay.cluster)), call, facts);
-    seen.passage = { ...facts, client: replay.client, role: seen.role, workload };
+    seen.passage = {
+      ...facts,
+      client: replay.client,
+      pod: replay.request.pod?.name,
+      role: seen.role,
+      workload,
+    };
   });
   while (!seen.passage && replay.step());
   return seen.passage;

@@ -1,6 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { Passage } from '../../../../protocol/scenes.ts';
-import { GATES } from '../../../../protocol/scenes.ts';
+import type { Passage, WebhookVerdict } from '../../../../protocol/scenes.ts';
 import type { Point } from '../../../base/kit/geometry.ts';
 import { rectAround, rectAt } from '../../../base/kit/geometry.ts';
 import {
@@ -19,13 +18,15 @@ import {
   Text,
   Travel,
 } from '../../../base/draw/shapes.tsx';
+import { fitText } from '../../../base/draw/fitText.ts';
+import { shortName } from '../../../base/kit/shortName.ts';
 import { Client, IDLE, ServerBox } from '../stage/Client.tsx';
 import { workloadNamed } from '../../../base/stores/workloads.ts';
 import { clientName } from '../stage/clientName.ts';
 import type { SketchProps } from '../stage/sketchScene.tsx';
 import { sketchScene } from '../stage/sketchScene.tsx';
 import type { GatesBeat, GateState } from './gatesBeats.ts';
-import { gatesBeats } from './gatesBeats.ts';
+import { gatesBeats, gatesOf, isWebhookGate, WEBHOOK } from './gatesBeats.ts';
 import { Proof } from './Proof.tsx';
 
 type Props = SketchProps<Passage, GatesBeat>;
@@ -35,6 +36,18 @@ const PLANS = {
   wide: { x: 296, pitch: 176, y: 288, half: 46, client: [104, 288], etcd: [1178, 288] },
   upright: { x: 76, pitch: 112, y: 340, half: 42, client: [76, 152], etcd: [524, 152] },
 } as const;
+
+/** The number of gates without those of webhooks. */
+const USUAL = 5;
+
+/** Returns the plan of a picture. The gates of webhooks make all of them narrower. */
+function planOf({ facts, upright }: Props) {
+  const plan = PLANS[upright ? 'upright' : 'wide'];
+  const gates = gatesOf(facts);
+  const pitch = (plan.pitch * (USUAL - 1)) / (gates.length - 1);
+  const half = Math.min(plan.half, pitch * 0.4);
+  return { ...plan, gates, pitch, half, isNarrow: upright || gates.length > USUAL };
+}
 
 const TONES: Readonly<Record<GateState, string>> = {
   passed: 'ok',
@@ -50,9 +63,12 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   Ingress: 'Ing',
 };
 
-function Arch({ beat, upright, n }: Props & { readonly n: number }) {
+function Arch({ n, ...props }: Props & { readonly n: number }) {
   const { t } = useTranslation('gates');
-  const { x, pitch, y, half } = PLANS[upright ? 'upright' : 'wide'];
+  const { beat, upright } = props;
+  const { x, pitch, y, half, gates, isNarrow } = planOf(props);
+  const gate = gates[n]!;
+  const isCrowded = upright && gates.length > USUAL;
   const state = beat.gates[n]!;
   const tone = TONES[state];
   const isHere = n === beat.place;
@@ -74,16 +90,18 @@ function Arch({ beat, upright, n }: Props & { readonly n: number }) {
       />
       {state === 'passed' && <Sign name="ready" at={[0, 0]} size={44} ground="panel" />}
       {state === 'refused' && <Sign name="error" at={[0, 0]} size={50} ground="panel" />}
-      <Text
-        at={[0, upright ? -90 : -118]}
-        align="middle"
-        size={upright ? 23 : 26}
-        max={pitch - 6}
-        tone={isHere ? tone : isDim ? 'ink-3' : 'ink-1'}
-      >
-        {t(`${upright ? 'short' : 'ask'}.${GATES[n]!}`)}
-      </Text>
-      {!upright && (
+      {(isHere || !isCrowded) && (
+        <Text
+          at={[0, isNarrow ? -90 : -118]}
+          align="middle"
+          size={isNarrow ? 23 : 26}
+          max={isCrowded ? 120 : pitch - 6}
+          tone={isHere ? tone : isDim ? 'ink-3' : 'ink-1'}
+        >
+          {isNarrow || isWebhookGate(gate) ? t(`short.${gate}`) : t(`ask.${gate}`)}
+        </Text>
+      )}
+      {!isNarrow && (
         <Text
           at={[0, -89]}
           align="middle"
@@ -92,10 +110,35 @@ function Arch({ beat, upright, n }: Props & { readonly n: number }) {
           max={pitch - 4}
           tone={isDim ? 'ink-3' : 'ink-2'}
         >
-          {t(state === 'skipped' ? 'state.skipped' : `term.${GATES[n]!}`)}
+          {t(state === 'skipped' ? 'state.skipped' : `term.${gate}`)}
         </Text>
       )}
     </At>
+  );
+}
+
+/** The name of a webhook above its gate, outside of the API server: the one that is asked, or else the first. */
+function WebhookName({ gate, ...props }: Props & { readonly gate: WebhookVerdict['gate'] }) {
+  const { facts, beat } = props;
+  const { x, pitch, gates } = planOf(props);
+  const own = facts.webhooks.filter((webhook) => webhook.gate === gate);
+  const isHere = beat.webhook?.gate === gate;
+  const { name } = isHere ? beat.webhook : own[0]!;
+  const more = !isHere && own.length > 1 ? ` +${own.length - 1}` : '';
+  const n = gates.indexOf(gate);
+  const tone = TONES[beat.gates[n]!];
+  const aside = gates.length === USUAL + 2 ? (gate === 'mutating' ? -50 : 50) : 0;
+  return (
+    <>
+      <Line path={`M${x + n * pitch} 150V176`} tone={tone} width={3} />
+      <Plate
+        at={[x + n * pitch + aside, 131]}
+        tone={beat.gates[n] === 'shut' ? 'ink-3' : tone}
+        hollow={!isHere}
+      >
+        {fitText(name, 22, 'bold', more ? 240 : 290)[0] + more}
+      </Plate>
+    </>
   );
 }
 
@@ -153,11 +196,16 @@ function Store({ facts, beat, upright }: Props) {
 }
 
 /** The answer on its way back to the client. */
-function Answer({ facts: { code, reason }, beat, upright }: Props) {
+function Answer(props: Props) {
+  const {
+    facts: { code, reason },
+    beat,
+    upright,
+  } = props;
   const tone = code < 400 ? 'ok' : 'fail';
   const label = `${code} ${code === 201 ? 'Created' : code < 400 ? 'OK' : reason}`.trim();
-  const { x, pitch, y, client } = PLANS.wide;
-  const isAtGate = beat.place < GATES.length;
+  const { x, pitch, y, client, gates } = planOf(props);
+  const isAtGate = beat.place < gates.length;
   const from = isAtGate ? `${x + beat.place * pitch} ${y + 44}` : `1074 ${y + 4}`;
   return (
     <Appear>
@@ -183,7 +231,9 @@ function ObjectCard({ facts: { kind, namespace, name, workload, resource }, beat
   const hasChip = name !== '' && /(?:Pod|Deployment|Set|Job)$/.test(kind);
   const top = 56 + written.length * 27;
   const height = added.length > 0 ? top + added.length * 27 + 14 : top + 6;
-  const isLit = step === 'fill' && added.length > 0;
+  const isLit = (step === 'fill' && added.length > 0) || beat.webhook?.result === 'patched';
+  const sourceOf = (plugin: string) =>
+    plugin === WEBHOOK ? plugin : plugin ? 'admission' : 'default';
   return (
     <>
       <Panel size={[576, height]} tone={isLit ? 'api' : undefined} />
@@ -231,9 +281,9 @@ function ObjectCard({ facts: { kind, namespace, name, workload, resource }, beat
               tone="ok"
               max={430}
             >{`+ ${field}: ${value}`}</Text>
-            {(i === 0 || !added[i - 1]!.plugin !== !plugin) && (
+            {(i === 0 || sourceOf(added[i - 1]!.plugin) !== sourceOf(plugin)) && (
               <Text at={[556, 0]} align="end" size={20} tone="ok">
-                {t(plugin ? 'by.admission' : 'by.default')}
+                {t(`by.${sourceOf(plugin)}`)}
               </Text>
             )}
           </At>
@@ -247,13 +297,13 @@ function ObjectCard({ facts: { kind, namespace, name, workload, resource }, beat
 function GatesPicture(props: Props) {
   const { t } = useTranslation('sketch');
   const { facts, beat, upright } = props;
-  const { x, pitch, y, client, etcd } = PLANS[upright ? 'upright' : 'wide'];
+  const { x, pitch, y, client, etcd, gates, isNarrow } = planOf(props);
   const isRefused = beat.step === 'refused';
   const hasEnded = isRefused || beat.step === 'stored';
   const isStored = beat.step === 'stored' && facts.key !== '';
   const behind = isStored ? etcd[0] : 1084;
   const now =
-    beat.place < GATES.length ? x + beat.place * pitch - (isRefused && !upright ? 88 : 0) : behind;
+    beat.place < gates.length ? x + beat.place * pitch - (isRefused && !isNarrow ? 88 : 0) : behind;
   const from: Point = [Math.max(now - pitch, client[0]), y];
   return (
     <>
@@ -275,12 +325,21 @@ function GatesPicture(props: Props) {
       <Client at={client} width={112}>
         {clientName(facts.client, t)}
       </Client>
+      {facts.pod && !(upright && hasEnded) && (
+        <Text at={upright ? [144, 152] : [46, y - 46]} size={20} max={upright ? 300 : 148} isName>
+          {shortName(facts.pod, upright ? 24 : 14)}
+        </Text>
+      )}
       <Store {...props} />
-      {GATES.map((gate, n) => (
+      {!upright &&
+        gates
+          .filter(isWebhookGate)
+          .map((gate) => <WebhookName key={gate} {...props} gate={gate} />)}
+      {gates.map((gate, n) => (
         <Arch key={gate} {...props} n={n} />
       ))}
       {hasEnded && <Answer {...props} />}
-      {!(upright && hasEnded) && (
+      {!(upright ? hasEnded : isNarrow && isRefused) && (
         <Travel from={from} to={[now, y]}>
           <Token {...props} />
         </Travel>
@@ -306,7 +365,7 @@ export const GatesScene = sketchScene({
   bottom: () => 910,
   table: ({ gates, step }, t, facts) => [
     [t('facts.gate'), t('facts.result')],
-    ...GATES.map((gate, i) => [t(`term.${gate}`), t(`state.${gates[i]!}`)]),
+    ...gatesOf(facts).map((gate, i) => [t(`term.${gate}`), t(`state.${gates[i]!}`)]),
     ...(step === 'refused' ? [[t('title.store'), `${facts.code} ${facts.message}`]] : []),
   ],
 });

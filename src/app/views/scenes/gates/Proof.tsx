@@ -2,7 +2,7 @@ import { User } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { computedKey } from '../../../base/kit/translate.ts';
-import type { Passage } from '../../../../protocol/scenes.ts';
+import type { Passage, WebhookVerdict } from '../../../../protocol/scenes.ts';
 import { messageLines } from '../../../base/draw/fitText.ts';
 import { rectAt } from '../../../base/kit/geometry.ts';
 import { Box, Line, Note, Sign, Text } from '../../../base/draw/shapes.tsx';
@@ -190,6 +190,21 @@ function Refusal({ facts, beat }: Props) {
   );
 }
 
+/** What a webhook has answered: its patch, its reason, or why its call has failed. */
+function Verdict({ webhook: { name, result, patch, why } }: { readonly webhook: WebhookVerdict }) {
+  const { t } = useTranslation('gates');
+  const fields = patch.map(({ path, value }) => `${path}: ${value}`).join(', ');
+  return (
+    <Finding
+      title={t('short.mutating')}
+      about={name}
+      tone={result === 'denied' || result === 'failed' ? 'fail' : 'api'}
+      result={t(`verdict.${result}`)}
+      verbatim={why || fields}
+    />
+  );
+}
+
 /** Shows what the gate of a beat has looked at, and what it has found. */
 export function Proof(props: Props) {
   const { t } = useTranslation('gates');
@@ -197,6 +212,9 @@ export function Proof(props: Props) {
   const { user, role, groups, quota, key } = facts;
   const title = t(`title.${beat.step}`, { defaultValue: '' });
   switch (beat.step) {
+    case 'mutating':
+    case 'validating':
+      return <Verdict webhook={beat.webhook!} />;
     case 'who':
       return (
         <Finding
@@ -247,6 +265,6 @@ export function Proof(props: Props) {
         />
       );
     case 'refused':
-      return <Refusal {...props} />;
+      return beat.webhook ? <Verdict webhook={beat.webhook} /> : <Refusal {...props} />;
   }
 }

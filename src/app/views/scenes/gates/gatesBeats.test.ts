@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Passage } from '../../../../protocol/scenes.ts';
-import { GATES } from '../../../../protocol/scenes.ts';
 import { gatesBeats } from './gatesBeats.ts';
 
 const added = (name: string, plugin = '') => ({ path: `spec.${name}`, name, value: '1', plugin });
 
 const STORED: Passage = {
   client: 'kubectl',
+  pod: undefined,
   verb: 'create',
   resource: 'pods',
   kind: 'Pod',
@@ -17,7 +17,8 @@ const STORED: Passage = {
   groups: [],
   proof: 'certificate',
   role: 'ClusterRole edit',
-  passed: GATES,
+  passed: ['who', 'may', 'fill', 'valid', 'limits'],
+  webhooks: [],
   refusedAt: undefined,
   plugin: '',
   written: [],

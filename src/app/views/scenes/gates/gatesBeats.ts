@@ -1,4 +1,10 @@
-import type { AddedField, Gate, ObjectField, Passage } from '../../../../protocol/scenes.ts';
+import type {
+  AddedField,
+  Gate,
+  ObjectField,
+  Passage,
+  WebhookVerdict,
+} from '../../../../protocol/scenes.ts';
 import { GATES } from '../../../../protocol/scenes.ts';
 import type { SketchBeat } from '../stage/SketchBeat.ts';
 
@@ -14,7 +20,12 @@ export interface GatesBeat extends SketchBeat<Gate | 'stored' | 'refused'> {
   readonly wrong: string | undefined;
   /** The added fields that are shown, once the request has passed that gate. */
   readonly added: readonly AddedField[];
+  /** The webhook that is asked, or that has refused the request. */
+  readonly webhook: WebhookVerdict | undefined;
 }
+
+/** Takes the place of the plugin in a field that a webhook has set. */
+export const WEBHOOK = 'webhook';
 
 /** Fields that readers know, which are shown before others. */
 const FAMILIAR = [
@@ -71,15 +82,25 @@ function writtenShown(p: Passage): readonly ObjectField[] {
   return wrong ? [...others.slice(0, WRITTEN_MAX - 1), wrong] : others.slice(0, WRITTEN_MAX);
 }
 
-/** Returns defaults, then fields of admission; half of each if there are enough. */
-function addedShown({ added }: Passage): readonly AddedField[] {
+/** Returns defaults, then fields of admission, half of each if there are enough. Patches of `asked` displace both. */
+function addedShown({ added }: Passage, asked: readonly WebhookVerdict[]): readonly AddedField[] {
+  const patched = asked.flatMap(({ patch }) => patch.map((f) => ({ ...f, plugin: WEBHOOK })));
+  const room = Math.max(0, ADDED_MAX - patched.length);
   const defaults = ranked(added.filter((f) => f.plugin === ''));
   const admitted = ranked(added.filter((f) => f.plugin !== ''));
-  const first = defaults.slice(0, Math.max(ADDED_MAX / 2, ADDED_MAX - admitted.length));
-  return [...first, ...admitted].slice(0, ADDED_MAX);
+  const first = defaults.slice(0, Math.max(room / 2, room - admitted.length));
+  return [...[...first, ...admitted].slice(0, room), ...patched.slice(-ADDED_MAX)];
 }
 
-function passing(p: Passage, gate: Gate): string {
+export const isWebhookGate = (gate: string): gate is WebhookVerdict['gate'] =>
+  gate === 'mutating' || gate === 'validating';
+
+/** Returns the gates that are drawn. Those of webhooks are there only if one was called. */
+export function gatesOf({ webhooks }: Passage): readonly Gate[] {
+  return GATES.filter((gate) => !isWebhookGate(gate) || webhooks.some((w) => w.gate === gate));
+}
+
+function passing(p: Passage, gate: Exclude<Gate, WebhookVerdict['gate']>): string {
   const unbound = p.groups.includes('system:masters') ? 'masters' : 'other';
   return {
     who: p.proof,
@@ -99,7 +120,7 @@ function ending({ refusedAt, plugin, quota, reason, key, verb }: Passage): strin
 
 /** Returns a beat for each gate that a request has passed, and one for its end. */
 export function gatesBeats(p: Passage): readonly GatesBeat[] {
-  const { user, role, verb, resource, plugin, code, passed, refusedAt } = p;
+  const { user, role, verb, resource, plugin, code, passed, refusedAt, webhooks } = p;
   const params = {
     user,
     role,
@@ -110,22 +131,41 @@ export function gatesBeats(p: Passage): readonly GatesBeat[] {
     added: p.added.length,
     count: Math.max(1, p.invalid.length),
   };
-  const beatAt = (place: number, step: GatesBeat['step'], says: string): GatesBeat => ({
-    step,
-    says,
-    params,
-    place,
-    gates: GATES.map((gate, i): GateState => {
-      if (i === place) return step === 'refused' ? 'refused' : 'open';
-      return i > place ? 'shut' : passed.includes(gate) ? 'passed' : 'skipped';
-    }),
-    written: writtenShown(p),
-    wrong: step === 'refused' ? causeOf(p)?.path : undefined,
-    added: passed.includes('fill') && place >= GATES.indexOf('fill') ? addedShown(p) : [],
-  });
-  const end = refusedAt && refusedAt !== 'store' ? GATES.indexOf(refusedAt) : GATES.length;
+  const gates = gatesOf(p);
+  const beatAt = (
+    place: number,
+    step: GatesBeat['step'],
+    says: string,
+    webhook?: WebhookVerdict,
+  ): GatesBeat => {
+    const asked = webhook
+      ? webhooks.slice(0, webhooks.indexOf(webhook) + 1)
+      : webhooks.filter(({ gate }) => gates.indexOf(gate) < place);
+    return {
+      step,
+      says,
+      params: webhook ? { ...params, webhook: webhook.name } : params,
+      place,
+      gates: gates.map((gate, i): GateState => {
+        if (i === place) return step === 'refused' ? 'refused' : 'open';
+        return i > place ? 'shut' : passed.includes(gate) ? 'passed' : 'skipped';
+      }),
+      written: writtenShown(p),
+      wrong: step === 'refused' ? causeOf(p)?.path : undefined,
+      added: passed.includes('fill') && place >= gates.indexOf('fill') ? addedShown(p, asked) : [],
+      webhook,
+    };
+  };
+  const refusing = refusedAt && isWebhookGate(refusedAt) ? webhooks.at(-1) : undefined;
+  const end = refusedAt && refusedAt !== 'store' ? gates.indexOf(refusedAt) : gates.length;
   return [
-    ...passed.map((gate) => beatAt(GATES.indexOf(gate), gate, passing(p, gate))),
-    beatAt(end, refusedAt ? 'refused' : 'stored', ending(p)),
+    ...gates.flatMap((gate, place) => {
+      if (!isWebhookGate(gate))
+        return passed.includes(gate) ? beatAt(place, gate, passing(p, gate)) : [];
+      return webhooks
+        .filter((webhook) => webhook.gate === gate && webhook !== refusing)
+        .map((webhook) => beatAt(place, gate, webhook.result, webhook));
+    }),
+    beatAt(end, refusedAt ? 'refused' : 'stored', refusing?.result ?? ending(p), refusing),
   ];
 }

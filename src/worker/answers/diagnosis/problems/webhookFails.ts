@@ -1,18 +1,27 @@
 import type { MutatingWebhook } from '../../../../engine/api/admissionregistration/webhookFields.ts';
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../../engine/api/core/service/fields.ts';
 import { kindOfObject } from '../../../../engine/api/kinds.ts';
 import { isAbout } from '../../../../engine/apiserver/admission/policyEvaluation.ts';
 import type { Environment } from '../../../../engine/apiserver/Task.ts';
 import { shellWord } from '../../../../engine/shell/text/quoting.ts';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
+import { webhookReason } from '../../rulings/messages.ts';
 import { typeLine, useValue } from '../actions.ts';
 import { lastMessage } from '../refusal.ts';
 import type { Action, Fault, Rule, Subjects } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
 import { similarName } from '../similarName.ts';
-import { code, followedBy, plain } from '../wording.ts';
+import { timeOf, writtenAt } from '../times.ts';
+import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
 import { isReady } from '../WorkloadSubject.ts';
+import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
+
+/** The time until the nodes have rules for a new Pod or a changed Service. */
+const RULES_US = 2 * SECOND;
 
 /** A webhook with its configuration, and its field there. */
 interface Hook {
@@ -98,16 +107,63 @@ function ownPodBlocked(of: Hook, service: ServiceSubject, w: WorkloadSubject): F
   return { ...exclusion(of, service, w), at: w.key, says };
 }
 
+function scaledToZero(of: Hook, w: WorkloadSubject): Fault {
+  const says = because(of, {
+    en: `The ${w.kind} ${w.name} behind its Service has 0 replicas.`,
+    ko: `웹훅을 실행하는 ${w.kind} ${w.name}의 레플리카가 0개입니다.`,
+  });
+  return { ...atReplicas(w), at: w.key, says };
+}
+
+/** Returns the last call if it has failed although a Pod was ready, and nothing has been changed since. */
+function lastFailure(of: Hook, service: ServiceSubject, ready: readonly Pod[]): Fault | undefined {
+  const { name = '' } = of.hook;
+  const { evidence } = service;
+  const failed = evidence.ask(`webhook ${name}`, (d) => d.lastRequests().webhooks?.[name]);
+  if (!failed || !equalJson(failed.hook, of.hook) || !evidence.hasPassed(failed.at))
+    return undefined;
+  const readyAt = Math.min(
+    ...ready.map(({ status }) =>
+      timeOf(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime),
+    ),
+  );
+  if (Math.max(readyAt, writtenAt(service.object)) + RULES_US > failed.at) return undefined;
+  const error = plain(webhookReason(failed.error), MESSAGE_MAX);
+  const isCertificate = /x509|root certificates/.test(failed.error);
+  const cause = isCertificate
+    ? {
+        en: `Its \`caBundle\` does not verify the certificate of its Pod: ${error}.`,
+        ko: `\`caBundle\`로 웹훅 Pod의 인증서를 검증할 수 없습니다. ${error}`,
+      }
+    : { en: `The last call failed: ${error}.`, ko: `마지막 호출이 실패했습니다. ${error}` };
+  return {
+    field: [...of.field, 'clientConfig', isCertificate ? 'caBundle' : 'service'],
+    at: service.key,
+    says: because(of, cause),
+    breaks: [],
+    dependsOn: [service.key],
+  };
+}
+
 function faultOf(of: Hook): Fault | undefined {
-  const { evidence } = of.configuration;
-  const { namespace, name } = of.hook.clientConfig?.service ?? {};
-  if (!name || of.hook.failurePolicy === 'Ignore' || !of.hook.rules?.length) return undefined;
+  const {
+    hook,
+    configuration: { evidence, object: configuration },
+  } = of;
+  const { namespace, name } = hook.clientConfig?.service ?? {};
+  if (!name || hook.failurePolicy === 'Ignore' || !hook.rules?.length) return undefined;
+  const question = `calls ${configuration.metadata?.uid} ${namespace}/${name}`;
+  if (!evidence.ask(question, (d) => d.callsWebhook(hook, configuration))) return undefined;
   const object = evidence.get<Service>(`Service/${namespace}/${name}`);
   if (!object) return serviceMissing(of);
   const service = new ServiceSubject(evidence, object);
-  if (service.workloads.some((w) => w.allPods.some(isReady))) return undefined;
+  const ready = service.workloads.flatMap((w) => w.allPods).filter(isReady);
+  if (ready.length > 0) return lastFailure(of, service, ready);
   const blocked = service.workloads.find((w) => blocks(of, w));
-  return blocked && ownPodBlocked(of, service, blocked);
+  if (blocked) return ownPodBlocked(of, service, blocked);
+  // Pods that start are no problem, and those that fail have their own.
+  const stopped = stoppedBehind(service);
+  return stopped && scaledToZero(of, stopped);
 }
 
 /** Explains `failed calling webhook`. A webhook with the failure policy `Ignore` refuses nothing. */
