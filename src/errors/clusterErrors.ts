@@ -4,6 +4,13 @@ import type { ErrorTable } from './KnownError.ts';
 
 /** What Events, statuses and failed connections report about a running cluster. */
 export const CLUSTER_ERRORS: ErrorTable = {
+  // It quotes other errors, such as those of certificates.
+  webhook: {
+    message: 'Internal error occurred: failed calling webhook "…"',
+    pattern: /failed calling webhook/,
+    en: 'The API server must ask an admission webhook about this request, but cannot reach it. Find its Service with `kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations -o yaml`, and check that it has a ready Pod. If the webhook was uninstalled, delete its configuration.',
+    ko: 'API 서버가 이 요청을 검사할 어드미션 웹훅을 호출하지 못했습니다. `kubectl get mutatingwebhookconfigurations,validatingwebhookconfigurations -o yaml`로 웹훅의 Service를 찾아 준비된 Pod가 있는지 확인하세요. 이미 제거한 웹훅이라면 남은 설정을 삭제하세요.',
+  },
   standIn: {
     message: 'program is a stand-in',
     pattern: STAND_IN_NOTE,

@@ -1,6 +1,6 @@
 import type { BrokenApp } from './BrokenApp.ts';
 import { CALLING_APPS } from './callingApps.ts';
-import { WEBHOOK_APPS } from './extensionApps.ts';
+import { EXTENSION_APPS } from './extensionApps.ts';
 import { GATEWAY_APPS } from './gatewayApps.ts';
 import {
   CPU_REQUEST,
@@ -411,7 +411,7 @@ export const BROKEN_APPS: readonly BrokenApp[] = [
     }),
     seconds: 12,
   },
-  ...WEBHOOK_APPS,
+  ...EXTENSION_APPS,
   {
     id: 'hpa-target-missing',
     addon: 'metrics-server',

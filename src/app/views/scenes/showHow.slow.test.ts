@@ -6,6 +6,7 @@ import type { TraceRowView } from '../../../protocol/rows.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { Passage } from '../../../protocol/scenes.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { sweep } from '../../../testing/sweep.ts';
@@ -35,12 +36,12 @@ const SEEDS = sweep([1, 2, 3, 4, 5, 6, 7, 8], [1, 4]);
 const PAGE = '/usr/share/nginx/html/index.html';
 const NGINX = 'kubectl run nginx --image=nginx:1.27';
 
-async function start(seed: number, members = 1, workers = 1): Promise<void> {
+async function start(seed: number, members = 1, workers = 1, addons = false): Promise<void> {
   const config = {
     seed,
     controlPlanes: Array.from({ length: members }, (_, i) => controlPlaneMachine(i)),
     workers: Array.from({ length: workers }, (_, i) => workerMachine(i)),
-    addons: false,
+    addons,
   };
   await world.order({ ask: 'start', config, paused: true });
   await world.advance(3 + seed / 7);
@@ -198,6 +199,60 @@ describe('the scene of the gates [WO44]', () => {
       expect(over.facts.quota?.milli).toEqual({ hard: 1000, used: 1000, asked: 1000 });
     },
   );
+
+  it('has a gate for webhooks, with the patch, the refusal or the failure of each', async () => {
+    await start(1, 1, 1, true);
+    const register = (...args: Parameters<typeof registerWebhooks>) =>
+      world.run(`${registerWebhooks(...args)}\nsleep 1`);
+    const resources = ['configmaps'];
+    await world.run(INSTALL_WEBHOOK);
+    await register(
+      'Mutating',
+      'label',
+      { path: '/add-label', resources },
+      { path: '/none', resources, failurePolicy: 'Ignore' },
+    );
+    await register('Validating', 'check', { path: '/configmaps', resources });
+    const passed = 'fill.none mutating.patched mutating.ignored valid.all';
+
+    const stored = await gates('kubectl create configmap a');
+    expect(stored.said).toBe(`${passed} validating.allowed limits.none stored.key`);
+    const [, , before, patched] = gatesBeats(stored.facts);
+    expect([before!.added, patched!.webhook!.name]).toEqual([[], 'label-0.example.com']);
+    expect(patched!.added).toMatchObject([{ path: 'metadata.labels.added-label', value: 'yes' }]);
+
+    const denied = await gates(
+      'kubectl create configmap b --from-literal=webhook-e2e-test=webhook-disallow',
+    );
+    expect(denied.said).toBe(`${passed} refused.denied`);
+    const last = gatesBeats(denied.facts).at(-1)!;
+    expect(last.gates.slice(-2)).toEqual(['refused', 'shut']);
+    expect(last.webhook!.why).toBe('the configmap contains unwanted key and value');
+
+    await world.run('kubectl delete service hook -n hooks');
+    const failed = await gates('kubectl create configmap c');
+    expect(failed.said).toBe('fill.none refused.failed');
+    expect(failed.facts.webhooks).toMatchObject([{ why: 'service "hook" not found' }]);
+  });
+
+  it("follows a controller's request through a webhook, which is a hop to its Pod", async () => {
+    await start(1, 1, 1, true);
+    const hook = registerWebhooks('Mutating', 'label', { path: '/add-label', resources: ['pods'] });
+    await world.run(`${INSTALL_WEBHOOK}\n${hook}\nsleep 1`);
+    const { hops } = await act('kubectl create deployment web --image=nginx:1.27', 1);
+    const call = hops.find(({ code }) => code === 'webhook')!;
+    expect([call.from, call.to]).toEqual([
+      'cp-1/kube-apiserver',
+      expect.stringMatching(/^worker-1\/Pod hook-/),
+    ]);
+    expect(hops[call.n - 2]).toMatchObject({ code: 'request.POST', params: { kind: 'Pod' } });
+    expect(hops.filter(({ kind }) => kind === 'packet')).toEqual([]);
+    const facts = await world.order({ ...offered('gates', hops, [call]), ask: 'passage' });
+    expect(facts).toMatchObject({
+      client: 'kube-controller-manager',
+      webhooks: [{ result: 'patched' }],
+    });
+  });
 
   it('ends each refusal where the server has refused it', async () => {
     await start(1);

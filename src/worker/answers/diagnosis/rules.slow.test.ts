@@ -25,6 +25,8 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'listens-on-loopback': [],
   'env-outdated': [],
   'login-fails': [],
+  'controller-loops': [],
+  'hpa-overridden': [],
   'access-denied': [],
   'policy-drops-call: the API server': [],
   'disk-full': [],

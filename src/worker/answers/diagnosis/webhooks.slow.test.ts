@@ -1,0 +1,117 @@
+import { expect, it } from 'vitest';
+import { recognizeError } from '../../../errors/catalog.ts';
+import type { AgnhostHook } from '../../../testing/agnhostWebhook.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
+import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
+import { plainProblem } from './wording.ts';
+
+const CONFIGURATION = 'MutatingWebhookConfiguration/label';
+const CANNOT =
+  'The API server cannot call the webhook label-0.example.com, so it rejects the matching requests.';
+const NEW_PODS = [
+  { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
+];
+
+const register = (fields: Partial<AgnhostHook> = {}): string =>
+  `${registerWebhooks('Mutating', 'label', { path: '/add-label', resources: [], rules: NEW_PODS, ...fields })}\nsleep 1`;
+
+async function installed(fields: Partial<AgnhostHook> = {}): Promise<DiagnosisLab> {
+  const lab = new DiagnosisLab();
+  await lab.type(`${INSTALL_WEBHOOK}\nsleep 2\n${register(fields)}`);
+  return lab;
+}
+
+/** Creates a Pod, and returns the error, which the catalog must explain as a webhook's. */
+async function refusal(lab: DiagnosisLab): Promise<string> {
+  const output = await lab.type('kubectl run try --image=nginx:1.27');
+  expect(recognizeError(output)?.id, output).toBe('webhook');
+  await lab.run(5);
+  return output;
+}
+
+it('finds nothing while a webhook works, is restarted, or may fail', async () => {
+  const lab = await installed();
+  await lab.type('kubectl create deployment web --image=nginx:1.27');
+  await lab.type('kubectl rollout restart deployment hook -n hooks');
+  await lab.run(20);
+  await lab.type(`${register({ failurePolicy: 'Ignore' })}\nkubectl delete namespace hooks`);
+  await lab.type('kubectl scale deployment web --replicas=2');
+  await lab.run(10);
+  expect(lab.seen.flat().map(plainProblem)).toEqual([]);
+});
+
+it('names a configuration that has outlived its Service, and not the Pods that it refuses', async () => {
+  const lab = await installed();
+  await lab.type(
+    'kubectl delete namespace hooks; kubectl create deployment web --image=nginx:1.27',
+  );
+  expect(await refusal(lab)).toContain('service "hook" not found');
+  expect(lab.findings().map(plainProblem)).toEqual([
+    {
+      id: 'webhook-fails',
+      object: CONFIGURATION,
+      sentence: `${CANNOT} The MutatingWebhookConfiguration label refers to the Service hooks/hook, which does not exist.`,
+    },
+  ]);
+  await lab.type('kubectl delete mutatingwebhookconfiguration label');
+  expect(lab.ids()).toEqual([]);
+});
+
+it('names a webhook that must admit its own Pod, and its fix lets the Pod start', async () => {
+  const lab = await installed();
+  await lab.type('kubectl scale deployment hook -n hooks --replicas=0; sleep 5');
+  expect(await refusal(lab)).toContain('connect: connection refused');
+  expect(lab.findings().map(plainProblem)).toMatchObject([
+    { sentence: `${CANNOT} The Deployment hook behind its Service has 0 replicas.` },
+  ]);
+
+  await lab.type('kubectl scale deployment hook -n hooks --replicas=1');
+  await lab.run(10);
+  expect(await lab.type('kubectl get pods -n hooks')).toContain('No resources found');
+  const [problem, ...others] = lab.findings();
+  expect(await lab.type(problem!.symptom!)).toContain('failed calling webhook');
+  expect([plainProblem(problem!), others]).toEqual([
+    {
+      id: 'webhook-fails',
+      object: CONFIGURATION,
+      sentence:
+        'The webhook label-0.example.com blocks its own Pod. The API server must call it to create a Pod of hook, but no such Pod is running to answer.',
+    },
+    [],
+  ]);
+
+  const matchExpressions = [
+    { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['hooks'] },
+  ];
+  expect(problem!.remedy).toMatchObject({
+    edits: [
+      { path: ['webhooks', 0, 'namespaceSelector', 'matchExpressions'], value: matchExpressions },
+    ],
+    restart: 'Deployment/hooks/hook',
+  });
+  await lab.type(register({ namespaceSelector: { matchExpressions } }));
+  expect(lab.ids()).toEqual([]);
+  await lab.type('kubectl rollout restart deployment hook -n hooks; sleep 10');
+  expect(await lab.type('kubectl run try --image=nginx:1.27')).toContain('created');
+});
+
+it.each([
+  ['caBundle', { service: { namespace: 'hooks', name: 'hook', path: '/add-label' } }, 'x509'],
+  ['service', { service: { namespace: 'hooks', name: 'hook', port: 80 } }, 'no service port 80'],
+])(
+  'points at the %s after a call has failed, until that changes',
+  async (field, clientConfig, error) => {
+    const lab = await installed({ clientConfig });
+    await lab.run(5);
+    expect(lab.ids()).toEqual([]);
+    expect(await refusal(lab)).toContain(error);
+    expect(lab.findings()).toMatchObject([
+      {
+        field: ['webhooks', 0, 'clientConfig', field],
+        says: { en: expect.stringContaining(error), ko: expect.stringContaining(error) },
+      },
+    ]);
+    await lab.type(register());
+    expect(lab.ids()).toEqual([]);
+  },
+);
