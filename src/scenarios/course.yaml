@@ -387,3 +387,26 @@ chapters:
     practice: [lesson/drain, lesson/join, lesson/etcd-restore, lesson/upgrade]
     fix: [lesson/broken-kubelet]
     optional: [experiment/disk-follows, lesson/node, lesson/lost-node, lesson/broken-api-server]
+
+  - id: extending
+    title:
+      en: Operators and webhooks
+      ko: 오퍼레이터와 웹훅
+    question:
+      en: How do I teach Kubernetes something new?
+      ko: 쿠버네티스에 새로운 일을 가르치려면 어떻게 할까요?
+    about:
+      en: Add a kind of your own, write its controller, and have the API server call a webhook.
+      ko: 나만의 종류를 추가하고 컨트롤러를 작성한 뒤, API 서버가 웹훅을 호출하게 해 봅니다.
+    needs: [controllers, security]
+    misconceptions:
+      - en: A CRD makes something happen.
+        ko: CRD만 만들면 무언가 실행됩니다.
+      - en: A controller must be part of the control plane.
+        ko: 컨트롤러는 컨트롤 플레인에서만 실행됩니다.
+      - en: A webhook that is down is skipped.
+        ko: 멈춘 웹훅은 건너뜁니다.
+    understand: [lecture/chapter-extending]
+    predict: [experiment/operator]
+    practice: [lesson/custom-resources, lesson/write-controller, lesson/webhook]
+    fix: [lesson/no-new-pods]

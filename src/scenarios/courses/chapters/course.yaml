@@ -12,3 +12,6 @@ lessons:
   - cloud-disk.yaml
   - build-image.yaml
   - wrong-class.yaml
+  - write-controller.yaml
+  - webhook.yaml
+  - no-new-pods.yaml

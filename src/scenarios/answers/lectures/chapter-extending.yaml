@@ -1,0 +1,2 @@
+owners: 'false'
+old-pods: 'false'
