@@ -3,7 +3,7 @@ import type { Pod } from '../../../engine/api/core/pod/fields.ts';
 import type { ResourceQuota } from '../../../engine/api/core/resourcequota/fields.ts';
 import { templateOf } from '../../../engine/api/helpers/podTemplate.ts';
 import { addQuantities, compareQuantities } from '../../../engine/api/quantity.ts';
-import { isOnLoopback } from '../../../engine/apiserver/admission/webhooks.ts';
+import { isOnLoopback } from '../../../engine/apiserver/webhooks/calledWebhooks.ts';
 import { isTerminalPhase } from '../../../engine/kubelet/podSpec.ts';
 import { equalJson } from '../../../go/json/jsonValue.ts';
 import type { FieldPath } from '../../../protocol/problems.ts';
@@ -45,7 +45,7 @@ export function isMakingRoom(w: WorkloadSubject): boolean {
 }
 
 /** Returns the message with which the API server refuses the Pods that a workload lacks, or ''. */
-function lastMessage(w: WorkloadSubject): string {
+export function lastMessage(w: WorkloadSubject): string {
   const [maker] = w.makers;
   if (!maker || w.lacking === 0 || isMakingRoom(w)) return '';
   const hasCondition = maker.kind?.startsWith('Replica');
