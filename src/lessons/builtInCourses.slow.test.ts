@@ -224,7 +224,7 @@ describe.each(LESSONS.map((l, n) => [l.id, l, n] as const))('lesson %s', (_, les
 describe('the built-in courses', () => {
   it('have lessons with distinct ids', () => {
     expect(BUILT_IN_COURSES.map((c) => c.lessons.length)).toEqual([
-      8, 10, 12, 10, 10, 8, 8, 5, 6, 6, 10,
+      8, 10, 12, 10, 10, 8, 8, 5, 6, 9, 10,
     ]);
     expect(new Set(LESSONS.map((l) => l.id)).size).toBe(LESSONS.length);
   });

@@ -122,6 +122,7 @@ const LATER_TERMS: Readonly<Record<string, RegExp>> = {
   proxy: /kube-proxy|iptables|ipvs|nftables|conntrack/i,
   'control-plane': /etcd|Raft|Lease|quorum|과반수/,
   nodes: /kubeadm|DisruptionBudget|static Pod|스태틱 Pod/,
+  extending: /webhook|finalizer|reconcil|웹훅|파이널라이저/i,
 };
 
 describe('the chapters after First steps', () => {

@@ -123,6 +123,10 @@ paragraph:
   nodes/join: add new worker node, kubeadm kubectl difference
   nodes/backup: etcd backup, restore
   nodes/upgrade: upgrade cluster, order, version skew
+  extending/loop: write custom controller, reconcile loop
+  extending/operator: operator controller difference, operator pattern
+  extending/finalizer: namespace stuck Terminating, finalizers remaining
+  extending/webhook: mutating validating webhook difference
 manual:
   application: diagram dependencies visualize
   autoscaling: HPA CPU usage top scale automatically
@@ -262,6 +266,9 @@ lesson:
   cloud-disk: EBS StorageClass expand resize Multi-Attach out-of-service
   what-survives: emptyDir volume lost
   who-may: RBAC Forbidden user
+  write-controller: operator custom controller reconcile
+  webhook: MutatingWebhookConfiguration admission caBundle failurePolicy
+  no-new-pods: failed calling webhook FailedCreate
   wrong-port: Service connect fails
   wrong-selector: Service connect unreachable empty endpoints
 template:

@@ -8,7 +8,8 @@ register:
   wrong:
     the example's path: { edit: labeler/webhook.yaml, replace: { /add-label: /stamp } }
     the example's resource: { edit: labeler/webhook.yaml, replace: { '[pods]': '[secrets]' } }
-    its own namespace: { edit: labeler/webhook.yaml, replace: { 'name: default': 'name: webhooks' } }
+    its own namespace:
+      { edit: labeler/webhook.yaml, replace: { 'name: default': 'name: webhooks' } }
 
 trust:
   right:
@@ -30,14 +31,14 @@ trust:
 stop:
   observed: same
   right:
-    delete the Deployment:
-      - kubectl delete deployment labeler -n webhooks
+    a patch:
+      - kubectl patch deployment labeler -n webhooks -p '{"spec":{"replicas":0}}'
       - wait: 3s
       - { run: kubectl run other --image=httpd:2.4, mayFail: true }
   wrong:
     only stop it: kubectl scale deployment labeler -n webhooks --replicas=0
     its Pod comes back:
-      - kubectl delete pods -n webhooks --all
+      - kubectl delete pods -n webhooks --all --wait=false
       - { run: kubectl run second --image=nginx:1.27, mayFail: true }
 
 ignore:

@@ -155,7 +155,11 @@ chapters:
           - run: kubectl delete greeting hello --wait=false
           - wait: 1m
           - run: kubectl get greetings
-        until: { run: "kubectl get greeting hello -o jsonpath='{.metadata.deletionTimestamp}'", contains: T }
+        until:
+          {
+            run: "kubectl get greeting hello -o jsonpath='{.metadata.deletionTimestamp}'",
+            contains: T,
+          }
         yaml: { of: Greeting, lines: [5, 6] }
         text:
           en: '**A finalizer makes deletion wait.** Without its controller, the wait never ends.'

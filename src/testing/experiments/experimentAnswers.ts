@@ -15,6 +15,7 @@ export const ANSWERS: Readonly<Record<string, string>> = {
   'local-image': 'both',
   'network-policy': 'neither',
   'one-machine': 'three',
+  operator: 'two',
   pending: 'pending',
   'pending-claim': 'whole',
   'proxy-retry': 'third',

@@ -28,11 +28,13 @@ it('visits every main item once with Next, and ends at the test', () => {
   expect(visited).toEqual(keysIn(MAIN_PHASES));
 });
 
-it('has exactly one place for each lesson, experiment and lecture of a chapter', () => {
+it('has one place for each lesson, experiment and lecture of a chapter', () => {
   const all = [...BUILT_IN_ITEMS.values()].filter(
     ({ kind, id }) => kind !== 'lecture' || /^(chapter|more|real)-/.test(id),
   );
-  expect(keysIn(PHASES).sort()).toEqual(all.map(({ key }) => key).sort());
+  // It was optional in an earlier chapter before it got its own, and teachers' courses rely on that.
+  const twice = 'lesson/custom-resources';
+  expect(keysIn(PHASES).sort()).toEqual([...all.map(({ key }) => key), twice].sort());
 });
 
 it('needs only earlier chapters, and has its texts in both languages', () => {

@@ -4,7 +4,12 @@ import * as v from 'valibot';
 import { expect, it, vi } from 'vitest';
 import { chapterOutlines } from '../../../lessons/class/chapterOutlines.ts';
 import { classTable } from '../../../lessons/class/classTable.ts';
-import { continueOf, isChapterDone, isItemDone } from '../../../lessons/course/itinerary.ts';
+import {
+  continueOf,
+  isChapterDone,
+  isItemDone,
+  mainItems,
+} from '../../../lessons/course/itinerary.ts';
 import { resolveCourse } from '../../../lessons/course/resolveCourse.ts';
 import type { Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { PHASES } from '../../../lessons/course/Syllabus.ts';
@@ -47,9 +52,15 @@ function progressIn(items: typeof RELEASED) {
 
 const graduate = progressIn(RELEASED.filter(({ phase }) => phase !== 'optional'));
 
-const rewritten: Syllabus = {
+/** The chapters that 1.3.0 and 1.4.0 had. */
+const RELEASED_COURSE: Syllabus = {
   ...BUILT_IN_COURSE,
-  chapters: BUILT_IN_COURSE.chapters.map((chapter) => ({
+  chapters: BUILT_IN_COURSE.chapters.filter(({ id }) => RELEASED.some((one) => one.chapter === id)),
+};
+
+const rewritten: Syllabus = {
+  ...RELEASED_COURSE,
+  chapters: RELEASED_COURSE.chapters.map((chapter) => ({
     ...chapter,
     practice: [{ key: 'lesson/new', kind: 'lesson', id: 'new', title: 'New', tasks: ['new.one'] }],
     optional: [...chapter.practice, ...chapter.optional],
@@ -57,7 +68,7 @@ const rewritten: Syllabus = {
 };
 
 const COURSES = [
-  ['today', BUILT_IN_COURSE],
+  ['today', RELEASED_COURSE],
   ['after new lessons have made the old ones optional', rewritten],
 ] as const;
 
@@ -91,8 +102,36 @@ it('keeps a graduate’s chapters after a new task, in the same browser or anoth
     mergeProgress(graduate, elsewhere),
     mergeProgress(elsewhere, graduate),
   ])
-    expect(continueOf(BUILT_IN_COURSE, progress)).toEqual({ kind: 'test' });
+    expect(continueOf(RELEASED_COURSE, progress)).toEqual({ kind: 'test' });
 });
+
+it('leaves a graduate of either edition only the chapter that was added', () => {
+  const items = RELEASED_COURSE.chapters.flatMap(mainItems);
+  const done = items.flatMap(({ tasks = [] }) => tasks);
+  for (const progress of [graduate, { done, seen: items.map(({ key }) => key), edition: 2 }]) {
+    const open = BUILT_IN_COURSE.chapters.filter((one) => !isChapterDone(one, progress));
+    expect(open.map(({ id }) => id)).toEqual(['extending']);
+    expect(continueOf(BUILT_IN_COURSE, progress)).toMatchObject({ chapter: { id: 'extending' } });
+  }
+});
+
+it.each([1, 2] as const)(
+  'adds that chapter to a course of edition %i only on request',
+  (edition) => {
+    const library = { items: BUILT_IN_ITEMS, chapters: BUILT_IN_COURSE.chapters };
+    const placesWith = (ids: readonly string[]) =>
+      placesIn(
+        resolveCourse(
+          { id: 'own', title: 'Own', edition, chapters: ids.map((use) => ({ use })) },
+          library,
+        ),
+      );
+    const kept = placesWith(RELEASED_COURSE.chapters.map(({ id }) => id));
+    expect(kept.join()).not.toMatch(/extending|\/operator|write-controller|webhook|no-new-pods/);
+    expect(kept).toContain('controllers optional lesson/custom-resources');
+    expect(placesWith(['extending'])).toContain('extending practice lesson/write-controller');
+  },
+);
 
 it('keeps every finished item finished', () => {
   const progress = progressIn(RELEASED);

@@ -27,6 +27,11 @@ it.each([
     'kubectl delete pod web --wait=false',
     'kubectl delete pod -l app=catalog --wait=false',
   ],
+  [
+    'chapter-extending',
+    'kubectl create deployment hello --image=nginx:1.27',
+    `echo '{"apiVersion":"example.com/v1","kind":"Greeting","metadata":{"name":"hi"},"spec":{"text":"Hi"}}' | kubectl apply -f -`,
+  ],
 ])(
   '%s has a task right after its cover, which only the right action finishes',
   async (id, wrong, right) => {

@@ -165,7 +165,7 @@ tasks:
         ko: 이미 있는 Pod `first`는 어떻게 될까요?
       observe:
         get: pods
-        cel: "items.exists(p, p.metadata.name == 'first') ? items.exists(p, p.metadata.name == 'first' && 'added-label' in p.metadata.labels) ? 'same' : 'bare' : 'gone'"
+        cel: "!items.exists(p, p.metadata.name == 'first') ? 'gone' : items.exists(p, 'added-label' in p.metadata.labels) ? 'same' : 'bare'"
       options:
         - { value: same, text: { en: Nothing, ko: 그대로 있음 } }
         - { value: bare, text: { en: It loses the label, ko: 레이블이 사라짐 } }

@@ -13,8 +13,16 @@ start:
 tasks:
   - id: define
     text:
-      en: Apply the definition in the editor to add the Backup kind. Then create a Backup `nightly` with `database` set to `orders` and `keep` set to 7.
-      ko: 편집기의 정의를 적용해 Backup이라는 종류를 추가하세요. 그런 다음 `database`가 `orders`이고 `keep`이 7인 Backup `nightly`를 만드세요.
+      en: Apply the definition in the editor to add the Backup kind. Then, in a new file, write and apply a Backup `nightly` with `database` set to `orders` and `keep` set to 7.
+      ko: 편집기의 정의를 적용해 Backup이라는 종류를 추가하세요. 그런 다음 새 파일에 `database`가 `orders`이고 `keep`이 7인 Backup `nightly`를 작성해 적용하세요.
+    example: |
+      apiVersion: example.com/v1
+      kind: Backup
+      metadata:
+        name: weekly
+      spec:
+        database: users
+        keep: 4
     exam: true
     view: cluster
     panel: terminal
@@ -61,6 +69,10 @@ tasks:
     text:
       en: 'A Backup with `keep: 0` would delete every copy, yet the API accepts that value. Change the definition `backups.example.com` so that `keep` must be at least 1. Do not lose the Backup `nightly`.'
       ko: '`keep: 0`인 Backup은 사본을 모두 지울 텐데도 API가 받아 줍니다. `keep`이 1 이상이어야 하도록 정의 `backups.example.com`을 고치세요. `nightly`는 남아 있어야 합니다.'
+    example: |
+      port:
+        type: integer
+        minimum: 1024
     exam: true
     open: backups
     hints:

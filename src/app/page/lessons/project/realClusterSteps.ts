@@ -1,39 +1,17 @@
-import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
 import type { ProjectFiles } from '../../../../lessons/project.ts';
 import { objectAddress } from '../../../../protocol/objectAddress.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import { buttonCommands } from './buttonCommands.ts';
+import { certificateCommands, definitionCommands, scriptCommands } from './extensionCommands.ts';
+import type { Written } from './projectObjects.ts';
+import { objectsIn, valuesOf } from './projectObjects.ts';
 
 /** `minikube tunnel` takes 8080 for the dashboard of Traefik. */
 const FIRST_LOCAL_PORT = 8081;
 
 /** What a kind needs on a real cluster. */
 const DIFFERENT = ['Ingress', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'Secret'] as const;
-
-interface Written {
-  readonly kind: string;
-  readonly name: string;
-  readonly object: object;
-}
-
-/** A name goes into a command for the learner's own computer, so only a valid one is taken. */
-function objectsIn(files: ProjectFiles): readonly Written[] {
-  return Object.values(files)
-    .flatMap((text) => [...writtenObjects(text, 'default')])
-    .flatMap(([key, { info }]) => {
-      const [, kind, name] = /^(\w+)\/default\/([a-z0-9][a-z0-9.-]*)$/.exec(key) ?? [];
-      return kind && name ? { kind, name, object: info.object } : [];
-    });
-}
-
-/** Returns the values of a field at any depth. The files may not be valid manifests. */
-function valuesOf(field: string, within: unknown): readonly unknown[] {
-  if (typeof within !== 'object' || !within) return [];
-  return Object.entries(within).flatMap(([key, value]) =>
-    key === field ? [value] : valuesOf(field, value),
-  );
-}
 
 /** Returns where visitors arrive: the Service of an Ingress, or else the last Service or container with a port. */
 function entranceOf(
@@ -53,25 +31,46 @@ function entranceOf(
   return best ? [best.target, best.port] : visited && [visited.host, visited.port];
 }
 
+const inDefault = (objects: readonly Written[]): readonly Written[] =>
+  objects.filter(({ namespace }) => namespace === 'default');
+
 const commands = (...lines: readonly string[]): string => ['```sh', ...lines, '```'].join('\n');
 
 function projectSteps(
   project: string,
-  objects: readonly Written[],
+  files: ProjectFiles,
   { local, visit, buttons }: { local: number; visit: string; buttons: readonly TaskButton[] },
   t: Translate<'project'>,
 ): readonly string[] {
+  const all = objectsIn(files);
+  const objects = inDefault(all);
   const entrance = entranceOf(objects, visit);
   const waits = objects.flatMap(({ kind, name }) => {
     if (kind === 'Pod') return `kubectl wait --for=condition=Ready pod/${name} --timeout=5m`;
     return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
   });
+  const definitions = definitionCommands(all);
+  // The folder's own controller creates this Deployment.
+  if (definitions.length > 0 && entrance?.[0].startsWith('deployment/'))
+    waits.push(
+      `kubectl wait --for=create ${entrance[0]} --timeout=5m`,
+      `kubectl rollout status ${entrance[0]}`,
+    );
+  const certificates = certificateCommands(all);
   const forward = entrance ? [`kubectl port-forward ${entrance[0]} ${local}:${entrance[1]}`] : [];
   const listed = entrance ? buttonCommands(buttons, entrance[0], local) : [];
   const requests = listed.flatMap(({ command }) => command ?? []);
   return [
     `## ${t('readme.run', { project })}`,
-    commands(`kubectl apply -f ${project}/`, ...waits, ...forward),
+    commands(
+      ...definitions,
+      ...scriptCommands(project, files, all),
+      `kubectl apply -f ${project}/`,
+      ...certificates,
+      ...waits,
+      ...forward,
+    ),
+    ...(certificates.length > 0 ? [t('readme.webhook')] : []),
     ...(entrance ? [t('readme.open', { port: local })] : []),
     ...(requests.length > 0 ? [t('readme.buttons'), commands(...requests)] : []),
     ...listed.flatMap(({ label, command }) => (command ? [] : t('readme.noCommand', { label }))),
@@ -85,14 +84,12 @@ export function realClusterSteps(
   visit = '',
   buttons: ReadonlyMap<string, readonly TaskButton[]> = new Map(),
 ): string {
-  const written = [...projects].map(([project, files]) => [project, objectsIn(files)] as const);
-  const kinds = new Set(written.flatMap(([, objects]) => objects.map(({ kind }) => kind)));
+  const objects = inDefault([...projects.values()].flatMap(objectsIn));
+  const kinds = new Set(objects.map(({ kind }) => kind));
   const differences = DIFFERENT.filter((kind) => kinds.has(kind)).map((kind) =>
     t(`readme.${kind}`),
   );
-  const names = written.flatMap(([, objects]) =>
-    objects.map(({ kind, name }) => `${kind}/${name}`),
-  );
+  const names = objects.map(({ kind, name }) => `${kind}/${name}`);
   const repeated = names.filter((name, n) => names.indexOf(name) < n);
   const paragraphs = [
     `# ${t('readme.title')}`,
@@ -102,10 +99,10 @@ export function realClusterSteps(
     commands('kind create cluster'),
     t('readme.context'),
     commands('kubectl config current-context'),
-    ...written.flatMap(([project, objects], n) =>
+    ...[...projects].flatMap(([project, files], n) =>
       projectSteps(
         project,
-        objects,
+        files,
         { local: FIRST_LOCAL_PORT + n, visit, buttons: buttons.get(project) ?? [] },
         t,
       ),

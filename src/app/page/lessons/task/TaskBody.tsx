@@ -127,7 +127,7 @@ export function TaskBody({ entry, status, solve }: Props & { readonly solve: Sol
                   )}
                   {say(done && !exam ? task.after : task.text)}
                 </p>
-                {!done && task.example && <Example text={task.example} />}
+                {!done && !exam && task.example && <Example text={task.example} />}
                 {!done && lesson.project && (
                   <ExamplePane entry={entry} task={task}>
                     {say(task.text)}
