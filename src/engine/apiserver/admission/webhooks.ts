@@ -5,7 +5,7 @@ import type {
 import { NGINX_WEBHOOK } from '../../api/networking/ingress/nginxAnnotations.ts';
 import type { Environment } from '../Task.ts';
 import { isCalled } from '../webhooks/calledWebhooks.ts';
-import { consultWebhooks, matches, registeredFor } from '../webhooks/consultWebhooks.ts';
+import { consultWebhooks, matched, registeredFor } from '../webhooks/consultWebhooks.ts';
 import type { Phase } from '../webhooks/WebhookCall.ts';
 import type { AdmissionPlugin } from './Admission.ts';
 import { Refusal } from './Admission.ts';
@@ -23,7 +23,7 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
   return all
     .filter(({ configuration }) => !env.isOlder?.(configuration.metadata?.uid))
     .filter(
-      ({ hook, configuration }) => matches(hook, a, env) && !isCalled(hook, configuration, env),
+      ({ hook, configuration }) => matched(hook, a, env) && !isCalled(hook, configuration, env),
     )
     .map(({ hook }) => notCalled(hook));
 }
@@ -32,8 +32,8 @@ function passedBy(phase: Phase, a: Attributes, env: Environment): readonly strin
 export const webhooks: AdmissionPlugin = {
   name: 'AdmissionWebhook',
   takesNotes: true,
-  admit(a, env) {
-    const result = consultWebhooks('mutating', a, env);
+  admit(a, env, readmit) {
+    const result = consultWebhooks('mutating', a, env, readmit);
     return 'code' in result ? new Refusal(result) : result.object;
   },
   validate(a, env) {
