@@ -2,7 +2,7 @@ import { decode } from '../engine/api/fields/decode.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { infoKey } from '../engine/kubectl/apply/applyRequests.ts';
 import { clusterEdits } from '../kubectl/apply/clusterEdits.ts';
-import { isReadInDirectory } from '../engine/kubectl/manifest/manifestFiles.ts';
+import { isReadInDirectory } from '../engine/kubectl/manifest/isReadInDirectory.ts';
 import type { Info } from '../engine/kubectl/manifest/readObjects.ts';
 import { manifestObjects } from '../kubectl/manifest/manifestObjects.ts';
 import type { SendOrder } from '../protocol/orders.ts';

@@ -7,13 +7,9 @@ import type { CommandLine } from '../cli/CommandLine.ts';
 import { KubectlError, quoted, UnknownTypeError } from '../errors.ts';
 import { decodeFile } from './decodeFile.ts';
 import { decodeManifest } from './decodeManifest.ts';
+import { isReadInDirectory } from './isReadInDirectory.ts';
 import type { ManifestObjects } from './readObjects.ts';
 import { readObjects } from './readObjects.ts';
-
-/** Returns whether kubectl reads a file of this name when `-f` names its directory. */
-export function isReadInDirectory(name: string): boolean {
-  return /\.(?:json|ya?ml)$/.test(name);
-}
 
 /** Returns whether the command line has `-f` or `-k`. */
 export function namesFiles(c: CommandLine): boolean {

@@ -1,6 +1,6 @@
 import { baseName } from '../../../../engine/shell/paths.ts';
 import { folderPrefix } from '../../../../kubectl/manifest/isManifest.ts';
-import { isReadInDirectory } from '../../../../engine/kubectl/manifest/manifestFiles.ts';
+import { isReadInDirectory } from '../../../../engine/kubectl/manifest/isReadInDirectory.ts';
 import type { EditorFile } from '../../../base/stores/editorStore.ts';
 import { useProject } from '../../../base/stores/lessonStore.ts';
 
