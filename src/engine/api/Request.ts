@@ -1,3 +1,4 @@
+import type { TracedPod } from '../sim/Trace.ts';
 import type { Definition } from './apiextensions/customresourcedefinition/fields.ts';
 import type { ContainerStatus } from './core/pod/containerFields.ts';
 import type { NodeMetrics, PodMetrics } from './metrics/ResourceMetrics.ts';
@@ -81,12 +82,7 @@ export interface ApiCall {
 }
 
 /** A Pod as the sender of a request. */
-export interface CallingPod {
-  /** `namespace/name`. */
-  readonly key: string;
-  readonly uid: string;
-  readonly node: string;
-}
+export type CallingPod = TracedPod;
 
 /** The admission webhooks' responses to a call so far. */
 interface AdmissionProgress {

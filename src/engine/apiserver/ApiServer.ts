@@ -419,6 +419,7 @@ export class ApiServer implements Part {
       num: response.code,
       // The later pages of one long list would keep tens of megabytes in the trace.
       body: r.query?.['continue'] ? undefined : response.body,
+      pod: response.watch ? undefined : call.pod,
     };
     const client = this.#actor.sim.actor(call.client);
     const data = { id: call.id, response };

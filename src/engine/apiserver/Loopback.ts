@@ -150,7 +150,16 @@ export class Loopback implements Part {
     this.state.fromNetwork.set(id, watch ? { ...call, watch } : call);
     const request = watch ? openingRequest(watch, now) : given;
     const from = call.pod && { pod: call.pod };
-    this.#actor.send(this.#actor, 'apiserver.request', { id, client, request, ...from });
+    const { method: verb, path: object, body } = request;
+    // To its client, a watch that is continued is still the same request.
+    const isNew = from && !(watch && isContinued(watch));
+    const trace = isNew && ({ kind: 'request', verb, object, body, ...from } as const);
+    this.#actor.send(
+      this.#actor,
+      'apiserver.request',
+      { id, client, request, ...from },
+      trace ? { trace } : undefined,
+    );
   }
 
   #respond(call: HttpCall, response: ApiResponse): void {

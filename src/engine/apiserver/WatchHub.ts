@@ -107,6 +107,7 @@ export class WatchHub {
     const watcher: Watcher = {
       client: c.call.client,
       call: c.call.id,
+      ...(c.call.pod && { pod: c.call.pod }),
       resource: storageSegment(c.kind),
       prefix: prefixOf(storageSegment(c.kind), c.info.namespace),
       labels: o.labels,
@@ -201,6 +202,7 @@ export class WatchHub {
       object: kv ? kv.key.slice(REGISTRY.length) : w.resource,
       num: kv?.modRevision ?? this.#in.cache.revision,
       body: event.object,
+      pod: kv && w.pod,
     };
     if (group) {
       const payload = { event, cause, root };

@@ -1,11 +1,14 @@
 import type { OutputMedia } from './negotiate.ts';
 import type { Requirement } from '../api/helpers/Requirement.ts';
+import type { CallingPod } from '../api/Request.ts';
 
 /** An open watch. */
 export interface Watcher {
   /** Actor of the client and the id of its call. */
   readonly client: number;
   readonly call: number;
+  /** The client, if the server holds the watch for a Pod. */
+  readonly pod?: CallingPod;
   readonly resource: string;
   /** Prefix of the watched keys. */
   readonly prefix: string;

@@ -31,10 +31,10 @@ export interface TraceInfo {
 
 /** A Pod at one end of a message, where the row has the API server at both. */
 export interface TracedPod {
-  readonly node: string;
-  readonly namespace: string;
-  readonly name: string;
+  /** `namespace/name`. */
+  readonly key: string;
   readonly uid: string;
+  readonly node: string;
 }
 
 /** A row's `body` that is replaced, along with its `object`, when the row is first read. */

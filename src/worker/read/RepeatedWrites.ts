@@ -27,6 +27,8 @@ export interface UndoneScaling extends RepeatedWrite {
 
 /** What the user's own controllers have kept writing. They may have stopped since. */
 export interface RepeatedWrites {
+  /** Returns whether a Pod has received watch events, as a controller does. */
+  isWatching(podUid: string): boolean;
   loops(): readonly WriteLoop[];
   undoneScalings(): readonly UndoneScaling[];
 }

@@ -113,6 +113,15 @@ function droppedBy(hops: readonly HopBody[]): string {
   return (last.rules ?? []).map((r) => r.chain ?? '').join(', ');
 }
 
+/** Returns the object in a Pod's request, which arrives as text. */
+function parsed(text: string): object | undefined {
+  try {
+    return Object(JSON.parse(text)) as object;
+  } catch {
+    return undefined;
+  }
+}
+
 /** Returns whether a packet is part of a Pod's request to the Service `kubernetes`, or of a webhook's call. */
 function carriesApi({ object, body }: TraceRow): boolean {
   const { packet, payload } = (body ?? {}) as Partial<PacketBody>;
@@ -126,6 +135,8 @@ function carriesApi({ object, body }: TraceRow): boolean {
  * state in a status. Names and words are Kubernetes' own, the same in each language.
  */
 export function traceNote(r: TraceRow): string {
+  if (typeof r.body === 'string' && r.kind === 'request' && r.pod)
+    return traceNote({ ...r, body: parsed(r.body) });
   if (typeof r.body === 'string') return shortened(r.body);
   if (r.kind === 'response' && r.num >= 400)
     return shortened((r.body as Body | undefined)?.message ?? '');

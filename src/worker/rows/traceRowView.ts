@@ -9,7 +9,7 @@ import { nodePatchNote } from './nodePatchNote.ts';
 export function traceRowView(sim: Simulation, row: TraceRow): TraceRowView {
   const { body: _, pod, ...r } = row;
   const from = sim.actor(r.from)?.name ?? '';
-  const podName = pod && `${pod.node}/Pod ${pod.name}`;
+  const podName = pod && `${pod.node}/Pod ${pod.key.split('/')[1]}`;
   // A client sends the request, and a webhook sends the response.
   const podEnd = r.kind === (r.verb === REVIEW ? 'response' : 'request') ? 'from' : 'to';
   return {

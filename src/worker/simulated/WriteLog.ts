@@ -71,6 +71,10 @@ export class WriteLog implements RepeatedWrites {
     this.#cluster = cluster;
   }
 
+  isWatching(podUid: string): boolean {
+    return this.#watchers.get(podUid) !== undefined;
+  }
+
   loops(): readonly WriteLoop[] {
     return this.#watchers
       .values()

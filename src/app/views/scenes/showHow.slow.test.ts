@@ -8,9 +8,10 @@ import type { Passage } from '../../../protocol/scenes.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
 import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../testing/greeterExample.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { sweep } from '../../../testing/sweep.ts';
-import { machineOf } from '../../base/story/actors.ts';
+import { isPod, machineOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { Stories } from '../../base/story/Stories.ts';
 import { loadExamples } from './Examples.ts';
@@ -252,6 +253,30 @@ describe('the scene of the gates [WO44]', () => {
       client: 'kube-controller-manager',
       webhooks: [{ result: 'patched' }],
     });
+  });
+
+  it("leads from a Greeting through its controller's Pod, which is the client at the gates", async () => {
+    await start(1, 1, 1, true);
+    await world.run(`${DEFINE_GREETING}\n${INSTALL_GREETER}`);
+    const { hops } = await act('kubectl apply -f greeting.yaml', 1);
+    const told = hops
+      .filter(({ role, from, to }) => role === 'head' && [from, to].some(isPod))
+      .map(({ code, params }) => `${code} ${params['kind']} ${params['name']}`);
+    expect(told).toEqual(['watch Greeting default/hello', 'request.POST Deployment default/hello']);
+    expect(hops.filter(({ kind }) => kind === 'packet')).toEqual([]);
+    const creates = hops.find(({ from }) => isPod(from))!;
+    expect(creates.from).toMatch(/^worker-1\/Pod greeter-/);
+    expect(
+      await world.order({ ...offered('gates', hops, [creates]), ask: 'passage' }),
+    ).toMatchObject({
+      client: 'Pod',
+      pod: creates.from.split(' ')[1],
+      role: 'Role greeter',
+      proof: 'token',
+      code: 201,
+    });
+    const reconciled = await world.order({ ...offered('reconcile', hops), ask: 'reconciliation' });
+    expect(reconciled).toMatchObject({ workload: 'hello', wanted: 2 });
   });
 
   it('ends each refusal where the server has refused it', async () => {

@@ -25,7 +25,7 @@ interface Review extends TracedReview {
 export function traceReview({ sim, id, now }: Actor, review: Review): void {
   const { hook, answer, cause, resumed } = review;
   const { metadata: { namespace = '', name = '', uid = '' } = {}, spec } = review.pod ?? {};
-  const pod = spec && { node: spec.nodeName ?? '', namespace, name, uid };
+  const pod = spec && { key: `${namespace}/${name}`, uid, node: spec.nodeName ?? '' };
   const info = { verb: REVIEW, object: hook.name ?? '', body: { hook, answer }, pod };
   const ends = { cause, root: sim.root, from: id, to: id };
   if (pod) sim.trace.add({ ...ends, seq: sim.current.seq }, now, now, { ...info, kind: 'request' });

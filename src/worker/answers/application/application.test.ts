@@ -5,6 +5,8 @@ import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
 import SHOP from '../../../scenarios/templates/shop.yaml?raw';
+import { DEFINE_GREETING } from '../../../testing/greeterExample.ts';
+import { EtcdSource } from '../../simulated/EtcdSource.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Origin } from '../../run/Run.ts';
 import { Run } from '../../run/Run.ts';
@@ -115,6 +117,19 @@ describe('the facts of an application', () => {
       ['bookshop', true],
     ]);
     expect(complete(['kube-system'])[0]).toEqual(['kube-system', true]);
+  });
+
+  it('[WA2] names the owner of a workload, and counts that workload in a folded Namespace', async () => {
+    const w = shop();
+    await w.sh(`${DEFINE_GREETING}; kubectl apply -f greeting.yaml
+kubectl get greeting hello -o json | jq -f deployment.jq | kubectl apply -f -; sleep 1`);
+    expect(w.namespace('default').workloads).toMatchObject([{ owner: 'Greeting hello' }]);
+    const large = Object.defineProperty(new EtcdSource(w.run.cluster), 'isLarge', { value: true });
+    const { namespaces } = applicationAnswer(large, {}).facts!;
+    expect(namespaces.find(({ name }) => name === 'default')).toMatchObject({
+      complete: false,
+      names: ['hello'],
+    });
   });
 
   it('[WA3] sends nothing while nothing changes', async () => {

@@ -39,6 +39,12 @@ export function recentJobs(w: WorkloadSubject): readonly WorkloadObject[] {
   return last < 0 ? jobs : jobs.slice(0, last + 1);
 }
 
+/** A controller waits for the next change instead of trying again, so its silence proves nothing. */
+function isOfController({ evidence }: WorkloadSubject, { failure, podUid }: RefusedCall): boolean {
+  if (failure.is !== 'forbidden') return false;
+  return evidence.ask(`watches ${podUid}`, ({ writes }) => writes.isWatching(podUid)) === true;
+}
+
 function persists(w: WorkloadSubject, call: RefusedCall, all: readonly RefusedCall[]): boolean {
   const job = recentJobs(w).find(({ metadata }) => metadata?.uid === call.ownerUid);
   if (w.isJob && !job) return false;
@@ -58,6 +64,8 @@ function persists(w: WorkloadSubject, call: RefusedCall, all: readonly RefusedCa
   // It must not hide another known cause.
   if (is !== 'exited' && is !== 'finished') return false;
   if (isFailing && hasFailedAfter(own, call)) return true;
+  if (isOfController(w, call) && own.status.state?.running)
+    return w.evidence.hasPassed(call.first, SILENT_S);
   if (call.repeatedAt === undefined || pod.status?.phase === 'Succeeded') return false;
   return w.evidence.hasPassed(call.repeatedAt) && (isFailing || !isGivenUp(w, call));
 }

@@ -254,7 +254,7 @@ export function passage(run: Run, question: RequestQuestion): Passage | undefine
     seen.passage = {
       ...facts,
       client: replay.client,
-      pod: replay.request.pod?.name,
+      pod: replay.request.pod?.key.split('/')[1],
       role: seen.role,
       workload,
     };
