@@ -66,6 +66,7 @@ interface TextFiles {
   origin: typeof import('./views/application/image/origin.en.json');
   pod: typeof import('./views/application/pod/pod.en.json');
   compareButton: typeof import('./panels/editor/change/compareButton.en.json');
+  changeNotes: typeof import('./panels/editor/change/changeNotes.en.json');
   problems: typeof import('./views/application/problems/problems.en.json');
   profiles: typeof import('./panels/profiles/profiles.en.json');
   race: typeof import('./views/traffic/race/race.en.json');

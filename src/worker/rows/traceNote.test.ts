@@ -11,7 +11,12 @@ const STATUS = '/api/v1/namespaces/default/pods/ubuntu/status';
 
 const DENIED = { place: 'NetworkPolicy', what: 'DROP', rules: [{ chain: 'default/deny' }] };
 
+const pod = { key: 'default/greeter', uid: '1', node: 'worker-1' };
+
 it.each([
+  [{ ...row('/apis/example.com/v1/a/b', '{"spec":{"replicas":2}}'), pod }, 'replicas 2'],
+  [{ ...row(STATUS, '{"status":{"conditions":"none"}}'), pod }, ''],
+  [{ ...row(STATUS, '{"status":{"phase":{}}}'), pod }, ''],
   [row('tcp 10.244.1.2:4 > 10.244.2.2:80', { hops: [{}, DENIED] }, 'lost'), 'default/deny'],
   [row('tcp 10.244.1.2:4 > 10.244.2.2:80', { hops: [{ place: 'wire' }] }, 'lost'), ''],
   [row('default/ubuntu', 'worker-2', 'work'), 'worker-2'],

@@ -113,12 +113,13 @@ function droppedBy(hops: readonly HopBody[]): string {
   return (last.rules ?? []).map((r) => r.chain ?? '').join(', ');
 }
 
-/** Returns the object in a Pod's request, which arrives as text. */
-function parsed(text: string): object | undefined {
+/** A Pod's request arrives as text, and a script may have written anything in it. */
+function textNote(r: TraceRow, text: string): string {
   try {
-    return Object(JSON.parse(text)) as object;
+    const note: unknown = traceNote({ ...r, body: Object(JSON.parse(text)) });
+    return typeof note === 'string' ? note : '';
   } catch {
-    return undefined;
+    return '';
   }
 }
 
@@ -135,8 +136,7 @@ function carriesApi({ object, body }: TraceRow): boolean {
  * state in a status. Names and words are Kubernetes' own, the same in each language.
  */
 export function traceNote(r: TraceRow): string {
-  if (typeof r.body === 'string' && r.kind === 'request' && r.pod)
-    return traceNote({ ...r, body: parsed(r.body) });
+  if (typeof r.body === 'string' && r.kind === 'request' && r.pod) return textNote(r, r.body);
   if (typeof r.body === 'string') return shortened(r.body);
   if (r.kind === 'response' && r.num >= 400)
     return shortened((r.body as Body | undefined)?.message ?? '');

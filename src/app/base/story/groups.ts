@@ -1,5 +1,5 @@
 import type { TextKeys } from '../kit/translate.ts';
-import { binaryOf, isClient } from './actors.ts';
+import { binaryOf, isClient, isPod } from './actors.ts';
 import type { Hop } from './Hop.ts';
 
 /** A hop before it has a group. */
@@ -54,6 +54,7 @@ export function isPerPod({ code, from, params }: NewHop): boolean {
 
 function saysLittle({ code, verb, from, params }: NewHop): boolean {
   const { kind, name, note, message, reason } = params;
+  if (isPod(from)) return false;
   if (code === 'watch' && kind === 'Namespace') return verb !== 'DELETED';
   if (!isClient(from) && NAMESPACE_DEFAULTS.test(`${kind} ${name}`)) return true;
   if (code === 'request.status')

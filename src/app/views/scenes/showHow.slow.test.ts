@@ -236,7 +236,7 @@ describe('the scene of the gates [WO44]', () => {
     expect(failed.facts.webhooks).toMatchObject([{ why: 'service "hook" not found' }]);
   });
 
-  it("follows a controller's request through a webhook, which is a hop to its Pod", async () => {
+  it("[WA9] follows a controller's request through a webhook, which is a hop to its Pod", async () => {
     await start(1, 1, 1, true);
     const hook = registerWebhooks('Mutating', 'label', { path: '/add-label', resources: ['pods'] });
     await world.run(`${INSTALL_WEBHOOK}\n${hook}\nsleep 1`);
@@ -255,14 +255,17 @@ describe('the scene of the gates [WO44]', () => {
     });
   });
 
-  it("leads from a Greeting through its controller's Pod, which is the client at the gates", async () => {
+  it("[WA9] leads from a Greeting through its controller's Pod, which is the client at the gates", async () => {
     await start(1, 1, 1, true);
     await world.run(`${DEFINE_GREETING}\n${INSTALL_GREETER}`);
     const { hops } = await act('kubectl apply -f greeting.yaml', 1);
     const told = hops
       .filter(({ role, from, to }) => role === 'head' && [from, to].some(isPod))
       .map(({ code, params }) => `${code} ${params['kind']} ${params['name']}`);
-    expect(told).toEqual(['watch Greeting default/hello', 'request.POST Deployment default/hello']);
+    expect(told.slice(0, 2)).toEqual([
+      'watch Greeting default/hello',
+      'request.POST Deployment default/hello',
+    ]);
     expect(hops.filter(({ kind }) => kind === 'packet')).toEqual([]);
     const creates = hops.find(({ from }) => isPod(from))!;
     expect(creates.from).toMatch(/^worker-1\/Pod greeter-/);

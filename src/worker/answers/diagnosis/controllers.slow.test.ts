@@ -33,7 +33,7 @@ async function wait(lab: DiagnosisLab, seconds: number): Promise<void> {
 const history = ({ seen }: DiagnosisLab): readonly string[] =>
   seen.map((all) => all.map(({ id }) => id).join()).filter((ids, i, all) => ids !== all[i - 1]);
 
-describe.each(PLACES)('a controller in %s', (_, start, who, stop) => {
+describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
   it('is no problem while it works, however much it has to do', async () => {
     const lab = await greeting('true', start);
     await wait(lab, 10);

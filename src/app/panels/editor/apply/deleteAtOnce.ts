@@ -55,14 +55,16 @@ export async function deleteToReplace(
 ): Promise<void> {
   if (keys.length === 0) return;
   const { id, name } = activeFile(useEditor.getState());
-  const why = keys.every((key) => key.startsWith('Pod/')) ? 'editor:replace.pod' : 'editor:replace';
+  const why = keys.every((key) => key.startsWith('Pod/'))
+    ? 'changeNotes:replace.pod'
+    : 'editor:replace';
   const all = objectsIn(text, keys).map(infoKey);
   const command = replaceCommand(name, keys, all) + namespaceFlag(text, keys[0]);
   noteCommand(command, why);
   let wasHeld = false;
   const onHeld = (key: string): void => {
     wasHeld = true;
-    if (key.startsWith('PersistentVolumeClaim/')) noteCommand('', 'editor:replace.claim', id);
+    if (key.startsWith('PersistentVolumeClaim/')) noteCommand('', 'changeNotes:replace.claim', id);
     awaitDeletion(key);
   };
   // In another cluster the object would count as deleted, and the file would be applied there.
@@ -76,6 +78,6 @@ export async function deleteToReplace(
   } finally {
     unsubscribe();
     awaitDeletion('');
-    if (wasHeld && signal.aborted) noteCommand('', 'editor:replace.stopped', id);
+    if (wasHeld && signal.aborted) noteCommand('', 'changeNotes:replace.stopped', id);
   }
 }

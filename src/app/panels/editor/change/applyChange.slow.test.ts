@@ -172,7 +172,7 @@ it('keeps what kubectl changed when a typo is repaired', async () => {
   await automation.kubectl(`patch configmap a -p '{"data":{"state":"new"}}'`);
   await repairText(shown(), shown().text.replace('tpyo', 'typo'));
   expect(await read('a', '.data')).toBe('{"state":"new","word":"typo"}');
-  expect(useCommandNote.getState()?.why).toBe('editor:caughtUp');
+  expect(useCommandNote.getState()?.why).toBe('changeNotes:caughtUp');
 });
 
 it('keeps a rejected edit of a generated file', async () => {
@@ -228,7 +228,7 @@ it.each([
   expect(await recreateObject(map('a'), object)).toBe(false);
   await ended;
   expect(awaited).toEqual([object, '']);
-  expect(useCommandNote.getState()).toMatchObject({ file: 1, why: 'editor:replace.stopped' });
+  expect(useCommandNote.getState()).toMatchObject({ file: 1, why: 'changeNotes:replace.stopped' });
   expect(errors()).toEqual([]);
 });
 

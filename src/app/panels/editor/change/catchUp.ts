@@ -58,5 +58,5 @@ export function caughtUp(
 
 /** Says why more lines have changed. The note that an object was created again matters more. */
 export function noteCaughtUp(): void {
-  if (!useCommandNote.getState()) noteCommand('', 'editor:caughtUp');
+  if (!useCommandNote.getState()) noteCommand('', 'changeNotes:caughtUp');
 }

@@ -81,7 +81,10 @@ export async function fixObject(
   }
   if (!current) {
     showEditor();
-    noteCommand(applyCommand(file.name) + namespaceFlag(file.text, object), 'editor:notApplied');
+    noteCommand(
+      applyCommand(file.name) + namespaceFlag(file.text, object),
+      'changeNotes:notApplied',
+    );
     return 'written';
   }
   if (!(await applyChange(file, text, target))) return 'written';

@@ -36,5 +36,5 @@ export function kustomizationOf(
 export function noteKustomization({ name, text }: ApplyStep, key?: string): void {
   showEditor();
   const command = applyCommand(name) + namespaceFlag(text, key);
-  noteCommand(command, 'editor:notApplied.kustomization');
+  noteCommand(command, 'changeNotes:notApplied.kustomization');
 }

@@ -148,7 +148,7 @@ describe('a fix', () => {
 
   it.each([
     ['None', undefined],
-    ['ClientIP', 'editor:caughtUp'],
+    ['ClientIP', 'changeNotes:caughtUp'],
   ])('keeps a change in the cluster, and says so: %s', async (affinity, note) => {
     const manifest = edited(
       '{ app: apii }',
@@ -167,7 +167,7 @@ describe('a fix', () => {
     setText(1, edited('- port: 5678', '- port: 81', app.manifest));
     await press(problem);
     expect(shownText()).toBe(edited('- port: 5678', '- port: 81', HEALTHY_APP));
-    expect(useCommandNote.getState()?.why).toBe('editor:notApplied');
+    expect(useCommandNote.getState()?.why).toBe('changeNotes:notApplied');
     expect(await problems()).toEqual([problem]);
   });
 

@@ -50,7 +50,8 @@ export async function rollBack(key: string): Promise<void> {
   if (edits.length === 0) return typeInTerminal(line);
   const result = await fixObject({ object: key }, edits);
   // A note about what else the Apply has changed matters more.
-  if (result === 'applied' && !useCommandNote.getState()) noteCommand(line, 'editor:rolledBack');
+  if (result === 'applied' && !useCommandNote.getState())
+    noteCommand(line, 'changeNotes:rolledBack');
 }
 
 /** Edits an object. The restart of a workload that read the old value is part of the same Undo. */
