@@ -17,6 +17,7 @@ import { sameRule } from '../rulings/Objection.ts';
 import type { ServerView } from '../rulings/tryAdmission.ts';
 import { tryAdmission } from '../rulings/tryAdmission.ts';
 import type { Evidence } from './Evidence.ts';
+import { isWebhookCalled } from './isWebhookCalled.ts';
 import { ADMISSION_KINDS } from './ObjectIndex.ts';
 import { strategyField, waitsForSurge } from './ownOldPod.ts';
 import type { WorkloadSubject } from './WorkloadSubject.ts';
@@ -64,7 +65,9 @@ function serverOf(evidence: Evidence): ServerView | undefined {
     return undefined;
   const hasWebhook = evidence
     .list<MutatingWebhookConfiguration>('MutatingWebhookConfiguration')
-    .some(({ webhooks }) => webhooks?.some(isOnLoopback));
+    .some((all) =>
+      all.webhooks?.some((hook) => isOnLoopback(hook) || isWebhookCalled(evidence, hook, all)),
+    );
   const policies = [...ADMISSION_KINDS.values()].flatMap((kind) =>
     kind.includes('Policy') ? evidence.list(kind) : [],
   );

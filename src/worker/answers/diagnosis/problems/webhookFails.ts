@@ -10,6 +10,7 @@ import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { webhookReason } from '../../rulings/messages.ts';
 import { typeLine, useValue } from '../actions.ts';
+import { isWebhookCalled } from '../isWebhookCalled.ts';
 import { lastMessage } from '../refusal.ts';
 import type { Action, Fault, Rule, Subjects } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
@@ -152,8 +153,7 @@ function faultOf(of: Hook): Fault | undefined {
   } = of;
   const { namespace, name } = hook.clientConfig?.service ?? {};
   if (!name || hook.failurePolicy === 'Ignore' || !hook.rules?.length) return undefined;
-  const question = `calls ${configuration.metadata?.uid} ${namespace}/${name}`;
-  if (!evidence.ask(question, (d) => d.callsWebhook(hook, configuration))) return undefined;
+  if (!isWebhookCalled(evidence, hook, configuration)) return undefined;
   const object = evidence.get<Service>(`Service/${namespace}/${name}`);
   if (!object) return serviceMissing(of);
   const service = new ServiceSubject(evidence, object);
