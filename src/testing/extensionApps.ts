@@ -42,11 +42,11 @@ export const EXTENSION_APPS: readonly BrokenApp[] = [
     id: 'controller-loops',
     object: 'ConfigMap/default/counter',
     sentence:
-      'Each write of the controller keeper triggers its next one. It changes data.n of ConfigMap counter every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.',
+      'Each write of the controller keeper triggers its next one. It changes data.count of ConfigMap counter every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.',
     does: 'inspect',
     manifest: withController(
       'configmap counter',
-      'data: {n: v$((++n))}',
+      'data: {count: v$((++n))}',
       plus({ 'v1 ConfigMap counter': '' }, ''),
     ),
     seconds: 20,

@@ -1,6 +1,6 @@
 import { API_PORT } from '../../engine/api/kubeconfig/clusterEndpoint.ts';
 import type { Flight } from '../../engine/network/path/Flight.ts';
-import type { Arrived } from '../../engine/network/sockets/messages.ts';
+import type { Arrived, Returned } from '../../engine/network/sockets/messages.ts';
 import type { TraceRow } from '../../engine/sim/Trace.ts';
 
 interface HopBody {
@@ -10,7 +10,7 @@ interface HopBody {
 }
 
 interface PacketBody extends Pick<Flight, 'packet'> {
-  readonly payload: Partial<Arrived>;
+  readonly payload: Partial<Arrived & Returned>;
 }
 
 interface Body {
@@ -126,7 +126,7 @@ function textNote(r: TraceRow, text: string): string {
 /** Returns whether a packet is part of a Pod's request to the Service `kubernetes`, or of a webhook's call. */
 function carriesApi({ object, body }: TraceRow): boolean {
   const { packet, payload } = (body ?? {}) as Partial<PacketBody>;
-  if (payload?.client?.isReview) return true;
+  if (payload?.client?.isReview ?? payload?.isReview) return true;
   const isRequest = object.endsWith(':443') && packet?.dport === API_PORT;
   return isRequest || (object.includes(`:${API_PORT} >`) && packet?.sport === 443);
 }

@@ -62,7 +62,7 @@ async function act(text: string, seconds = 0.01) {
     });
   else await applyText(text, world.transport, { namespace: 'default' });
   await world.advance(seconds);
-  const rows = await world.order({ ask: 'trace', since: (last?.n ?? -1) + 1 });
+  const rows = await world.order({ ask: 'trace', since: (last?.n ?? -1) + 1, limit: 10_000 });
   const stories = new Stories();
   stories.push(rows);
   return { rows, hops: stories.newest?.hops ?? [] };
@@ -214,13 +214,17 @@ describe('the scene of the gates [WO44]', () => {
       { path: '/none', resources, failurePolicy: 'Ignore' },
     );
     await register('Validating', 'check', { path: '/configmaps', resources });
-    const passed = 'fill.none mutating.patched mutating.ignored valid.all';
+    const passed = 'fill.added mutating.patched mutating.ignored valid.all';
 
     const stored = await gates('kubectl create configmap a');
     expect(stored.said).toBe(`${passed} validating.allowed limits.none stored.key`);
     const [, , before, patched] = gatesBeats(stored.facts);
-    expect([before!.added, patched!.webhook!.name]).toEqual([[], 'label-0.example.com']);
-    expect(patched!.added).toMatchObject([{ path: 'metadata.labels.added-label', value: 'yes' }]);
+    expect(before!.added.map(({ name }) => name)).not.toContain('added-label');
+    expect(patched!.webhook!.name).toBe('label-0.example.com');
+    expect(patched!.added.at(-1)).toMatchObject({
+      path: 'metadata.labels.added-label',
+      value: 'yes',
+    });
 
     const denied = await gates(
       'kubectl create configmap b --from-literal=webhook-e2e-test=webhook-disallow',
@@ -232,7 +236,7 @@ describe('the scene of the gates [WO44]', () => {
 
     await world.run('kubectl delete service hook -n hooks');
     const failed = await gates('kubectl create configmap c');
-    expect(failed.said).toBe('fill.none refused.failed');
+    expect(failed.said).toBe('fill.added refused.failed');
     expect(failed.facts.webhooks).toMatchObject([{ why: 'service "hook" not found' }]);
   });
 

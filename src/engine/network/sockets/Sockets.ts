@@ -400,12 +400,13 @@ export class Sockets implements Part {
     const { a, flag, verb, what, more, tries } = b;
     const { machine } = this.#actor;
     const origin: Origin = { from: a.to === 'host' ? 'host' : 'pod', machine };
-    const { task, round, costs } = a.client;
+    const { task, round, costs, isReview } = a.client;
     const f = this.#sender.send(
       { origin, packet: reversed(a.packet), flag, costs, verb },
       what,
       (x): Returned => {
         const from = x.packet.src;
+        if (isReview) return { task, round, from, ...more, isReview };
         if (more.response) return { task, round, from, response: more.response };
         const returned = { task, round, from, ...more };
         return more.echo ? { ...returned, ttl: x.hops.at(-1)!.ttl } : returned;

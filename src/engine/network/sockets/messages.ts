@@ -89,6 +89,7 @@ export interface Returned {
   /** `refused`: an ICMP error or a reset. `unreachable`: no host has the address. */
   readonly why?: 'refused' | 'unreachable';
   readonly failure?: RequestFailure;
+  readonly isReview?: ClientRef['isReview'];
 }
 
 /** How a server that is shutting down differs from one that only finishes its requests. */
