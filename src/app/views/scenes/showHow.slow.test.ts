@@ -62,7 +62,7 @@ async function act(text: string, seconds = 0.01) {
     });
   else await applyText(text, world.transport, { namespace: 'default' });
   await world.advance(seconds);
-  const rows = await world.order({ ask: 'trace', since: (last?.n ?? -1) + 1, limit: 10_000 });
+  const rows = await world.order({ ask: 'trace', since: (last?.n ?? -1) + 1 });
   const stories = new Stories();
   stories.push(rows);
   return { rows, hops: stories.newest?.hops ?? [] };
