@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { DEFINE_GREETING, INSTALL_GREETER, writeFile } from '../testing/greeterExample.ts';
 import { TerminalLab } from '../testing/TerminalLab.ts';
 
@@ -63,6 +63,7 @@ const LOOPS = {
 
 async function defined(script?: string): Promise<TerminalLab> {
   const lab = new TerminalLab(1, 1);
+  onTestFinished(() => lab.close());
   expect(await lab.run(DEFINE_GREETING)).toBe('');
   if (script) expect(await lab.run(writeFile('controller.sh', script) + ADMIN)).toBe('');
   return lab;
@@ -98,7 +99,7 @@ describe.each(Object.entries(PLACES))('[KC28] a controller in %s', (_, { start, 
   });
 
   it.each(Object.entries(LOOPS))(
-    'reacts to its own writes %s at a limited rate',
+    '[KC93] reacts to its own writes %s at a limited rate',
     async (_how, more) => {
       const lab = await defined(`kubectl get greetings -w -o name | while read -r g; do
   kubectl patch $g --type=merge -p '{"spec":{"text":"'$RANDOM'"}}' ${more}
@@ -114,7 +115,7 @@ done`);
   );
 });
 
-it('[KC28] slows a loop in the foreground of the terminal too', async () => {
+it('[KC93] slows a loop in the foreground of the terminal too', async () => {
   const lab = await defined(`kubectl get greetings -w -o name | while read -r g; do
   kubectl patch $g --type=merge -p '{"spec":{"text":"'$RANDOM'"}}' > /dev/null
 done`);
