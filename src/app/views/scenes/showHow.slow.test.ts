@@ -214,12 +214,12 @@ describe('the scene of the gates [WO44]', () => {
       { path: '/none', resources, failurePolicy: 'Ignore' },
     );
     await register('Validating', 'check', { path: '/configmaps', resources });
-    const passed = 'fill.added mutating.patched mutating.ignored valid.all';
+    const passed = 'fill.none mutating.patched mutating.ignored valid.all';
 
     const stored = await gates('kubectl create configmap a');
     expect(stored.said).toBe(`${passed} validating.allowed limits.none stored.key`);
     const [, , before, patched] = gatesBeats(stored.facts);
-    expect(before!.added.map(({ name }) => name)).not.toContain('added-label');
+    expect(before!.added).toEqual([]);
     expect(patched!.webhook!.name).toBe('label-0.example.com');
     expect(patched!.added.at(-1)).toMatchObject({
       path: 'metadata.labels.added-label',
@@ -236,7 +236,7 @@ describe('the scene of the gates [WO44]', () => {
 
     await world.run('kubectl delete service hook -n hooks');
     const failed = await gates('kubectl create configmap c');
-    expect(failed.said).toBe('fill.added refused.failed');
+    expect(failed.said).toBe('fill.none refused.failed');
     expect(failed.facts.webhooks).toMatchObject([{ why: 'service "hook" not found' }]);
   });
 

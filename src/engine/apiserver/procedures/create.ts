@@ -60,10 +60,9 @@ export function prepareNew(
   const dryRun = isDryRun(c.request);
   const named = withSystemFields(given, env.now, env.prng);
   const seen = c.call.admission?.identity;
-  const defaulted = kind.defaults(
-    seen ? { ...named, metadata: { ...named.metadata, ...seen } } : named,
-  );
-  env.witness?.(c.call, { step: 'defaulted', before: named, after: defaulted });
+  const identified = seen ? { ...named, metadata: { ...named.metadata, ...seen } } : named;
+  const defaulted = kind.defaults(identified);
+  env.witness?.(c.call, { step: 'defaulted', before: identified, after: defaulted });
   const filled = applied ? defaulted : tracked(c, defaulted, undefined, env.now);
   // Upstream generates the name after this part of admission, whose messages use the prefix.
   const { name, generateName } = metaOf(given);
