@@ -25,6 +25,16 @@ export interface TraceInfo {
   readonly num?: number;
   /** The payload, by reference; shown when a message is opened. */
   readonly body?: unknown;
+  /** The Pod at the other end: a client of the API, or a webhook. Its packets have rows of their own. */
+  readonly pod?: TracedPod | undefined;
+}
+
+/** A Pod at one end of a message, where the row has the API server at both. */
+export interface TracedPod {
+  /** `namespace/name`. */
+  readonly key: string;
+  readonly uid: string;
+  readonly node: string;
 }
 
 /** A row's `body` that is replaced, along with its `object`, when the row is first read. */
@@ -53,6 +63,7 @@ export interface TraceRow {
   readonly object: string;
   readonly num: number;
   readonly body: unknown;
+  readonly pod?: TracedPod | undefined;
 }
 
 /** Ring of columns: cheap to write, rows are made on reading. */
@@ -66,6 +77,7 @@ class Ring {
   readonly #verbs: string[] = emptyArray();
   readonly #objects: string[] = emptyArray();
   readonly #bodies: unknown[] = emptyArray();
+  readonly #pods: (TracedPod | undefined)[] = emptyArray();
   written = 0;
   #oldest = 0;
   /** End of the stored rows, including those after `written`. */
@@ -94,6 +106,7 @@ class Ring {
     this.#verbs[i] = info.verb;
     this.#objects[i] = info.object;
     this.#bodies[i] = info.body;
+    this.#pods[i] = info.pod;
     this.written++;
     if (this.written > this.#newest) this.#newest = this.written;
     if (this.written - this.#oldest > this.#n) this.#oldest = this.written - this.#n;
@@ -163,6 +176,7 @@ class Ring {
       verb: this.#verbs[i]!,
       object: this.#objects[i]!,
       body: this.#bodies[i],
+      pod: this.#pods[i],
     };
   }
 }
@@ -188,10 +202,13 @@ export class Trace {
   witness: ((actor: number, info: TraceInfo) => void) | undefined;
   /** Hears why components act or wait. Reasons are not rows: without a listener none is even built. */
   onReason: ((reason: Reason) => void) | undefined;
+  /** Hears each response and watch event with its receiver, at any level. It must change nothing. */
+  onAnswer: ((to: number, info: TraceInfo) => void) | undefined;
 
   /** Writes a row: `at` is when the message left or the work was done, `until` when it arrived. */
   add(e: Traced, at: SimTime, until: SimTime, info: TraceInfo): void {
     if (this.witness && info.kind === 'work') this.witness(e.from, info);
+    if (info.kind === 'response' || info.kind === 'watch') this.onAnswer?.(e.to, info);
     if (this.level === 'off' || (e.root === 0 && this.level === 'caused')) return;
     const ring = e.root === 0 ? this.#background : this.#caused;
     ring.add(e, at, until, info);

@@ -1,3 +1,5 @@
+import { REVIEW } from '../../engine/api/admissionregistration/reviewVerb.ts';
+import type { TracedReview } from '../../engine/apiserver/webhooks/traceReview.ts';
 import type { Cluster } from '../../engine/Cluster.ts';
 import type { ClientListener, IngressRoute } from '../../engine/network/client/ClientListener.ts';
 import type { Finding, NetTask } from '../../engine/network/client/NetTask.ts';
@@ -17,6 +19,8 @@ import { flightFailure } from '../../engine/network/path/flightFailure.ts';
 import type { LastRequests } from '../read/Deciders.ts';
 import { callerOf } from './callerOf.ts';
 import { withRefusal } from './withRefusal.ts';
+import type { SavedWrites } from './WriteLog.ts';
+import { WriteLog } from './WriteLog.ts';
 
 type Details = Partial<Pick<ObservedCall, 'endpoint' | 'policies'>>;
 
@@ -29,6 +33,7 @@ export interface SavedCalls {
   readonly unrouted: Unrouted | undefined;
   readonly last: LastRequests;
   readonly refused: readonly RefusedCall[];
+  readonly writes: SavedWrites;
 }
 
 /** Above this number of pairs of Pod and destination, the least recent quarter is dropped. */
@@ -59,6 +64,7 @@ export function answeredName({ asked }: NetTask): string {
  */
 export class CallLog implements ClientListener, ObservedCalls {
   static readonly #known = new WeakMap<Cluster, CallLog>();
+  readonly writes: WriteLog;
   readonly #cluster: Cluster;
   readonly #calls = new PMap<string, Calls>();
   #unrouted: Unrouted | undefined;
@@ -76,7 +82,12 @@ export class CallLog implements ClientListener, ObservedCalls {
 
   private constructor(cluster: Cluster) {
     this.#cluster = cluster;
+    this.writes = new WriteLog(cluster);
     cluster.fabric.listeners.push(this);
+    cluster.sim.trace.onAnswer = (to, message) =>
+      message.verb === REVIEW
+        ? this.#noteReview(message.body as TracedReview)
+        : this.writes.note(to, message);
   }
 
   get changes(): number {
@@ -105,10 +116,12 @@ export class CallLog implements ClientListener, ObservedCalls {
 
   save(): SavedCalls {
     const calls = this.#calls.snap();
-    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused };
+    const writes = this.writes.save();
+    return { calls, unrouted: this.#unrouted, last: this.#last, refused: this.#refused, writes };
   }
 
-  load({ calls, unrouted, last = {}, refused = [] }: Partial<SavedCalls> = {}): void {
+  load({ calls, unrouted, last = {}, refused = [], writes }: Partial<SavedCalls> = {}): void {
+    this.writes.load(writes);
     if (calls) this.#calls.load(calls);
     else this.#calls.clear();
     this.#unrouted = unrouted;
@@ -176,6 +189,15 @@ export class CallLog implements ClientListener, ObservedCalls {
     else if (last.tooLarge && 'body' in request) this.#last = { ...last, tooLarge: undefined };
     else if (last.unmatched?.from === source.ip && choice && then.what !== 'loads.done')
       this.#last = { ...last, unmatched: undefined };
+  }
+
+  #noteReview({ hook, answer }: TracedReview): void {
+    const { name = '' } = hook;
+    const { webhooks } = this.#last;
+    const at = this.#cluster.sim.now;
+    const failed = 'error' in answer ? { hook, error: answer.error, at } : undefined;
+    if (failed ?? webhooks?.[name])
+      this.#last = { ...this.#last, webhooks: { ...webhooks, [name]: failed } };
   }
 
   #taskOf({ kernel, task }: ClientRef): NetTask | undefined {

@@ -6,10 +6,12 @@ import type { TraceRowView } from '../../../protocol/rows.ts';
 import type { SceneName } from '../../../protocol/sceneNames.ts';
 import type { Passage } from '../../../protocol/scenes.ts';
 import { scenarioConfig } from '../../../scenarios/scenarios.ts';
+import { INSTALL_WEBHOOK, registerWebhooks } from '../../../testing/agnhostWebhook.ts';
 import { connectSession } from '../../../testing/connectSession.ts';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../testing/greeterExample.ts';
 import { LessonWorld } from '../../../testing/LessonWorld.ts';
 import { sweep } from '../../../testing/sweep.ts';
-import { machineOf } from '../../base/story/actors.ts';
+import { isPod, machineOf } from '../../base/story/actors.ts';
 import type { Hop } from '../../base/story/Hop.ts';
 import { Stories } from '../../base/story/Stories.ts';
 import { loadExamples } from './Examples.ts';
@@ -35,12 +37,12 @@ const SEEDS = sweep([1, 2, 3, 4, 5, 6, 7, 8], [1, 4]);
 const PAGE = '/usr/share/nginx/html/index.html';
 const NGINX = 'kubectl run nginx --image=nginx:1.27';
 
-async function start(seed: number, members = 1, workers = 1): Promise<void> {
+async function start(seed: number, members = 1, workers = 1, addons = false): Promise<void> {
   const config = {
     seed,
     controlPlanes: Array.from({ length: members }, (_, i) => controlPlaneMachine(i)),
     workers: Array.from({ length: workers }, (_, i) => workerMachine(i)),
-    addons: false,
+    addons,
   };
   await world.order({ ask: 'start', config, paused: true });
   await world.advance(3 + seed / 7);
@@ -198,6 +200,91 @@ describe('the scene of the gates [WO44]', () => {
       expect(over.facts.quota?.milli).toEqual({ hard: 1000, used: 1000, asked: 1000 });
     },
   );
+
+  it('has a gate for webhooks, with the patch, the refusal or the failure of each', async () => {
+    await start(1, 1, 1, true);
+    const register = (...args: Parameters<typeof registerWebhooks>) =>
+      world.run(`${registerWebhooks(...args)}\nsleep 1`);
+    const resources = ['configmaps'];
+    await world.run(INSTALL_WEBHOOK);
+    await register(
+      'Mutating',
+      'label',
+      { path: '/add-label', resources },
+      { path: '/none', resources, failurePolicy: 'Ignore' },
+    );
+    await register('Validating', 'check', { path: '/configmaps', resources });
+    const passed = 'fill.none mutating.patched mutating.ignored valid.all';
+
+    const stored = await gates('kubectl create configmap a');
+    expect(stored.said).toBe(`${passed} validating.allowed limits.none stored.key`);
+    const [, , before, patched] = gatesBeats(stored.facts);
+    expect(before!.added).toEqual([]);
+    expect(patched!.webhook!.name).toBe('label-0.example.com');
+    expect(patched!.added.at(-1)).toMatchObject({
+      path: 'metadata.labels.added-label',
+      value: 'yes',
+    });
+
+    const denied = await gates(
+      'kubectl create configmap b --from-literal=webhook-e2e-test=webhook-disallow',
+    );
+    expect(denied.said).toBe(`${passed} refused.denied`);
+    const last = gatesBeats(denied.facts).at(-1)!;
+    expect(last.gates.slice(-2)).toEqual(['refused', 'shut']);
+    expect(last.webhook!.why).toBe('the configmap contains unwanted key and value');
+
+    await world.run('kubectl delete service hook -n hooks');
+    const failed = await gates('kubectl create configmap c');
+    expect(failed.said).toBe('fill.none refused.failed');
+    expect(failed.facts.webhooks).toMatchObject([{ why: 'service "hook" not found' }]);
+  });
+
+  it("[WA9] follows a controller's request through a webhook, which is a hop to its Pod", async () => {
+    await start(1, 1, 1, true);
+    const hook = registerWebhooks('Mutating', 'label', { path: '/add-label', resources: ['pods'] });
+    await world.run(`${INSTALL_WEBHOOK}\n${hook}\nsleep 1`);
+    const { hops } = await act('kubectl create deployment web --image=nginx:1.27', 1);
+    const call = hops.find(({ code }) => code === 'webhook')!;
+    expect([call.from, call.to]).toEqual([
+      'cp-1/kube-apiserver',
+      expect.stringMatching(/^worker-1\/Pod hook-/),
+    ]);
+    expect(hops[call.n - 2]).toMatchObject({ code: 'request.POST', params: { kind: 'Pod' } });
+    expect(hops.filter(({ kind }) => kind === 'packet')).toEqual([]);
+    const facts = await world.order({ ...offered('gates', hops, [call]), ask: 'passage' });
+    expect(facts).toMatchObject({
+      client: 'kube-controller-manager',
+      webhooks: [{ result: 'patched' }],
+    });
+  });
+
+  it("[WA9] leads from a Greeting through its controller's Pod, which is the client at the gates", async () => {
+    await start(1, 1, 1, true);
+    await world.run(`${DEFINE_GREETING}\n${INSTALL_GREETER}`);
+    const { hops } = await act('kubectl apply -f greeting.yaml', 1);
+    const told = hops
+      .filter(({ role, from, to }) => role === 'head' && [from, to].some(isPod))
+      .map(({ code, params }) => `${code} ${params['kind']} ${params['name']}`);
+    expect(told.slice(0, 2)).toEqual([
+      'watch Greeting default/hello',
+      'request.POST Deployment default/hello',
+    ]);
+    expect(hops.filter(({ kind }) => kind === 'packet')).toEqual([]);
+    const creates = hops.find(({ from }) => isPod(from))!;
+    expect(creates.from).toMatch(/^worker-1\/Pod greeter-/);
+    expect(
+      await world.order({ ...offered('gates', hops, [creates]), ask: 'passage' }),
+    ).toMatchObject({
+      client: 'Pod',
+      pod: creates.from.split(' ')[1],
+      role: 'Role greeter',
+      proof: 'token',
+      code: 201,
+    });
+    const reconciled = await world.order({ ...offered('reconcile', hops), ask: 'reconciliation' });
+    expect(reconciled).toMatchObject({ workload: 'hello', wanted: 2 });
+  });
 
   it('ends each refusal where the server has refused it', async () => {
     await start(1);

@@ -16,6 +16,8 @@ export interface ClientRef {
   /** The client's verdict on a certificate, for the trace. It is not part of the message. */
   readonly problems?: readonly CertificateProblem[];
   readonly refuses?: true;
+  /** The client is an API server that calls a webhook. That is only for the trace, too. */
+  readonly isReview?: true;
 }
 
 /** The owner of the receiving socket: a Pod's uid, or `host` for the machine. */
@@ -87,6 +89,7 @@ export interface Returned {
   /** `refused`: an ICMP error or a reset. `unreachable`: no host has the address. */
   readonly why?: 'refused' | 'unreachable';
   readonly failure?: RequestFailure;
+  readonly isReview?: ClientRef['isReview'];
 }
 
 /** How a server that is shutting down differs from one that only finishes its requests. */

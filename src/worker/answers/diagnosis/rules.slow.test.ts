@@ -25,6 +25,8 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'listens-on-loopback': [],
   'env-outdated': [],
   'login-fails': [],
+  'controller-loops': [],
+  'hpa-overridden': [],
   'access-denied': [],
   'policy-drops-call: the API server': [],
   'disk-full': [],
@@ -32,7 +34,8 @@ const WITHOUT_INTERNALS: Readonly<Record<string, readonly string[]>> = {
   'data-locked': [],
   'ingress-no-rule': [],
   ...Object.fromEntries(REQUEST_APPS.map(({ id }) => [id, []])),
-  // Roles are not watched.
+  // Roles and webhook configurations are not watched.
+  'webhook-fails': [],
   'finalizer-holds: without a controller': [],
   // A real load balancer has minutes to answer.
   'load-balancer-no-address': [],

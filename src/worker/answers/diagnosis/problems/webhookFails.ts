@@ -1,0 +1,177 @@
+import type { MutatingWebhook } from '../../../../engine/api/admissionregistration/webhookFields.ts';
+import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
+import type { Service } from '../../../../engine/api/core/service/fields.ts';
+import { kindOfObject } from '../../../../engine/api/kinds.ts';
+import { isAbout } from '../../../../engine/apiserver/admission/policyEvaluation.ts';
+import type { Environment } from '../../../../engine/apiserver/Task.ts';
+import { shellWord } from '../../../../engine/shell/text/quoting.ts';
+import { SECOND } from '../../../../engine/sim/time.ts';
+import { equalJson } from '../../../../go/json/jsonValue.ts';
+import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
+import { webhookReason } from '../../rulings/messages.ts';
+import { typeLine, useValue } from '../actions.ts';
+import { isWebhookCalled } from '../isWebhookCalled.ts';
+import { lastMessage } from '../refusal.ts';
+import type { Action, Fault, Rule, Subjects } from '../Rule.ts';
+import { ServiceSubject } from '../ServiceSubject.ts';
+import { similarName } from '../similarName.ts';
+import { timeOf, writtenAt } from '../times.ts';
+import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
+import type { WorkloadSubject } from '../WorkloadSubject.ts';
+import { isReady } from '../WorkloadSubject.ts';
+import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
+
+/** The time until the nodes have rules for a new Pod or a changed Service. */
+const RULES_US = 2 * SECOND;
+
+/** A webhook with its configuration, and its field there. */
+interface Hook {
+  readonly configuration: Subjects['webhooks'];
+  readonly hook: MutatingWebhook;
+  readonly field: FieldPath;
+}
+
+function because({ hook }: Hook, cause: Worded): Worded {
+  const name = code(hook.name ?? '');
+  const lead = {
+    en: `**The API server cannot call the webhook ${name},** so it rejects the matching requests.`,
+    ko: `**API 서버가 웹훅 ${name}[을/를] 호출하지 못해** 대상 요청을 모두 거부합니다.`,
+  };
+  return followedBy(lead, cause);
+}
+
+function serviceMissing(of: Hook): Fault {
+  const { evidence, key, name: own, object } = of.configuration;
+  const { namespace = '', name = '' } = of.hook.clientConfig?.service ?? {};
+  const field = [...of.field, 'clientConfig', 'service', 'name'];
+  const names = evidence.list('Service', namespace).map((o) => o.metadata?.name ?? '');
+  const service = code(`${namespace}/${name}`);
+  const says = because(of, {
+    en: `The ${object.kind} ${plain(own)} refers to the Service ${service}, which does not exist.`,
+    ko: `${object.kind} ${plain(own)}[이/가] 가리키는 Service ${service}[이/가] 없습니다.`,
+  });
+  const removal = typeLine(
+    { en: 'Delete the configuration', ko: '웹훅 설정 삭제하기' },
+    `kubectl delete ${object.kind?.toLowerCase()} ${shellWord(own)}`,
+  );
+  const action = useValue(key, [field], similarName(name, names)) ?? removal;
+  return { field, says, action, identity: `${key} ${namespace}/${name}` };
+}
+
+/** Returns whether a webhook has failed for a workload's Pod, and would be asked about the next one. */
+function blocks({ hook }: Hook, w: WorkloadSubject): boolean {
+  if (!lastMessage(w).includes(`failed calling webhook "${hook.name}"`)) return false;
+  const request = {
+    operation: 'CREATE',
+    kind: kindOfObject('v1', 'Pod')!,
+    namespace: w.namespace,
+    name: '',
+    subresource: '',
+    object: w.nextPod,
+    old: undefined,
+    user: { username: '', groups: [] },
+    dryRun: true,
+  } as const;
+  const get: Environment['get'] = (_, __, name) => w.evidence.get(`Namespace/${name}`);
+  return isAbout({ ...hook, resourceRules: hook.rules ?? [] }, request, { get });
+}
+
+/** Excludes a webhook's Namespace, or only its Pods if they run among the user's own. */
+function exclusion(of: Hook, service: ServiceSubject, w: WorkloadSubject) {
+  const isShared = w.namespace === 'default';
+  const [key, value] = isShared
+    ? Object.entries(service.selector)[0]!
+    : ['kubernetes.io/metadata.name', w.namespace];
+  const selector = isShared ? 'objectSelector' : 'namespaceSelector';
+  const others = of.hook[selector]?.matchExpressions ?? [];
+  const field = [...of.field, selector];
+  const edit = {
+    op: 'set',
+    path: [...field, 'matchExpressions'],
+    value: [...others, { key, operator: 'NotIn', values: [value] }],
+  } as const;
+  const action: Action = {
+    button: isShared
+      ? { en: 'Exclude its Pods', ko: '웹훅의 Pod 제외하기' }
+      : { en: 'Exclude its Namespace', ko: '웹훅의 네임스페이스 제외하기' },
+    remedy: { do: 'edit', object: of.configuration.key, edits: [edit], restart: w.key },
+  };
+  return { field, action };
+}
+
+function ownPodBlocked(of: Hook, service: ServiceSubject, w: WorkloadSubject): Fault {
+  const name = code(of.hook.name ?? '');
+  const says = {
+    en: `**The webhook ${name} blocks its own Pod.** The API server must call it to create a Pod of ${w.name}, but no such Pod is running to answer.`,
+    ko: `**웹훅 ${name}[이/가] 자기 Pod의 생성을 막고 있습니다.** ${w.name}의 Pod를 만들려면 이 웹훅을 호출해야 하는데, 응답할 Pod가 없습니다.`,
+  };
+  return { ...exclusion(of, service, w), at: w.key, says };
+}
+
+function scaledToZero(of: Hook, w: WorkloadSubject): Fault {
+  const says = because(of, {
+    en: `The ${w.kind} ${w.name} behind its Service has 0 replicas.`,
+    ko: `웹훅을 실행하는 ${w.kind} ${w.name}의 레플리카가 0개입니다.`,
+  });
+  return { ...atReplicas(w), at: w.key, says };
+}
+
+/** Returns the last call if it has failed although a Pod was ready, and nothing has been changed since. */
+function lastFailure(of: Hook, service: ServiceSubject, ready: readonly Pod[]): Fault | undefined {
+  const { name = '' } = of.hook;
+  const { evidence } = service;
+  const failed = evidence.ask(`webhook ${name}`, (d) => d.lastRequests().webhooks?.[name]);
+  if (!failed || !equalJson(failed.hook, of.hook) || !evidence.hasPassed(failed.at))
+    return undefined;
+  const readyAt = Math.min(
+    ...ready.map(({ status }) =>
+      timeOf(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime),
+    ),
+  );
+  if (Math.max(readyAt, writtenAt(service.object)) + RULES_US > failed.at) return undefined;
+  const error = plain(webhookReason(failed.error), MESSAGE_MAX);
+  const isCertificate = /x509|root certificates/.test(failed.error);
+  const cause = isCertificate
+    ? {
+        en: `Its \`caBundle\` does not verify the certificate of its Pod: ${error}.`,
+        ko: `\`caBundle\`로 웹훅 Pod의 인증서를 검증할 수 없습니다. ${error}`,
+      }
+    : { en: `The last call failed: ${error}.`, ko: `마지막 호출이 실패했습니다. ${error}` };
+  return {
+    field: [...of.field, 'clientConfig', isCertificate ? 'caBundle' : 'service'],
+    at: service.key,
+    says: because(of, cause),
+    breaks: [],
+    dependsOn: [service.key],
+  };
+}
+
+function faultOf(of: Hook): Fault | undefined {
+  const {
+    hook,
+    configuration: { evidence, object: configuration },
+  } = of;
+  const { namespace, name } = hook.clientConfig?.service ?? {};
+  if (!name || hook.failurePolicy === 'Ignore' || !hook.rules?.length) return undefined;
+  if (!isWebhookCalled(evidence, hook, configuration)) return undefined;
+  const object = evidence.get<Service>(`Service/${namespace}/${name}`);
+  if (!object) return serviceMissing(of);
+  const service = new ServiceSubject(evidence, object);
+  const ready = service.workloads.flatMap((w) => w.allPods).filter(isReady);
+  if (ready.length > 0) return lastFailure(of, service, ready);
+  const blocked = service.workloads.find((w) => blocks(of, w));
+  if (blocked) return ownPodBlocked(of, service, blocked);
+  // Pods that start are no problem, and those that fail have their own.
+  const stopped = stoppedBehind(service);
+  return stopped && scaledToZero(of, stopped);
+}
+
+/** Explains `failed calling webhook`. A webhook with the failure policy `Ignore` refuses nothing. */
+export const webhookFails: Rule<'webhooks'> = {
+  id: 'webhook-fails',
+  of: 'webhooks',
+  find: (configuration) =>
+    (configuration.object.webhooks ?? []).flatMap(
+      (hook, i) => faultOf({ configuration, hook, field: ['webhooks', i] }) ?? [],
+    ),
+};
