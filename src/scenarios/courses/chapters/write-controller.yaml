@@ -137,7 +137,9 @@ tasks:
           bash reconcile.sh "${object#*/}"
         done
     solution:
-      - run: bash greeter/controller.sh & sleep 3; kubectl delete deployment hello; sleep 5; kill %1
+      - run: kubectl delete deployment hello
+      # A step must end, and a `sleep` could pass before the loop has started.
+      - run: grep -m 1 created <(bash greeter/controller.sh)
     after:
       en: 'Your controller noticed, and made a new Deployment. It reports back too: see READY in `kubectl get greetings`. But it runs only as long as your terminal does.'
       ko: 내 컨트롤러가 알아채고 Deployment를 새로 만들었습니다. 상태도 보고하니 `kubectl get greetings`의 READY를 보세요. 다만 터미널을 닫으면 컨트롤러도 끝납니다.

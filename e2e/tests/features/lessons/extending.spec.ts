@@ -1,0 +1,56 @@
+import { expect } from '@playwright/test';
+import { EditorPanel } from '../../fixtures/EditorPanel.ts';
+import { TaskStrip } from '../../fixtures/TaskStrip.ts';
+import { TerminalPanel } from '../../fixtures/TerminalPanel.ts';
+import { test } from '../../fixtures/test.ts';
+
+const RULE = `- apiGroups: [apps]
+    resources: [deployments]
+    verbs: [get, list, watch, create, patch]`;
+
+const BYE = `apiVersion: example.com/v1
+kind: Greeting
+metadata:
+  name: bye
+spec:
+  text: See you`;
+
+test('a controller runs as a job of the terminal, and then in a Pod', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 641 });
+  await page.goto('/?lang=en&lesson=write-controller');
+  const [task, editor] = [new TaskStrip(page), new EditorPanel(page)];
+  const terminal = new TerminalPanel(page);
+  async function goOn(): Promise<void> {
+    await task.expectPhase('done');
+    await task.press('continue');
+    await task.expectPhase('open');
+  }
+  await task.expectPhase('open');
+  await terminal.enter(
+    "sed -i '8s/$/ | kubectl apply -f -/' greeter/reconcile.sh",
+    'bash greeter/reconcile.sh hello',
+  );
+  await goOn();
+
+  await terminal.enter(
+    "sed -i '12a changes deployments &' greeter/controller.sh",
+    'bash greeter/controller.sh &',
+  );
+  await expect(terminal.region).toContainText('unchanged');
+  await terminal.enter('kubectl delete deployment hello');
+  await goOn();
+
+  await terminal.enter('kill %1', 'kubectl create configmap greeter --from-file=greeter/');
+  await editor.apply.click();
+  await goOn();
+
+  await terminal.enter(`echo '  ${RULE}' >> greeter/role.yaml`);
+  await expect(editor.region).toContainText('deployments');
+  await editor.apply.click();
+  await goOn();
+
+  await editor.paste(BYE);
+  await editor.apply.click();
+  await task.expectPhase('done');
+  await expect(page.getByRole('region', { name: 'Browser' })).toContainText('See you');
+});
