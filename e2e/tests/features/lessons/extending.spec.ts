@@ -16,7 +16,6 @@ spec:
   text: See you`;
 
 test('a controller runs as a job of the terminal, and then in a Pod', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 641 });
   await page.goto('/?lang=en&lesson=write-controller');
   const [task, editor] = [new TaskStrip(page), new EditorPanel(page)];
   const terminal = new TerminalPanel(page);

@@ -94,7 +94,6 @@ tasks:
         done
     panel: terminal
     open: greeter/controller.sh
-    line: 12
     hints:
       - en: The new line is `changes deployments &`. The `&` lets both watches run at once.
         ko: 추가할 줄은 `changes deployments &`입니다. `&`가 있어야 두 감시가 동시에 실행됩니다.
