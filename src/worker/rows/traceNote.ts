@@ -113,6 +113,16 @@ function droppedBy(hops: readonly HopBody[]): string {
   return (last.rules ?? []).map((r) => r.chain ?? '').join(', ');
 }
 
+/** A Pod's request arrives as text, and a script may have written anything in it. */
+function textNote(r: TraceRow, text: string): string {
+  try {
+    const note: unknown = traceNote({ ...r, body: Object(JSON.parse(text)) });
+    return typeof note === 'string' ? note : '';
+  } catch {
+    return '';
+  }
+}
+
 /** Returns whether a packet is part of a Pod's request to the Service `kubernetes`, or of a webhook's call. */
 function carriesApi({ object, body }: TraceRow): boolean {
   const { packet, payload } = (body ?? {}) as Partial<PacketBody>;
@@ -126,6 +136,7 @@ function carriesApi({ object, body }: TraceRow): boolean {
  * state in a status. Names and words are Kubernetes' own, the same in each language.
  */
 export function traceNote(r: TraceRow): string {
+  if (typeof r.body === 'string' && r.kind === 'request' && r.pod) return textNote(r, r.body);
   if (typeof r.body === 'string') return shortened(r.body);
   if (r.kind === 'response' && r.num >= 400)
     return shortened((r.body as Body | undefined)?.message ?? '');
