@@ -67,7 +67,7 @@ chapters:
           - run: kubectl get greetings
           - run: kubectl get pods
         until: { run: 'kubectl get greeting hello && [ -z "$(kubectl get pods -o name)" ]' }
-        yaml: { of: CustomResourceDefinition, lines: [2, 6, 9, 10] }
+        yaml: { of: CustomResourceDefinition, slide: false, lines: [2, 6, 9, 10] }
         text:
           en: '**A new kind only stores.** The Greeting is there, but no Pod is.'
           ko: '**새 종류는 저장만 됩니다.** Greeting은 있지만 Pod는 없습니다.'
@@ -77,19 +77,19 @@ chapters:
 
       - id: loop
         kind: file
-        file: loop
-        lines: [1, 3, 5]
+        file: controller
+        lines: [7, 9, 11]
         remarks:
-          1: { en: hear of a change, ko: 변경을 감지하고 }
-          3: { en: read what is wanted, ko: 원하는 상태를 읽고 }
-          5: { en: make it so, ko: 그대로 맞춥니다 }
+          7: { en: hear of a change, ko: 변경을 감지하고 }
+          9: { en: read what is wanted, ko: 원하는 상태를 읽고 }
+          11: { en: make it so, ko: 그대로 맞춥니다 }
         until: { run: kubectl get greetings -o name, contains: hello }
         text:
           en: '**A controller is a loop.** It watches, reads, and makes the cluster match.'
           ko: '**컨트롤러는 루프입니다.** 감시하고, 읽고, 클러스터를 거기에 맞춥니다.'
         prose:
-          en: This is the heart of our controller. A **watch** reports each Greeting that changes. The loop reads that Greeting, turns it into a Deployment, and applies it. One such round is called **reconciling**. Most controllers are written in Go, but any program that can call the API will do.
-          ko: 컨트롤러의 핵심은 이것이 전부입니다. **watch**(감시)는 바뀐 Greeting을 알려 줍니다. 루프는 그 Greeting을 읽어 Deployment로 바꾼 뒤 적용합니다. 이 한 바퀴를 **조정**(reconcile)이라고 합니다. 컨트롤러는 대개 Go로 작성하지만, API를 호출할 수 있는 프로그램이면 무엇이든 됩니다.
+          en: Here is the heart of our controller, a script in a ConfigMap. A **watch** reports each Greeting that changes. The loop reads that Greeting, turns it into a Deployment, and applies it. That is called **reconciling**. Most controllers are written in Go, but any program that can call the API will do.
+          ko: ConfigMap에 담긴 이 스크립트가 컨트롤러의 핵심입니다. **watch**(감시)는 바뀐 Greeting을 알려 줍니다. 루프는 그 Greeting을 읽어 Deployment로 바꾼 뒤 적용합니다. 이 과정을 **조정**(reconcile)이라고 합니다. 컨트롤러는 대개 Go로 작성하지만, API를 호출할 수 있는 프로그램이면 무엇이든 됩니다.
 
       - id: operator
         kind: do
@@ -201,7 +201,7 @@ chapters:
       - id: webhook
         kind: scene
         scene: gates
-        beat: last
+        beat: mutating
         do:
           - apply: webhook
           - run: >-
@@ -305,13 +305,19 @@ files:
         - example.com/cleanup
     spec:
       text: Hello
-  loop: |
-    kubectl get greetings --watch -o name |
-    while read -r greeting; do
-      kubectl get "$greeting" -o json |
-        jq -f deployment.jq |
-        kubectl apply -f -
-    done
+  controller: |
+    apiVersion: v1
+    kind: ConfigMap
+    metadata:
+      name: greeter
+    data:
+      controller.sh: |
+        kubectl get greetings -w -o name |
+        while read -r name; do
+          kubectl get $name -o json |
+            jq -f deployment.jq |
+            kubectl apply -f -
+        done
   definition: |
     apiVersion: apiextensions.k8s.io/v1
     kind: CustomResourceDefinition

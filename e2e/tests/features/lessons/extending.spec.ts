@@ -19,6 +19,7 @@ test('a controller runs as a job of the terminal, and then in a Pod', async ({ p
   await page.goto('/?lang=en&lesson=write-controller');
   const [task, editor] = [new TaskStrip(page), new EditorPanel(page)];
   const terminal = new TerminalPanel(page);
+  const browser = page.getByRole('region', { name: 'Browser' });
   async function goOn(): Promise<void> {
     await task.expectPhase('done');
     await task.press('continue');
@@ -29,8 +30,10 @@ test('a controller runs as a job of the terminal, and then in a Pod', async ({ p
     "sed -i '8s/$/ | kubectl apply -f -/' greeter/reconcile.sh",
     'bash greeter/reconcile.sh hello',
   );
+  await expect(browser).toContainText('Hello');
   await goOn();
 
+  await page.getByRole('tab', { name: 'Terminal' }).click();
   await terminal.enter(
     "sed -i '12a changes deployments &' greeter/controller.sh",
     'bash greeter/controller.sh &',
@@ -51,5 +54,5 @@ test('a controller runs as a job of the terminal, and then in a Pod', async ({ p
   await editor.paste(BYE);
   await editor.apply.click();
   await task.expectPhase('done');
-  await expect(page.getByRole('region', { name: 'Browser' })).toContainText('See you');
+  await expect(browser).toContainText('See you');
 });

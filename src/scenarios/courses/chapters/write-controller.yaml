@@ -24,6 +24,7 @@ tasks:
     panel: terminal
     open: greeter/reconcile.sh
     line: 8
+    visit: deployment/hello:5678
     hints:
       - en: '`|` passes the output to the next command, and `-f -` makes kubectl read it. The editor saves as you type.'
         ko: '`|`는 출력을 다음 명령으로 넘기고, `-f -`는 kubectl이 그 내용을 읽게 합니다. 편집기는 입력하는 대로 저장합니다.'
@@ -67,8 +68,8 @@ tasks:
     solution:
       - run: bash greeter/reconcile.sh hello
     after:
-      en: That was one round of reconciling. Running it again is safe, because `apply` changes only what differs. Now it only has to run by itself.
-      ko: 방금 조정을 한 번 했습니다. `apply`는 다른 부분만 바꾸므로 몇 번을 실행해도 안전합니다. 이제 저절로 실행되게 하면 됩니다.
+      en: The Greeting has its page. That was one round of reconciling, and repeating it is safe, because `apply` changes only what differs. Now it only has to run by itself.
+      ko: Greeting의 페이지가 열렸습니다. 방금 조정을 한 번 한 것입니다. `apply`는 다른 부분만 바꾸므로 몇 번을 실행해도 안전합니다. 이제 저절로 실행되게 하면 됩니다.
 
   - id: watch
     text:
