@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { isYamlName } from '../kubectl/manifest/isManifest.ts';
 import { LessonWorld } from '../testing/LessonWorld.ts';
 import { BUILT_IN_COURSES } from './builtInCourses.ts';
+import type { ProjectFiles } from './project.ts';
 import { referenceFiles, withSupplied } from './project.ts';
 import { stringsIn } from './readLesson.ts';
 
@@ -32,19 +34,22 @@ function valuesIn(...texts: readonly string[]) {
     }));
 }
 
+const manifestsIn = (files: ProjectFiles = {}): readonly string[] =>
+  Object.entries(files).flatMap(([name, text]) => (isYamlName(name) ? text : []));
+
 const isWhole = (example: string): boolean =>
   example.startsWith('apiVersion') && !example.includes('…');
 
 const wholeExampleOf = ({ task: { example = '', fullExample } }: (typeof TASKS)[number]) =>
   fullExample ?? (isWhole(example) ? example : undefined);
 
-it.each(TASKS.filter(({ task }) => task.writes))(
+it.each(TASKS.filter(({ task }) => manifestsIn(task.writes).length > 0))(
   '$id shows every field and value that its solution needs, without a hint',
   (each) => {
     const { lesson, task, index } = each;
-    const files = Object.values(withSupplied(referenceFiles(lesson, index), task));
+    const files = manifestsIn(withSupplied(referenceFiles(lesson, index), task));
     const shown = valuesIn(task.example ?? '', task.fullExample ?? '', ...files);
-    const needed = valuesIn(...Object.values(task.writes!));
+    const needed = valuesIn(...manifestsIn(task.writes));
     const isShown = (field: string): boolean =>
       shown.some((one) => (one.field[0] === '.' ? field.endsWith(one.field) : field === one.field));
     expect(needed.map(({ field }) => field).filter((field) => !isShown(field))).toEqual([]);
@@ -58,14 +63,14 @@ it.each(TASKS.filter(({ task }) => task.writes))(
 
     const kindsIn = (texts: readonly string[]) => texts.join('\n').match(/^kind: .*/gm) ?? [];
     expect(kindsIn([wholeExampleOf(each) ?? '', ...files])).toEqual(
-      expect.arrayContaining([...new Set(kindsIn(Object.values(task.writes!)))]),
+      expect.arrayContaining([...new Set(kindsIn(manifestsIn(task.writes)))]),
     );
   },
 );
 
 it('an excerpt has only fields of its solution, and no example has the name of one of its objects', () => {
   for (const { id, task } of TASKS) {
-    const solved = valuesIn(...Object.values(task.writes ?? {}));
+    const solved = valuesIn(...manifestsIn(task.writes));
     const unknown = valuesIn(task.example ?? '').filter(
       ({ field, value }) => value !== '…' && !solved.some((one) => one.field.endsWith(field)),
     );
@@ -80,6 +85,9 @@ it('an excerpt has only fields of its solution, and no example has the name of o
 it('the cluster accepts every whole example, and its Pods get ready', async () => {
   const world = new LessonWorld();
   world.boot(LESSONS[0]!.start);
+  for (const text of LESSONS.flatMap(({ files }) => manifestsIn(files)))
+    if (text.includes('kind: CustomResourceDefinition'))
+      await world.run(`kubectl apply -f - <<'END'\n${text}\nEND\nsleep 1`);
   for (const [n, example] of TASKS.flatMap((each) => wholeExampleOf(each) ?? []).entries()) {
     const { ok, output } = await world.run(
       `kubectl create namespace example-${n} && kubectl apply -n example-${n} -f - <<'END'\n${example}\nEND`,

@@ -27,11 +27,11 @@ it.each([
   const world = new LessonWorld();
   world.boot({ cluster: 'small', seed: 1 });
   for (const [name, text] of Object.entries(resultOf(id))) world.files.write(name, text);
-  // The clock of this cluster does not run during a watch.
-  const lines = commandsFor(id)
-    .filter((line) => !line.includes('port-forward'))
-    .map((line) => line.replace('rollout status', 'wait --for=condition=Available --timeout=90s'));
-  for (const line of lines) expect(await world.run(line), line).toMatchObject({ ok: true });
+  for (const line of commandsFor(id).filter((one) => !one.includes('port-forward'))) {
+    // This cluster has no watch to wait with.
+    if (line.includes('rollout status')) await world.advance(40);
+    expect(await world.run(line), line).toEqual(expect.objectContaining({ ok: true }));
+  }
   await world.advance(3);
   expect((await world.run(probe)).output).toMatch(result);
 });
