@@ -132,7 +132,7 @@ chapters:
           - wait: 10s
         observe: { get: deployments, cel: "items.exists(d, d.metadata.name == 'hello')" }
         text:
-          en: We stop the controller, and then delete the Greeting. What happens to `hello`?
+          en: We stop the controller, and then delete the Greeting. What happens to its Deployment?
           ko: 컨트롤러를 중지한 뒤 Greeting을 지우면 Deployment `hello`는 어떻게 될까요?
         prose:
           en: The Deployment `hello` was made by our loop, which has no command that deletes anything. And now it will not even be running.
@@ -223,7 +223,7 @@ chapters:
         view: terminal
         do:
           - wait: 1m
-          - run: kubectl get pods --show-labels
+          - run: kubectl get pods -L added-label
         observe: { get: pod/old, cel: "'added-label' in object.metadata.labels" }
         text:
           en: The Pod `old` was there before the webhook. Does it get the label too?

@@ -147,8 +147,8 @@ tasks:
       - run: bash labeler/trust.sh
       - run: kubectl run first --image=nginx:1.27
     after:
-      en: '`kubectl get pods --show-labels` shows a label that you never wrote. Service meshes add their sidecars in this way.'
-      ko: '`kubectl get pods --show-labels`에 내가 적지 않은 레이블이 보입니다. 서비스 메시가 사이드카를 넣는 것도 이 방식입니다.'
+      en: '`kubectl get pods -L added-label` shows a label that you never wrote. Service meshes add their sidecars in this way.'
+      ko: '`kubectl get pods -L added-label`에 내가 적지 않은 레이블이 보입니다. 서비스 메시가 사이드카를 넣는 것도 이 방식입니다.'
     result:
       scene: gates
       do:
@@ -200,13 +200,13 @@ tasks:
 
   - id: ignore
     text:
-      en: A label is not worth an outage. Change `failurePolicy` to `Ignore`, and press **Apply**. Then run `kubectl run second --image=nginx:1.27` again.
-      ko: 레이블 하나 때문에 장애가 나서는 안 됩니다. `failurePolicy`를 `Ignore`로 바꾸고 **적용**을 누르세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 다시 실행하세요.
+      en: A label is not worth an outage. Leave the webhook stopped, change `failurePolicy` to `Ignore`, and press **Apply**. Then run `kubectl run second --image=nginx:1.27` again.
+      ko: 레이블 하나 때문에 장애가 나서는 안 됩니다. 웹훅은 중지된 채로 두고, `failurePolicy`를 `Ignore`로 바꾸고 **적용**을 누르세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 다시 실행하세요.
     panel: terminal
     open: labeler/webhook.yaml
     hints:
-      - en: Leave the webhook stopped. `failurePolicy` matters only when a call fails.
-        ko: 웹훅은 중지된 채로 두세요. `failurePolicy`는 호출이 실패할 때만 쓰입니다.
+      - en: '`failurePolicy` is near the end of the file. It matters only when a call fails.'
+        ko: '`failurePolicy`는 파일 끝부분에 있으며, 호출이 실패할 때만 쓰입니다.'
     check:
       - get: mutatingwebhookconfiguration/labeler
         jsonpath: '{.webhooks[0].failurePolicy}'
@@ -250,8 +250,8 @@ tasks:
       - run: kubectl apply -f labeler/
       - run: kubectl run second --image=nginx:1.27
     after:
-      en: '`kubectl get pods --show-labels` shows the price: `second` has no `added-label`, and will never get it. Choose `Ignore` for a convenience, and `Fail` for a rule that nothing may bypass.'
-      ko: '대가는 `kubectl get pods --show-labels`에 나옵니다. `second`에는 `added-label`이 없고 나중에도 붙지 않습니다. 편의 기능에는 `Ignore`를, 예외가 없어야 하는 규칙에는 `Fail`을 쓰세요.'
+      en: '`kubectl get pods -L added-label` shows the price: `second` has no `added-label`, and will never get it. Choose `Ignore` for a convenience, and `Fail` for a rule that nothing may bypass.'
+      ko: '대가는 `kubectl get pods -L added-label`에 나옵니다. `second`에는 `added-label`이 없고 나중에도 붙지 않습니다. 편의 기능에는 `Ignore`를, 예외가 없어야 하는 규칙에는 `Fail`을 쓰세요.'
     result:
       scene: gates
       do:
