@@ -4,9 +4,8 @@ import { TaskStrip } from '../../fixtures/TaskStrip.ts';
 import { TerminalPanel } from '../../fixtures/TerminalPanel.ts';
 import { test } from '../../fixtures/test.ts';
 
-const RULE = `- apiGroups: [apps]
-    resources: [deployments]
-    verbs: [get, list, watch, create, patch]`;
+const RULE =
+  '  - { apiGroups: [apps], resources: [deployments], verbs: [get, list, watch, create, patch] }';
 
 const BYE = `apiVersion: example.com/v1
 kind: Greeting
@@ -46,8 +45,8 @@ test('a controller runs as a job of the terminal, and then in a Pod', async ({ p
   await editor.apply.click();
   await goOn();
 
-  await terminal.enter(`echo '  ${RULE}' >> greeter/role.yaml`);
-  await expect(editor.region).toContainText('deployments');
+  await terminal.enter(`echo '${RULE}' >> greeter/role.yaml`);
+  await expect(editor.region).toContainText('[apps]');
   await editor.apply.click();
   await goOn();
 

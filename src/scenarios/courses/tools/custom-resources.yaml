@@ -13,8 +13,8 @@ start:
 tasks:
   - id: define
     text:
-      en: Apply the definition in the editor to add the Backup kind. Then, in a new file, write and apply a Backup `nightly` with `database` set to `orders` and `keep` set to 7.
-      ko: 편집기의 정의를 적용해 Backup이라는 종류를 추가하세요. 그런 다음 새 파일에 `database`가 `orders`이고 `keep`이 7인 Backup `nightly`를 작성해 적용하세요.
+      en: Apply the definition in the editor to add the Backup kind. Then choose **Files → New file**, and write and apply a Backup `nightly` with `database` set to `orders` and `keep` set to 7.
+      ko: 편집기의 정의를 적용해 Backup이라는 종류를 추가하세요. 그런 다음 **파일 → 새 파일**에서 `database`가 `orders`이고 `keep`이 7인 Backup `nightly`를 작성해 적용하세요.
     example: |
       apiVersion: example.com/v1
       kind: Backup
