@@ -24,6 +24,7 @@ tasks:
     panel: terminal
     open: greeter/reconcile.sh
     line: 8
+    visit: deployment/hello:5678
     hints:
       - en: '`|` passes the output to the next command, and `-f -` makes kubectl read it. The editor saves as you type.'
         ko: '`|`는 출력을 다음 명령으로 넘기고, `-f -`는 kubectl이 그 내용을 읽게 합니다. 편집기는 입력하는 대로 저장합니다.'
@@ -67,8 +68,8 @@ tasks:
     solution:
       - run: bash greeter/reconcile.sh hello
     after:
-      en: That was one round of reconciling. Running it again is safe, because `apply` changes only what differs. Now it only has to run by itself.
-      ko: 방금 조정을 한 번 했습니다. `apply`는 다른 부분만 바꾸므로 몇 번을 실행해도 안전합니다. 이제 저절로 실행되게 하면 됩니다.
+      en: The Greeting has its page. That was one round of reconciling, and repeating it is safe, because `apply` changes only what differs. Now it only has to run by itself.
+      ko: Greeting의 페이지가 열렸습니다. 방금 조정을 한 번 한 것입니다. `apply`는 다른 부분만 바꾸므로 몇 번을 실행해도 안전합니다. 이제 저절로 실행되게 하면 됩니다.
 
   - id: watch
     text:
@@ -94,7 +95,6 @@ tasks:
         done
     panel: terminal
     open: greeter/controller.sh
-    line: 12
     hints:
       - en: The new line is `changes deployments &`. The `&` lets both watches run at once.
         ko: 추가할 줄은 `changes deployments &`입니다. `&`가 있어야 두 감시가 동시에 실행됩니다.
@@ -137,7 +137,9 @@ tasks:
           bash reconcile.sh "${object#*/}"
         done
     solution:
-      - run: bash greeter/controller.sh & sleep 3; kubectl delete deployment hello; sleep 5; kill %1
+      - run: kubectl delete deployment hello
+      # A step must end, and a `sleep` could pass before the loop has started.
+      - run: grep -m 1 created <(bash greeter/controller.sh)
     after:
       en: 'Your controller noticed, and made a new Deployment. It reports back too: see READY in `kubectl get greetings`. But it runs only as long as your terminal does.'
       ko: 내 컨트롤러가 알아채고 Deployment를 새로 만들었습니다. 상태도 보고하니 `kubectl get greetings`의 READY를 보세요. 다만 터미널을 닫으면 컨트롤러도 끝납니다.

@@ -27,8 +27,11 @@ it.each([
   const world = new LessonWorld();
   world.boot({ cluster: 'small', seed: 1 });
   for (const [name, text] of Object.entries(resultOf(id))) world.files.write(name, text);
-  for (const line of commandsFor(id).filter((one) => !one.includes('port-forward')))
-    expect(await world.run(line), line).toMatchObject({ ok: true });
+  for (const line of commandsFor(id).filter((one) => !one.includes('port-forward'))) {
+    // This cluster has no watch to wait with.
+    if (line.includes('rollout status')) await world.advance(40);
+    expect(await world.run(line), line).toEqual(expect.objectContaining({ ok: true }));
+  }
   await world.advance(3);
   expect((await world.run(probe)).output).toMatch(result);
 });
