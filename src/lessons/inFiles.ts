@@ -1,3 +1,4 @@
+import { isMap } from 'yaml';
 import { decode } from '../engine/api/fields/decode.ts';
 import type { KubeObject } from '../engine/api/meta/ObjectMeta.ts';
 import { infoKey } from '../kubectl/apply/applyObject.ts';
@@ -35,6 +36,14 @@ function commandEdits(info: Info, stored: KubeObject) {
   return clusterEdits(info, stored, { before, fields: new Set(fields) });
 }
 
+/** Returns whether an object has a field that the API server cannot decode, or overwrites another for lack of `---`. */
+function hasMistake({ kind, object, doc }: Info): boolean {
+  const { unknown, error } = decode(kind.fields, object);
+  const root = doc?.tree?.contents;
+  const kinds = isMap(root) ? root.items.filter(({ key }) => String(key) === 'kind') : [];
+  return error !== undefined || unknown.length > 0 || kinds.length > 1;
+}
+
 function difference(info: Info, stored: KubeObject | undefined): Finding | undefined {
   const values = { kind: info.kind.kind, name: info.name, file: info.source };
   if (!stored || stored.metadata?.deletionTimestamp) return { code: 'onlyInFile', values };
@@ -58,12 +67,19 @@ export async function filesFinding(
       return { code: 'brokenFile', values: { file } };
     written.push(...read.infos);
   }
+  const mistaken = written.find(hasMistake);
+  // Advice to apply or delete would not help while a file has an error.
+  const broken: Finding | undefined = mistaken && {
+    code: 'brokenFile',
+    values: { file: mistaken.source },
+  };
   const keys = written.map(infoKey);
   const stored = await order({ ask: 'currentObjects', keys });
   for (const [index, info] of written.entries()) {
     const key = keys[index]!;
     const finding = difference(info, stored[key]);
     if (!finding) continue;
+    if (broken) return broken;
     // No Apply can satisfy two different manifests of one object.
     return keys.indexOf(key) === keys.lastIndexOf(key) ? finding : { ...finding, code: 'twice' };
   }
@@ -74,6 +90,8 @@ export async function filesFinding(
       m?.managedFields && !m.ownerReferences && !m.deletionTimestamp && !uids.has(m.uid),
   );
   if (stray)
-    return { code: 'inNoFile', values: { kind: stray.kind!, name: stray.metadata!.name! } };
+    return (
+      broken ?? { code: 'inNoFile', values: { kind: stray.kind!, name: stray.metadata!.name! } }
+    );
   return written.length === 0 ? { code: 'blankFiles' } : undefined;
 }

@@ -77,6 +77,19 @@ it('an excerpt has only fields of its solution, and no example has the name of o
   }
 });
 
+it('an example has `---` before each kind that its solution adds below another object', () => {
+  const kindsBelow = (text = '') => text.match(/(?<=^---\n(?:#.*\n)*.*\n)kind: .*/gm) ?? [];
+  const added = TASKS.flatMap(({ lesson, task, index, id }) => {
+    const files = withSupplied(referenceFiles(lesson, index), task);
+    return Object.entries(task.writes ?? {})
+      .filter(([name]) => files[name])
+      .flatMap(([name, text]) => kindsBelow(text).filter((kind) => !files[name]!.includes(kind)))
+      .map((kind) => ({ id, kind, shown: kindsBelow(task.fullExample) }));
+  });
+  expect(added.length).toBeGreaterThan(3);
+  for (const { id, kind, shown } of added) expect(shown, id).toContain(kind);
+});
+
 it('the cluster accepts every whole example, and its Pods get ready', async () => {
   const world = new LessonWorld();
   world.boot(LESSONS[0]!.start);

@@ -116,6 +116,8 @@ it('`inFiles` says why the folder would not rebuild the cluster', async () => {
     ['kubectl run test --image=nginx:1.27', undefined],
     ['echo "a: [" > shop/notes.txt', undefined],
     ['echo "a: [" > shop/notes.yaml', 'brokenFile'],
+    [`${create} && (${print}; tail -n 9 shop/cart.yaml) > shop/extra.yaml`, 'brokenFile'],
+    [`${print} | sed s/ports:/prots:/ > shop/extra.yaml`, 'brokenFile'],
     [create, 'inNoFile'],
     [`${print} > shop/extra.yaml`, 'onlyInFile'],
     [`${create} && ${print} > shop/extra.yaml`, undefined],

@@ -3,7 +3,6 @@ import { useTranslation } from 'react-i18next';
 import { isChapterDone, isItemDone, mainItems } from '../../../lessons/course/itinerary.ts';
 import type { CourseChapter, Syllabus } from '../../../lessons/course/Syllabus.ts';
 import { chooseChapter, useView } from '../../base/stores/viewStore.ts';
-import { BUILT_IN_COURSE } from '../curriculum/builtInSyllabus.ts';
 import { turnToPage } from '../curriculum/coursePage.ts';
 import { useProgress } from '../curriculum/progress.ts';
 import { ChapterRail, ChapterRow, SectionButton } from './layout/ChapterRail.tsx';
@@ -30,9 +29,8 @@ export function LearnerRail({
   const reached = reachedChapter(course, progress);
   const finished = course.chapters.filter((chapter) => isChapterDone(chapter, progress));
   const count = course.chapters.length;
-  const size =
-    course.id === BUILT_IN_COURSE.id ? t('builtInSize', { all: count }) : t('size', { count });
-  const summary = finished.length > 0 ? t('done', { done: finished.length, count }) : size;
+  const summary =
+    finished.length > 0 ? t('done', { done: finished.length, count }) : t('size', { count });
   return (
     <ChapterRail
       course={course}

@@ -60,6 +60,11 @@ const KOREAN: typeof ENGLISH = {
 };
 
 const paragraph = (html: string): string => `<p>${html}</p>`;
+const paragraphs = (text: string): string =>
+  text
+    .split('\n')
+    .map((line) => paragraph(escapeHtml(line)))
+    .join('\n');
 const link = (path: string, html: string): string => `<a href="${path}">${html}</a>`;
 
 /** The pages of a blog in the language that a client asks for. */
@@ -99,7 +104,7 @@ export class WordPressPages {
     const listed = posts.map((post, n) => {
       const excerpt = post.content.slice(0, EXCERPT_MAX);
       const more = excerpt === post.content ? '' : '…';
-      return `<h2>${link(`/?p=${n + 1}`, this.#titleOf(post))}</h2>\n${paragraph(escapeHtml(excerpt) + more)}`;
+      return `<h2>${link(`/?p=${n + 1}`, this.#titleOf(post))}</h2>\n${paragraphs(excerpt + more)}`;
     });
     return this.#page(
       escapeHtml(title) || unnamed,
@@ -110,8 +115,7 @@ export class WordPressPages {
 
   post(post: Post | undefined): string {
     if (!post) return this.#page(this.#words.missing, this.#wayHome());
-    const lines = post.content.split('\n').map((line) => paragraph(escapeHtml(line)));
-    return this.#page(this.#titleOf(post), ...lines, this.#wayHome());
+    return this.#page(this.#titleOf(post), paragraphs(post.content), this.#wayHome());
   }
 
   editor(): string {

@@ -98,9 +98,10 @@ tasks:
 
   - id: address
     text:
-      en: Open the blog to visitors. Add a Service for port 80 of its Pods, and an Ingress that sends every path of `blog.example.com` to that Service.
-      ko: 블로그를 외부에 공개하세요. Pod의 80번 포트로 연결되는 Service와, `blog.example.com`의 모든 경로를 그 Service로 보내는 Ingress를 추가합니다.
+      en: Open the blog to visitors. Add a Service for port 80 of its Pods, and an Ingress that sends every path of `blog.example.com` to that Service. Write them below the Deployment, each after a `---` line.
+      ko: 블로그를 외부에 공개하세요. Pod의 80번 포트로 연결되는 Service와, `blog.example.com`의 모든 경로를 그 Service로 보내는 Ingress를 Deployment 아래에 추가합니다. 새 오브젝트 앞에는 `---` 줄을 넣으세요.
     fullExample: |
+      ---
       apiVersion: v1
       kind: Service
       metadata:
@@ -550,6 +551,7 @@ tasks:
           en: It is still there.
           ko: 아직 남아 있습니다.
       - request: deployment/blog:80/wp-admin/install.php
+        spoiler: true
         label:
           en: The blog has a database again
           ko: 블로그가 데이터베이스에 다시 연결됩니다
@@ -559,5 +561,5 @@ tasks:
     solution:
       - run: kubectl delete pod ${{ pod }} --ignore-not-found --wait=false
     after:
-      en: If your database has no claim for storage, `/var/lib/mysql` was deleted with its Pod, so your post is lost and WordPress asks to be installed again. With a claim at that path, the post stays, as the chapter on storage explains. Now press **Download my files**. The next article takes them to a real cluster.
-      ko: 데이터베이스에 PVC가 없다면 `/var/lib/mysql`이 Pod와 함께 삭제되므로, 글이 사라지고 WordPress의 설치 화면이 다시 나옵니다. 이 경로에 PVC가 있으면 글이 남습니다. 자세한 내용은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 이어지는 강의에서 이 파일을 실제 클러스터에 올립니다.
+      en: Your post is gone, and WordPress asks to be installed again, because `/var/lib/mysql` was deleted with the Pod. Only a database with a claim for storage at that path keeps its posts, as the chapter on storage explains. Now press **Download my files**. The next article takes them to a real cluster.
+      ko: 글이 사라지고 WordPress의 설치 화면이 다시 나왔습니다. 글이 저장된 `/var/lib/mysql` 폴더가 Pod와 함께 삭제되었기 때문입니다. 이 폴더를 Pod 밖의 저장 공간(PVC)에 둔 경우에만 글이 남으며, 그 방법은 스토리지 장에서 배웁니다. 이제 **내 파일 내려받기**를 누르세요. 이어지는 강의에서 이 파일을 실제 클러스터에 올립니다.

@@ -93,6 +93,7 @@ tasks:
       - ready: deployment/cart
         jsonpath: '{.status.readyReplicas}'
         atLeast: 1
+        spoiler: true
         label:
           en: A new Pod has taken its place
           ko: 새 Pod가 그 자리를 대신합니다
@@ -170,24 +171,24 @@ tasks:
         found:
           en: Most default classes offer no other mode. Fix the file, run `kubectl delete deploy,pvc cart`, and apply again.
           ko: 기본 클래스는 대개 이 모드만 지원합니다. 파일을 고치고 `kubectl delete deploy,pvc cart` 명령을 실행한 뒤 다시 적용하세요.
-      - ready: deployment/cart
+      - get: deployment/cart
         cel: |-
           [object.spec.template.spec].exists(pod, has(pod.volumes) && pod.volumes.exists(v,
             has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == 'cart' &&
             pod.containers.exists(c, has(c.volumeMounts) && c.volumeMounts.exists(m,
               m.name == v.name && m.mountPath.matches('^/data/?$') && !(has(m.readOnly) && m.readOnly)))))
         label:
-          en: '`cart` runs with the claim at `/data`'
+          en: '`cart` mounts the claim at `/data`'
           ko: '`cart`가 PVC를 `/data`에 마운트합니다'
         found:
-          en: Redis cannot write to the claim there. Check `volumes` and `volumeMounts`.
-          ko: Redis가 이 경로로 PVC에 쓸 수 없습니다. `volumes`와 `volumeMounts`를 확인하세요.
-      - get: deployment/cart
+          en: '`claimName` must be `cart`, and `volumeMounts` must have that volume’s name and `/data`, without `readOnly`.'
+          ko: '`claimName`이 `cart`인지, `volumeMounts`에 그 볼륨의 이름과 `/data`를 `readOnly` 없이 적었는지 확인하세요.'
+      - ready: deployment/cart
         jsonpath: '{.spec.strategy.type}'
         equals: Recreate
         label:
-          en: Its strategy is `Recreate`
-          ko: 배포 전략이 `Recreate`입니다
+          en: It runs with the strategy `Recreate`
+          ko: '`Recreate` 전략으로 실행됩니다'
       - inFiles: [deployment/cart, pvc/cart]
     for: 3s
     writes:
@@ -251,14 +252,15 @@ tasks:
               storage: 1Gi
     solution:
       - run: kubectl apply -f shop/
+    result: { show: storage, subject: PersistentVolumeClaim/default/cart }
     after:
       en: The claim is bound to a volume. With `Recreate`, the old Pod stops before the new one starts, so the cart is briefly unavailable during each update.
       ko: PVC가 볼륨에 연결되었습니다. `Recreate`는 이전 Pod를 종료한 뒤에 새 Pod를 시작하므로, 업데이트할 때마다 장바구니를 잠시 쓸 수 없습니다.
 
   - id: fill
     text:
-      en: Now try it again. First, press **Put a book in**.
-      ko: 같은 실험을 다시 해 봅시다. 먼저 **책 담기**를 누르세요.
+      en: Now try it again. First, press **Put a book in** in the Browser.
+      ko: 같은 실험을 다시 해 봅시다. 먼저 브라우저에서 **책 담기**를 누르세요.
     panel: browser
     visit: service/web:80
     check:
@@ -277,8 +279,8 @@ tasks:
 
   - id: replace
     text:
-      en: 'Is the book still there after the Pod is replaced? This command deletes the cart’s Pod and starts a new one: `kubectl rollout restart deployment cart`'
-      ko: '이번에는 Pod가 교체되어도 책이 남아 있을까요? 장바구니의 Pod를 삭제하고 새로 시작하는 명령을 실행하세요: `kubectl rollout restart deployment cart`'
+      en: 'Is the book still there after the Pod is replaced? Deleting it by hand could start the new Pod while the old one still uses the files. So use this command, which with `Recreate` deletes the old Pod first: `kubectl rollout restart deployment cart`'
+      ko: '이번에는 Pod가 교체되어도 책이 남아 있을까요? Pod를 직접 삭제하면 이전 Pod가 파일을 쓰는 동안 새 Pod가 시작될 수 있습니다. 그래서 `Recreate` 전략에 따라 이전 Pod부터 삭제하는 명령을 씁니다: `kubectl rollout restart deployment cart`'
     panel: terminal
     visit: service/web:80
     check:
@@ -296,6 +298,7 @@ tasks:
         found:
           en: The cart is empty.
           ko: 장바구니가 비어 있습니다.
+        spoiler: true
         label:
           en: The item is still in the cart
           ko: 장바구니에 상품이 남아 있습니다

@@ -146,9 +146,10 @@ tasks:
 
   - id: password
     text:
-      en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap, in the same form but with `stringData` in place of `data`. Make up a password from A–Z, a–z, and 0–9.
-      ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 한글이나 기호 없이 영문자와 숫자로 새로 만드세요.
+      en: The file that just opened runs Redis as your shop’s cart. It cannot start without a Secret `cart` that has the key `password`. Write one below your ConfigMap and a `---` line, in the same form but with `stringData` in place of `data`. Make up a password from A–Z, a–z, and 0–9.
+      ko: 방금 열린 파일은 장바구니로 쓸 Redis를 실행합니다. Redis가 시작되려면 `password` 키가 있는 Secret `cart`가 필요합니다. ConfigMap 아래에 `---` 줄을 넣고 같은 형식으로 작성하되 `data` 대신 `stringData`를 쓰세요. 비밀번호는 한글이나 기호 없이 영문자와 숫자로 새로 만드세요.
     fullExample: |
+      ---
       apiVersion: v1
       kind: Secret
       metadata:

@@ -26,8 +26,8 @@ start:
 tasks:
   - id: ingress
     text:
-      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Leave out `ingressClassName`.
-      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. `ingressClassName`은 생략합니다.'
+      en: Write an Ingress that sends every path of `shop.example.com` to port 80 of the Service `web`. Give it any name, such as `shop`, and leave out `ingressClassName`.
+      ko: '`shop.example.com`의 모든 경로를 Service `web`의 80번 포트로 보내는 Ingress를 작성하세요. 이름은 `shop`처럼 자유롭게 정하고, `ingressClassName`은 생략합니다.'
     fullExample: |
       apiVersion: networking.k8s.io/v1
       kind: Ingress

@@ -40,8 +40,8 @@ start:
 tasks:
   - id: policy
     text:
-      en: Any Pod, such as `stranger`, can connect to the cart and guess its password. Write a NetworkPolicy that lets only the Pods of `web` in, on port 6379. Its first `podSelector` chooses the Pods to protect, and the one under `from` those that may connect. Their labels are in your files.
-      ko: 지금은 `stranger`를 비롯한 어떤 Pod든 장바구니에 연결해 비밀번호를 추측해 볼 수 있습니다. 6379번 포트에 `web`의 Pod만 허용하는 NetworkPolicy를 작성하세요. 첫 `podSelector`는 보호할 Pod를, `from` 아래의 것은 연결을 허용할 Pod를 고릅니다. 레이블은 내 파일에서 확인하세요.
+      en: Any Pod, such as `stranger`, can connect to the cart and guess its password. Write a NetworkPolicy, with any name, that lets only the Pods of `web` in, on port 6379. Its first `podSelector` chooses the Pods to protect, and the one under `from` those that may connect. Their labels are in your files.
+      ko: 지금은 `stranger`를 비롯한 어떤 Pod든 장바구니에 연결해 비밀번호를 추측해 볼 수 있습니다. 6379번 포트에 `web`의 Pod만 허용하는 NetworkPolicy를 작성하세요. 이름은 자유입니다. 첫 `podSelector`는 보호할 Pod를, `from` 아래의 것은 연결을 허용할 Pod를 고릅니다. 레이블은 내 파일에서 확인하세요.
     fullExample: |
       apiVersion: networking.k8s.io/v1
       kind: NetworkPolicy
@@ -110,8 +110,8 @@ tasks:
           en: '`stranger` can still visit the shop'
           ko: '`stranger`도 쇼핑몰에는 접속됩니다'
         found:
-          en: It gets no answer. Select only the cart’s Pod.
-          ko: 응답이 없습니다. 장바구니의 Pod만 선택하세요.
+          en: It gets no answer. The first `podSelector` must select only the cart’s Pod.
+          ko: 응답이 없습니다. 첫 `podSelector`로는 장바구니의 Pod만 선택하세요.
       - inFiles: [deployments, networkpolicies]
     writes:
       shop/policy.yaml: |
@@ -132,9 +132,13 @@ tasks:
                 - port: 6379
     solution:
       - run: kubectl apply -f shop/
+    result:
+      show: matrix
+      subject: default
+      cell: { from: Pod/default/stranger, to: Deployment/default/cart }
     after:
-      en: Your shop is complete. Press **Download my files** to take it with you. On a real cluster, test the policy again, because some network plugins silently ignore policies.
-      ko: 쇼핑몰을 완성했습니다. **내 파일 내려받기**를 눌러 가져가세요. 아무 경고 없이 정책을 무시하는 네트워크 플러그인도 있으니, 실제 클러스터에서는 차단되는지 다시 확인하세요.
+      en: The cart now refuses `stranger`, and your shop is complete. Press **Download my files** to take it with you. On a real cluster, test the policy again, because some network plugins silently ignore policies.
+      ko: 이제 `stranger`는 장바구니에 연결할 수 없습니다. 쇼핑몰을 완성했습니다. **내 파일 내려받기**를 눌러 가져가세요. 아무 경고 없이 정책을 무시하는 네트워크 플러그인도 있으니, 실제 클러스터에서는 차단되는지 다시 확인하세요.
 files:
   shop/web.yaml: |
     apiVersion: apps/v1

@@ -29,6 +29,7 @@ tasks:
           - port: 8080
             targetPort: 3000
     fullExample: |
+      ---
       apiVersion: v1
       kind: Service
       metadata:
