@@ -22,6 +22,10 @@ const ADVICE = {
     en: '“{{typed}}” is “{{meant}}” typed with Korean input on.',
     ko: '{{typed}}[은/는] {{meant}}[을/를] 한글 입력 상태에서 친 것입니다. 한/영 키를 확인하세요.',
   },
+  strayLetter: {
+    en: '“{{typed}}” has a Korean letter, but only a number fits here.',
+    ko: '{{typed}}에 한글 자모가 섞여 있습니다. 여기에는 숫자만 쓰세요.',
+  },
   keyboard: {
     en: 'Check whether Korean input is on.',
     ko: '한/영 키를 확인하세요.',
@@ -121,6 +125,10 @@ const ADVICE = {
   belongs: {
     en: 'It belongs under “{{other}}”.',
     ko: '이 필드는 {{other}} 아래에 씁니다.',
+  },
+  requestOrLimit: {
+    en: 'Put it under “requests” to reserve this amount, or under “limits” to allow no more.',
+    ko: '이만큼 확보하려면 requests 아래에, 이만큼까지만 허용하려면 limits 아래에 쓰세요.',
   },
   duplicate: {
     en: '“{{key}}” appears more than once in this block, and only the last one is used.',
@@ -227,8 +235,8 @@ const ADVICE = {
     ko: '문자열로 읽히지 않도록 {{value}}의 따옴표를 지우세요.',
   },
   align: {
-    en: 'Move {{moved}} so that it lines up with “{{other}}”.',
-    ko: '{{moved}} {{other}}에 맞추세요.',
+    en: 'Move {{moved}} so that it lines up with {{previous}}“{{other}}”.',
+    ko: '{{moved}} {{previous}}{{other}}에 맞추세요.',
   },
   nest: {
     en: 'Move {{moved}} so that it belongs to “{{other}}”.',
@@ -342,13 +350,24 @@ const FIX_ALL: Worded = { en: 'Fix them all', ko: '모두 고치기' };
 /** A quoted value can be as long as its file. */
 const QUOTED_MAX = 200;
 
+/** Says how far below the marked line another one is. */
+function distance(below: number): Worded {
+  if (below === 0) return { en: '', ko: '' };
+  if (below === 1) return { en: ' on the next line', ko: '바로 아래의 ' };
+  return { en: ` (${below} lines below)`, ko: `${below}줄 아래의 ` };
+}
+
+/** Tells a key from another of the same name. */
+const PREVIOUS: Worded = { en: 'the previous ', ko: '앞의 ' };
+
 /** Words a change of indentation: which lines move, and how far. */
-function movement({ by, lines }: TextError['params']): Worded {
+function movement({ by, lines, below = '0' }: TextError['params']): Worded {
   const [spaces, more, isLeft] = [Math.abs(Number(by)), Number(lines) - 1, Number(by) < 0];
   const following = more > 0 ? `, with the next ${more === 1 ? 'line' : `${more} lines`},` : '';
+  const { en, ko } = distance(Number(below));
   return {
-    en: `“{{key}}”${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
-    ko: `{{key}}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
+    en: `“{{key}}”${en}${following} ${spaces} ${spaces === 1 ? 'space' : 'spaces'} to the ${isLeft ? 'left' : 'right'}`,
+    ko: `${ko}{{key}}${more > 0 ? `부터 ${lines}줄을` : ' 줄을'} ${spaces}칸 ${isLeft ? '앞으로 당겨' : '더 들여써서'}`,
   };
 }
 
@@ -363,6 +382,7 @@ function filled(text: Worded, params: TextError['params'], style: Style): Worded
     printable(
       text[language]
         .replace('{{moved}}', movement(params)[language])
+        .replace('{{previous}}', params['key'] === params['other'] ? PREVIOUS[language] : '')
         .replace(
           /“\{\{(\w+)\}\}(:?)”|\{\{(\w+)\}\}/g,
           (_, quoted?: string, colon?: string, bare?: string) => {

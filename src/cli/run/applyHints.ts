@@ -119,8 +119,12 @@ function noteHints(accepted: ReadonlyMap<string, AppliedFrom>, namespace: string
   });
 }
 
-/** Explains the results that depend on other objects of the files. Each cause is named once. */
-export function applyHints(all: readonly AppliedFrom[], namespace: string): readonly Hint[] {
+/** Explains the results that depend on other objects of the files. Each cause is named once, so a line with a problem gets no note. */
+export function applyHints(
+  all: readonly AppliedFrom[],
+  namespace: string,
+  problems: readonly Partial<Pick<Hint, 'file' | 'line'>>[],
+): readonly Hint[] {
   const hints = new Map<string, Hint>();
   const accepted = new Map<string, AppliedFrom>();
   for (const result of all) {
@@ -137,5 +141,8 @@ export function applyHints(all: readonly AppliedFrom[], namespace: string): read
     if (sentence && !hints.has(sentence)) hints.set(sentence, { file: file.name, line, sentence });
     if (verb !== 'failed') accepted.set(key, result);
   }
-  return [...hints.values(), ...noteHints(accepted, namespace)];
+  const notes = noteHints(accepted, namespace).filter(
+    (note) => !problems.some(({ file, line }) => file === note.file && line === note.line),
+  );
+  return [...hints.values(), ...notes];
 }

@@ -290,7 +290,10 @@ export async function checkManifests(
     seconds: ms / 1000,
     hash,
     objects,
-    hints: [...files.flatMap((f) => mistakeHints(f, applied)), ...applyHints(applied, namespace)],
+    hints: [
+      ...files.flatMap((f) => mistakeHints(f, applied)),
+      ...applyHints(applied, namespace, problems),
+    ],
     workloads: workloads.map((w) => ({
       ...w,
       ...logs.get(w.key),

@@ -42,6 +42,10 @@ describe('a setting that the program may not be able to use', () => {
       both: { env: { VITE_API_URL: 'http://api:8080', API_URL: 'http://api:8080' } },
       spring: { env: { URL: 'jdbc:postgresql://${DB_HOST}:5432/postgres', DB_HOST: 'db' } },
       binary: { more: { envFrom: [{ secretRef: { name: 'plain' } }] } },
+      braces: { env: { DATABASE_URL: 'postgres://postgres:${DB_PASS}@db:5432/postgres' } },
+      tls: { env: { API_URL: 'https://api:8080' } },
+      slash: { env: { API_URL: 'http:/api:8080' } },
+      local: { env: { DATABASE_URL: 'postgres://postgres:a@localhost:5432/postgres' } },
       ghost: { image: 'ghost:5', port: 2368, env: { DB_HOST: 'db' } },
     },
     {
@@ -58,6 +62,10 @@ describe('a setting that the program may not be able to use', () => {
     ['react', /browser, which cannot resolve the name of a Service/],
     ['next', /works only in server code/],
     ['plain', /^password decodes to binary data.*stringData takes plain text/],
+    ['braces', /^DATABASE_URL keeps \$\{DB_PASS\} as text.* only \$\(DB_PASS\)/],
+    ['tls', /^API_URL uses https on a port that usually serves plain HTTP/],
+    ['slash', /^The URL in API_URL needs :\/\//],
+    ['local', /^The host in DATABASE_URL is the Pod itself/],
     ['ghost', /^ghost:5 does not read DB_HOST/],
   ])('gets a note in %s', (file, note) =>
     expect(said(file)).toEqual([expect.stringMatching(note)]),
@@ -68,6 +76,8 @@ describe('a setting that the program may not be able to use', () => {
   it.each([
     ['hash', /\ndid not call db:5432 \(DATABASE_URL\): the URL is not valid\n200$/],
     ['react', /^.*\ndid not call api:8080 \(REACT_APP_API_URL\): .* browser.*\n200$/],
+    ['braces', /\(DATABASE_URL\): the port is open, but the login was not tried.*\n200$/],
+    ['tls', /\(API_URL\): the port is open, but TLS was not tried\n200$/],
     ['both', /^.*\ncalled api:8080 \(API_URL\): 200\n200$/],
     ['spring', /^.*\ncalled db:5432 \(DB_HOST\): connected\n200$/],
   ])('is not claimed as a call by %s', async (name, text) =>
@@ -84,6 +94,10 @@ describe('a setting that the program cannot use', () => {
       later: { env: { URL: 'jdbc:postgresql://$(DB_HOST):5432/postgres', DB_HOST: 'db' } },
       login: { env: { DB_HOST: 'db', DB_USER: 'postgres', DB_PASSWORD: '$(PGPW)' } },
       user: { env: { DB_HOST: 'db', DB_USER: '$(PGUSER)', DB_PASSWORD: 'ab#cd' } },
+      cache: { image: 'redis:7', port: 6379 },
+      local: { env: { REDIS_URL: 'redis://localhost:6379' } },
+      short: { ...DB, env: { POSTGRES_PASS: 's3cret' } },
+      blog: { image: 'wordpress:6', port: 80, env: { DB_HOST: 'db', WORDPRESS_DB_USER: 'wp' } },
       kafka,
       own: { ...kafka, env: { KAFKA_PORT: '9092' } },
       neo4j: { image: 'neo4j:5', port: 7687 },
@@ -98,6 +112,7 @@ describe('a setting that the program cannot use', () => {
     ['later', /^URL keeps \$\(DB_HOST\) as text: DB_HOST is defined later/],
     ['login', /^DB_PASSWORD keeps \$\(PGPW\) as text/],
     ['user', /^DB_USER keeps \$\(PGUSER\) as text/],
+    ['local', /^REDIS_URL refers to localhost/],
     ['kafka', /KAFKA_PORT, which the Service kafka adds. Set enableServiceLinks: false/],
     ['own', /does not start while KAFKA_PORT is set/],
     ['neo4j', /NEO4J_PORT_7687_TCP_PORT, which the Service neo4j adds/],
@@ -107,8 +122,19 @@ describe('a setting that the program cannot use', () => {
 
   it('is none without Service links, or for a version that only warns', () => {
     const available = report().workloads.flatMap((w) => (w.available ? w.key.split('/')[2] : []));
-    expect(available).toEqual(['client', 'unlinked', 'db', 'later', 'login', 'user', 'old']);
-    expect(report().problems).toHaveLength(6);
+    expect(available).toEqual([
+      'client',
+      'unlinked',
+      'db',
+      'later',
+      'login',
+      'user',
+      'cache',
+      'local',
+      'blog',
+      'old',
+    ]);
+    expect(report().problems).toHaveLength(9);
   });
 
   it.each([
@@ -116,6 +142,14 @@ describe('a setting that the program cannot use', () => {
     ['login', /rejects the login\n500$/],
     ['user', /rejects the login\n500$/],
   ])('fails the requests of %s', async (name, text) => expect(await page(name)).toMatch(text));
+
+  it.each([
+    ['short', 'POSTGRES_PASSWORD'],
+    ['blog', 'WORDPRESS_DB_HOST'],
+  ])('can be renamed in %s', async (name, value) => {
+    const problem = (await cluster.problems()).find(({ object }) => object.endsWith(`/${name}`));
+    expect(JSON.stringify(problem)).toContain(`Rename it to ${value}`);
+  });
 
   it('is no problem once it is corrected', async () => {
     await cluster.kubectl(

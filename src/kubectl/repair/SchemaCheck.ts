@@ -28,6 +28,7 @@ import {
 } from './valueMisfit.ts';
 
 const KEYBOARD: TextError = { code: 'keyboard', params: {} };
+const REQUEST_OR_LIMIT: TextError = { code: 'requestOrLimit', params: {} };
 const RESOURCE_NAMES = ['cpu', 'memory', 'storage', 'ephemeral-storage'];
 
 /** Each misfit costs a pass over the text, and nobody reads more. */
@@ -46,6 +47,9 @@ interface Place {
 
 /** Says where a field belongs, if one place is nearer than any other. `open` ends with the struct that lacks it. */
 function homeOf(key: string, open: readonly Place[]): readonly TextError[] {
+  const { fields } = open.at(-1)!.struct;
+  if (RESOURCE_NAMES.includes(key) && 'requests' in fields && 'limits' in fields)
+    return [REQUEST_OR_LIMIT];
   const homes = open.flatMap(({ struct }, i) => {
     const above = open.slice(1, i + 1);
     const paths = Object.hasOwn(struct.fields, key) ? [[]] : missingLevels(struct, key);

@@ -31,7 +31,8 @@ function changesOf(run: readonly Placement[]): readonly TextError[] {
       movedUntil = i + 1;
       while (movedUntil < run.length && shiftOf(run[movedUntil]) === shiftOf(one)) movedUntil++;
       const count = run[movedUntil - 1]!.entry.end - one.entry.at;
-      return { ...change, params: { ...change.params, lines: String(count) } };
+      const below = String(one.entry.at - run[0]!.entry.at);
+      return { ...change, params: { ...change.params, lines: String(count), below } };
     }),
   );
 }

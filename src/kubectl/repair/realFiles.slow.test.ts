@@ -127,7 +127,7 @@ it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
     '- name: web\n ',
     '-name: web\n',
     13,
-    'a space after it. Move “image” 1 space to the right',
+    'a space after it. Move “image” on the next line 1 space to the right',
   ],
   ['WEB', 'image: ', '  image:', 14, 'as a key. Move “image” 2 spaces to the left'],
   ['WEB', '    spec:\n', '', 11, '“containers” belongs under “spec”, which is missing'],
@@ -142,6 +142,7 @@ it.each<[keyof typeof FILES, string | RegExp, string, number, string]>([
   ['WEB', 'name: web', 'name: ㅈ듀', 4, 'is “web”'],
   ['WEB', 'nginx', 'ㅜ햐ㅜㅌ', 14, 'is “nginx”'],
   ['WEB', '128Mi', '128ㅡㅑ', 20, 'is “128Mi”'],
+  ['SERVICE', '5432', '5432ㅁ', 10, 'has a Korean letter'],
   ['SERVICE', 'app: db', 'app: 유', 8, 'is “db”'],
 ])('restores %s from %s → %j with one repair', (file, right, wrong, line, sentence) => {
   const text = FILES[file].replace(right, wrong);
@@ -381,5 +382,26 @@ it('reads the keys of syllables, of joined letters, and of Shift', () => {
     'port',
     'hkfgqt',
     'RhoR-1',
+  ]);
+});
+
+it('takes a stray Korean letter out of a targetPort, and makes no name of it', () => {
+  expectRepaired(`${SERVICE}      targetPort: 80ㅁ\n`, `${SERVICE}      targetPort: 80\n`);
+});
+
+it('adds the levels that are certain, and leaves the choice of requests or limits', () => {
+  const undecided = WEB.replace(/limits:\n +(cpu.*\n) {2}/, '$1');
+  const flat = undecided.replace(/ {4}(?:metadata|spec):\n((?: {6}.*\n)+)/g, (_, block: string) =>
+    block.replace(/^ {2}/gm, ''),
+  );
+  expectRepaired(flat, undecided);
+  expect(said(undecided)[0]).toMatch(/^18 .*“cpu”\. Put it under “requests” .* “limits”/);
+});
+
+it('says which line to move if that is not the marked one', () => {
+  const env =
+    'env:\n            - name: A\n              value: "a\n          - name: B\n              value: b\n          ports:';
+  expect(said(WEB.replace('ports:', env))).toEqual([
+    expect.stringMatching(/^17 .*Move “name” on the next line 2 .* with the previous “name”/),
   ]);
 });

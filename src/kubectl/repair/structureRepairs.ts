@@ -3,7 +3,7 @@ import { literalCandidate, nearbyCandidates, separation, wordCandidates } from '
 import { layoutEdits } from './layoutEdits.ts';
 import { likelyLayouts } from './likelyLayouts.ts';
 import type { Candidate, Misfit } from './Misfit.ts';
-import { blockEnd, lineLabel, neighbor } from './outline.ts';
+import { blockEnd, indentOf, lineLabel, neighbor, shifted } from './outline.ts';
 import type { Entry } from './readEntries.ts';
 import { readEntries } from './readEntries.ts';
 import type { Reading, Trials } from './Reading.ts';
@@ -168,12 +168,31 @@ function joined(lines: readonly string[], [first, ...others]: readonly Candidate
   return others.reduce(
     (all, { at, count, lines: own, code, params }) => ({
       ...all,
-      also: [...(all.also ?? []), { code, params }],
+      also: [...(all.also ?? []), { code, params: { ...params, below: String(at - all.at) } }],
       count: at + count - all.at,
       lines: [...all.lines, ...lines.slice(all.at + all.count, at), ...own],
     }),
     first!,
   );
+}
+
+/** Returns the rest of an edit whose rivals differ only in one key that they add, such as `requests` or `limits`. */
+function commonPart([first, ...others]: readonly Candidate[]): Candidate | undefined {
+  if (!first || others.length === 0) return undefined;
+  const { at, count, lines, params } = first;
+  const open = lines.findIndex((line, i) => line !== others[0]!.lines[i]);
+  const isAlike = (other: Candidate): boolean =>
+    other.at === at &&
+    other.count === count &&
+    equalJson(other.params, params) &&
+    equalJson(other.lines.toSpliced(open, 1), lines.toSpliced(open, 1));
+  if (open < 0 || !/^ *\w+:$/.test(lines[open]!) || !others.every(isAlike)) return undefined;
+  const block = lines.slice(open + 1, blockEnd(lines, open));
+  const by = indentOf(lines[open]!) - indentOf(block[0] ?? '');
+  const rest = lines.toSpliced(open, block.length + 1, ...shifted(block, by));
+  const addsOneLevel = first.code === 'wrap' && rest.length === count + 1;
+  const also = first.also?.filter(({ code }, i) => !(addsOneLevel && i === 0 && code === 'again'));
+  return { ...first, also, lines: rest };
 }
 
 /** Finds the edits of indentation and punctuation that bring a document nearest to valid. */
@@ -209,5 +228,11 @@ export function structureRepairs(trials: Trials, before: Reading): StructureRepa
   const alone = shared.filter((edit) => isHarmless([edit]));
   const needsAll = alone.length < shared.length && isHarmless(shared);
   const certain = needsAll ? [joined(before.lines, shared)] : alone;
-  return trials.isExhausted ? NONE : { certain, rivals, edits };
+  const common = commonPart(rivals);
+  const agreed = common ? [...certain, common].sort((a, b) => a.at - b.at) : [];
+  // The misfits that it leaves were hidden below those that it ends.
+  const isAgreed =
+    common && !syntaxError(before) && !misplaces(before, trials.after(before, agreed));
+  if (trials.isExhausted) return NONE;
+  return isAgreed ? { certain: agreed, rivals: [], edits: agreed } : { certain, rivals, edits };
 }

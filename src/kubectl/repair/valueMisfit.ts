@@ -134,6 +134,14 @@ function conversions(word: Scalar, { type }: Field, key: string): readonly Repla
   return key.endsWith('Seconds') && /^\d+s$/.test(typed) ? [bare(typed.slice(0, -1))] : [];
 }
 
+/** Finds a number with a letter that the Korean input method has left behind. A whole syllable may be a unit. */
+function strayLetter({ source: typed = '' }: Scalar): WordMisfit | undefined {
+  const [, meant] = /^[ㄱ-ㅣ]*(\d+)[ㄱ-ㅣ]*$/.exec(typed) ?? [];
+  if (meant === undefined || meant === typed) return undefined;
+  const sentence = { code: 'strayLetter', params: { typed, meant } } as const;
+  return { ...sentence, replacements: [{ ...sentence, text: meant }] };
+}
+
 /** Returns what is wrong with a scalar as the value of a field, or of a key that the author chose. */
 export function valueMisfit(
   word: Scalar,
@@ -153,6 +161,8 @@ export function valueMisfit(
         : [];
     return meant && { code: meant.code, params: meant.params, replacements: [meant] };
   }
+  const stray = field.type.startsWith('int') && strayLetter(word);
+  if (stray) return stray;
   if (!decodes(field, value))
     return { ...expectation(field, key), replacements: conversions(word, field, key) };
   return field.type === 'quantity' ? implausible(word, key) : undefined;

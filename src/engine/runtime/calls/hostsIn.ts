@@ -39,7 +39,10 @@ const NO_HOST = /^(?:file|unix|s3|gs|sqlite|jdbc:sqlite|secret|vault)$/i;
 export const HOST_KEY = /(?:host|hostname|addr|address|endpoint|fqdn)(?:e?s)?:?$/i;
 /** Names whose value is often a host. */
 const SERVER_KEY =
-  /(?:^-h|server|service|svc|backend|upstream|broker|master|leader|target|url|uri|_pass|replicaof|slaveof)s?:?$/i;
+  /(?:^-h|server|service|svc|backend|upstream|broker|master|leader|target|url|uri|(?:proxy|cgi|wsgi|grpc)_pass|replicaof|slaveof)s?:?$/i;
+/** Variables with a part of a login. Only a whole URL in them names a host, as in `URL_USER`. */
+const CREDENTIAL =
+  /(?:(?<!proxy_|cgi_|wsgi_|grpc_)pass|passw(?:or)?d|pwd?|secret|token|_key|user_?(?:name)?)$/i;
 const CLIENTS = /^(?:curl|wget|nc|ncat|telnet|ping|nslookup|dig|getent)$/;
 const NGINX_UPSTREAM = /\bupstream\s{1,8}([\w.-]{1,253})\s{0,8}\{/g;
 
@@ -83,6 +86,7 @@ function withHostKeyword(text: string): string {
  * `host`, or as the argument of a client program. `name` is the variable that has this text.
  */
 export function hostsIn(text: string, name = ''): readonly HostWord[] {
+  if (CREDENTIAL.test(name) && !text.includes('://')) return [];
   const start = text.slice(0, TEXT_MAX).replace(UNKNOWN, '*');
   const searched = name === '' ? start : withHostKeyword(start);
   const groups = new Set([...searched.matchAll(NGINX_UPSTREAM)].map((m) => m[1]));

@@ -11,7 +11,7 @@ import type { Mention } from './mentions.ts';
 import { isLocalhost, mentionsOf } from './mentions.ts';
 import type { ObjectLookup } from './ObjectLookup.ts';
 import { namespacedKey } from './ObjectLookup.ts';
-import { isHttp, serverPort } from './protocols.ts';
+import { isHttp, isServerPort, serverPort } from './protocols.ts';
 import { SERVICE_SUFFIX, serviceNamed } from './serviceNamed.ts';
 
 /** The workload that names a host. */
@@ -98,6 +98,31 @@ function namedServices(
   return [...byWorkloads, ...(byIngresses as Service[])];
 }
 
+/** Returns the usual ports of the servers that a mention may be for. Its scheme says most, and its variable's name least. */
+function wantedServers({ scheme, port, where }: Mention): readonly number[] {
+  if (scheme !== '') return [serverPort(scheme)].filter(isServerPort);
+  return (port > 0 ? [port] : where.split('_').map(serverPort)).filter(isServerPort);
+}
+
+/** Returns whether a Service may be the server that a mention is for. A bare host is for the same one as a URL with it. */
+function mayServe({ objects, namespace, template }: Caller, m: Mention, s: Service): boolean {
+  const others = m.port === 0 ? mentionsOf(objects, namespace, template) : [];
+  const fullest = others.find(({ host, port }) => host === m.host && port > 0) ?? m;
+  const wanted = wantedServers(fullest);
+  if (wanted.length === 0) return true;
+  const ports = (s.spec?.ports ?? []).flatMap(({ port = 0, targetPort }) => [
+    port,
+    Number(targetPort),
+  ]);
+  const images = objects
+    .workloads(s.metadata?.namespace ?? '')
+    .filter((w) => isBehind(s, templateOf(w)))
+    .flatMap(imagesOf);
+  const servers = [...ports, ...images.map(serverPort)].filter(isServerPort);
+  if (servers.length > 0) return servers.some((server) => wanted.includes(server));
+  return fullest.port === 0 || ports.length === 0 || ports.includes(fullest.port);
+}
+
 /** Returns the one Service that has a mention's port or image, and whose workload nothing names. */
 function unnamedService(
   caller: Caller,
@@ -117,9 +142,9 @@ function unnamedService(
       isDatabase ? DATABASE_PORTS.has(port) : port === usual,
     );
   };
-  const fitting = services.filter((s) =>
-    behind(s).some((w) => hasPort(s) || nameOf(w) === name || hasImage(w, name)),
-  );
+  const fitting = services
+    .filter((s) => behind(s).some((w) => hasPort(s) || nameOf(w) === name || hasImage(w, name)))
+    .filter((s) => mayServe(caller, m, s));
   if (fitting.length === 0) return undefined;
   const named = new Set(namedServices(caller, workloads).flatMap(behind));
   return oneOf(fitting.filter((s) => !behind(s).some((w) => named.has(w))));
@@ -146,14 +171,16 @@ export function meantBy(caller: Caller, m: Mention): Meant | undefined {
     return isOwnPort ? undefined : named(unnamedService(caller, m, '', services));
   }
   const [home, second] = objects.servicesNamed(name);
-  if (home && !second)
+  if (home && !second && mayServe(caller, m, home))
     return {
       is: 'elsewhere',
       object: namespacedKey(home),
       host: [name, home.metadata?.namespace, ...suffix].join('.'),
     };
   const similar = oneOf(
-    services.filter((s) => isMistyped(name, nameOf(s)) || bare(name) === bare(nameOf(s))),
+    services
+      .filter((s) => isMistyped(name, nameOf(s)) || bare(name) === bare(nameOf(s)))
+      .filter((s) => mayServe(caller, m, s)),
   );
   if (similar) return named(similar);
   const lone = objects

@@ -95,6 +95,22 @@ describe('[KU92] a named host', () => {
     });
   });
 
+  it.each<[Record<string, string>, string]>([
+    [{ DB_HOST: 'db', URL: 'postgres://$(DB_HOST):5432/shop' }, 'db not called, db not called'],
+    [{ URL: 'postgres://store1/shop' }, 'store1 not called'],
+    [{ URL: 'postgres://db:3306/shop' }, 'db not called'],
+    [{ REDIS_HOST: 'store1' }, 'store1 not called'],
+    [{ URL: 'postgres://web1/shop' }, 'web1 not called'],
+    [{ URL: 'mysql://store1/shop' }, 'store1:3306 means service store'],
+    [{ DB_HOST: 'db' }, 'db:3306 means service store'],
+  ])('means only a server of its own kind: %j', (env, verdict) => {
+    const others = [
+      ...ownObjects('store', { image: 'mysql:8.4', port: 3306 }),
+      ...ownObjects('web'),
+    ];
+    expect(judged({ env }, others)).toBe(verdict);
+  });
+
   it('means a workload without a Service', () => {
     expect(judged({ env: { DB_HOST: 'postgres' } }, DB.slice(0, 1))).toBe(
       'postgres:80 means workload db',

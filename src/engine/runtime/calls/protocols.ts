@@ -36,6 +36,11 @@ export function isServerPort(port: number): boolean {
   return SERVERS.some(([, usual]) => usual === port);
 }
 
+/** Returns whether a scheme asks for TLS. */
+export function isTls(scheme: string): boolean {
+  return /^(?:http|ws|grpc|redis|amqp|mqtt|ldap)s$/.test(scheme);
+}
+
 /** Returns whether a call is sent as HTTP. Without a scheme it is, unless its port is known for another protocol. */
 export function isHttp(scheme: string, port: number): boolean {
   return (

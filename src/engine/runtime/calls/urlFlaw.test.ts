@@ -8,6 +8,9 @@ it.each([
   ['mongodb+srv://ann:a/b@db', 'password /'],
   ['amqp://ann:p@ss@queue', 'password @'],
   ['"http://api:8080"', 'quotes'],
+  ['http:/api:8080', 'slashes'],
+  ['https//api', 'slashes'],
+  ['postgres:/ann:pw@db/shop', 'slashes'],
   ['http://api:80a/', 'host'],
   ['jdbc:mysql://db:shop', 'host'],
 ])('%s has a flaw: %s', (url, flaw) => expect(Object.values(urlFlaw(url)!).join(' ')).toBe(flaw));
@@ -23,6 +26,9 @@ it.each([
   'PLAINTEXT://:9092,CONTROLLER://:9093',
   'http://[::]:8080',
   'http://*:80',
+  'mysql:/var/lib/mysql',
+  'redis:6379',
+  'unix:/run/app.sock',
   'sqlite:///:memory:',
   'docker://nginx:latest',
 ])('%s has none', (url) => expect(urlFlaw(url)).toBeUndefined());

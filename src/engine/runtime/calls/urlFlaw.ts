@@ -3,7 +3,7 @@ import { schemePort } from './protocols.ts';
 
 /** Why most programs cannot parse a URL. */
 export type UrlFlaw =
-  | { readonly is: 'quotes' | 'host' }
+  | { readonly is: 'quotes' | 'slashes' | 'host' }
   | { readonly is: 'password'; readonly character: string };
 
 /** A longer text is no single URL. */
@@ -15,9 +15,18 @@ const PLACEHOLDER = /\$\([^)]*\)|\$\w+|\$?\{+[^}]*\}+/g;
 /** The password as its author means it. Digits before a path are a port. */
 const PASSWORD = /^\w[\w+]*:\/\/[^:/]*:(?!\d+[/?,;])(.*)@/;
 
+/** A scheme that has lost its colon or a slash. After a server's name, `:/` may also begin a path. */
+const BROKEN_START = /^(?:https?:(?:\/(?!\/)|\\)|([a-z]+)(?:\/\/|:\/(?=[^/]*@)))\S+$/;
+
+function hasBrokenStart(value: string): boolean {
+  const [start, scheme = 'http'] = BROKEN_START.exec(value) ?? [];
+  return start !== undefined && schemePort(scheme) > 0;
+}
+
 /** Returns the flaw of a value that is one URL. Clients differ, so it is not certain to fail. */
 export function urlFlaw(value: string): UrlFlaw | undefined {
-  if (value.length > URL_MAX || !value.includes('://')) return undefined;
+  if (value.length > URL_MAX) return undefined;
+  if (!value.includes('://')) return hasBrokenStart(value) ? { is: 'slashes' } : undefined;
   const url = value
     .trim()
     .replace(/^(?:jdbc|r2dbc):/, '')

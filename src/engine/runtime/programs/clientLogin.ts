@@ -126,24 +126,35 @@ function cacheLogin(url: string): Login | undefined {
   return { user: password && user, password, variables };
 }
 
+/** Returns the login as it is written in a URL, or in the variables beside a host. */
+function writtenLogin(variable: string, host: ProgramHost): Login | undefined {
+  const [, user, password = ''] = DATABASE_URL.exec(host.spec.env[variable] ?? '') ?? [];
+  if (user !== undefined)
+    return {
+      user: unescapeUrl(user),
+      password: unescapeUrl(password),
+      variables: { password: variable },
+    };
+  return HOST_SUFFIX.test(variable)
+    ? loginInVariables(variable.replace(HOST_SUFFIX, ''), host)
+    : undefined;
+}
+
+/** Returns whether the password for the server in a variable may be replaced before it is used. */
+export function hasPlaceholderPassword(variable: string, host: ProgramHost): boolean {
+  const { password = '' } = writtenLogin(variable, host) ?? {};
+  return INJECTED.test(password) || PLACEHOLDER.test(password);
+}
+
 /** Returns the login that a container was given for the server in one of its variables. */
 export function clientLogin(variable: string, host: ProgramHost): Login | undefined {
   if (isWordPress(host)) return variable === WORDPRESS_HOST ? wordPressLogin(host) : undefined;
   const { spec, image } = host;
   const known = isCustomized(spec) ? undefined : knownClient(image.repository);
   if (known && variable === CACHE_VARIABLE) return cacheLogin(spec.env[variable] ?? '');
-  const [, user, password = ''] = DATABASE_URL.exec(spec.env[variable] ?? '') ?? [];
-  if (user === undefined && !HOST_SUFFIX.test(variable)) return undefined;
+  const login = writtenLogin(variable, host);
+  if (!login || hasPlaceholderPassword(variable, host)) return undefined;
   const prefix = variable.replace(HOST_SUFFIX, '');
-  const login: Login =
-    user === undefined
-      ? loginInVariables(prefix, host)
-      : {
-          user: unescapeUrl(user),
-          password: unescapeUrl(password),
-          variables: { password: variable },
-        };
-  if ([INJECTED, PLACEHOLDER].some((form) => form.test(login.password ?? ''))) return undefined;
   // No program creates an account or a database that is named after a reference.
   const isCertain = known?.login === prefix || `${login.user}${login.database}`.includes('$(');
   if (isCertain) return login;

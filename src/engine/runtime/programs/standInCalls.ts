@@ -7,7 +7,7 @@ import { isIgnored, mayBeCalled, mentionsOf } from '../calls/mentions.ts';
 import type { NamedHost } from '../calls/namedHosts.ts';
 import { judgeHosts } from '../calls/namedHosts.ts';
 import type { ObjectLookup } from '../calls/ObjectLookup.ts';
-import { isHttp } from '../calls/protocols.ts';
+import { isHttp, isTls } from '../calls/protocols.ts';
 import { podTexts } from '../calls/podTexts.ts';
 import type { Unexpanded } from '../calls/unexpanded.ts';
 import { unexpandedIn } from '../calls/unexpanded.ts';
@@ -16,7 +16,7 @@ import { headerOf } from './common.ts';
 import type { ProgramHost, Reply, ServerRequest } from './Program.ts';
 import type { LoginPart } from '../../sim/FailureReason.ts';
 import type { Login } from './Login.ts';
-import { clientLogin } from './clientLogin.ts';
+import { clientLogin, hasPlaceholderPassword } from './clientLogin.ts';
 import type { Endpoints } from '../../api/core/endpoints/fields.ts';
 
 /** A backend that a program calls. */
@@ -189,6 +189,14 @@ function serverAddress(
   return (addresses.find(({ ip }) => ip === endpoint) ?? addresses[0])?.ip ?? endpoint;
 }
 
+/** Says how far a call without an HTTP response has got, so that it claims nothing that was left out. */
+function connected({ scheme, where }: Call, hasLoggedIn: boolean, host: ProgramHost): string {
+  if (isTls(scheme)) return 'the port is open, but TLS was not tried';
+  return !hasLoggedIn && hasPlaceholderPassword(where, host)
+    ? 'the port is open, but the login was not tried: its password looks like a placeholder'
+    : 'connected';
+}
+
 /** The end of a stand-in's calls for one request. */
 interface Called {
   /** A line for each call. */
@@ -244,7 +252,7 @@ function nextCall(
     lines.push(
       failure
         ? `cannot call ${named}: ${failure}\n`
-        : `called ${named}: ${finding.response?.status ?? 'connected'}\n`,
+        : `called ${named}: ${finding.response?.status ?? connected(call, login !== undefined, host)}\n`,
     );
     if (failure) break;
   }

@@ -5,6 +5,7 @@ import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
 import SHOP from '../../../scenarios/templates/shop.yaml?raw';
+import { ownApp } from '../../../testing/ownApp.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
 import type { Origin } from '../../run/Run.ts';
 import { Run } from '../../run/Run.ts';
@@ -133,6 +134,19 @@ describe('the facts of an application', () => {
     expect(
       applicationAnswer(sourceOf(run.cluster), { known: version, open: ['kube-system'] }).facts,
     ).toBeDefined();
+  });
+
+  it('has no call for an address that only a browser gets', async () => {
+    const { apply, facts } = shop();
+    await apply(
+      ownApp({
+        api: {},
+        front: { env: { REACT_APP_API_URL: 'http://api:8080' } },
+        back: { env: { API_URL: 'http://api:8080' } },
+      }),
+    );
+    const toApi = facts().calls.filter(({ service }) => service.endsWith('/api'));
+    expect(toApi.map(({ namedIn }) => namedIn)).toEqual(['API_URL']);
   });
 
   it('[WA1] has every kind of workload and Service', async () => {

@@ -38,6 +38,8 @@ export function callFacts(index: ClusterIndex, workloads: readonly Workload[]): 
   };
   for (const { key: from, namespace, template } of workloads) {
     for (const named of namedHosts(lookup, namespace, template)) {
+      // A visitor's browser makes this call, and cannot reach the Service.
+      if (named.doubt === 'browser' && named.service !== '') continue;
       const call = named.service === '' ? looseCall(named, namespace) : { service: named.service };
       const id = `${from} ${call?.service}`;
       if (!call || calls.has(id) || isUnseen(index, named, namespace)) continue;

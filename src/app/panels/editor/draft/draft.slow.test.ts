@@ -38,7 +38,7 @@ import { useDraftDetails } from './draftDetails.ts';
 import { draftDiagnostics } from './draftDiagnostics.ts';
 import { DraftFollower } from './DraftFollower.ts';
 import { draftSentence } from './draftSentence.ts';
-import { followFiles, readManifests, useAbsentKeys } from './followFiles.ts';
+import { followFiles, readManifests, useAbsentKeys, useAppliedNotes } from './followFiles.ts';
 import { hasWholeValue } from './settleAfterPause.ts';
 
 // A slice then never ends early, so that no draft counts as slow on a busy machine.
@@ -420,6 +420,18 @@ spec:
       notes: [{ line: 9, group: 'note', sentence: expect.stringContaining('browser') }],
       problems: [],
     });
+  });
+
+  it('keeps the note on a variable after Apply, until the value is edited', async () => {
+    const withUrl = (url: string) =>
+      `${DEPLOYMENT}        env: [{ name: VITE_API, value: '${url}' }]\n`;
+    await apply(withUrl('http://api.default.svc.cluster.local:8080'));
+    expect(draft()).toBeUndefined();
+    expect(useAppliedNotes.getState()).toMatchObject([
+      { object: 'Deployment/default/web', says: { en: expect.stringContaining('browser') } },
+    ]);
+    await paste(withUrl('/api'));
+    expect(useAppliedNotes.getState()).toEqual([]);
   });
 
   it('marks the lines that are not applied', async () => {

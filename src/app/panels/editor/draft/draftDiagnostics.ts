@@ -7,7 +7,7 @@ import { followsFromRejection } from '../../../../kubectl/apply/followsFromRejec
 import { designNotes } from '../../../../kubectl/manifest/designNotes.ts';
 import { kindAndName, parseKey } from '../../../../protocol/keys.ts';
 import { literals } from '../../../../protocol/markup.ts';
-import type { Finding, Worded } from '../../../../protocol/problems.ts';
+import type { FieldNote, Finding, Worded } from '../../../../protocol/problems.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import { problemKey } from '../../../base/stores/problemStore.ts';
 import type { Rejection } from '../../../base/stores/rejections.ts';
@@ -131,6 +131,19 @@ function problemsOf(sources: Sources, documents: Documents): readonly Diagnostic
   });
 }
 
+/** Puts notes at their lines, and leaves out those on the objects of other files. */
+export function placedNotes(
+  notes: readonly FieldNote[],
+  documents: Documents,
+  language: keyof Worded,
+): Diagnostic[] {
+  return notes.flatMap(({ object, field, says }): Diagnostic[] => {
+    const line = lineIn(documents, object, field);
+    const sentence = says[language];
+    return line ? [{ code: 'note', group: 'note', tone: 'amber', line, sentence }] : [];
+  });
+}
+
 /** Returns the notes on the open file's designs and variables, which may depend on the other files. */
 function notesOf({ details, others, language }: Sources, documents: Documents): Diagnostic[] {
   const elsewhere = others.flatMap((one) => one.documents.flatMap(({ objects }) => objects));
@@ -140,14 +153,11 @@ function notesOf({ details, others, language }: Sources, documents: Documents): 
     ...elsewhere.flatMap(({ key, kind }) => (kind === 'Service' ? [[key, { kind }] as const] : [])),
     ...details.run.applied.map(({ key, after }) => [key, after] as const),
   ]);
-  return [
+  const notes = [
     ...designNotes(new Map(written.map(({ key, info }) => [key, info?.object]))),
     ...settingNotes(accepted),
-  ].flatMap(({ object, field, says }): Diagnostic[] => {
-    const line = lineIn(documents, object, field);
-    const sentence = says[language];
-    return line ? [{ code: 'note', group: 'note', tone: 'amber', line, sentence }] : [];
-  });
+  ];
+  return placedNotes(notes, documents, language);
 }
 
 /** Names the other place of each object that is written twice. */

@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { settingNotes } from '../../../../errors/settingNotes.ts';
+import type { FieldNote } from '../../../../protocol/problems.ts';
 import { repeatAsking } from '../../../base/session/repeatAsking.ts';
 import { endedLine } from '../../../base/session/scriptJournal.ts';
 import { useApplication } from '../../../base/stores/applicationStore.ts';
@@ -16,8 +18,10 @@ import { appliedKeys, isPlainManifest } from '../change/findObject.ts';
 import { isInProject } from '../files/projectFolder.ts';
 import { useCaret } from '../text/caret.ts';
 import { ALL_APPLIED, setUnapplied, useUnapplied } from '../text/unapplied.ts';
+import type { FileDocument } from './fileDocuments.ts';
 import { fileDocuments, TEXT_MAX } from './fileDocuments.ts';
 import { isStillThere, keysInNoFile, noteOrigins } from './leftovers.ts';
+import type { StoredByKey } from './storedNow.ts';
 import { storedNow } from './storedNow.ts';
 import { isUnapplied, unappliedLines } from './unappliedLines.ts';
 import { pageClock } from '../../../base/kit/pageClock.ts';
@@ -30,6 +34,9 @@ const APART_MS = 300;
 
 /** The keys that the editor's manifests have and the cluster lacks. */
 export const useAbsentKeys = create<readonly string[]>(() => []);
+
+/** The notes on the variables that the active file has applied. They outlast its draft. */
+export const useAppliedNotes = create<readonly FieldNote[]>(() => []);
 
 /** Returns the files, with the line that is being typed as it was before. */
 export function settledFiles(): readonly EditorFile[] {
@@ -65,6 +72,17 @@ async function compare() {
   return { active, files, manifests, written, stored: await storedNow([...keys]) };
 }
 
+/** A document that has been edited since may be correct by now. */
+function notesOnApplied(documents: readonly FileDocument[], stored: StoredByKey) {
+  const keysOf = (some: readonly FileDocument[]) =>
+    new Set(some.flatMap(({ objects }) => objects.map(({ key }) => key)));
+  const applied = keysOf(documents.filter((one) => !isUnapplied(one, stored)));
+  const read = Object.entries(stored).filter(
+    ([key]) => applied.has(key) || /^(?:Service|ConfigMap|Secret)\//.test(key),
+  );
+  return settingNotes(new Map(read)).filter(({ object }) => applied.has(object));
+}
+
 function show(found: Awaited<ReturnType<typeof compare>>): void {
   const { active, files, manifests, written, stored } = found;
   for (const { file, documents } of manifests) noteOrigins(file, documents, stored);
@@ -72,6 +90,11 @@ function show(found: Awaited<ReturnType<typeof compare>>): void {
   setLeftovers(keysInNoFile(files, manifests).filter((key) => isStillThere(key, stored)));
   const absent = written.filter((key) => !stored[key]);
   if (!equalJson(absent, useAbsentKeys.getState())) useAbsentKeys.setState(absent, true);
+  const notes = notesOnApplied(
+    manifests.find(({ file }) => file.id === active)?.documents ?? [],
+    stored,
+  );
+  if (!equalJson(notes, useAppliedNotes.getState())) useAppliedNotes.setState(notes, true);
   const unapplied = manifests.filter(
     ({ file, documents }) => !isExample(file) && documents.some((one) => isUnapplied(one, stored)),
   );
@@ -113,5 +136,6 @@ export function followFiles(): () => void {
     for (const stop of stops) stop();
     setUnapplied(ALL_APPLIED);
     setLeftovers([]);
+    useAppliedNotes.setState([], true);
   };
 }

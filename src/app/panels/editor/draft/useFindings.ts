@@ -12,9 +12,9 @@ import { NO_FINDINGS, setDraftFindings, useListed } from '../diagnostics/draftFi
 import type { CheckedText } from '../diagnostics/followText.ts';
 import { isInProject, projectFolder } from '../files/projectFolder.ts';
 import { useDraftDetails } from './draftDetails.ts';
-import { draftDiagnostics } from './draftDiagnostics.ts';
-import { hasLine } from './fileDocuments.ts';
-import { readManifests, settledFiles, useAbsentKeys } from './followFiles.ts';
+import { draftDiagnostics, placedNotes } from './draftDiagnostics.ts';
+import { fileDocuments, hasLine } from './fileDocuments.ts';
+import { readManifests, settledFiles, useAbsentKeys, useAppliedNotes } from './followFiles.ts';
 import { leftoverNote, userOf } from './leftoverNote.ts';
 import { originOf } from './leftovers.ts';
 
@@ -25,7 +25,7 @@ function isNotedIn(file: number, key: string): boolean {
   return origin === file || !useEditor.getState().files.some(({ id }) => id === origin);
 }
 
-/** Adds the draft's problems and rejections, and the objects that have left the file, to the diagnostics. */
+/** Adds the draft's problems and rejections, the notes, and the objects that have left the file to the diagnostics. */
 export function useFindings(checked: CheckedText): void {
   const { t, i18n } = useTranslation('draft');
   const language = i18n.language === 'ko' ? 'ko' : 'en';
@@ -36,6 +36,7 @@ export function useFindings(checked: CheckedText): void {
     useShallow(({ facts }) => leftovers.map((key) => facts && userOf(key, facts))),
   );
   const absent = useAbsentKeys();
+  const applied = useAppliedNotes();
   const context = useContextOf(namespaceOf);
   // The list must change in the same frame as the picture.
   useLayoutEffect(() => {
@@ -43,7 +44,11 @@ export function useFindings(checked: CheckedText): void {
     const left = leftovers.flatMap((key, index) =>
       isNotedIn(id, key) ? leftoverNote(key, users[index], context, t) : [],
     );
-    if (!details || !problems) return setDraftFindings(left[0] ? { notes: left } : NO_FINDINGS);
+    if (!details || !problems) {
+      const documents = applied[0] ? fileDocuments(checked.settled, context) : [];
+      const notes = [...placedNotes(applied, documents, language), ...left];
+      return setDraftFindings(notes[0] ? { notes } : NO_FINDINGS);
+    }
     const others = readManifests(settledFiles(), context).filter(
       ({ file }) => file.id !== id && (projectFolder() ? isInProject(file.name) : !isExample(file)),
     );
@@ -51,7 +56,7 @@ export function useFindings(checked: CheckedText): void {
     const sources = { checked, details, problems, present, others, absent, t, language } as const;
     const found = draftDiagnostics(sources);
     setDraftFindings({ ...found, notes: [...found.notes, ...left] });
-  }, [checked, details, problems, leftovers, users, absent, context, t, language]);
+  }, [checked, details, problems, leftovers, users, absent, applied, context, t, language]);
   useLayoutEffect(() => {
     return () => setDraftFindings(NO_FINDINGS);
   }, []);

@@ -130,7 +130,9 @@ function misreading(w: WorkloadSubject, { misread, where, host, holder, containe
     en: `${w.name} ignores ${code(ignored)}.`,
     ko: `${w.name}[은/는] ${code(ignored)}[을/를] 무시합니다.`,
   });
-  return { ...places.entry(ignored), says };
+  const isForDatabase = /db|database|mysql|maria/i.test(ignored);
+  const action = isForDatabase ? places.rename(ignored, where) : undefined;
+  return { ...places.entry(ignored), says, action };
 }
 
 function faultOf(w: WorkloadSubject, named: NamedHost): Fault {

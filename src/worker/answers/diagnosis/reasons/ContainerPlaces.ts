@@ -3,6 +3,7 @@ import type { PodText } from '../../../../engine/runtime/calls/podTexts.ts';
 import { podTexts } from '../../../../engine/runtime/calls/podTexts.ts';
 import { absolutePath, baseName, isWithin } from '../../../../engine/shell/paths.ts';
 import type { FieldPath, ObjectField } from '../../../../protocol/problems.ts';
+import type { Action } from '../Rule.ts';
 import { code } from '../wording.ts';
 import type { TemplateContainer, WorkloadSubject } from '../WorkloadSubject.ts';
 import { visiblePart } from './invisibleIn.ts';
@@ -83,6 +84,24 @@ export class ContainerPlaces {
     const { env = [], envFrom } = this.container;
     const index = env.findLastIndex(({ name }) => name === variable);
     return index < 0 ? this.own(envFrom ? 'envFrom' : 'env') : this.own('env', index);
+  }
+
+  /** Returns the button that renames an entry of `env`, unless that name is taken or something refers to the old one. */
+  rename(variable: string, meant: string): Action | undefined {
+    const { env = [] } = this.container;
+    const has = (wanted: string): boolean => env.some(({ name }) => name === wanted);
+    const uses = JSON.stringify(this.container).split(/[^\w$({]+|(?=\$)/);
+    const isUsed = ['$', '$(', '${'].some((start) => uses.includes(start + variable));
+    if (!this.workload.takesEdits || !has(variable) || has(meant) || isUsed) return undefined;
+    const { object, field } = this.entry(variable);
+    return {
+      button: { en: `Rename it to ${meant}`, ko: `이름을 ${meant}[으로/로] 바꾸기` },
+      remedy: {
+        do: 'edit',
+        object,
+        edits: [{ op: 'set', path: [...field, 'name'], value: meant }],
+      },
+    };
   }
 
   setting(variable: string | undefined): PodText | undefined {

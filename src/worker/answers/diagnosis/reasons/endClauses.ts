@@ -1,3 +1,4 @@
+import { isMistyped } from '../../../../engine/api/helpers/isSlip.ts';
 import { STAND_IN_ANNOTATION, standInKey } from '../../../../engine/api/core/pod/standIn.ts';
 import { templateOf } from '../../../../engine/api/helpers/podTemplate.ts';
 import {
@@ -54,8 +55,11 @@ function variableMissing(
     p.texts.flatMap(({ how, where }) => (how === 'env' ? where : [])),
   );
   if (meant === undefined) return { at: p.entry(wanted), en, ko };
+  // A name that differs more may be another setting, as MYSQL_PASSWORD is beside MYSQL_ROOT_PASSWORD.
+  const isSlip = wanted.startsWith(meant.toUpperCase()) || isMistyped(meant, wanted);
   return {
     at: p.entry(meant),
+    action: isSlip ? p.rename(meant, wanted) : undefined,
     also: [p.variable(meant)],
     en: `${en}, but has ${code(meant)}`,
     ko: `${ko}. 지금은 ${code(meant)}[이/가] 있습니다`,
