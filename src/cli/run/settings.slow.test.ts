@@ -21,6 +21,7 @@ function running(workloads: Workloads, more: Readonly<Record<string, string>> = 
   });
   return {
     cluster: opened.cluster,
+    findings: opened.findings,
     report: () => report,
     said: (name: string) =>
       [...report.problems, ...report.hints].flatMap((p) => (p.file === name ? p.sentence : [])),
@@ -88,7 +89,7 @@ describe('a setting that the program may not be able to use', () => {
 describe('a setting that the program cannot use', () => {
   const kafka = { image: 'confluentinc/cp-kafka:7.6.0', port: 9092 };
   const [unlinked] = ownObjects('unlinked', { ...kafka, service: null });
-  const { cluster, report, said, page } = running(
+  const { cluster, findings, report, said, page } = running(
     {
       db: DB,
       later: { env: { URL: 'jdbc:postgresql://$(DB_HOST):5432/postgres', DB_HOST: 'db' } },
@@ -146,9 +147,10 @@ describe('a setting that the program cannot use', () => {
   it.each([
     ['short', 'POSTGRES_PASSWORD'],
     ['blog', 'WORDPRESS_DB_HOST'],
-  ])('can be renamed in %s', async (name, value) => {
-    const problem = (await cluster.problems()).find(({ object }) => object.endsWith(`/${name}`));
-    expect(JSON.stringify(problem)).toContain(`Rename it to ${value}`);
+  ])('can be renamed in %s', (name, value) => {
+    const problem = findings().find(({ object }) => object.endsWith(`/${name}`));
+    const path = ['spec', 'template', 'spec', 'containers', 0, 'env', 0, 'name'];
+    expect(problem).toMatchObject({ remedy: { edits: [{ path, value }] } });
   });
 
   it('is no problem once it is corrected', async () => {
