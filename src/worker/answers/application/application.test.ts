@@ -5,6 +5,7 @@ import { bootDriver } from '../../../library/bootDriver.ts';
 import { createShell } from '../../../library/createShell.ts';
 import { Driver } from '../../../library/Driver.ts';
 import SHOP from '../../../scenarios/templates/shop.yaml?raw';
+import { ownApp } from '../../../testing/ownApp.ts';
 import { DEFINE_GREETING } from '../../../testing/greeterExample.ts';
 import { EtcdSource } from '../../simulated/EtcdSource.ts';
 import { ClusterIndex } from '../../read/ClusterIndex.ts';
@@ -148,6 +149,19 @@ kubectl get greeting hello -o json | jq -f deployment.jq | kubectl apply -f -; s
     expect(
       applicationAnswer(sourceOf(run.cluster), { known: version, open: ['kube-system'] }).facts,
     ).toBeDefined();
+  });
+
+  it('has no call for an address that only a browser gets', async () => {
+    const { apply, facts } = shop();
+    await apply(
+      ownApp({
+        api: {},
+        front: { env: { REACT_APP_API_URL: 'http://api:8080' } },
+        back: { env: { API_URL: 'http://api:8080' } },
+      }),
+    );
+    const toApi = facts().calls.filter(({ service }) => service.endsWith('/api'));
+    expect(toApi.map(({ namedIn }) => namedIn)).toEqual(['API_URL']);
   });
 
   it('[WA1] has every kind of workload and Service', async () => {
