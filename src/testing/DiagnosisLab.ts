@@ -45,6 +45,11 @@ export class DiagnosisLab {
     return text;
   }
 
+  /** Ends the background jobs of the terminal. */
+  close(): void {
+    this.#shell.close();
+  }
+
   /** Runs the clock, and asks for the findings after each step. */
   async run(seconds: number, step = 0.5): Promise<void> {
     for (let passed = 0; passed < seconds; passed += step) {

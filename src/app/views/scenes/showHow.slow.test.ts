@@ -261,7 +261,8 @@ describe('the scene of the gates [WO44]', () => {
 
   it("[WA9] leads from a Greeting through its controller's Pod, which is the client at the gates", async () => {
     await start(1, 1, 1, true);
-    await world.run(`${DEFINE_GREETING}\n${INSTALL_GREETER}`);
+    // This world has no watches, so `kubectl rollout status` does not wait.
+    await world.run(`${DEFINE_GREETING}\n${INSTALL_GREETER}; sleep 40`);
     const { hops } = await act('kubectl apply -f greeting.yaml', 1);
     const told = hops
       .filter(({ role, from, to }) => role === 'head' && [from, to].some(isPod))

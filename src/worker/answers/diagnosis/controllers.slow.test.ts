@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { DiagnosisLab } from '../../../testing/DiagnosisLab.ts';
 import { DEFINE_GREETING, INSTALL_GREETER } from '../../../testing/greeterExample.ts';
 import { plainProblem } from './wording.ts';
@@ -17,6 +17,7 @@ const PLACES = [
 /** Runs the example after an edit, with the Greeting `hello`. */
 async function greeting(edit: string, start: string): Promise<DiagnosisLab> {
   const lab = new DiagnosisLab();
+  onTestFinished(() => lab.close());
   await lab.type(`${DEFINE_GREETING}; ${edit}\n${start}\nkubectl apply -f greeting.yaml`);
   return lab;
 }
@@ -46,15 +47,15 @@ describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
   it('is no problem if it polls, even if it always writes and someone watches', async () => {
     const lab = await greeting(`${COUNTING}; ${POLLING}`, start);
     await lab.type('kubectl get greetings --watch > /dev/null &');
-    await wait(lab, 45);
+    await wait(lab, 36);
     const writes = await lab.type('kubectl get greeting hello -o jsonpath={.status.ready}');
-    expect(Number(writes)).toBeGreaterThan(25);
+    expect(Number(writes)).toBeGreaterThan(23);
     expect(history(lab)).toEqual(['']);
   });
 
   it('is named while it loops on its own writes', async () => {
     const lab = await greeting(COUNTING, start);
-    await wait(lab, 20);
+    await wait(lab, 14);
     expect(lab.findings().map(plainProblem)).toEqual([
       {
         id: 'controller-loops',
@@ -65,7 +66,7 @@ describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
       },
     ]);
     await lab.type(stop);
-    await wait(lab, 5);
+    await wait(lab, 3);
     expect(history(lab)).toEqual(['', 'controller-loops', '']);
   });
 

@@ -203,7 +203,9 @@ function Answer(props: Props) {
     upright,
   } = props;
   const tone = code < 400 ? 'ok' : 'fail';
-  const label = `${code} ${code === 201 ? 'Created' : code < 400 ? 'OK' : reason}`.trim();
+  // A webhook may give a whole sentence as its reason.
+  const word = beat.webhook?.result === 'denied' ? '' : reason;
+  const label = `${code} ${code === 201 ? 'Created' : code < 400 ? 'OK' : word}`.trim();
   const { x, pitch, y, client, gates } = planOf(props);
   const isAtGate = beat.place < gates.length;
   const from = isAtGate ? `${x + beat.place * pitch} ${y + 44}` : `1074 ${y + 4}`;
