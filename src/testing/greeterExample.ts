@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const FOLDER = join(import.meta.dirname, 'greeter');
+/** Tests and npm scripts run in the project's root. */
+const FOLDER = join(process.cwd(), 'src/testing/greeter');
 
 /** The files of a controller in shell that keeps a Deployment for each Greeting, by name. */
 export const GREETER_FILES: Readonly<Record<string, string>> = Object.fromEntries(

@@ -1,4 +1,5 @@
 import { API_RECORDER } from './api/apiRecorder.ts';
+import { CONTROLLER_RECORDER } from './controller/controllerRecorder.ts';
 import { KUBECTL_RECORDER } from './kubectl/kubectlRecorder.ts';
 import { PROXY_RECORDER } from './proxy/proxyRecorder.ts';
 import type { Recorder } from './Recorder.ts';
@@ -10,6 +11,7 @@ export const RECORDERS: Readonly<Record<string, Recorder>> = {
   api: API_RECORDER,
   kubectl: KUBECTL_RECORDER,
   traces: TRACES_RECORDER,
+  controller: CONTROLLER_RECORDER,
   scheduler: SCHEDULER_RECORDER,
   proxy: PROXY_RECORDER,
 };

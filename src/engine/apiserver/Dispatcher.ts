@@ -187,7 +187,7 @@ export class Dispatcher {
   #post(c: RequestContext): ApiResponse | undefined {
     const e = endpointOf(c.kind, c.info.subresource)!;
     if (e.post === 'bind') return this.#run(beginBind(c, this.#in.env));
-    if (e.post === 'evict') return this.#run(beginEvict(c));
+    if (e.post === 'evict') return this.#run(beginEvict(c, this.#in.env));
     return requestToken(c, this.#in.env);
   }
 

@@ -106,6 +106,10 @@ spec:
     const [w] = await applyText(wrong, server(), DEFAULTS);
     expect(w!.message).toContain('cannot unmarshal string into Go struct field');
     expect(w!.problems[0]).toMatchObject({ line: 10, column: 37 });
+    const embedded = `${POD}      envFrom: [{secretRef: {name: 8080}}]\n`;
+    const [e] = await applyText(embedded, server(), DEFAULTS);
+    expect(e!.message).toContain('envFrom.secretRef.LocalObjectReference.name of type string');
+    expect(e!.problems[0]).toMatchObject({ line: 10, column: 30 });
   });
 
   it('[KC4] stops at what does not parse, after what came before it', async () => {

@@ -60,7 +60,8 @@ function unmarshalling(text: string): readonly RefusedField[] {
   );
   if (m) {
     const wrong = (v: unknown): boolean => jsonType(v) === m[1];
-    return [{ path: m[2]!, message: m[0], wrong }];
+    // A step with a capital is a struct that Go embeds, which a manifest does not name.
+    return [{ path: m[2]!.replace(/\.[A-Z]\w*(?=\.)/g, ''), message: m[0], wrong }];
   }
   return [];
 }

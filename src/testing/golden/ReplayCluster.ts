@@ -7,6 +7,7 @@ import type {
   WatchEvent,
 } from '../../engine/api/Request.ts';
 import { EtcdActor } from '../../engine/etcd/EtcdActor.ts';
+import { webhookProgramOf } from '../../engine/runtime/images/webhookPrograms.ts';
 import type { Handlers, Part } from '../../engine/sim/Actor.ts';
 import { Actor } from '../../engine/sim/Actor.ts';
 import type { Keyframe } from '../../engine/sim/Simulation.ts';
@@ -15,6 +16,7 @@ import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { CaseServer } from './apiCase.ts';
 import { CASE_SERVICE_RANGE, CASE_USERS } from './apiCase.ts';
+import { ServiceNetwork } from './ServiceNetwork.ts';
 
 /** The server's, in the endpoints of the Service `kubernetes`. */
 const ADDRESS = '192.168.10.1';
@@ -80,6 +82,8 @@ export class ReplayCluster implements CaseServer {
       ip: ADDRESS,
     });
     this.#server.apiServer.serviceCIDR = CASE_SERVICE_RANGE;
+    this.#server.apiServer.webhookProgram = webhookProgramOf;
+    new ServiceNetwork(sim, host.name);
     this.#client = new ReplayClient(sim);
     for (const a of sim.actors) sim.start(a);
     sim.runUntil(sim.now + 30 * SECOND);

@@ -63,6 +63,9 @@ export const CASE_USERS: Readonly<Record<string, UserInfo>> = {
 /** The server's range of Service addresses. */
 export const CASE_SERVICE_RANGE = '10.96.0.0/16';
 
+/** The port of a Service that accepts connections and never answers. All others refuse them. */
+export const CASE_SILENT_PORT = 9443;
+
 function user(username: string, groups: readonly string[]): UserInfo {
   return { username, uid: `uid-${username}`, groups: [...groups, 'system:authenticated'] };
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { API_GOLDEN } from './api.ts';
+import { CONTROLLER_GOLDEN } from './controller.ts';
 import { acceptOutcomes, COPIES, readExpected, violations } from './expectedList.ts';
 import type { Comparison, GoldenKind } from './GoldenKind.ts';
 import type { Outcome } from './replayKind.ts';
@@ -20,6 +21,7 @@ const KINDS: readonly GoldenKind[] = [
   POD_NETWORK_GOLDEN,
   PROGRAMS_GOLDEN,
   TRACES_GOLDEN,
+  CONTROLLER_GOLDEN,
   KUBECTL_GOLDEN,
 ];
 

@@ -1,3 +1,4 @@
+import { Prng } from '../../engine/sim/Prng.ts';
 import { parseRfc3339 } from '../../engine/sim/rfc3339.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { GoldenKind, GoldenResult } from './GoldenKind.ts';
@@ -202,11 +203,13 @@ export const TRACES_GOLDEN: GoldenKind = {
   async runCase(name, json): Promise<GoldenResult> {
     const r = json as TraceRecording;
     let first: Found | undefined;
-    for (const { seed, offsetUs } of attemptsFor(name)) {
+    for (const tried of attemptsFor(name)) {
+      const { seed, offsetUs, lateUs } = tried;
       const world = new TracesWorld(r, seed);
+      if (lateUs) world.delayWatches(lateUs, new Prng(seed));
       const found = await attempt(r, world, offsetUs).finally(() => world.close());
       if (!found) {
-        noteMatch(name, { seed, offsetUs });
+        noteMatch(name, tried);
         return { equal: true };
       }
       first ??= found;

@@ -1,22 +1,27 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { SECOND } from '../../engine/sim/time.ts';
+import { MS, SECOND } from '../../engine/sim/time.ts';
 import { sweep } from '../sweep.ts';
 import { COPIES, readExpected } from './expectedList.ts';
 
 interface Attempt {
   readonly seed: number;
   readonly offsetUs: number;
+  /** The longest delay of a watch of the controller manager. */
+  readonly lateUs?: number;
 }
 
 /**
- * A replay makes its own random choices, so at least one of these attempts must match. The last ones
- * begin within a second, because a real kubelet checks its containers at any phase of it.
+ * A replay makes its own random choices, so at least one of these attempts must match. Three
+ * begin within a second, because a real kubelet checks its containers at any phase of it. The last
+ * three take the other side of a race: a real controller may get the response to its write before the
+ * watch event, and then works on an outdated object. Ours always gets the event first.
  */
 const ATTEMPTS: readonly Attempt[] = [
   ...Array.from({ length: 24 }, (_, i) => ({ seed: i + 1, offsetUs: 0 })),
   ...[0.25, 0.5, 0.75].map((part) => ({ seed: 1, offsetUs: part * SECOND })),
+  ...[1, 2, 3].map((seed) => ({ seed, offsetUs: 0, lateUs: 3 * MS })),
 ];
 
 const FILE = join(COPIES, 'attempts.json');

@@ -6,6 +6,7 @@ import { startControlPlane } from '../common/ControlPlane.ts';
 import type { Change, Recorder } from '../Recorder.ts';
 import { HttpServer } from './HttpServer.ts';
 import { recordCase } from './recordCase.ts';
+import { startServiceNetwork } from './serviceNetwork.ts';
 
 /** As kubeadm sets them, and as the simulated server has them. */
 const FLAGS = {
@@ -25,6 +26,7 @@ export const API_RECORDER: Recorder = {
   programs: ['etcd', 'kube-apiserver'],
   async record(recording) {
     const { folder, names, work } = recording;
+    startServiceNetwork();
     const plane = await startControlPlane(work, { flags: FLAGS });
     const server = new HttpServer(plane.url);
     // The custom resources of other cases would show in discovery.

@@ -23,6 +23,8 @@ const POLICY = {
 
 interface AuditEvent {
   readonly verb: string;
+  readonly requestURI: string;
+  readonly requestObject?: unknown;
   readonly user: { readonly username: string };
   readonly objectRef?: Readonly<Record<string, string>>;
   readonly responseStatus: { readonly code: number };
@@ -74,11 +76,15 @@ function writeOf(e: AuditEvent): AuditedWrite {
   };
 }
 
-/** Returns the successful writes of a folder's log, in the order in which they ended. */
-export function readAudit(folder: string): readonly AuditedWrite[] {
+/** Returns the entries of a folder's log, in the order in which their requests ended. */
+export function auditEvents(folder: string): readonly AuditEvent[] {
   const lines = readFileSync(join(folder, 'audit.log'), 'utf8').split('\n').slice(0, -1);
-  return lines
-    .map((line) => JSON.parse(line) as AuditEvent)
+  return lines.map((line) => JSON.parse(line) as AuditEvent);
+}
+
+/** Returns the successful writes among them. */
+export function readAudit(folder: string): readonly AuditedWrite[] {
+  return auditEvents(folder)
     .filter((e) => e.responseStatus.code < 300)
     .map(writeOf);
 }

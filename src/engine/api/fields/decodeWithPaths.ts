@@ -1,6 +1,7 @@
 import { canonicalBase64 } from '../../../go/base64.ts';
 import { parseRfc3339, rfc3339, rfc3339Micro } from '../../sim/rfc3339.ts';
 import { canonicalQuantity, quantityError } from '../quantity.ts';
+import { embeddedNames } from './embeddedNames.ts';
 import type { Field, Struct } from './Field.ts';
 import { goTimeError } from './goTime.ts';
 import type { Plan, Slot } from './Plan.ts';
@@ -83,36 +84,6 @@ function goType(f: Field): string {
   }
 }
 
-/** Structs that Go embeds in others; their names appear in the paths of its errors. */
-const EMBEDDED: Readonly<Record<string, readonly [name: string, own: readonly string[]]>> = {
-  'v1.Volume': ['VolumeSource', ['name']],
-  'v1.Probe': [
-    'ProbeHandler',
-    [
-      'initialDelaySeconds',
-      'timeoutSeconds',
-      'periodSeconds',
-      'successThreshold',
-      'failureThreshold',
-      'terminationGracePeriodSeconds',
-    ],
-  ],
-  'v1.EphemeralContainer': ['EphemeralContainerCommon', ['targetContainerName']],
-  'v1.IngressRule': ['IngressRuleValue', ['host']],
-};
-
-/** Returns the name of the embedded struct that a field belongs to. */
-function embeddedName(s: Struct, field: string): string | undefined {
-  const found = EMBEDDED[s.go];
-  if (found) return found[1].includes(field) ? undefined : found[0];
-  if (s.go === 'v1.PersistentVolumeSpec' && s.fields[field]?.type === 'struct') {
-    return OF_VOLUME.has(field) ? undefined : 'PersistentVolumeSource';
-  }
-  return undefined;
-}
-
-const OF_VOLUME = new Set(['claimRef', 'nodeAffinity']);
-
 /** Go's errors omit indexes and keys from the path. */
 function mismatch(
   c: Context,
@@ -125,10 +96,7 @@ function mismatch(
   const name = owner.go.slice(owner.go.lastIndexOf('.') + 1);
   const dotted = c.at
     .filter((p) => typeof p === 'string')
-    .flatMap((p, i) => {
-      const embedded = embeddedName(c.owners[i]!, p);
-      return embedded === undefined ? [p] : [embedded, p];
-    })
+    .flatMap((p, i) => [...embeddedNames(c.owners[i]!, p), p])
     .join('.');
   const text = `json: cannot unmarshal ${got} into Go struct field ${name}.${dotted} of type ${type}`;
   if (own) stop(c, text);

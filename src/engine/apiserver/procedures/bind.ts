@@ -27,6 +27,7 @@ import { storageKey } from '../storage.ts';
 import { metaOf } from '../strategy/metaOf.ts';
 import { withPodCondition } from '../subresources/podCondition.ts';
 import type { Environment, Procedure, Task } from '../Task.ts';
+import { consultWebhooks } from '../webhooks/consultWebhooks.ts';
 import { answer, attributes } from './writing.ts';
 
 const TARGET = struct('v1.ObjectReference', {
@@ -77,12 +78,17 @@ export function beginBind(c: RequestContext, env: Environment): Task<Bound> | Ap
   if (decoded.object.metadata?.name !== c.info.name)
     return badRequest('name in URL does not match name in Binding object');
   const dryRun = isDryRun(request);
-  const asked = attributes(c, 'CREATE', decoded.object, { old: undefined, dryRun });
-  const admitted = admit({ ...asked, objectType: BINDING }, env);
+  const asked = {
+    ...attributes(c, 'CREATE', decoded.object, { old: undefined, dryRun }),
+    objectType: BINDING,
+  };
+  const admitted = admit(asked, env);
   if ('code' in admitted) return admitted;
   const binding = admitted.object as Binding;
   const errors = validateBinding(binding);
   if (errors.length > 0) return plainError(aggregate(errors));
+  const validated = consultWebhooks('validating', { ...asked, object: binding }, env);
+  if ('code' in validated) return validated;
   return {
     call: c.call,
     procedure: 'bind',

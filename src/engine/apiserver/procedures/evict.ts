@@ -18,6 +18,7 @@ import { storageKey } from '../storage.ts';
 import { checkPreconditions } from '../strategy/beforeDelete.ts';
 import { withPodCondition } from '../subresources/podCondition.ts';
 import type { Environment, Outcome, Procedure, Step, Task } from '../Task.ts';
+import { consultBothPhases } from '../webhooks/consultWebhooks.ts';
 import { SUCCESS } from './bind.ts';
 import { checkAndDecrement, tooManyRequests } from './disruptionBudget.ts';
 import type { DisruptionBudget } from './disruptionBudget.ts';
@@ -46,7 +47,7 @@ interface Evicting {
 }
 
 /** Handles a POST of an Eviction. */
-export function beginEvict(c: RequestContext): Task<Evicting> | ApiResponse {
+export function beginEvict(c: RequestContext, env: Environment): Task<Evicting> | ApiResponse {
   const { request } = c;
   const refusal = tooLarge(request.body) ?? checkWriteOptions(request, 'CreateOptions');
   if (refusal) return refusal;
@@ -57,7 +58,11 @@ export function beginEvict(c: RequestContext): Task<Evicting> | ApiResponse {
   if ((decoded.object.metadata?.name ?? c.info.name) !== c.info.name) {
     return badRequest('name in URL does not match name in Eviction object');
   }
-  const options = decoded.object.deleteOptions ?? {};
+  const dryRun = isDryRun(request);
+  const asked = attributes(c, 'CREATE', decoded.object, { old: undefined, dryRun });
+  const admitted = consultBothPhases({ ...asked, objectType: EVICTION }, env);
+  if ('code' in admitted) return admitted;
+  const options = (admitted.object as Eviction).deleteOptions ?? {};
   const errors = validateDeleteOptions(options);
   if (errors.length > 0) return invalidOptions('DeleteOptions', errors);
   return {
@@ -65,7 +70,7 @@ export function beginEvict(c: RequestContext): Task<Evicting> | ApiResponse {
     procedure: 'evict',
     key: storageKey(c.kind, c.info.namespace, c.info.name),
     data: { stage: 'ask', options, budget: '', fixed: false },
-    dryRun: isDryRun(request) || options.dryRun?.includes('All') === true,
+    dryRun: dryRun || options.dryRun?.includes('All') === true,
   };
 }
 

@@ -5,7 +5,7 @@ import { attributes } from '../procedures/writing.ts';
 import { flag, param, params } from '../query.ts';
 import type { RequestContext } from '../RequestContext.ts';
 import type { Environment } from '../Task.ts';
-import { consultWebhooks } from '../webhooks/consultWebhooks.ts';
+import { consultBothPhases } from '../webhooks/consultWebhooks.ts';
 
 const STREAMS = ['stdin', 'stdout', 'stderr', 'tty'];
 
@@ -39,10 +39,8 @@ export function admitSession(c: RequestContext, env: Environment): ApiRequest | 
     ...attributes(c, 'CONNECT', options, { old: undefined, dryRun: false }),
     objectType: { group: '', version: 'v1', kind, fields: OPTIONS },
   };
-  const mutated = consultWebhooks('mutating', a, env);
-  if ('code' in mutated) return mutated;
-  const validated = consultWebhooks('validating', { ...a, object: mutated.object }, env);
-  if ('code' in validated) return validated;
-  const { container = '', command = [] } = mutated.object as TypeOf<typeof OPTIONS>;
+  const admitted = consultBothPhases(a, env);
+  if ('code' in admitted) return admitted;
+  const { container = '', command = [] } = admitted.object as TypeOf<typeof OPTIONS>;
   return { ...request, query: { ...request.query, container, command } };
 }

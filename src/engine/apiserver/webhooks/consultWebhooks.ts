@@ -174,3 +174,10 @@ export function consultWebhooks(
   if ('code' in again) return again;
   return pass({ ...a, ...(semanticEqual(again.object, first.object) ? first : again) }, true);
 }
+
+/** Asks the mutating and then the validating webhooks about a request that passes no other plugin. */
+export function consultBothPhases(a: Attributes, env: Environment): Admitted {
+  const mutated = consultWebhooks('mutating', a, env);
+  if ('code' in mutated) return mutated;
+  return consultWebhooks('validating', { ...a, object: mutated.object }, env);
+}
