@@ -5,6 +5,7 @@ import type { FieldError } from '../meta/FieldError.ts';
 import { duplicate, invalid, required } from '../meta/FieldError.ts';
 import { checkOneOf } from '../meta/checks.ts';
 import { equalJson } from '../../../go/json/jsonValue.ts';
+import { dns1123Subdomain, portNumber } from '../meta/names.ts';
 import { mapField, mapList, setPointers } from '../meta/setDefaults.ts';
 import { withGeneration } from '../meta/specStrategy.ts';
 import type { MutatingWebhook, MutatingWebhookConfiguration } from './webhookFields.ts';
@@ -26,6 +27,18 @@ function defaultWebhook(given: MutatingWebhook): MutatingWebhook {
   );
 }
 
+/** Returns the mistakes in the path of a Service's webhook. Models: apiserver pkg/util/webhook ValidateWebhookService */
+function pathMistakes(path = ''): readonly string[] {
+  if (path === '' || path === '/') return [];
+  const segments = path.slice(1).replace(/\/$/, '').split('/');
+  const mistakes = segments.flatMap((segment, i) =>
+    segment === ''
+      ? [`segment[${i}] may not be empty`]
+      : dns1123Subdomain(segment).map((mistake) => `segment[${i}]: ${mistake}`),
+  );
+  return path.startsWith('/') ? mistakes : ["must start with a '/'", ...mistakes];
+}
+
 function checkClient({ clientConfig }: MutatingWebhook, path: string, out: FieldError[]): void {
   const { url, service } = clientConfig ?? {};
   if ((url === undefined) === (service === undefined)) {
@@ -34,9 +47,14 @@ function checkClient({ clientConfig }: MutatingWebhook, path: string, out: Field
     const detail = "'https' is the only allowed URL scheme; desired format: https://host[/path]";
     out.push(invalid(`${path}.url`, /^\w+(?=:)/.exec(url)?.[0] ?? '', detail));
   }
+  if (!service) return;
   for (const field of ['name', 'namespace'] as const) {
-    if (service && !service[field]) out.push(required(`${path}.service.${field}`));
+    if (!service[field]) out.push(required(`${path}.service.${field}`));
   }
+  for (const mistake of portNumber(service.port ?? 0))
+    out.push(invalid(`${path}.service.port`, service.port, `port is not valid: ${mistake}`));
+  for (const mistake of pathMistakes(service.path))
+    out.push(invalid(`${path}.service.path`, service.path, mistake));
 }
 
 function checkWebhook(hook: MutatingWebhook, path: string, out: FieldError[]): void {

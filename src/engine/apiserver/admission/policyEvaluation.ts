@@ -164,5 +164,7 @@ export function isMeant(spec: PolicySpec, names: CelNames): boolean | CelError {
   const { conditions } = policyScope(spec);
   const all = spec.matchConditions?.map((c) => tried(c.expression ?? '', conditions, names)) ?? [];
   if (all.includes(false)) return false;
-  return all.find((v) => v instanceof CelError) ?? true;
+  const errors = all.filter((v) => v instanceof CelError);
+  const messages = [...new Set(errors.map(({ message }) => message))];
+  return messages.length > 1 ? new CelError(`[${messages.join(', ')}]`) : (errors[0] ?? true);
 }

@@ -132,7 +132,7 @@ export class WebhookClient implements Part {
     const maxTimeUs = Math.min((hook.timeoutSeconds ?? 10) * SECOND, until - now);
     const { name, namespace, port = 443 } = reference;
     const host = `${name}.${namespace}.svc`;
-    const path = `${reference.path || '/'}?timeout=${Math.ceil(maxTimeUs / SECOND)}s`;
+    const path = `${reference.path?.replace(/\/$/, '') || '/'}?timeout=${Math.ceil(maxTimeUs / SECOND)}s`;
     const url = `https://${host}:${port}${path}`;
     const service = serviceOf(hook, env);
     const authorities = base64Decode(caBundle);
