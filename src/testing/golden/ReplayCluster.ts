@@ -83,9 +83,9 @@ export class ReplayCluster implements CaseServer {
     });
     this.#server.apiServer.serviceCIDR = CASE_SERVICE_RANGE;
     this.#server.apiServer.webhookProgram = webhookProgramOf;
-    new ServiceNetwork(sim, host.name);
     this.#client = new ReplayClient(sim);
     for (const a of sim.actors) sim.start(a);
+    sim.start(new ServiceNetwork(sim, host.name));
     sim.runUntil(sim.now + 30 * SECOND);
     this.#fresh = sim.save();
   }

@@ -12,7 +12,9 @@ export class ServiceNetwork extends Actor implements Part {
       const isSilent = target.port === CASE_SILENT_PORT;
       const finding = { outcome: isSilent ? 'timeout' : 'refused', connectedUs: Number(isSilent) };
       const at = this.now + (isSilent ? maxTimeUs : 0);
-      this.sim.schedule(this.sim.actor(then.actor), at, then.what, { data: then.data, finding });
+      // An API server reads no other field of the result.
+      const fetched = { data: then.data, finding } as never;
+      this.sim.schedule(this.sim.actor(then.actor), at, then.what, fetched);
     },
   };
 

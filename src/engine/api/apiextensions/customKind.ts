@@ -33,6 +33,13 @@ function withStatusOf(o: Custom, old: Custom): Custom {
   return old.status === undefined ? rest : { ...rest, status: old.status };
 }
 
+/** A write to `/status` changes only the status, and the managed fields that say who has set it. */
+function statusWritten(o: Custom, old: Custom): Custom {
+  const { managedFields: _, ...rest } = old.metadata ?? {};
+  const { managedFields } = o.metadata ?? {};
+  return withStatusOf({ ...old, metadata: managedFields ? { ...rest, managedFields } : rest }, o);
+}
+
 /** Increments the generation when anything but metadata changed. */
 function raised(o: Custom, old: Custom): Custom {
   const generation = old.metadata?.generation ?? 0;
@@ -49,7 +56,7 @@ function strategyOf(v: DefinitionVersion): Strategy {
   return {
     prepareForCreate: (o) => withGeneration(withStatusOf(o, {}), 1),
     prepareForUpdate: (o, old) => raised(withStatusOf(o, old), old),
-    prepareForStatusUpdate: (o, old) => withStatusOf(old, o),
+    prepareForStatusUpdate: statusWritten,
   };
 }
 

@@ -37,7 +37,7 @@ export const OBJECT_META = struct('v1.ObjectMeta', {
   labels: map(str()),
   annotations: map(str()),
   ownerReferences: list(
-    obj(() => OWNER_REFERENCE),
+    obj(() => OWNER_REFERENCE, { atomic: true }),
     { mergeKey: 'uid' },
   ),
   finalizers: list(str(), { mergeKey: '' }),

@@ -11,6 +11,7 @@ function drops(...list: readonly string[]): Reset {
 const MAIN = drops('status');
 const STATUS = drops('spec');
 const STATUS_AND_LABELS = drops('spec', 'metadata.labels');
+const CUSTOM_STATUS = drops('spec', 'metadata');
 const POD_STATUS = drops('spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences');
 
 /**
@@ -20,6 +21,7 @@ const POD_STATUS = drops('spec', 'metadata.deletionTimestamp', 'metadata.ownerRe
 export function resetOf(kind: Kind, subresource: string): Reset | undefined {
   if (subresource === '') return kind.prepareForStatusUpdate ? MAIN : undefined;
   if (subresource === 'status') {
+    if (kind.custom) return CUSTOM_STATUS;
     if (kind.kind === 'Pod') return POD_STATUS;
     return kind.kind === 'Deployment' ? STATUS_AND_LABELS : STATUS;
   }
