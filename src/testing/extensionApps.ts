@@ -42,7 +42,7 @@ export const EXTENSION_APPS: readonly BrokenApp[] = [
     id: 'controller-loops',
     object: 'ConfigMap/default/counter',
     sentence:
-      'Each write of the controller keeper triggers its next one. It changes data.count of ConfigMap counter every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.',
+      'An endless loop: the controller keeper reacts to its own writes. It changes data.count of ConfigMap counter every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.',
     does: 'inspect',
     manifest: withController(
       'configmap counter',

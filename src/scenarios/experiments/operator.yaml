@@ -95,7 +95,7 @@ sentences:
       en: '**The controller passes your change on.** Make changes in the object at the top, and they last.'
       ko: '**컨트롤러가 변경을 반영합니다.** 맨 위의 오브젝트를 고쳐야 변경이 유지됩니다.'
 real:
-  en: An autoscaler that targets such a Deployment fights the operator in the same way, so many kinds can be scaled themselves.
+  en: An autoscaler that targets such a Deployment fights the operator in the same way. That is why many custom resources can be scaled directly.
   ko: 이런 Deployment에 오토스케일러를 붙여도 오퍼레이터와 똑같이 충돌합니다. 그래서 커스텀 리소스 자체를 스케일링할 수 있게 만들기도 합니다.
 source: https://kubernetes.io/docs/concepts/extend-kubernetes/operator/
 files:

@@ -69,7 +69,7 @@ chapters:
         until: { run: 'kubectl get greeting hello && [ -z "$(kubectl get pods -o name)" ]' }
         yaml: { of: CustomResourceDefinition, slide: false, lines: [2, 6, 9, 10] }
         text:
-          en: '**A new kind only stores.** The Greeting is there, but no Pod is.'
+          en: '**A new kind is only data.** The Greeting is there, but no Pod is.'
           ko: '**새 종류는 저장만 됩니다.** Greeting은 있지만 Pod는 없습니다.'
         prose:
           en: A **CustomResourceDefinition**, or **CRD**, adds a kind to the API, with a name and a schema of its fields. Its objects are **custom resources**, and kubectl and RBAC treat them like any others. But read the last line. We asked for two replicas and got none, because nothing knows what a Greeting means.
@@ -213,7 +213,7 @@ chapters:
         until: { get: pod/new, jsonpath: '{.metadata.labels.added-label}' }
         text:
           en: '**A webhook is a program that the API server asks.** Ours adds a label to the Pod.'
-          ko: '**웹훅은 API 서버가 물어보는 프로그램입니다.** 이 웹훅은 Pod에 레이블을 붙입니다.'
+          ko: '**웹훅은 API 서버가 저장 전에 호출하는 프로그램입니다.** 이 웹훅은 Pod에 레이블을 붙입니다.'
         prose:
           en: When an expression is not enough, register an **admission webhook**. The API server sends it each matching request over HTTPS, and waits for the answer. A **mutating** webhook may change the object, and a **validating** one only accepts or rejects it. Ours, `labeler`, runs in a Pod behind a Service.
           ko: 식으로 부족할 때는 **어드미션 웹훅**을 등록합니다. API 서버는 조건에 맞는 요청을 HTTPS로 웹훅에 보내고 응답을 기다립니다. **mutating**(변형) 웹훅은 오브젝트를 고칠 수 있고, **validating**(검증) 웹훅은 허용하거나 거부만 합니다. 그림의 `labeler`는 Service 뒤의 Pod에서 실행됩니다.
@@ -267,14 +267,14 @@ chapters:
         points:
           - en: A **CRD** adds a kind. Only a **controller** makes it do something.
             ko: '**CRD**는 종류를 추가할 뿐이고, 일은 **컨트롤러**가 합니다.'
-          - en: An **operator** is both, running in a Pod with a Role.
-            ko: '**오퍼레이터**는 이 둘을 합친 것으로, Role을 받은 Pod에서 실행됩니다.'
+          - en: An **operator** is both. Its controller runs in a Pod with a Role.
+            ko: '**오퍼레이터**는 이 둘을 합친 것입니다. 컨트롤러는 Role을 받은 Pod에서 실행됩니다.'
           - en: '**Owners** clean up inside the cluster, and **finalizers** outside it.'
             ko: 클러스터 안은 **소유자** 관계로, 밖은 **파이널라이저**로 정리합니다.
           - en: Prefer a **policy** to a **webhook**, which can be down.
             ko: '**웹훅**은 멈출 수 있으니 **정책**부터 검토합니다.'
         prose:
-          en: One case is left for you to predict. What if you change the operator’s Deployment yourself? After that, you will write this controller.
+          en: One case is left for you to predict. What if you change the Deployment that the operator made? After that, you will write this controller.
           ko: 한 가지 경우가 남았습니다. 오퍼레이터가 만든 Deployment를 직접 고치면 어떻게 될까요? 예측해 본 다음, 이 컨트롤러를 직접 작성해 봅니다.
         reading:
           - text: { en: Custom Resources, ko: 커스텀 리소스 }

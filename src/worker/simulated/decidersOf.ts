@@ -35,10 +35,10 @@ export function decidersOf(
           actor.name.endsWith('/gateway-proxy') &&
           (actor as GatewayProxyActor).proxy.hasRoute(gateway, page),
       ),
-    callsWebhook: (hook, configuration) =>
-      cluster.apiServers.some(
-        ({ apiServer }) => apiServer.ready && isCalled(hook, configuration, apiServer.env),
-      ),
+    callsWebhook(hook, configuration) {
+      const server = cluster.apiServers.find(({ apiServer }) => apiServer.ready)?.apiServer;
+      return server !== undefined && isCalled(hook, configuration, server.env);
+    },
     scheduler: () => schedulerOf(cluster)?.whySource,
     serverSettings: () => cluster.apiServers.find(({ up }) => up)?.apiServer.env.settings,
   };

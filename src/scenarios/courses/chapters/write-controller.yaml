@@ -231,7 +231,7 @@ tasks:
       - run: kubectl create configmap greeter --from-file=greeter/
       - run: kubectl apply -f greeter/
     after:
-      en: 'The Pod runs the same scripts, but it is not an administrator, as you are. Read its complaint: `kubectl logs deploy/greeter`'
+      en: 'The Pod runs the same scripts, but unlike you, it is not an administrator. Read its complaint: `kubectl logs deploy/greeter`'
       ko: '스크립트는 같지만, Pod는 나와 달리 관리자가 아닙니다. 어떤 오류가 나는지 읽어 보세요: `kubectl logs deploy/greeter`'
 
   - id: role
@@ -250,7 +250,7 @@ tasks:
           kubectl patch greeting hello --type=merge -p '{"spec":{"replicas":0}}' >/dev/null; sleep 2;
           kubectl get deployment hello -o jsonpath='{.spec.replicas}' | grep -qx 0
         label:
-          en: The Pod passes a Greeting’s changes on
+          en: The Pod applies changes to a Greeting
           ko: Pod가 Greeting의 변경을 반영합니다
         found: &denied
           en: Not yet. See `kubectl logs deploy/greeter --tail=5`.

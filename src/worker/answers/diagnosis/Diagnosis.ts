@@ -104,7 +104,7 @@ export class Diagnosis {
 
   #outdated(now: number): ReadonlySet<string> {
     const keys = new Set<string>();
-    for (const tag of this.#sources.update()) {
+    for (const tag of this.#sources.update(this.#readers)) {
       if (subjectKind(this.#sources.index.objects.get(tag))) keys.add(tag);
       for (const key of this.#readers.get(tag) ?? []) keys.add(key);
     }

@@ -44,12 +44,19 @@ export class Sources {
     if (!this.#watched.has(tag)) this.#watched.set(tag, { read, value: read() });
   }
 
-  /** Catches up with the source, also after a seek. Returns the keys and tags that changed. */
-  update(): ReadonlySet<string> {
+  /**
+   * Catches up with the source, also after a seek. Returns the keys and tags that changed. Only
+   * the tags in `inUse` stay watched.
+   */
+  update(inUse: Pick<ReadonlySet<string>, 'has'> = new Set()): ReadonlySet<string> {
     this.#catchUp();
     const changed = this.#changed;
     this.#changed = new Set();
     for (const [tag, watched] of this.#watched) {
+      if (!inUse.has(tag)) {
+        this.#watched.delete(tag);
+        continue;
+      }
       const value = watched.read();
       if (value !== watched.value) changed.add(tag);
       watched.value = value;

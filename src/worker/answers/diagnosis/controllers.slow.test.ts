@@ -33,7 +33,7 @@ async function wait(lab: DiagnosisLab, seconds: number): Promise<void> {
 const history = ({ seen }: DiagnosisLab): readonly string[] =>
   seen.map((all) => all.map(({ id }) => id).join()).filter((ids, i, all) => ids !== all[i - 1]);
 
-describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
+describe.each(PLACES)('[WA8] a controller in %s', (place, start, who, stop) => {
   it('is no problem while it works, however much it has to do', async () => {
     const lab = await greeting('true', start);
     await wait(lab, 10);
@@ -60,7 +60,7 @@ describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
         id: 'controller-loops',
         object: 'Greeting/default/hello',
         sentence: expect.stringContaining(
-          `Each write of ${who} triggers its next one. It changes status.ready of Greeting hello`,
+          `An endless loop: ${who} reacts to its own writes. It changes status.ready of Greeting hello`,
         ),
       },
     ]);
@@ -77,7 +77,7 @@ describe.each(PLACES)('[WA8] a controller in %s', (_, start, who, stop) => {
     await wait(lab, 70);
     const [problem] = lab.findings();
     expect(plainProblem(problem!).sentence).toContain(
-      `The HPA and ${who} both set the replicas of hello. Whenever the HPA scales it to 3, it is set back to 2.`,
+      `The HPA and ${place === 'a Pod' ? who : 'your commands'} both set the replicas of hello. Whenever the HPA scales it to 3, it is set back to 2.`,
     );
     const events = await lab.type(problem!.symptom!);
     expect(events).toMatch(/Scaled up replica set \S+ from 2 to 3/);

@@ -29,6 +29,12 @@ async function refusal(lab: DiagnosisLab): Promise<string> {
   return output;
 }
 
+/** Runs the command that must be the symptom of the only problem. */
+function shown(lab: DiagnosisLab, command: string): Promise<string> {
+  expect(lab.findings().map(({ symptom }) => symptom)).toEqual([command]);
+  return lab.type(command);
+}
+
 it('finds nothing while a webhook works, is restarted, or may fail', async () => {
   const lab = await installed();
   await lab.type('kubectl create deployment web --image=nginx:1.27');
@@ -53,6 +59,7 @@ it('names a configuration that has outlived its Service, and not the Pods that i
       sentence: `${CANNOT} The MutatingWebhookConfiguration label refers to the Service hooks/hook, which does not exist.`,
     },
   ]);
+  expect(await shown(lab, 'kubectl get service hook -n hooks')).toContain('NotFound');
   await lab.type('kubectl delete mutatingwebhookconfiguration label');
   expect(lab.ids()).toEqual([]);
 });
@@ -64,6 +71,7 @@ it('names a webhook that must admit its own Pod, and its fix lets the Pod start'
   expect(lab.findings().map(plainProblem)).toMatchObject([
     { sentence: `${CANNOT} The Deployment hook behind its Service has 0 replicas.` },
   ]);
+  expect(await shown(lab, 'kubectl get deployment/hook -n hooks')).toContain('0/0');
 
   await lab.type('kubectl scale deployment hook -n hooks --replicas=1');
   await lab.run(10);
@@ -115,3 +123,57 @@ it.each([
     expect(lab.ids()).toEqual([]);
   },
 );
+
+it.each([
+  ["keeps a certificate's failure", 443, ['webhook-fails']],
+  ['drops another failure', 80, []],
+])('%s after a minute', async (_, port, ids) => {
+  const clientConfig = { service: { namespace: 'hooks', name: 'hook', port } };
+  const lab = await installed({
+    clientConfig,
+    rules: [{ ...NEW_PODS[0], resources: ['secrets'] }],
+  });
+  await lab.type('kubectl create secret generic try; sleep 55');
+  const describe = 'kubectl describe mutatingwebhookconfiguration/label';
+  expect(await shown(lab, describe)).toContain('label-0.example.com');
+  await lab.run(10, 5);
+  expect(lab.ids()).toEqual(ids);
+});
+
+it('names the refused Pods once the failure is old, while their controller waits', async () => {
+  const lab = await installed({
+    clientConfig: { service: { namespace: 'hooks', name: 'hook', port: 80 } },
+  });
+  await lab.type('kubectl create deployment web --image=nginx:1.27; sleep 10');
+  const events = 'kubectl get events -A --field-selector reason=FailedCreate';
+  expect(await shown(lab, events)).toContain('failed calling webhook');
+  await lab.run(145, 145);
+  expect(lab.ids()).toEqual(['pods-refused']);
+});
+
+it('names the refused Pods of two webhooks that block each other', async () => {
+  const only = (name: string) => ({ matchLabels: { 'kubernetes.io/metadata.name': name } });
+  const inOthers = (commands: string): string => commands.replaceAll(/\bhooks\b/g, 'others');
+  const lab = await installed({ namespaceSelector: only('others') });
+  await lab.type(inOthers(INSTALL_WEBHOOK));
+  const service = { namespace: 'others', name: 'hook', path: '/add-label' };
+  await lab.type(
+    registerWebhooks('Validating', 'other', {
+      path: '',
+      resources: [],
+      rules: NEW_PODS,
+      clientConfig: { service },
+      namespaceSelector: only('hooks'),
+    }),
+  );
+  for (const replicas of [0, 1]) {
+    const scale = `kubectl scale deployment hook -n hooks --replicas=${replicas}`;
+    await lab.type(`${scale}; ${inOthers(scale)}; sleep 10`);
+  }
+  expect(
+    lab
+      .findings()
+      .map(({ id, object }) => `${id} ${object}`)
+      .toSorted(),
+  ).toEqual(['pods-refused Deployment/hooks/hook', 'pods-refused Deployment/others/hook']);
+});

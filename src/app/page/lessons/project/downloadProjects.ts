@@ -35,7 +35,7 @@ export function downloadProjects(entry: Entry): void {
     realClusterSteps(
       projects,
       i18next.getFixedT(null, 'project'),
-      tasks.at(-1)!.visit,
+      new Map([[project, tasks.at(-1)!.visit]]),
       projectButtons(entry),
     ),
   ]);

@@ -6,6 +6,8 @@ import { LessonWorld } from '../../../../testing/LessonWorld.ts';
 import type { Translate } from '../../../base/kit/translate.ts';
 import { realClusterSteps } from './realClusterSteps.ts';
 
+const t = ((key: string) => key) as Translate<'project'>;
+
 const lessonNamed = (id: string) =>
   BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id)!;
 
@@ -15,8 +17,11 @@ function resultOf(id: string): ProjectFiles {
 
 function commandsFor(id: string, files = resultOf(id)): readonly string[] {
   const { project, tasks } = lessonNamed(id);
-  const t = ((key: string) => key) as Translate<'project'>;
-  const readme = realClusterSteps(new Map([[project!, files]]), t, tasks.at(-1)!.visit);
+  const readme = realClusterSteps(
+    new Map([[project!, files]]),
+    t,
+    new Map([[project!, tasks.at(-1)!.visit]]),
+  );
   return /readme\.run\n\n```sh\n(.*?)\n```/s.exec(readme)![1]!.split('\n');
 }
 
@@ -42,6 +47,25 @@ it('the download has no key, and waits for the Deployment that it forwards', () 
     'kubectl rollout status deployment/bye',
     'kubectl port-forward deployment/bye 8081:5678',
   ]);
+});
+
+it.each(['greeter/bye.yaml', 'greeter/operator.yaml'])(
+  'without %s, nothing waits for the Deployment of the last task',
+  (missing) => {
+    const files = Object.entries(resultOf('write-controller')).filter(([name]) => name !== missing);
+    expect(commandsFor('write-controller', Object.fromEntries(files)).join()).not.toContain(
+      'deployment/bye',
+    );
+  },
+);
+
+it('forwards what a lesson visits only in its own project', () => {
+  const projects = new Map([
+    ['labeler', resultOf('webhook')],
+    ['greeter', resultOf('write-controller')],
+  ]);
+  const readme = realClusterSteps(projects, t, new Map([['greeter', 'deployment/bye:5678']]));
+  expect(readme.match(/port-forward .*/g)).toEqual(['port-forward deployment/bye 8082:5678']);
 });
 
 it.each([

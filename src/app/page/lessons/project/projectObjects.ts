@@ -1,4 +1,5 @@
 import { writtenObjects } from '../../../../kubectl/apply/fieldPlace.ts';
+import { manifestObjects } from '../../../../kubectl/manifest/manifestObjects.ts';
 import type { ProjectFiles } from '../../../../lessons/project.ts';
 
 /** An object in a project's files. Its `namespace` is empty if its kind has none. */
@@ -25,6 +26,18 @@ export function objectsIn(files: ProjectFiles): readonly Written[] {
       return isValid ? { kind, namespace, name, file, object } : [];
     }),
   );
+}
+
+/** Returns the names of all objects, also of those whose kind is not known yet. */
+export function namesIn(files: ProjectFiles): readonly unknown[] {
+  return Object.values(files).flatMap((text) => {
+    const { infos, unusable } = manifestObjects(text, 'STDIN', {
+      namespace: 'default',
+      enforce: false,
+    });
+    const others = unusable.map(({ doc }) => doc.value);
+    return [...infos.map(({ name }) => name), ...valuesOf('name', valuesOf('metadata', others))];
+  });
 }
 
 /** Returns the values of a field at any depth. The files may not be valid manifests. */

@@ -84,7 +84,7 @@ function stepsWith(...buttons: TaskButton[]): string {
     new Map([['shop', { 'shop/web.yaml': service('web', 80) }]]),
     ((key: string, values?: { label?: string }) =>
       `${key} ${values?.label ?? ''}`.trim()) as Translate<'project'>,
-    '',
+    new Map(),
     new Map([['shop', buttons]]),
   );
 }

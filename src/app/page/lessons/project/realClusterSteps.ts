@@ -5,7 +5,7 @@ import type { TaskButton } from '../../../base/stores/lessonStore.ts';
 import { buttonCommands } from './buttonCommands.ts';
 import { certificateCommands, definitionCommands, scriptCommands } from './extensionCommands.ts';
 import type { Written } from './projectObjects.ts';
-import { objectsIn, valuesOf } from './projectObjects.ts';
+import { namesIn, objectsIn, valuesOf } from './projectObjects.ts';
 
 /** `minikube tunnel` takes 8080 for the dashboard of Traefik. */
 const FIRST_LOCAL_PORT = 8081;
@@ -31,6 +31,12 @@ function entranceOf(
   return best ? [best.target, best.port] : visited && [visited.host, visited.port];
 }
 
+/** Returns whether the files have a controller, and the object from which it makes what is visited. */
+function makesVisited(files: ProjectFiles, objects: readonly Written[], visit: string): boolean {
+  const name = objectAddress(visit)?.host.split('/')[1];
+  return objects.some(({ kind }) => kind === 'Deployment') && namesIn(files).includes(name);
+}
+
 const inDefault = (objects: readonly Written[]): readonly Written[] =>
   objects.filter(({ namespace }) => namespace === 'default');
 
@@ -44,12 +50,13 @@ function projectSteps(
 ): readonly string[] {
   const all = objectsIn(files);
   const objects = inDefault(all);
-  const entrance = entranceOf(objects, visit);
+  const definitions = definitionCommands(all);
+  const canVisit = definitions.length === 0 || makesVisited(files, all, visit);
+  const entrance = entranceOf(objects, canVisit ? visit : '');
   const waits = objects.flatMap(({ kind, name }) => {
     if (kind === 'Pod') return `kubectl wait --for=condition=Ready pod/${name} --timeout=5m`;
     return kind === 'Deployment' ? `kubectl rollout status deployment/${name}` : [];
   });
-  const definitions = definitionCommands(all);
   // The folder's own controller creates this Deployment.
   if (definitions.length > 0 && entrance?.[0].startsWith('deployment/'))
     waits.push(
@@ -77,11 +84,11 @@ function projectSteps(
   ];
 }
 
-/** Returns the README that takes some projects to kind or minikube. `buttons` has those of each project. */
+/** Returns the README that takes some projects to kind or minikube. `visits` and `buttons` are by project. */
 export function realClusterSteps(
   projects: ReadonlyMap<string, ProjectFiles>,
   t: Translate<'project'>,
-  visit = '',
+  visits: ReadonlyMap<string, string | undefined> = new Map(),
   buttons: ReadonlyMap<string, readonly TaskButton[]> = new Map(),
 ): string {
   const objects = inDefault([...projects.values()].flatMap(objectsIn));
@@ -103,7 +110,11 @@ export function realClusterSteps(
       projectSteps(
         project,
         files,
-        { local: FIRST_LOCAL_PORT + n, visit, buttons: buttons.get(project) ?? [] },
+        {
+          local: FIRST_LOCAL_PORT + n,
+          visit: visits.get(project) ?? '',
+          buttons: buttons.get(project) ?? [],
+        },
         t,
       ),
     ),

@@ -29,7 +29,7 @@ export const controllerLoops: Rule<'namespace'> = {
         at: caller?.workload ?? object,
         identity: caller?.workload ?? '',
         says: {
-          en: `**Each write of ${who.en} triggers its next one.** It changes ${field} of ${what} every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.`,
+          en: `**An endless loop:** ${who.en} reacts to its own writes. It changes ${field} of ${what} every time, and its own watch reports that change. Write only values that stay the same while nothing else changes.`,
           ko: `**${who.ko}[이/가] 자신이 쓴 변경에 반응해 끝없이 다시 씁니다.** ${what}의 ${field} 값을 매번 바꾸고, 그 변경을 자기 watch로 다시 받기 때문입니다. 달라진 것이 없으면 같은 값을 쓰도록 고치세요.`,
         },
         symptom: kubectlFor(object, `get ${kubectlName(object)} --watch`),

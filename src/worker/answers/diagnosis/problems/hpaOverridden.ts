@@ -22,7 +22,8 @@ export const hpaOverridden: Rule<'autoscaler'> = {
       ?.find((each) => keys.includes(each.object) && isRepeating(evidence, each, SILENT_S));
     if (!undone) return [];
     const { scaled, written } = undone;
-    const who = writerOf(undone);
+    // Three writes from the terminal may have been typed by hand.
+    const who = undone.caller ? writerOf(undone) : { en: 'your commands', ko: '내가 실행한 명령' };
     const says = {
       en: `**The HPA and ${who.en} both set the \`replicas\` of ${name}.** Whenever the HPA scales it to ${scaled}, it is set back to ${written}. Leave \`replicas\` to the HPA.`,
       ko: `**HPA와 ${who.ko}[이/가] ${name}의 \`replicas\`를 번갈아 바꾸고 있습니다.** HPA가 ${scaled}개로 조정할 때마다 ${written}개로 되돌아갑니다. \`replicas\`는 HPA에만 맡기세요.`,

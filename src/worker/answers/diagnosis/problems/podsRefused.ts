@@ -6,6 +6,7 @@ import type { Objection } from '../../rulings/Objection.ts';
 import { refusalOf } from '../refusal.ts';
 import type { Rule } from '../Rule.ts';
 import { code, plain } from '../wording.ts';
+import { isLeftToWebhookFails } from './webhookFails.ts';
 
 const REASON_MAX = 120;
 
@@ -32,8 +33,7 @@ export const podsRefused: Rule<'workload'> = {
     const { objection, judged, field } = refusal;
     const isExceeded = objection.rule === 'quota' && objection.found.asked;
     if (isExceeded || objection.source.startsWith('ServiceAccount/')) return [];
-    // `webhook-fails` names the cause, and ends with it. A real cluster's webhooks are not read.
-    if (objection.words.includes('failed calling webhook') && !w.evidence.isReal) return [];
+    if (isLeftToWebhookFails(w.evidence, objection.words)) return [];
     const why = reasonOf(objection, judged);
     const says = {
       en: `**The Pods of ${w.name} cannot be created:** ${why.en}.`,

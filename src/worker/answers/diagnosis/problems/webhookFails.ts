@@ -1,4 +1,7 @@
-import type { MutatingWebhook } from '../../../../engine/api/admissionregistration/webhookFields.ts';
+import type {
+  MutatingWebhook,
+  MutatingWebhookConfiguration,
+} from '../../../../engine/api/admissionregistration/webhookFields.ts';
 import type { Pod } from '../../../../engine/api/core/pod/fields.ts';
 import type { Service } from '../../../../engine/api/core/service/fields.ts';
 import { kindOfObject } from '../../../../engine/api/kinds.ts';
@@ -10,11 +13,13 @@ import { equalJson } from '../../../../go/json/jsonValue.ts';
 import type { FieldPath, Worded } from '../../../../protocol/problems.ts';
 import { webhookReason } from '../../rulings/messages.ts';
 import { typeLine, useValue } from '../actions.ts';
+import type { Evidence } from '../Evidence.ts';
 import { isWebhookCalled } from '../isWebhookCalled.ts';
 import { lastMessage } from '../refusal.ts';
 import type { Action, Fault, Rule, Subjects } from '../Rule.ts';
 import { ServiceSubject } from '../ServiceSubject.ts';
 import { similarName } from '../similarName.ts';
+import { kubectlFor, kubectlName } from '../symptomOf.ts';
 import { timeOf, writtenAt } from '../times.ts';
 import { code, followedBy, MESSAGE_MAX, plain } from '../wording.ts';
 import type { WorkloadSubject } from '../WorkloadSubject.ts';
@@ -23,6 +28,11 @@ import { atReplicas, stoppedBehind } from './serviceNoEndpoints.ts';
 
 /** The time until the nodes have rules for a new Pod or a changed Service. */
 const RULES_US = 2 * SECOND;
+
+/** The cause of a timeout or the like may be gone, and only the next call would tell. */
+const FAILURE_LASTS_S = 60;
+
+const CERTIFICATE_ERROR = /x509|root certificates/;
 
 /** A webhook with its configuration, and its field there. */
 interface Hook {
@@ -55,7 +65,8 @@ function serviceMissing(of: Hook): Fault {
     `kubectl delete ${object.kind?.toLowerCase()} ${shellWord(own)}`,
   );
   const action = useValue(key, [field], similarName(name, names)) ?? removal;
-  return { field, says, action, identity: `${key} ${namespace}/${name}` };
+  const symptom = `kubectl get service ${shellWord(name)} -n ${shellWord(namespace)}`;
+  return { field, says, action, symptom, identity: `${key} ${namespace}/${name}` };
 }
 
 /** Returns whether a webhook has failed for a workload's Pod, and would be asked about the next one. */
@@ -113,24 +124,36 @@ function scaledToZero(of: Hook, w: WorkloadSubject): Fault {
     en: `The ${w.kind} ${w.name} behind its Service has 0 replicas.`,
     ko: `웹훅을 실행하는 ${w.kind} ${w.name}의 레플리카가 0개입니다.`,
   });
-  return { ...atReplicas(w), at: w.key, says };
+  const symptom = kubectlFor(w.key, `get ${kubectlName(w.key)}`);
+  return { ...atReplicas(w), at: w.key, says, symptom };
 }
 
+const readyPods = (service: ServiceSubject): readonly Pod[] =>
+  service.workloads.flatMap((w) => w.allPods).filter(isReady);
+
 /** Returns the last call if it has failed although a Pod was ready, and nothing has been changed since. */
-function lastFailure(of: Hook, service: ServiceSubject, ready: readonly Pod[]): Fault | undefined {
-  const { name = '' } = of.hook;
+function failedCall(hook: MutatingWebhook, service: ServiceSubject) {
+  const { name = '' } = hook;
   const { evidence } = service;
   const failed = evidence.ask(`webhook ${name}`, (d) => d.lastRequests().webhooks?.[name]);
-  if (!failed || !equalJson(failed.hook, of.hook) || !evidence.hasPassed(failed.at))
-    return undefined;
+  if (!failed || !equalJson(failed.hook, hook) || !evidence.hasPassed(failed.at)) return undefined;
   const readyAt = Math.min(
-    ...ready.map(({ status }) =>
+    ...readyPods(service).map(({ status }) =>
       timeOf(status?.conditions?.find(({ type }) => type === 'Ready')?.lastTransitionTime),
     ),
   );
   if (Math.max(readyAt, writtenAt(service.object)) + RULES_US > failed.at) return undefined;
+  const isCertificate = CERTIFICATE_ERROR.test(failed.error);
+  const isOld = !isCertificate && evidence.hasPassed(failed.at, FAILURE_LASTS_S);
+  return { error: failed.error, isCertificate, isOld };
+}
+
+function lastFailure(of: Hook, service: ServiceSubject): Fault | undefined {
+  const failed = failedCall(of.hook, service);
+  if (!failed || failed.isOld) return undefined;
+  const { isCertificate } = failed;
   const error = plain(webhookReason(failed.error), MESSAGE_MAX);
-  const isCertificate = /x509|root certificates/.test(failed.error);
+  const isAboutPods = of.hook.rules?.some(({ resources }) => resources?.includes('pods'));
   const cause = isCertificate
     ? {
         en: `Its \`caBundle\` does not verify the certificate of its Pod: ${error}.`,
@@ -141,6 +164,9 @@ function lastFailure(of: Hook, service: ServiceSubject, ready: readonly Pod[]): 
     field: [...of.field, 'clientConfig', isCertificate ? 'caBundle' : 'service'],
     at: service.key,
     says: because(of, cause),
+    symptom: isAboutPods
+      ? 'kubectl get events -A --field-selector reason=FailedCreate'
+      : `kubectl describe ${kubectlName(of.configuration.key)}`,
     breaks: [],
     dependsOn: [service.key],
   };
@@ -157,13 +183,49 @@ function faultOf(of: Hook): Fault | undefined {
   const object = evidence.get<Service>(`Service/${namespace}/${name}`);
   if (!object) return serviceMissing(of);
   const service = new ServiceSubject(evidence, object);
-  const ready = service.workloads.flatMap((w) => w.allPods).filter(isReady);
-  if (ready.length > 0) return lastFailure(of, service, ready);
+  if (readyPods(service).length > 0) return lastFailure(of, service);
   const blocked = service.workloads.find((w) => blocks(of, w));
   if (blocked) return ownPodBlocked(of, service, blocked);
   // Pods that start are no problem, and those that fail have their own.
   const stopped = stoppedBehind(service);
   return stopped && scaledToZero(of, stopped);
+}
+
+function failingIn(message: string): string | undefined {
+  return /failed calling webhook "([^"]+)"/.exec(message)?.[1];
+}
+
+function webhookNamed(evidence: Evidence, name: string | undefined): MutatingWebhook | undefined {
+  return ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration']
+    .flatMap((kind) => evidence.list<MutatingWebhookConfiguration>(kind))
+    .flatMap(({ webhooks }) => webhooks ?? [])
+    .find((hook) => hook.name === name);
+}
+
+function serviceKey({ clientConfig }: MutatingWebhook): string | undefined {
+  const service = clientConfig?.service;
+  return service && `Service/${service.namespace}/${service.name}`;
+}
+
+/**
+ * Returns whether a refusal is left to `webhook-fails`, which names its cause and ends with it. That
+ * says nothing of a real cluster, a URL, an old failure, or Pods that another webhook blocks.
+ */
+export function isLeftToWebhookFails(evidence: Evidence, message: string): boolean {
+  const name = failingIn(message);
+  if (!name || evidence.isReal) return false;
+  const hook = webhookNamed(evidence, name);
+  if (!hook) return true;
+  const key = serviceKey(hook);
+  if (!key) return false;
+  const object = evidence.get<Service>(key);
+  if (!object) return true;
+  const service = new ServiceSubject(evidence, object);
+  if (readyPods(service).length > 0) return !failedCall(hook, service)?.isOld;
+  return service.workloads.every((w) => {
+    const blocker = webhookNamed(evidence, failingIn(lastMessage(w)));
+    return !blocker || serviceKey(blocker) === key;
+  });
 }
 
 /** Explains `failed calling webhook`. A webhook with the failure policy `Ignore` refuses nothing. */
