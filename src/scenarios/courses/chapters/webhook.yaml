@@ -105,6 +105,7 @@ tasks:
             admissionReviewVersions: [v1]
     solution:
       - run: kubectl apply -f labeler/
+      - run: kubectl get mutatingwebhookconfigurations
     after:
       en: 'The API server now calls it, over HTTPS. But it does not trust the webhook’s certificate yet, as you can see: `kubectl run first --image=nginx:1.27`'
       ko: '이제 API 서버가 HTTPS로 웹훅을 호출합니다. 하지만 웹훅의 인증서를 아직 신뢰하지 않습니다. 확인해 보세요: `kubectl run first --image=nginx:1.27`'
