@@ -7,6 +7,7 @@ import { textAt } from '../../kubectl/print/read.ts';
 import { kindAndName, parseKey } from '../../protocol/keys.ts';
 import { plainText } from '../../protocol/markup.ts';
 import type { ManifestFile } from './readManifests.ts';
+import type { PlacedProblem } from './placeProblems.ts';
 
 /** The result for one object of a file. */
 export interface AppliedFrom extends AppliedObject {
@@ -123,7 +124,7 @@ function noteHints(accepted: ReadonlyMap<string, AppliedFrom>, namespace: string
 export function applyHints(
   all: readonly AppliedFrom[],
   namespace: string,
-  problems: readonly Partial<Pick<Hint, 'file' | 'line'>>[],
+  problems: readonly PlacedProblem[],
 ): readonly Hint[] {
   const hints = new Map<string, Hint>();
   const accepted = new Map<string, AppliedFrom>();
