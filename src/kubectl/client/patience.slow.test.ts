@@ -117,7 +117,7 @@ describe('a step of a lesson, a lecture or an experiment', () => {
   }
   const install = { run: `kubectl apply -f ${NGINX_URL}` };
 
-  it.each<readonly [string, ...object[]]>([
+  it.each<[string, ...object[]]>([
     ['a file', { apply: 'all' }],
     ['commands', install, { run: CREATE }],
     [

@@ -3,9 +3,10 @@ import type { Service } from '../../engine/api/core/service/fields.ts';
 import { hasLabels } from '../../engine/api/helpers/labelSelector.ts';
 import { templateOf } from '../../engine/api/helpers/podTemplate.ts';
 import type { KubeObject } from '../../engine/api/meta/ObjectMeta.ts';
+import type { KubeResponse } from '../../engine/kubectl/KubeRequest.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { listAt, textAt } from '../print/read.ts';
-import type { KubeResponse, Transport } from './Transport.ts';
+import type { Transport } from './Transport.ts';
 
 // Whatever applies files or runs steps for the user waits for admission webhooks that are still
 // starting. Only a command in a shell gets their error at once, as on a real cluster.

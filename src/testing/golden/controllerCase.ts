@@ -37,7 +37,7 @@ jq '.items | map(
 
 const UID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
-const withoutUids = <T>(json: string): T => JSON.parse(json.replace(UID, '<uid>')) as T;
+const withoutUids = (json: string): unknown => JSON.parse(json.replace(UID, '<uid>'));
 
 // How often the controller repeats itself depends on how many writes one watch event stands for.
 
@@ -45,7 +45,7 @@ const NO_CHANGE = /^$| unchanged$| \(no change\)$/;
 
 function withoutRepeats(writes: readonly ControllerWrite[]): readonly ControllerWrite[] {
   const texts = writes.map((write) => JSON.stringify(write));
-  return texts.filter((text, i) => text !== texts[i - 1]).map(withoutUids<ControllerWrite>);
+  return texts.filter((text, i) => text !== texts[i - 1]).map(withoutUids) as ControllerWrite[];
 }
 
 /** Runs the commands of a case, and returns it with what has followed from each. */

@@ -123,6 +123,6 @@ it.each([
   ['a later release', { webhooksFrom: 0 }, undefined],
 ])('calls the webhooks of a run of %s from then on', async (_, fields, webhooksFrom) => {
   await open(fields);
-  const [{ config }] = worker.orders() as [{ config: { webhooksFrom?: number } }];
+  const [{ config }] = worker.orders() as readonly [{ config: { webhooksFrom?: number } }];
   expect(config.webhooksFrom).toBe(webhooksFrom);
 });

@@ -80,7 +80,7 @@ it('[AS64] patches first and validates then, and tells the witness what each web
 describe('[AS65] a call that fails', () => {
   const UNVERIFIED = 'tls: failed to verify certificate: x509: certificate';
 
-  it.each<readonly [string, Partial<AgnhostHook>, string, string?]>([
+  it.each<[string, Partial<AgnhostHook>, string, string?]>([
     [
       'without its Service',
       client({ name: 'gone' }),
@@ -178,7 +178,7 @@ describe('in the middle of a call', () => {
     expect(end.responses).toMatchObject([{ code: 201, body: { metadata: { labels } } }]);
     expect(finish(runOf(snapshot), until)).toEqual(end);
     run.advanceHead();
-    run.seek(middle.at);
+    run.seek(middle.at, undefined);
     expect(run.inPast).toBe(true);
     expect(finish(run, until)).toEqual(end);
   });

@@ -7,8 +7,8 @@ import { sessionTransport } from '../../../base/session/transport.ts';
 import { applyActive } from '../apply/applying.ts';
 
 /** The story is that of the user's objects, not of the add-on's. */
-function enable(signal: AbortSignal): Promise<void> {
-  return new Addons(sessionTransport({ run: false, hurry: true }), signal).enable('gateway');
+async function enable(signal: AbortSignal): Promise<void> {
+  await new Addons(sessionTransport({ run: false, hurry: true }), signal).enable('gateway');
 }
 
 /** Offers to enable the add-on gateway and to apply the file again. */
