@@ -75,7 +75,7 @@ export function writtenFields(
   const visit = (a: unknown, b: unknown, path: string, keys: readonly string[]): void => {
     if (a === b || fields.length >= most || BOOKKEEPING.test(path)) return;
     // The fields of a removed affinity, such as a label's key, would read as changes of their own.
-    if (keys[1] === 'affinity' && isBranch(a) && !isBranch(b))
+    if (keys[1] === 'affinity' && !Array.isArray(a) && isBranch(a) && !isBranch(b))
       return visit(
         Object.keys(a).map((rule) => rule.replace(/During.*/, '')),
         b,
