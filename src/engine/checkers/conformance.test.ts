@@ -74,7 +74,7 @@ describe('kinds', () => {
   });
 
   const hook =
-    'name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {service: {namespace: a, name: b}}';
+    'name: a.example.com, sideEffects: None, admissionReviewVersions: [v1], clientConfig: {url: "https://a.example.com"}';
   const claim = '{devices: {requests: [{name: a, exactly: {deviceClassName: gpu}}]}}';
 
   it.each([
