@@ -9,6 +9,7 @@ import type { Leg } from '../../../protocol/load.ts';
 import { GONE } from '../../../protocol/load.ts';
 import { storedObjects } from '../../simulated/EtcdSource.ts';
 import { calledServices } from '../application/calledServices.ts';
+import { API_SERVICE } from '../application/serviceFacts.ts';
 import { gatewayBehind } from '../gateway/gatewayObjects.ts';
 import type { StoredObjects } from '../../read/StoredObjects.ts';
 import { objectKey } from '../../read/StoredObjects.ts';
@@ -89,6 +90,8 @@ export function recentLegs(cluster: Cluster): readonly Leg[] {
   const loaded = new Set([pod ? `Pod/${pod.key}` : '']);
   const ways = calls.flatMap((call) => waysOf(call, addresses).map((way) => ({ call, way })));
   for (const { call, way } of ways) {
+    // A controller's requests are no load, and a 404 from the API server is no failure.
+    if (way.via === API_SERVICE) continue;
     const { at, verdict, gate } = call;
     if (at <= stoppedAt + TAIL_US && loaded.has(objectOfRow(way.from))) {
       loaded.add(way.via).add(way.to);

@@ -4,6 +4,7 @@ import { bootDriver } from '../../../../library/bootDriver.ts';
 import { createShell } from '../../../../library/createShell.ts';
 import { Driver } from '../../../../library/Driver.ts';
 import SHOP from '../../../../scenarios/templates/shop.yaml?raw';
+import { DEFINE_GREETING, INSTALL_GREETER } from '../../../../testing/greeterExample.ts';
 import { scalingDecisions } from '../../../../worker/answers/load/usageAnswers.ts';
 import { applicationAnswer } from '../../../../worker/answers/application/applicationAnswer.ts';
 import { lastChange } from '../../../../worker/run/lastChange.ts';
@@ -64,6 +65,15 @@ beforeAll(async () => {
   await w.wait(90);
   booted = w.run;
   origin = { cluster: booted.cluster.save(), commands: [] };
+});
+
+it('does not take the requests of a controller for a load', async () => {
+  const w = shop();
+  await w.sh(DEFINE_GREETING);
+  await w.sh(INSTALL_GREETER);
+  await w.sh('kubectl apply -f greeting.yaml; sleep 1');
+  expect(await w.sh('kubectl get deployments -o name')).toContain('hello');
+  expect(w.answer().legs).toEqual([]);
 });
 
 describe('a load from the browser', () => {
