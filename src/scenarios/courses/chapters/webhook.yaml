@@ -201,8 +201,8 @@ tasks:
 
   - id: ignore
     text:
-      en: A label is not worth an outage. Leave the webhook stopped, change `failurePolicy` to `Ignore`, and press **Apply**. Then run `kubectl run second --image=nginx:1.27` again.
-      ko: 레이블 하나 때문에 장애가 나서는 안 됩니다. 웹훅은 중지된 채로 두고, `failurePolicy`를 `Ignore`로 바꾸고 **적용**을 누르세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 다시 실행하세요.
+      en: Starting the webhook again would fix this, but only until it next stops. So leave it stopped this time, change `failurePolicy` to `Ignore`, and press **Apply**. Then run `kubectl run second --image=nginx:1.27` again.
+      ko: 웹훅을 다시 시작해도 해결되지만, 또 멈추면 같은 장애가 납니다. 이번에는 중지된 채로 두고, `failurePolicy`를 `Ignore`로 바꾼 뒤 **적용**을 누르세요. 그런 다음 `kubectl run second --image=nginx:1.27` 명령을 다시 실행하세요.
     panel: terminal
     open: labeler/webhook.yaml
     hints:
