@@ -5,6 +5,8 @@ title:
 minutes: 5
 domains: [cka/troubleshooting, ckad/configuration]
 causes: hidden
+# The ReplicaSet keeps being rejected, and its requests would be taken for the learner's.
+captions: state
 background: chapter-extending/failure
 about:
   en: After a night of maintenance, missing Pods are no longer replaced.
