@@ -18,8 +18,8 @@ start:
 tasks:
   - id: reconcile
     text:
-      en: 'This script turns a Greeting into a Deployment, but only prints it. Add `| kubectl apply -f -` to the end of line 8. Then run it for the Greeting `hello`: `bash greeter/reconcile.sh hello`'
-      ko: '이 스크립트는 Greeting을 Deployment로 바꾸지만 출력만 합니다. 8번째 줄 끝에 `| kubectl apply -f -`를 덧붙이세요. 그런 다음 Greeting `hello`를 대상으로 실행하세요: `bash greeter/reconcile.sh hello`'
+      en: 'This script fills the template `deployment.jq` with the values of a Greeting, but only prints the resulting Deployment. Add `| kubectl apply -f -` to the end of line 8. Then run it for the Greeting `hello`: `bash greeter/reconcile.sh hello`'
+      ko: '이 스크립트는 `deployment.jq` 템플릿에 Greeting의 값을 채워 Deployment를 만들지만 출력만 합니다. 8번째 줄 끝에 `| kubectl apply -f -` 명령을 덧붙이세요. 그런 다음 Greeting `hello`를 대상으로 실행하세요: `bash greeter/reconcile.sh hello`'
     view: application
     panel: terminal
     open: greeter/reconcile.sh
@@ -27,7 +27,7 @@ tasks:
     visit: deployment/hello:5678
     hints:
       - en: '`|` passes the output to the next command, and `-f -` makes kubectl read it. The editor saves as you type.'
-        ko: '`|`는 출력을 다음 명령으로 넘기고, `-f -`는 kubectl이 그 내용을 읽게 합니다. 편집기는 입력하는 대로 저장합니다.'
+        ko: '`|`는 출력을 다음 명령으로 넘기고, `-f -` 옵션은 kubectl이 그 내용을 읽게 합니다. 편집기는 입력하는 대로 저장합니다.'
     check:
       - run: >-
           kubectl patch greeting hello --type=merge -p '{"spec":{"replicas":7}}' >/dev/null;
@@ -73,8 +73,8 @@ tasks:
 
   - id: watch
     text:
-      en: 'This loop runs your script whenever a Greeting changes. Add a line like line 12, so that it watches `deployments` too. Start it with `bash greeter/controller.sh &`, and then test it: `kubectl delete deployment hello`'
-      ko: '이 루프는 Greeting이 바뀔 때마다 스크립트를 실행합니다. 12번째 줄과 같은 줄을 추가해 `deployments`도 감시하게 하세요. `bash greeter/controller.sh &` 명령으로 시작한 뒤 시험해 보세요: `kubectl delete deployment hello`'
+      en: 'This loop runs your script whenever a Greeting changes. `${object#*/}` cuts `KIND/NAME` down to the name. Add a line like line 12, so that it watches `deployments` too. Start it with `bash greeter/controller.sh &`, and then test it: `kubectl delete deployment hello`'
+      ko: '이 루프는 Greeting이 바뀔 때마다 스크립트를 실행합니다. `${object#*/}` 부분은 `KIND/NAME`에서 이름만 남깁니다. 12번째 줄과 같은 줄을 추가해 `deployments`도 감시하게 하세요. `bash greeter/controller.sh &` 명령으로 시작한 뒤 시험해 보세요: `kubectl delete deployment hello`'
     files:
       greeter/controller.sh: |
         cd "$(dirname "$0")"
@@ -343,8 +343,8 @@ tasks:
     solution:
       - run: kubectl apply -f greeter/
     after:
-      en: 'Six lines became a running app. To invent your own kind, change `crd.yaml` and `deployment.jq`, and the names in the scripts and the Role. Then create the ConfigMap again, and restart the Pod.'
-      ko: 여섯 줄이 실행 중인 앱이 되었습니다. 나만의 종류를 만들려면 `crd.yaml`과 `deployment.jq`를 고치고, 스크립트와 Role의 이름을 맞추세요. 그런 다음 ConfigMap을 다시 만들고 Pod를 재시작하면 됩니다.
+      en: 'Six lines became a running app. To invent your own kind, change `crd.yaml` and `deployment.jq`, and the names in the scripts and the Role. Then create the ConfigMap again, and restart the Pod. `greeter/` exists only in this lesson, so go on here, or take it along with **Download my files** in the task’s **⋯** menu.'
+      ko: 여섯 줄이 실행 중인 앱이 되었습니다. 나만의 종류를 만들려면 `crd.yaml`과 `deployment.jq`를 고치고, 스크립트와 Role의 이름을 맞추세요. 그런 다음 ConfigMap을 다시 만들고 Pod를 재시작하면 됩니다. `greeter/` 폴더는 이 실습에만 있으니 여기서 계속하거나, 과제의 **⋯** 메뉴에서 **내 파일 내려받기**로 가져가세요.
 files:
   greeter/crd.yaml: |
     apiVersion: apiextensions.k8s.io/v1
