@@ -344,7 +344,7 @@ tasks:
       - run: kubectl apply -f greeter/
     after:
       en: 'Six lines became a running app. To invent your own kind, change `crd.yaml` and `deployment.jq`, and the names in the scripts and the Role. Then create the ConfigMap again, and restart the Pod. `greeter/` exists only in this lesson, so go on here, or take it along with **Download my files** in the task’s **⋯** menu.'
-      ko: 여섯 줄이 실행 중인 앱이 되었습니다. 나만의 종류를 만들려면 `crd.yaml`과 `deployment.jq`를 고치고, 스크립트와 Role의 이름을 맞추세요. 그런 다음 ConfigMap을 다시 만들고 Pod를 재시작하면 됩니다. `greeter/` 폴더는 이 실습에만 있으니 여기서 계속하거나, 과제의 **⋯** 메뉴에서 **내 파일 내려받기**로 가져가세요.
+      ko: 여섯 줄이 실행 중인 앱이 되었습니다. 나만의 종류를 만들려면 `crd.yaml`과 `deployment.jq`를 고치고, 스크립트와 Role의 이름을 맞추세요. 그런 다음 ConfigMap을 다시 만들고 Pod를 재시작하면 됩니다. `greeter/` 폴더는 이 수업에만 있으니 여기서 계속하거나, 과제의 **⋯** 메뉴에서 **내 파일 내려받기**로 가져가세요.
 files:
   greeter/crd.yaml: |
     apiVersion: apiextensions.k8s.io/v1
