@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { BUILT_IN_COURSES } from '../../../../lessons/builtInCourses.ts';
-import { imagesAskedFor, kindsWrittenIn } from './taskCompletion.ts';
+import { imagesAskedFor, kindsWrittenIn, waitsForApply } from './taskCompletion.ts';
 
 const named = (id: string) =>
   BUILT_IN_COURSES.flatMap(({ lessons }) => lessons).find((lesson) => lesson.id === id)!;
@@ -18,4 +18,9 @@ it('finds the kinds that lessons have the learner write', () => {
     'Pod',
     'Deployment',
   ]);
+});
+
+it('waits for Apply only in the tasks that write a manifest', () => {
+  const { tasks } = named('write-controller');
+  expect(tasks.filter(waitsForApply).map(({ id }) => id)).toEqual(['role', 'use']);
 });

@@ -1,3 +1,4 @@
+import { isYamlName } from '../../../../kubectl/manifest/isManifest.ts';
 import type { Lesson, Task } from '../../../../lessons/Lesson.ts';
 
 const found = (text: string, pattern: RegExp): readonly string[] => [
@@ -17,4 +18,9 @@ export function imagesAskedFor({ text, writes = {}, solution }: Task): readonly 
 export function kindsWrittenIn(lessons: readonly Lesson[]): readonly string[] {
   const texts = lessons.flatMap(({ tasks }) => tasks).flatMap((t) => Object.values(t.writes ?? {}));
   return found(texts.join('\n'), /^kind: (\w+)/gm);
+}
+
+/** Returns whether a task has the learner write a manifest. A script takes effect without Apply. */
+export function waitsForApply({ writes = {} }: Task): boolean {
+  return Object.keys(writes).some(isYamlName);
 }

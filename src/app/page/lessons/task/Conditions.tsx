@@ -10,6 +10,7 @@ import { useCan } from '../../../base/stores/permissions.ts';
 import { foundOf, checkLabel } from '../conditionTexts.ts';
 import { LessonText } from '../../curriculum/LessonText.tsx';
 import { useApplying } from '../../../panels/editor/apply/applying.ts';
+import { waitsForApply } from '../project/taskCompletion.ts';
 import { keepInView } from './keepInView.ts';
 import '../../../base/kit/progressBar.css';
 
@@ -82,7 +83,7 @@ export function Conditions({ lesson, status }: Props) {
     // Findings change too often to be read aloud.
     <div className="task-conditions" data-project={lesson.project} aria-live="off">
       {lesson.project && (
-        <p className="dim">{t(task.writes ? 'project.goals' : 'project.otherGoals')}</p>
+        <p className="dim">{t(waitsForApply(task) ? 'project.goals' : 'project.otherGoals')}</p>
       )}
       <ul ref={list} aria-label={t('conditions')}>
         {listed.map((condition) => (
