@@ -18,7 +18,7 @@ async function titlesOf(teacher: Teacher, lines: readonly string[], seconds = 1)
 }
 
 it('states a finding as a polite sentence in Korean', () => {
-  const file = readFileSync(new URL('proposal.ko.json', import.meta.url), 'utf8');
+  const file = readFileSync(new URL('../../lastAction/proposal.ko.json', import.meta.url), 'utf8');
   const findings = Object.entries(JSON.parse(file) as Record<string, string>).filter(([key]) =>
     /^(?:result|attempt|response|marked|unmarked|list|exit|load)\./.test(key),
   );
