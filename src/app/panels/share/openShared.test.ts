@@ -123,6 +123,7 @@ it.each([
   ['a later release', { webhooksFrom: 0 }, undefined],
 ])('calls the webhooks of a run of %s from then on', async (_, fields, webhooksFrom) => {
   await open(fields);
-  const [{ config }] = worker.orders() as readonly [{ config: { webhooksFrom?: number } }];
-  expect(config.webhooksFrom).toBe(webhooksFrom);
+  const [start] = worker.orders();
+  if (start?.ask !== 'start') throw new Error('the link has started no cluster');
+  expect(start.config.webhooksFrom).toBe(webhooksFrom);
 });
