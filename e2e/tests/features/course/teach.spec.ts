@@ -94,7 +94,7 @@ test("a teacher's course opens from its link, and the guesses of three hand-ins 
     votes,
   );
   await expect(byId(page, 'class/table')).toContainText(/Week 1\s*Our lab\s*3 students/);
-  await page.getByRole('button', { name: '14 Week 1' }).click();
+  await page.getByRole('button', { name: '15 Week 1' }).click();
   const card = byId(page, 'teach/misconceptions');
   await expect(card).not.toContainText('Pod');
   await card.getByRole('button', { name: 'Show' }).click();
