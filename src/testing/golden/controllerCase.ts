@@ -39,7 +39,7 @@ const UID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 const withoutUids = (json: string): unknown => JSON.parse(json.replace(UID, '<uid>'));
 
-// How often the controller repeats itself depends on how many writes one watch event stands for.
+// The number of repeated writes depends on the timing of watch events.
 
 const NO_CHANGE = /^$| unchanged$| \(no change\)$/;
 
